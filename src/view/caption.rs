@@ -183,7 +183,10 @@ pub fn at(chronicle: &Chronicle, names: &Names<'_>, broken: &[InvariantBroken], 
 pub fn news_at(chronicle: &Chronicle, names: &Names<'_>, (from, seen): (u64, u64)) -> Option<Caption> {
     let beats = chronicle.beats();
     let place = |record: u64| beats.partition_point(|beat| beat.when.record.0 < record);
-    (place(from)..place(seen)).rev().filter_map(|beat| of_beat(chronicle, names, beat)).find(Caption::is_news)
+    // A long run has thousands of them between two pieces of news: too many to word at each seek.
+    let teller = sentence::Teller { chronicle, names };
+    let others = (place(from)..place(seen)).rev().filter(|beat| !teller.is_plain_success(&beats[*beat]));
+    others.filter_map(|beat| of_beat(chronicle, names, beat)).find(Caption::is_news)
 }
 
 /// Captions at most this far apart, in microseconds, belong to the same moment.

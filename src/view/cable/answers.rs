@@ -95,8 +95,14 @@ pub(crate) fn place(
     let mut taken: Vec<Vec<(f64, f64)>> =
         (0..count).map(|row| named.get(row).map(|end| (0.0, *end)).into_iter().collect()).collect();
     let mut answers = Vec::new();
+    // In a long run dozens of answers are at one place. To word and measure one of them is enough.
+    let mut tried = vec![f64::MIN; count];
     for (_, at, tone, hue, bar) in all {
         let (x, Some(&row)) = (x(at), rows.get(bar.client.slot())) else { continue };
+        if (x - tried[row]).abs() < APART {
+            continue;
+        }
+        tried[row] = x;
         let room = |wanted: f64| {
             let left = (x - wanted / 2.0).clamp(0.0, (width - wanted).max(0.0));
             let is_free = |(from, until): &(f64, f64)| left + wanted + APART <= *from || *until + APART <= left;

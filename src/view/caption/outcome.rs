@@ -7,7 +7,7 @@ use super::sentence::{Teller, fitting};
 use crate::base::{ClientId, NodeSet, OpId, RequestId, SimDuration};
 use crate::protocol::Refusal;
 use crate::sim::{AttemptEnd, Outcome};
-use crate::view::chronicle::{Attempt, BeatKind, OperationBar, ReplicaBeat, Stamp, TallyOf};
+use crate::view::chronicle::{Attempt, Beat, BeatKind, OperationBar, ReplicaBeat, Stamp, TallyOf};
 use crate::view::describe::{list, rounded, shown};
 
 type Told = Option<(Rank, String)>;
@@ -51,6 +51,18 @@ impl Teller<'_> {
             Outcome::Unknown => (Rank::Outcome, self.unknown(bar, &name, timed_out, when)),
         };
         Some((rank, fitting(&forms)))
+    }
+
+    /// Whether a beat is a commit or an answer that came as it should. That is never news.
+    pub(super) fn is_plain_success(&self, beat: &Beat) -> bool {
+        match &beat.what {
+            BeatKind::Committed { .. } => true,
+            BeatKind::Ended { op, outcome: Outcome::Ok { .. }, .. } => {
+                let decided = self.chronicle.operation(*op).and_then(|bar| self.decided(bar, beat.when));
+                !matches!(decided, Some(BeatKind::Replica(ReplicaBeat::Enough { rival: Some(_), .. })))
+            }
+            _ => false,
+        }
     }
 
     /// The last decision about an operation before its client learned the outcome.

@@ -96,13 +96,17 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The last read, if it was old, and how many of that person's were.
+    /// The latest read that was old and is somebody's last, and how many of that person's were old.
     fn last_old_read(&self) -> Option<(&'a OperationBar, usize)> {
-        let reads = || self.ended().rev().filter(|bar| bar.is_acknowledged() && bar.operation.update.is_read());
-        let old: Vec<_> = reads().filter(|read| is_old(self.playback, read)).collect();
-        let last = *old.first()?;
-        let is_last = reads().find(|read| read.client == last.client)?.op == last.op;
-        is_last.then(|| (last, old.iter().filter(|read| read.client == last.client).count()))
+        let reads = |client: ClientId| {
+            let own = self.ended().rev().filter(move |bar| bar.client == client);
+            own.filter(|bar| bar.is_acknowledged() && bar.operation.update.is_read())
+        };
+        let is_old = |read: &&OperationBar| is_old(self.playback, read);
+        let (_, people) = self.playback.chronicle().cast();
+        let of_each = (0..people.len() as u8).filter_map(|client| reads(ClientId(client)).next());
+        let last = of_each.filter(is_old).max_by_key(|read| read.record)?;
+        Some((last, reads(last.client).filter(is_old).count()))
     }
 
     fn reads_old(&self, read: &OperationBar, count: usize) -> String {
