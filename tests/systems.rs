@@ -10,7 +10,7 @@ use netsplit::lesson::{Asked, Index, KnownSystem, Opens, Placed, Scenario};
 use netsplit::protocol::{Class, Otherwise, WhenCut};
 use netsplit::session::pacelc::place;
 use netsplit::session::under_cut::under_cut;
-use netsplit::view::databases::as_in;
+use netsplit::view::databases::{as_in, named, remedy};
 use netsplit::view::settings::like;
 
 fn root() -> &'static Path {
@@ -42,6 +42,8 @@ fn each_is_found_by_what_people_call_it() {
         ("PG", "postgresql"),
         ("Cassandra", "cassandra"),
         ("cassandra at quorum", "cassandra-quorum"),
+        ("k8s", "etcd"),
+        ("elasticache", "redis"),
         ("zk", "zookeeper"),
         ("Riak KV", "riak"),
     ] {
@@ -83,7 +85,9 @@ fn the_page_has_what_the_files_say() {
         let measured = system.published.measured.as_ref().map(|(class, _)| *class);
         assert_eq!(*class, measured.or(system.published.class), "{}", system.id);
     }
-    let alike = |when_cut, otherwise| as_in(&compiled, Class::new(when_cut, otherwise));
+    let alike = |when_cut, otherwise| as_in(&compiled, Class::new(when_cut, otherwise), None);
+    let own = as_in(&compiled, Class::new(WhenCut::Refuse, Otherwise::Wait), Some("pg"));
+    assert_eq!(own.as_deref(), Some("As in PostgreSQL with one synchronous standby, MongoDB or Kafka"));
     assert_eq!(alike(WhenCut::Refuse, Otherwise::Wait).as_deref(), Some("As in MongoDB, Kafka or etcd"));
     assert_eq!(
         alike(WhenCut::Answer, Otherwise::BeFast).as_deref(),
@@ -117,12 +121,43 @@ fn each_does_to_people_what_its_file_says() {
     for it in &all {
         let met = under_cut(it);
         assert_eq!((met.write, met.read), (it.cut.write, it.cut.read), "{}: {met:?}", it.id);
+        assert_eq!(met.refuses_later, it.cut.refuses_after.is_some(), "{}: {met:?}", it.id);
+        assert!(met.others.is_some(), "{}: Bob is answered while the cable is cut", it.id);
         let scenario = it.cut_in_two();
         assert_eq!(scenario.problems(), [], "{}", it.id);
         if let Some(remedy) = &it.remedy {
             let other = all.iter().find(|other| other.id == remedy.system);
             assert!(other.is_some_and(|other| other.system != it.system), "{} becomes {}", it.id, remedy.system);
         }
+    }
+}
+
+#[test]
+fn each_setting_changes_what_people_meet_and_has_its_measured_price() {
+    let compiled = fs::read(root().join("assets/compiled/systems/systems.json")).expect("the file is there");
+    let all: Vec<Placed> = serde_json::from_slice(&compiled).expect("it holds systems");
+    let of = |word: &str| named(&all, word).expect("it is known");
+    let met = |it: &KnownSystem| (it.cut.write, it.cut.read, it.cut.refuses_after.is_some());
+    for Placed { system: it, .. } in &all {
+        assert!(it.button.is_none() || it.remedy.is_some(), "{} has a button, and no setting that matters", it.id);
+        let Some(there) = &it.remedy else { continue };
+        let other = &of(&there.system).system;
+        let back = other.remedy.as_ref().map(|back| (&back.system, &back.setting, &back.here, &back.there));
+        assert_eq!(back, Some((&it.id, &there.setting, &there.there, &there.here)), "it is the same database");
+        assert_ne!(met(it), met(other), "{}", it.id);
+    }
+    let (fast, safe) = (of("postgresql"), of("postgresql-synchronous"));
+    assert!(remedy(fast, safe).is_some_and(|it| it.costs.contains("a write takes") && !it.saves.contains(" ms")));
+    assert!(remedy(safe, fast).is_some_and(|it| it.saves.contains("a write takes") && !it.costs.contains(" ms")));
+    assert_eq!(remedy(fast, of("redis")), None);
+}
+
+#[test]
+fn two_side_by_side_get_the_cut_of_the_slower_one() {
+    let all = systems();
+    let [redis, zookeeper] = ["redis", "zk"].map(|word| all.iter().find(|it| it.is_called(word)).expect("it is known"));
+    for it in [redis.cut_beside(zookeeper), zookeeper.cut_beside(redis)] {
+        assert_eq!((it.story.event, it.until), (Some(zookeeper.cut.at), zookeeper.cut_in_two().until));
     }
 }
 

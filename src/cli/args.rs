@@ -105,7 +105,7 @@ pub(super) struct RunArguments {
     /// Another seed than the scenario's own
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     pub(super) seed: Option<u32>,
-    /// Run it on this database, such as postgresql; `netsplit systems` names them. The scenario's claims are left out
+    /// Run it on this database, such as postgresql or a .toml file of yours; `netsplit systems` names them. The scenario's claims are left out
     #[arg(long, value_name = "NAME", conflicts_with = "store")]
     pub(super) system: Option<String>,
     /// Of a scenario with several stores, run this one alone
@@ -327,7 +327,7 @@ pub(super) struct PlaceArguments {
     /// A scenario file, or a name that `netsplit list` gives
     #[arg(required_unless_present = "system")]
     pub(super) scenario: Option<PathBuf>,
-    /// Measure this database, such as postgresql: in the scenario's network, or else in one data centre
+    /// Measure this database, such as postgresql or a .toml file of yours: in the scenario's network, or else in one data centre
     #[arg(long, value_name = "NAME")]
     pub(super) system: Option<String>,
     /// Print one JSON object

@@ -6,7 +6,7 @@ use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
 use netsplit::base::SimDuration;
-use netsplit::lesson::{Scenario, Stores};
+use netsplit::lesson::{Scenario, Stores, System};
 use netsplit::protocol::{Class, Otherwise, WhenCut};
 use netsplit::session::pacelc::{Anomaly, Place, PlaceError, place};
 
@@ -35,13 +35,25 @@ struct Placed<'s> {
     anomaly: Option<&'static str>,
     conflicts_when_cut: u32,
     lost_when_cut: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    at_first: Option<AtFirst>,
+}
+
+/// The class of a primary for as long as it waits for its backups, if it has another once it gives up.
+#[derive(Serialize)]
+struct AtFirst {
+    class: Class,
+    for_ms: f64,
 }
 
 pub(super) fn run(arguments: &PlaceArguments) -> Result<bool, Failure> {
     let system = arguments.system.as_deref();
     let scenario = match (&arguments.scenario, system) {
         (Some(scenario), _) => systems::on(load::scenario(scenario)?, system)?,
-        (None, Some(word)) => systems::named(word)?.scenario(),
+        (None, Some(word)) => match systems::named(word)? {
+            known if known.nodes == 1 => return without_class(&known.id, arguments.json),
+            known => known.scenario(),
+        },
         (None, None) => unreachable!("one of them is required"),
     };
     let mut names = scenario.stores.iter().flat_map(Stores::names).map(str::to_owned);
@@ -80,7 +92,32 @@ fn placed<'s>(id: &'s str, scenario: &Scenario, store: Option<String>) -> Result
         anomaly: it.anomaly.map(Anomaly::sentence),
         conflicts_when_cut: it.conflicts_when_cut,
         lost_when_cut: it.lost_when_cut,
+        at_first: while_waiting(scenario)?.filter(|first| first.class != it.class),
     })
+}
+
+/// Measures a semi-synchronous primary as if it never gave up.
+fn while_waiting(scenario: &Scenario) -> Result<Option<AtFirst>, Failure> {
+    let mut patient = scenario.clone();
+    let System::Backup(config) = &mut patient.system else { return Ok(None) };
+    let Some(timeout) = config.semi_sync_timeout.take() else { return Ok(None) };
+    match measured(&patient) {
+        // Its backups are so slow that it answers nobody without giving up.
+        Err(Failure::Input(_)) => Ok(None),
+        found => Ok(Some(AtFirst { class: found?.class, for_ms: ms(timeout) })),
+    }
+}
+
+/// That a database of one server has no class is the answer, and no mistake of whoever asks.
+fn without_class(id: &str, is_json: bool) -> Result<bool, Failure> {
+    let (mut out, why) = (output::stdout(), PlaceError::OneNode.to_string());
+    if is_json {
+        writeln!(out, "{}", serde_json::json!({ "scenario": id, "class": null, "no_class": why }))?;
+    } else {
+        writeln!(out, "{id}: no class\n  {why}")?;
+    }
+    out.flush()?;
+    Ok(true)
 }
 
 pub(super) fn ms(length: SimDuration) -> f64 {
@@ -105,6 +142,9 @@ fn write(out: &mut impl Write, it: &Placed<'_>) -> std::io::Result<()> {
     writeln!(out, "{}{store}: {}", it.scenario, it.class)?;
     if !it.rules_switched_off.is_empty() {
         writeln!(out, "  RULES SWITCHED OFF: {}", it.rules_switched_off.join(", "))?;
+    }
+    if let Some(AtFirst { class, for_ms }) = it.at_first {
+        writeln!(out, "  at first   {class}: a write waits {for_ms} ms for its copies, and then goes on without them")?;
     }
     let verb = match it.class.when_cut {
         WhenCut::Refuse => "refuses",

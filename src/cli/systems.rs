@@ -35,6 +35,8 @@ struct Entry<'s> {
     /// Alice is cut off with the server that leads: what comes of her write, and what a read tells her.
     write_when_cut_off: &'static str,
     read_when_cut_off: &'static str,
+    /// Whether her writes are confirmed at first, and refused later.
+    refuses_later: bool,
     /// How long a write took on the other side; none if it got no answer until the network was mended.
     others_wait_ms: Option<f64>,
     why: &'s str,
@@ -99,6 +101,7 @@ fn entry(it: &KnownSystem) -> Result<Entry<'_>, Failure> {
         read_ms: place.as_ref().map(|place| place::ms(place.read)),
         write_when_cut_off: met.write.word(),
         read_when_cut_off: met.read.word(),
+        refuses_later: met.refuses_later,
         others_wait_ms: met.others.map(place::ms),
         why: &it.cut.why,
         remedy: it.remedy.as_ref(),
@@ -117,8 +120,11 @@ fn read(id: &str) -> Result<KnownSystem, Failure> {
     known::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
-/// The known system that people mean by a word.
+/// The known system that people mean by a word, or the one in a file of their own.
 pub(super) fn named(word: &str) -> Result<KnownSystem, Failure> {
+    if is_file(word) {
+        return read(word);
+    }
     let all = all()?;
     if let Some(it) = all.iter().find(|it| it.is_called(word)) {
         return Ok(it.clone());
@@ -129,6 +135,11 @@ pub(super) fn named(word: &str) -> Result<KnownSystem, Failure> {
         None => "`netsplit systems` names those that there are".to_owned(),
     };
     Err(Failure::Input(format!("error: there is no system `{word}`\n  = {hint}")))
+}
+
+/// Whether `--system` names a file. Names may have dots too: "MongoDB before 5.0".
+pub(super) fn is_file(word: &str) -> bool {
+    Path::new(word).extension().is_some_and(|extension| extension.eq_ignore_ascii_case(SYSTEMS.extension))
 }
 
 /// A scenario on a known system, or as it is.

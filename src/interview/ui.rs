@@ -18,6 +18,7 @@ use crate::session::Session;
 use crate::ui::catalogue;
 use crate::ui::fetch::packed;
 use crate::ui::lab::{Lab, use_lab};
+use crate::ui::query::Query;
 use crate::ui::rest::Rest;
 use crate::view::lessons::ui::{blocks, line, show_news, show_top};
 use leptos::html::H1;
@@ -124,7 +125,8 @@ impl Talk {
             None => (String::new(), "Interview".to_owned()),
         };
         document().set_title(&format!("{title} – Netsplit"));
-        let address = format!("?page=interview{name}");
+        let own = Query::read().system.map(|word| format!("&system={}", js_sys::encode_uri_component(&word)));
+        let address = format!("?page=interview{name}{}", own.unwrap_or_default());
         if let Ok(history) = window().history() {
             let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
         }

@@ -12,15 +12,17 @@ use crate::sim::Outcome;
 pub struct Met {
     /// What came of the last write that Alice was told ok for, or of the last one.
     pub write: Fate,
+    /// Whether she was told ok at first, and is refused shortly before the cable is mended.
+    pub refuses_later: bool,
     pub read: Heard,
     /// How long Bob's write took; `None` if he got no answer while the cable was cut.
     pub others: Option<SimDuration>,
 }
 
-/// Cuts a known system in two, once with Bob's write and once without it.
+/// Cuts a known system in two, with Bob's write, without it, and with a late write of Alice.
 #[must_use]
 pub fn under_cut(known: &KnownSystem) -> Met {
-    let (both, alone) = (Run::of(known, true), Run::of(known, false));
+    let (both, alone) = (Run::of(known, true, Update::Read), Run::of(known, false, Update::Read));
     let (alice, bob) = (ClientId(0), ClientId(1));
     let confirmed = both.writes(alice).filter(|it| it.is_ok()).filter_map(written).last();
     let write = match (confirmed, both.writes(alice).last().and_then(|it| it.end.as_ref())) {
@@ -45,7 +47,9 @@ pub fn under_cut(known: &KnownSystem) -> Met {
     let mended = known.cut.at + known.cut.lasts;
     let answered = theirs.filter(|it| it.is_ok()).and_then(|it| Some((it.invoked_at, it.end.as_ref()?.0)));
     let others = answered.filter(|(_, end)| *end < mended).map(|(asked, end)| end.since(asked));
-    Met { write, read, others }
+    let late = Run::of(known, true, Update::Write(Value::Int(0)));
+    let is_refused = matches!(late.writes(alice).last().and_then(|it| it.end.as_ref()), Some((_, Outcome::Failed(_))));
+    Met { write, refuses_later: confirmed.is_some() && is_refused, read, others }
 }
 
 struct Run {
@@ -55,8 +59,8 @@ struct Run {
 }
 
 impl Run {
-    fn of(known: &KnownSystem, with_bob: bool) -> Self {
-        let scenario = known.cut_with(with_bob, true);
+    fn of(known: &KnownSystem, with_bob: bool, late: Update) -> Self {
+        let scenario = known.cut_with(with_bob, Some(late));
         let cluster: Cluster = run_scenario(&scenario, scenario.seed, scenario.until, |_| true).cluster;
         let key = &scenario.world.data[0].0;
         let left = cluster.values(NodeId(known.nodes), key).unwrap_or_default();

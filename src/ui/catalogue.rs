@@ -2,7 +2,7 @@
 
 use super::fetch::{self, FetchError};
 pub(crate) use crate::lesson::Entry;
-use crate::lesson::{INDEX_FORMAT, Index, KnownSystem, Placed, Scenario, packed};
+use crate::lesson::{INDEX_FORMAT, Index, Placed, Scenario, packed};
 use crate::view::databases::named;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub(crate) async fn systems() -> Result<Vec<Placed>, FetchError> {
 ///
 /// # Errors
 /// Why it cannot be shown, in words.
-pub(crate) async fn system(word: &str) -> Result<KnownSystem, String> {
+pub(crate) async fn system(word: &str) -> Result<Placed, String> {
     let all = systems().await.map_err(|error| error.to_string())?;
     named(&all, word).cloned().ok_or_else(|| format!("There is no database “{word}” here yet"))
 }

@@ -4,8 +4,9 @@
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
 
-use crate::lesson::{Fate, KnownSystem, Placed, Scenario};
+use crate::lesson::{Fate, KnownSystem, Placed, Remedy, Scenario};
 use crate::protocol::Class;
+use crate::view::describe::length;
 use crate::view::settings::like;
 
 /// Those that are meant by some words, or all of them if there are none. Who loses most under a cut comes first.
@@ -34,11 +35,17 @@ fn harm(write: Fate) -> u8 {
     }
 }
 
-/// Those that make the same choice when a cut comes, and otherwise: "As in etcd, Kafka or MongoDB". The best known first, three at most.
+/// Those that make the same choice when a cut comes, and otherwise: "As in etcd, Kafka or MongoDB". Three at most: that which
+/// its reader has named, then the best known.
 #[must_use]
-pub fn as_in(all: &[Placed], class: Class) -> Option<String> {
+pub fn as_in(all: &[Placed], class: Class, own: Option<&str>) -> Option<String> {
+    let own = own.and_then(|word| named(all, word)).map(|it| &it.system);
+    // With the other value of its setting, it is still their database.
+    let is_own = |it: &KnownSystem| {
+        own.is_some_and(|own| own.id == it.id || own.remedy.as_ref().is_some_and(|remedy| remedy.system == it.id))
+    };
     let mut alike: Vec<&KnownSystem> = all.iter().filter(|it| it.class == Some(class)).map(|it| &it.system).collect();
-    crate::base::sort_by_key(&mut alike, |it| (it.button.unwrap_or(u8::MAX), it.name.clone()));
+    crate::base::sort_by_key(&mut alike, |it| (!is_own(it), it.button.unwrap_or(u8::MAX), it.name.clone()));
     let names: Vec<&str> = alike.into_iter().take(3).map(|it| it.name.as_str()).collect();
     let (last, others) = names.split_last()?;
     Some(if others.is_empty() { format!("As in {last}") } else { format!("As in {} or {last}", others.join(", ")) })
@@ -46,8 +53,23 @@ pub fn as_in(all: &[Placed], class: Class) -> Option<String> {
 
 /// The known system that people mean by a word.
 #[must_use]
-pub fn named<'p>(all: &'p [Placed], word: &str) -> Option<&'p KnownSystem> {
-    all.iter().map(|it| &it.system).find(|it| it.is_called(word))
+pub fn named<'p>(all: &'p [Placed], word: &str) -> Option<&'p Placed> {
+    all.iter().find(|it| it.system.is_called(word))
+}
+
+/// The setting that makes one database the other, if there is one. What it does to the measured times is among what it saves or costs.
+#[must_use]
+pub fn remedy(from: &Placed, to: &Placed) -> Option<Remedy> {
+    let mut remedy = from.system.remedy.clone().filter(|remedy| remedy.system == to.system.id)?;
+    let times = [("write", from.write, to.write), ("read", from.read, to.read)];
+    // Within a tenth, two medians differ by chance.
+    if let Some((what, before, after)) =
+        times.into_iter().find(|(_, before, after)| before.0.abs_diff(after.0) > before.0 / 10)
+    {
+        let said = if after > before { &mut remedy.costs } else { &mut remedy.saves };
+        *said += &format!(" Without a cut, a {what} takes {} here, not {}.", length(after), length(before));
+    }
+    Some(remedy)
 }
 
 /// A scenario on a known system: the same servers, people and faults.

@@ -1,6 +1,6 @@
 //! Databases that people know, by the names that they type.
 
-use super::{err, out, run};
+use super::{err, folder, json, out, run};
 
 #[test]
 fn a_scenario_runs_on_a_database_by_any_of_its_names() {
@@ -25,10 +25,35 @@ fn a_database_that_is_not_there_is_an_error_with_the_nearest_name() {
         (&["run", "minority-cut", "--system", "postgress"][..], "did you mean `postgres`?"),
         (&["place", "--system", "7"], "`netsplit systems` names those that there are"),
         (&["run", "cart-and-ledger", "--system", "pg"], "cart-and-ledger has several stores"),
+        (&["swarm", "--system", "nowhere.toml"], "cannot read nowhere.toml"),
         (&["place"], "<SCENARIO>"),
     ] {
         let done = run(arguments);
         assert_eq!(done.status.code(), Some(2), "{arguments:?}");
         assert!(err(&done).contains(says), "{arguments:?}: {}", err(&done));
     }
+}
+
+#[test]
+fn a_single_server_has_no_class_and_a_primary_that_gives_up_has_two() {
+    let single = json(&["place", "--system", "sqlite", "--json"]);
+    assert!(
+        single["class"].is_null() && single["no_class"].as_str().is_some_and(|why| why.contains("no copies")),
+        "{single}"
+    );
+    let mysql = json(&["place", "--system", "mysql", "--json"]);
+    assert_eq!((mysql["class"].as_str(), mysql["at_first"]["class"].as_str()), (Some("PA/EC"), Some("PC/EC")));
+    assert_eq!(mysql["at_first"]["for_ms"], 1_500.0);
+    assert!(json(&["place", "--system", "redis", "--json"]).get("at_first").is_none());
+}
+
+#[test]
+fn a_database_of_ones_own_is_a_file() {
+    let file = folder("own-database").join("Our Redis.TOML");
+    let ours = include_str!("../../assets/systems/redis.toml").replace("reads = \"any_copy\"", "reads = \"primary\"");
+    std::fs::write(&file, format!("\u{feff}{}", ours.replace('\n', "\r\n"))).expect("a file can be written");
+    let file = file.to_str().expect("the path is text");
+    assert_eq!(json(&["place", "--system", file, "--json"])["class"], "PA/EC");
+    let swarm = run(&["swarm", "--system", file, "--seeds", "3"]);
+    assert!(swarm.status.success(), "{}{}", out(&swarm), err(&swarm));
 }

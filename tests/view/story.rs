@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use netsplit::base::SimTime;
-use netsplit::lesson::{Index, Opens, Scenario};
+use netsplit::lesson::{Index, Opens, Placed, Scenario};
 use netsplit::session::Session;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
@@ -15,9 +15,13 @@ use super::runs::scenario;
 
 const FRAME: u64 = 1_000_000 / 60;
 
+fn compiled<T: serde::de::DeserializeOwned>(name: &str) -> T {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/compiled").join(name);
+    serde_json::from_slice(&fs::read(file).expect("the file is there")).expect("it can be read")
+}
+
 fn chosen() -> Vec<Scenario> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/compiled/index.json");
-    let index: Index = serde_json::from_slice(&fs::read(file).expect("the index is there")).expect("it is an index");
+    let index: Index = compiled("index.json");
     index.gallery.iter().flat_map(|group| &group.cards).map(|card| scenario(&card.scenario)).collect()
 }
 
@@ -95,6 +99,28 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         assert_eq!(end.choices.len(), 2, "{id} has two ways on");
         println!("{id}: {event:.1} s, {all:.1} s");
     }
+}
+
+/// How many seconds a story takes on the screen, without the time that its reader thinks about the bet.
+fn length(scenario: &Scenario) -> f64 {
+    let (mut playback, course) = opened(scenario);
+    let run = std::slice::from_mut(&mut playback);
+    let before = course.bet.map_or(0.0, |bet| play(run, bet));
+    run[0].tell(course.parts(), course.rests(true));
+    before + play(run, course.end)
+}
+
+#[test]
+fn each_database_is_told_in_15_s_and_each_question_answered_in_30_s() {
+    let (systems, index): (Vec<Placed>, Index) = (compiled("systems/systems.json"), compiled("index.json"));
+    let asked = index.questions.iter().filter_map(|it| match &it.open {
+        Opens::Scenario(id) => Some((scenario(id), 30.0)),
+        _ => None,
+    });
+    let all = systems.iter().map(|it| (it.system.cut_in_two(), 15.0)).chain(asked);
+    let slow: Vec<_> =
+        all.map(|(it, most)| (length(&it), most, it.id)).filter(|(takes, most, _)| takes > most).collect();
+    assert_eq!(slow, []);
 }
 
 #[test]

@@ -48,7 +48,7 @@ pub(crate) struct SwarmArguments {
     #[arg(long = "break", value_name = "RULE")]
     pub(crate) breaks: Vec<String>,
     /// What to test: `raft`, `leaderless` or `backup` with settings that each seed draws, or a database that `netsplit systems`
-    /// names, with its own
+    /// names or a .toml file of yours describes, with its own
     #[arg(long, value_name = "SYSTEM", default_value = "raft", conflicts_with = "replay")]
     pub(crate) system: String,
     /// The same as --system leaderless

@@ -14,7 +14,7 @@ const ALIKE: f64 = 0.8;
 #[derive(Clone, Debug)]
 pub(super) struct Tested {
     system: System,
-    /// The id of the database.
+    /// The id of the database, or its file.
     known: Option<String>,
 }
 
@@ -26,7 +26,7 @@ impl Tested {
             Some(protocol) => (protocol, None),
             None => {
                 let known = systems::named(name)?;
-                (known.system, Some(known.id))
+                (known.system, Some(if systems::is_file(name) { format!("\"{name}\"") } else { known.id }))
             }
         };
         for rule in &arguments.breaks {

@@ -5,6 +5,7 @@ use crate::interview::{Operation, Question};
 use crate::protocol::leaderless::Conflicts;
 use crate::protocol::leaderless::settings::CONFLICTS;
 use crate::protocol::{Class, Otherwise, WhenCut};
+use crate::ui::query::Query;
 use crate::view::databases::as_in;
 use crate::view::settings::ui::classes::Half;
 use leptos::prelude::*;
@@ -61,7 +62,7 @@ fn OneOperation(at: usize, operation: Operation) -> impl IntoView {
     });
     let alike = move || {
         let Choice { when_cut, otherwise, .. } = choice.get();
-        as_in(&talk.known.read(), Class::new(when_cut?, otherwise?))
+        as_in(&talk.known.read(), Class::new(when_cut?, otherwise?), Query::read().system.as_deref())
     };
     view! {
         <fieldset class="asked">

@@ -133,6 +133,8 @@ const CUT: Table<UnderCut> = Table {
         let doc = "How long it then takes until all servers have the same.";
         let settles = form.or("settles", Length::ANY, doc, SimDuration::from_secs(2));
         let write = form.required("write", FATE, "What comes of Alice's write.");
+        let doc = "Where she is told ok at first and refused later: after how long, with the times of the real one.";
+        let refuses_after = form.optional("refuses_after", NAME, doc);
         let read = form.required("read", HEARD, "What a read tells her once Bob has written.");
         let doc = "How long Bob waits until he is answered again, with the times of the real one. If left out, he does not wait.";
         let others = form.optional("others", NAME, doc);
@@ -145,6 +147,7 @@ const CUT: Table<UnderCut> = Table {
             read: read?,
             others: others.unwrap_or_default(),
             why: why?,
+            refuses_after,
         })
     },
 };

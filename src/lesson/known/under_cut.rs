@@ -26,6 +26,9 @@ pub struct UnderCut {
     pub others: String,
     /// Why it ends so, in a sentence.
     pub why: String,
+    /// Where Alice is told ok at first and refused later: after how long, with the times of the real one.
+    #[serde(default)]
+    pub refuses_after: Option<String>,
 }
 
 words! {
@@ -82,21 +85,37 @@ const ALICE_WRITES: [(i64, SimDuration); 3] =
 /// The same for Bob.
 const BOB_WRITES: (i64, SimDuration) = (10, SimDuration::from_millis(2_400));
 
+/// When he reads the price that he replaces, if he need not wait for a leader.
+const BOB_READS: SimDuration = SimDuration::from_millis(2_200);
+
 /// When the run asks what will come of it.
 const ASKED: SimDuration = SimDuration::from_millis(200);
-/// Before the cable is mended: when Alice reads.
-const READS: SimDuration = SimDuration::from_millis(2_500);
+/// Before the cable is mended: when Alice asks once more.
+const LATE: SimDuration = SimDuration::from_millis(2_500);
 
 impl KnownSystem {
     /// The run that shows it.
     #[must_use]
     pub fn cut_in_two(&self) -> Scenario {
-        self.cut_with(true, false)
+        self.cut_with(true, None)
     }
 
-    /// The same with or without Bob's write, and with a read by Alice before the cable is mended.
+    /// The same, to stand beside another database: both get a cut that is late and long enough for the slower one. Where the two
+    /// differ in reads alone, Alice reads, too.
     #[must_use]
-    pub fn cut_with(&self, bob_writes: bool, alice_reads: bool) -> Scenario {
+    pub fn cut_beside(&self, other: &Self) -> Scenario {
+        let differ_in_reads = self.cut.write == other.cut.write && self.cut.read != other.cut.read;
+        // Who sees two already is not led to two.
+        let mut it = Self { remedy: None, ..self.clone() };
+        it.cut.at = it.cut.at.max(other.cut.at);
+        it.cut.lasts = it.cut.lasts.max(other.cut.lasts);
+        it.cut.settles = it.cut.settles.max(other.cut.settles);
+        it.cut_with(true, differ_in_reads.then_some(Update::Read))
+    }
+
+    /// The same with or without Bob's write, and with one more request of Alice before the cable is mended.
+    #[must_use]
+    pub fn cut_with(&self, bob_writes: bool, late: Option<Update>) -> Scenario {
         let UnderCut { at, lasts, settles, why, .. } = &self.cut;
         let (at, mended) = (*at, *at + *lasts);
         let settled = mended + *settles;
@@ -119,7 +138,9 @@ impl KnownSystem {
         }
         schedule.extend([(at, Command::Partition { groups }), (mended, Command::HealAll)]);
         schedule.extend(ALICE_WRITES.map(|(price, after)| (at + after, ask(ALICE, write(price)))));
-        schedule.extend(alice_reads.then(|| (SimTime(mended.0 - READS.0), ask(ALICE, Update::Read))));
+        schedule.extend(late.map(|update| (SimTime(mended.0 - LATE.0), ask(ALICE, update))));
+        // He never sees her prices. Without this, their loss would look like any later write.
+        schedule.extend((!self.system.has_leaders()).then(|| (at + BOB_READS, ask(BOB, Update::Read))));
         schedule.extend(bob_writes.then(|| (at + BOB_WRITES.1, ask(BOB, write(BOB_WRITES.0)))));
         crate::base::sort_by_key(&mut schedule, |(time, _)| *time);
         let mut scenario = self.scenario();

@@ -134,14 +134,14 @@ async fn load(lab: Lab, query: &Query, linked: Linked) -> Result<Loaded, String>
 
 /// Shows another database beside the one that runs, under the same cut.
 async fn show_beside(lab: Lab, scenario: &Scenario, word: &str, from: SimTime) -> Result<(), String> {
-    let (own, mut other) = (catalogue::system(&scenario.id).await?, catalogue::system(word).await?);
-    (other.cut.at, other.cut.lasts, other.cut.settles) = (own.cut.at, own.cut.lasts, own.cut.settles);
-    let beside = other.cut_in_two();
+    let (own, other) = (catalogue::system(&scenario.id).await?, catalogue::system(word).await?);
+    let remedy = databases::remedy(&own, &other);
+    let (own, other) = (own.system, other.system);
+    let beside = other.cut_beside(&own);
     let mut session = Session::new(&beside, beside.seed).map_err(|error| error.to_string())?;
     run_to(&mut session, from).await;
     let twin = lab.beside();
     twin.load(session, ScenarioRef::Inline(Box::new(beside)));
-    let remedy = own.remedy.filter(|remedy| remedy.system == other.id);
     let value = |of: fn(&Remedy) -> &String| remedy.as_ref().map(|it| format!("{} = {}", it.setting, of(it)));
     let labels = (value(|it| &it.here).unwrap_or(own.name), value(|it| &it.there).unwrap_or(other.name));
     let remedy = remedy.map(Arc::new);
@@ -216,12 +216,11 @@ async fn scenario_of(query: &Query) -> Result<(Rc<Scenario>, ScenarioRef), Strin
     }
     let scenario = async |id: &str| catalogue::scenario(id).await.map_err(|error| error.to_string());
     if let Some(word) = &query.system {
-        let mut known = catalogue::system(word).await?;
-        // Who sees two already is not led to two.
-        known.remedy = known.remedy.filter(|_| query.beside.is_none());
-        let it = match &query.scenario {
-            Some(id) => databases::on(&known, &*scenario(id).await?),
-            None => known.cut_in_two(),
+        let known = catalogue::system(word).await?.system;
+        let it = match (&query.scenario, &query.beside) {
+            (Some(id), _) => databases::on(&known, &*scenario(id).await?),
+            (None, Some(other)) => known.cut_beside(&catalogue::system(other).await?.system),
+            (None, None) => known.cut_in_two(),
         };
         return Ok((Rc::new(it.clone()), ScenarioRef::Inline(Box::new(it))));
     }

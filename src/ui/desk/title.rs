@@ -97,7 +97,7 @@ fn Others() -> impl IntoView {
 }
 
 /// Runs the same again with the settings of a known system.
-fn take(lab: Lab, known: &KnownSystem) {
+pub(crate) fn take(lab: Lab, known: &KnownSystem) {
     let prepared = lab.read(|playback| {
         let session = playback.session();
         rerun(session, like(session.scenario(), &known.system))

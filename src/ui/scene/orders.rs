@@ -151,13 +151,13 @@ fn set(scene: Scene, letter: &Letter) -> Done {
     Ok(JsValue::TRUE)
 }
 
-/// Opens another lesson, scenario or run in this frame, with the same settings.
+/// Opens another lesson, scenario, database or run in this frame, with the same settings.
 fn load(letter: &Letter) -> Done {
     let state = letter.text("state").map(|state| format!("#{}", state.trim_start_matches('#')));
     let named = |name| letter.text(name).map(|id| (name, id));
-    let run: Vec<_> = ["lesson", "scenario"].into_iter().filter_map(named).collect();
+    let run: Vec<_> = ["lesson", "scenario", "system"].into_iter().filter_map(named).collect();
     if run.is_empty() && state.is_none() {
-        return refused("Name a “lesson”, a “scenario” or a “state” to load");
+        return refused("Name a “lesson”, a “scenario”, a “system” or a “state” to load");
     }
     links::open_inside(&run, &state.unwrap_or_default());
     Ok(JsValue::TRUE)

@@ -101,9 +101,9 @@ pub(crate) const OF_SCENES: [&str; 18] = [
 ];
 
 /// The others that an address may have. The last four wait until the page has what they set.
-const OTHERS: [&str; 15] = [
-    "page", "lesson", "step", "option", "scenario", "seed", "start", "run", "theme", "src", "keys", "lang", "locale",
-    "sound", "store",
+const OTHERS: [&str; 17] = [
+    "page", "lesson", "step", "option", "scenario", "system", "beside", "seed", "start", "run", "theme", "src", "keys",
+    "lang", "locale", "sound", "store",
 ];
 
 /// The meaning of a yes or no, as people write it; a name without a value is a yes.

@@ -263,7 +263,7 @@ fn outcome_of(lab: Lab, remedy: &Remedy) -> impl IntoView + use<> {
     view! {
         <div class="parting remedy" class:over=is_over>
             {item(there, &remedy.saves)} {item("The price:".to_owned(), &remedy.costs)}
-            {remedy.leaves.as_ref().map(|leaves| item("Still lost:".to_owned(), leaves))}
+            {remedy.leaves.as_ref().map(|leaves| item("But:".to_owned(), leaves))}
         </div>
     }
 }

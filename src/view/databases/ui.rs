@@ -154,7 +154,7 @@ fn row(it: &Placed) -> impl IntoView + use<> {
     view! {
         <tr>
             <th scope="row"><a href=format!("?system={id}")>{name}</a></th>
-            <td class=tone>{cut.write.word()}</td>
+            <td class=tone>{cut.write.word()} {cut.refuses_after.map(|time| view! { " " <small>"refused after " {time}</small> })}</td>
             <td>{cut.read.word()}</td>
             <td>{others}</td>
         </tr>

@@ -9,6 +9,7 @@ mod flow;
 mod foot;
 mod kept;
 mod linked;
+mod own_database;
 mod pair;
 mod panel;
 mod predictions;

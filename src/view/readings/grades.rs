@@ -8,7 +8,8 @@ use super::verdicts::{Consistency, Offender, Word, setup};
 use super::window::Window;
 use super::{Seen, told};
 use crate::check::{
-    CausalLevel, LiveRegisters, Observed, Setup, Undecided, Verdict, causality, convergence, counter_bounds, set_full,
+    CausalLevel, LiveRegisters, Observed, Setup, Undecided, Verdict, causality, convergence, counter_bounds,
+    sequential, set_full,
 };
 use crate::protocol::Update;
 use crate::view::chronicle::OperationBar;
@@ -16,6 +17,8 @@ use crate::view::describe::rounded;
 
 /// The most steps that a check may take.
 const STEPS: u64 = 200_000;
+/// The longest history that is checked for sequential consistency. That search takes all keys at once, and is too slow for a frame beyond.
+const FEW: usize = 30;
 /// The sentence for a history whose latest operations depend on too many earlier ones.
 const TOO_MANY: &str = "The latest operations depend on too many earlier ones to check them all.";
 
@@ -97,6 +100,7 @@ fn all(seen: &Seen<'_>, window: &Window<'_>) -> Vec<Grade> {
     let look = Look { seen, window, setup };
     let mut out = Vec::new();
     if has(seen, is_of_register) {
+        out.extend((seen.operations().len() <= FEW).then(|| look.sequential()));
         out.push(look.causal());
     }
     if has(seen, |update| matches!(update, Update::Include(_) | Update::Exclude(_))) {
@@ -136,6 +140,12 @@ impl Look<'_> {
             .filter(|_| self.window.is_whole)
             .and_then(|violation| self.offender(violation.operation));
         Grade { name, is_good, sentence, offender }
+    }
+
+    fn sequential(&self) -> Grade {
+        let verdict = sequential(&self.window.history, &self.setup).plain();
+        let good = "One order explains every answer and keeps each person's own, whatever the clock says.";
+        self.grade("Sequential", &verdict, good, "No order that keeps each person's own explains this answer.")
     }
 
     fn causal(&self) -> Grade {

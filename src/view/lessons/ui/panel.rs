@@ -3,6 +3,7 @@
 use super::course::{Course, Phase, use_course};
 use super::foot::Foot;
 use super::linked::Linked;
+use super::own_database::OwnDatabase;
 use super::predictions::Recall;
 use super::prose::{line, sources, step_text};
 use super::steps::controls;
@@ -26,6 +27,7 @@ pub(crate) fn LessonPanel(lesson: Arc<Lesson>, step: usize, linked: Linked) -> i
     document().set_title(&format!("{} – Netsplit", lesson.title));
     let course = Course::new(lab, lesson, step);
     provide_context(course);
+    provide_context(OwnDatabase::fetch(lab));
     if let Some(scene) = use_scene() {
         scene.follow(course);
     }
@@ -190,18 +192,20 @@ fn Walking() -> impl IntoView {
 #[component]
 fn Aside(is_explore: bool) -> impl IntoView {
     let course = use_course();
+    let own = expect_context::<OwnDatabase>();
     move || {
         if course.roams.get() {
             return view! { <p class="card" role="status">"You are on your own now, with all tools. The lesson waits for you."</p> }
                 .into_any();
         }
         if is_explore {
-            return ().into_any();
+            return own.button(course).into_any();
         }
         view! {
             <p class="asides">
                 <button type="button" class="link" id="again" on:click=move |_| course.again()>"Restart this step"</button>
                 <button type="button" class="link" id="roam" on:click=move |_| course.roam()>"Explore from here"</button>
+                {move || own.button(course)}
             </p>
         }
         .into_any()
