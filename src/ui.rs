@@ -3,42 +3,43 @@
 //! The run lives outside the reactive graph: `lab` holds it, advances it on each animation frame and publishes what is visible as
 //! signals. Components read these signals and send commands. What they show of a protocol comes from `view`.
 
+pub(crate) mod animation_loop;
 pub(crate) mod app;
 pub(crate) mod canvas;
+pub(crate) mod canvas_colours;
 pub(crate) mod catalogue;
+pub(crate) mod context_menu;
+pub(crate) mod deferred;
 pub(crate) mod desk;
 pub(crate) mod details;
 pub(crate) mod dialogs;
-pub(crate) mod elsewhere;
-pub(crate) mod failure;
+pub(crate) mod embed;
+pub(crate) mod export_picture;
 pub(crate) mod fetch;
-pub(crate) mod frame;
 pub(crate) mod glossary;
 pub(crate) mod header;
 pub(crate) mod icon;
 pub(crate) mod interventions;
 pub(crate) mod lab;
-pub(crate) mod letters;
-pub(crate) mod menu;
-pub(crate) mod palette;
+pub(crate) mod misclick_guard;
+pub(crate) mod new_window;
+pub(crate) mod panic_screen;
 pub(crate) mod popover;
 pub(crate) mod prefs;
-pub(crate) mod pulse;
-pub(crate) mod query;
-pub(crate) mod rest;
-pub(crate) mod ruler;
 pub(crate) mod runs;
-pub(crate) mod scene;
-pub(crate) mod still;
+pub(crate) mod side_by_side;
+pub(crate) mod text_size;
+pub(crate) mod text_width;
+pub(crate) mod time_labels;
+pub(crate) mod time_slice;
 pub(crate) mod tools;
-pub(crate) mod whole;
-pub(crate) mod words;
+pub(crate) mod url_parameters;
 
 use leptos::prelude::*;
 
 /// Mounts the page. From here on, a panic is also shown on the page.
 pub fn mount() {
-    failure::install_panic_hook();
+    panic_screen::install_panic_hook();
     mount_to_body(app::App);
-    failure::remove_boot_message();
+    panic_screen::remove_boot_message();
 }

@@ -11,7 +11,7 @@ mod read;
 mod remedies;
 mod report;
 mod start;
-mod words;
+mod verdict_sentences;
 
 use std::io::Write;
 

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use netsplit::lesson::{Scenario, format};
 
+use crate::encoding::{Damaged, utf8};
 use crate::library::{LESSONS, Library, SCENARIOS};
-use crate::text::{Damaged, utf8};
 use crate::{Failure, saved};
 
 /// No more than this is read of a file: no compiled scenario is larger.

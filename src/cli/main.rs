@@ -4,6 +4,7 @@
 mod args;
 mod check;
 mod compile;
+mod encoding;
 mod folder;
 mod gallery;
 mod hashes;
@@ -21,7 +22,6 @@ mod saved;
 mod summary;
 mod swarm;
 mod systems;
-mod text;
 
 use clap::Parser;
 use std::io;

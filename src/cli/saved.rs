@@ -7,7 +7,7 @@ use netsplit::lesson::{Scenario, format};
 use netsplit::session::link::{self, LinkError};
 use netsplit::session::{RecordError, Replay, RunRecord, ScenarioRef};
 use netsplit::sim::Command;
-use netsplit::view::corrected::goes_otherwise;
+use netsplit::view::changed_run_notice::goes_otherwise;
 
 use crate::library::SCENARIOS;
 use crate::{Failure, interrupt, load};

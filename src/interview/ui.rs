@@ -2,13 +2,13 @@
 //! stage and for the counts.
 
 mod choose;
-mod clock;
+mod countdown;
 mod flow;
 mod grade;
-mod keep;
 mod list;
 mod run;
 mod stored;
+mod take_away;
 
 use super::{Counts, QUESTION_FORMAT, Question, Questions, RUBRIC, Turn};
 use crate::base::SimTime;
@@ -18,8 +18,8 @@ use crate::session::Session;
 use crate::ui::catalogue;
 use crate::ui::fetch::packed;
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::query::Query;
-use crate::ui::rest::Rest;
+use crate::ui::misclick_guard::Rest;
+use crate::ui::url_parameters::Query;
 use crate::view::lessons::ui::{blocks, line, show_news, show_top};
 use leptos::html::H1;
 use leptos::prelude::*;
@@ -200,7 +200,7 @@ pub(crate) fn InterviewPanel(questions: Arc<Vec<Question>>, first: Option<usize>
     spawn_local(async move {
         talk.known.try_set(catalogue::systems().await.unwrap_or_default());
     });
-    provide_context(clock::Drill::new());
+    provide_context(countdown::Drill::new());
     talk.open(first);
     Effect::new(move |_| talk.look(lab.clock.get()));
     Effect::new(move |_| {
@@ -221,7 +221,7 @@ pub(crate) fn InterviewPanel(questions: Arc<Vec<Question>>, first: Option<usize>
 #[component]
 fn Asked(at: usize) -> impl IntoView {
     let talk = use_talk();
-    expect_context::<clock::Drill>().begin_again();
+    expect_context::<countdown::Drill>().begin_again();
     let question = talk.question(at);
     let title = question.title.clone();
     let question = StoredValue::new(question);
@@ -241,7 +241,7 @@ fn Asked(at: usize) -> impl IntoView {
                     Part::Run => view! { <run::Runs question=question.clone() /> }.into_any(),
                     Part::FollowUps => view! { <run::FollowUps question=question.clone() /> }.into_any(),
                     Part::Grade => view! { <grade::Grade question=question.clone() /> }.into_any(),
-                    Part::Keep => view! { <keep::Keep question=question.clone() /> }.into_any(),
+                    Part::Keep => view! { <take_away::Keep question=question.clone() /> }.into_any(),
                 })
             }}
         </div>
@@ -272,7 +272,7 @@ fn Prompt(question: Question) -> impl IntoView {
     });
     view! {
         {blocks(&question.prompt)}
-        <clock::Clock />
+        <countdown::Clock />
         <p><strong>"Ask back"</strong></p>
         <ul class="options">{clarify.collect_view()}</ul>
     }

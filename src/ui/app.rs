@@ -1,12 +1,12 @@
 //! The root component: chooses the part of the page that the address asks for.
 
+use super::canvas_colours::provide_palette;
+use super::deferred::provide_whole;
 use super::desk::Desk;
-use super::palette::provide_palette;
+use super::embed::ScenePage;
 use super::prefs::{provide_theme, take_up};
-use super::query::{Query, Wanted};
 use super::runs::RunsPage;
-use super::scene::ScenePage;
-use super::whole::provide_whole;
+use super::url_parameters::{Query, Wanted};
 use crate::view::databases::ui::DatabasesPage;
 use crate::view::gallery::ui::GalleryPage;
 use crate::view::lessons::ui::CataloguePage;

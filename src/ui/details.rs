@@ -3,20 +3,20 @@
 
 mod tries;
 
-use super::frame;
+use super::canvas_colours;
 use super::lab::{Dialog, Lab, Selected, use_lab};
-use super::palette;
 use super::prefs;
+use super::time_slice;
 use crate::base::SimTime;
 use crate::lesson::Panel;
-use crate::view::comparison::ui::TwinKey;
+use crate::ui::side_by_side::TwinKey;
 use crate::view::inspector::Target;
 use crate::view::inspector::ui::InspectorPanel;
+use crate::view::lanes::ui::Lanes;
 use crate::view::log::ui::LogPanel;
 use crate::view::playback::Playback;
 use crate::view::readings::ui::{Both, ReadingsPanel, Taken, follow};
 use crate::view::settings::ui::SettingsPanel;
-use crate::view::timeline::ui::Lanes;
 use leptos::prelude::*;
 use tries::TriesPanel;
 use wasm_bindgen::JsCast;
@@ -282,7 +282,7 @@ pub(crate) fn follow_lesson(lab: Lab, details: Details) {
         if before.is_some_and(|before| before != panels) || !panels.is_empty() {
             match panels.iter().find_map(|panel| Part::of(*panel)) {
                 // On a phone, they would lie on what the lesson says.
-                Some(part) if palette::matches("(max-width: 48rem)") => details.part.set(part),
+                Some(part) if canvas_colours::matches("(max-width: 48rem)") => details.part.set(part),
                 Some(part) => details.show(part),
                 None => details.is_open.set(false),
             }
@@ -299,7 +299,7 @@ fn beat(lab: Lab) -> RwSignal<Beat> {
         let clock = lab.clock.get();
         let fresh = Beat { turn: clock.turn, events: clock.events, time: clock.time };
         let shown = beat.get_untracked();
-        let now = frame::now();
+        let now = time_slice::now();
         let waits = clock.is_playing && fresh.turn == shown.turn && now - last.get_value() < EVERY;
         if fresh != shown && !waits {
             last.set_value(now);

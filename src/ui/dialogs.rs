@@ -1,16 +1,16 @@
 //! The dialogs. They are native `<dialog>` elements: the browser handles focus, Escape and the backdrop.
 
-pub(crate) mod embed;
+pub(crate) mod embed_snippet;
 pub(crate) mod file;
-pub(crate) mod keyboard;
+pub(crate) mod keyboard_help;
 pub(crate) mod preferences;
 pub(crate) mod share;
 pub(crate) mod to_copy;
 
 use super::lab::{Dialog, use_lab};
-use crate::view::comparison::ui::ChooseTwin;
-use crate::view::split::ui::Partition;
-use keyboard::Keyboard;
+use crate::ui::side_by_side::ChooseTwin;
+use crate::view::partition_preview::ui::Partition;
+use keyboard_help::Keyboard;
 use leptos::html;
 use leptos::prelude::*;
 use preferences::Preferences;

@@ -1,7 +1,7 @@
 //! The page's header: its name, its parts, and the button that shares a run.
 
+use super::deferred::use_whole;
 use super::lab::{Dialog, use_lab};
-use super::whole::use_whole;
 use leptos::prelude::*;
 
 #[component]

@@ -7,7 +7,7 @@ use crate::lesson::hands::{own_key, own_value};
 use crate::protocol::{Key, Level, Operation, Order, Update, Value};
 use crate::session::Cluster;
 use crate::sim::{Command, LinkPatch, Site, Wire};
-use crate::view::first;
+use crate::view::first_screen;
 use crate::view::layout::Point;
 use crate::view::sides::sides;
 use crate::view::stage::ui::placing::Placing;
@@ -37,7 +37,7 @@ pub(crate) fn cut_across(lab: Lab, placing: Placing, stroke: &[Point]) {
     let frame = lab.frame.get_untracked();
     let sides = parted_by(&frame, &wires);
     if lab.is_home.get_untracked() && sides.len() > 1 && wires.iter().any(|wire| wire.from.node().is_some()) {
-        return lab.act(&first::split(&sides, frame.clients.len()));
+        return lab.act(&first_screen::split(&sides, frame.clients.len()));
     }
     if wires.iter().any(|wire| wire.from.node().is_some()) {
         wires.retain(|wire| wire.from.node().is_some());

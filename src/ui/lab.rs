@@ -2,31 +2,31 @@
 //! every event handler. The run itself lives outside the reactive graph; an animation frame advances it and publishes what is
 //! visible.
 
-pub(crate) mod both;
-pub(crate) mod former;
+pub(crate) mod act_in_both;
 pub(crate) mod guided;
 pub(crate) mod kinds;
-pub(crate) mod shown;
+pub(crate) mod refresh;
 pub(crate) mod stores;
+pub(crate) mod undo_settings;
 
-use super::failure;
-use super::pulse::{Next, Pulse};
-use super::whole::{Whole, use_whole};
+use super::animation_loop::{Next, Pulse};
+use super::deferred::{Whole, use_whole};
+use super::panic_screen;
 use crate::base::{NodeId, OpId, RecordId, SimTime};
 use crate::lesson::{self, Scenario};
 use crate::session::{BranchId, ScenarioRef, Session};
 use crate::view::caption::Caption;
+use crate::view::messages_in_flight::{Streak, Traffic};
 use crate::view::pace::Speed;
 use crate::view::playback::Playback;
 use crate::view::stage::{SeenBy, StageFrame};
 use crate::view::story::Reader;
-use crate::view::traffic::{Streak, Traffic};
-use both::Took;
-use former::Former;
+use act_in_both::Took;
 use guided::Guided;
 pub(crate) use kinds::{Clock, Dialog, Selected, Tool, Twin};
 use leptos::prelude::*;
 use std::sync::Arc;
+use undo_settings::Former;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Lab {
@@ -315,7 +315,7 @@ impl Lab {
         });
         if self.prefix.is_empty() && self.remembered.get_value() != done {
             self.remembered.set_value(done);
-            failure::remember(self.record().as_ref());
+            panic_screen::remember(self.record().as_ref());
         }
     }
 

@@ -2,7 +2,7 @@
 //! storage; without it, they last until the page is closed. All but the theme live in attributes of the root element and nowhere
 //! else, so that styles and code read the same values.
 
-use super::{letters, palette};
+use super::{canvas_colours, text_size};
 use leptos::prelude::*;
 use std::sync::atomic::{AtomicBool, Ordering};
 use web_sys::Storage;
@@ -114,7 +114,7 @@ pub(crate) fn show_motion(moves: bool) {
 fn mark(name: &str, value: &str) {
     let Some(root) = document().document_element() else { return };
     let set = || drop(root.set_attribute(&format!("data-{name}"), value));
-    if name == choice::TEXT { letters::resize(set) } else { set() }
+    if name == choice::TEXT { text_size::resize(set) } else { set() }
 }
 
 /// Whether to show no motion, by the user's preference or the system's.
@@ -122,7 +122,7 @@ pub(crate) fn wants_still() -> bool {
     match chosen(choice::MOTION).as_str() {
         "still" => true,
         "full" => false,
-        _ => palette::matches("(prefers-reduced-motion: reduce)"),
+        _ => canvas_colours::matches("(prefers-reduced-motion: reduce)"),
     }
 }
 

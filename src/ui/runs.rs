@@ -7,7 +7,7 @@ mod run_form;
 mod runner;
 mod seeds;
 
-use super::query::Query;
+use super::url_parameters::Query;
 use batch::{Batch, Listing};
 use leptos::prelude::*;
 use results::Results;

@@ -1,14 +1,14 @@
 //! Captions: the most important event at the moment and its reason, in one sentence of at most 14 words. Candidates come
 //! from the chronicle's beats; `captioner` decides which of them are shown, and for how long.
 
-mod captioner;
+mod display_time;
 mod outcome;
 mod replicas;
 mod routine;
 mod script;
-mod sentence;
+mod wording;
 
-pub use captioner::{Captioner, Line};
+pub use display_time::{Captioner, Line};
 pub use routine::Routine;
 pub use script::script;
 
@@ -140,21 +140,21 @@ impl Caption {
 #[must_use]
 pub fn of_beat(chronicle: &Chronicle, names: &Names<'_>, beat: usize) -> Option<Caption> {
     let beat = chronicle.beats().get(beat)?;
-    let (rank, text) = sentence::Teller { chronicle, names }.tell(beat)?;
+    let (rank, text) = wording::Teller { chronicle, names }.tell(beat)?;
     Some(Caption { rank, at: beat.when.at, record: Some(beat.when.record), about: About::of(chronicle, beat), text })
 }
 
 /// The caption of a violated invariant.
 #[must_use]
 pub fn of_broken(broken: &InvariantBroken) -> Caption {
-    sentence::invariant(broken)
+    wording::invariant(broken)
 }
 
 /// The captions of all beats and of violated invariants, in order of time.
 #[must_use]
 pub fn candidates(chronicle: &Chronicle, names: &Names<'_>, broken: &[InvariantBroken]) -> Vec<Caption> {
     let beats = (0..chronicle.beats().len()).filter_map(|beat| of_beat(chronicle, names, beat));
-    let mut all: Vec<Caption> = beats.chain(broken.iter().map(sentence::invariant)).collect();
+    let mut all: Vec<Caption> = beats.chain(broken.iter().map(wording::invariant)).collect();
     crate::base::sort_by_key(&mut all, |caption| caption.at);
     all
 }
@@ -165,7 +165,7 @@ pub fn at(chronicle: &Chronicle, names: &Names<'_>, broken: &[InvariantBroken], 
     let end = chronicle.beats().partition_point(|beat| beat.when.at <= time);
     let latest = (0..end).rev().filter_map(|beat| of_beat(chronicle, names, beat));
     let mut best: Option<Caption> = None;
-    for caption in broken.iter().filter(|broken| broken.at.time <= time).map(sentence::invariant) {
+    for caption in broken.iter().filter(|broken| broken.at.time <= time).map(wording::invariant) {
         best = best.filter(|best| best.at > caption.at).or(Some(caption));
     }
     for caption in latest {
@@ -184,7 +184,7 @@ pub fn news_at(chronicle: &Chronicle, names: &Names<'_>, (from, seen): (u64, u64
     let beats = chronicle.beats();
     let place = |record: u64| beats.partition_point(|beat| beat.when.record.0 < record);
     // A long run has thousands of them between two pieces of news: too many to word at each seek.
-    let teller = sentence::Teller { chronicle, names };
+    let teller = wording::Teller { chronicle, names };
     let others = (place(from)..place(seen)).rev().filter(|beat| !teller.is_plain_success(&beats[*beat]));
     others.filter_map(|beat| of_beat(chronicle, names, beat)).find(Caption::is_news)
 }

@@ -6,22 +6,22 @@
 
 mod command;
 pub mod merge;
-mod operation;
-mod words;
+mod names_and_numbers;
+mod requests_and_answers;
 
 pub use crate::family::raft::picture::words as raft;
 pub use command::command;
-pub use operation::{asked, attempt_end, deed, outcome, payload, told};
-pub(crate) use operation::{plain, shown};
 pub(crate) use raft::order_refusal;
-pub use words::{Names, length, lengths, list, per_cent, seconds, tenths, whose};
+pub use requests_and_answers::{asked, attempt_end, deed, outcome, payload, told};
+pub(crate) use requests_and_answers::{plain, shown};
+pub use names_and_numbers::{Names, length, lengths, list, per_cent, seconds, tenths, whose};
 
 use crate::base::{ClientId, Endpoint, NodeSet, OpId, RecordId, TimerId, WaitId};
 use crate::family::with_world;
 use crate::protocol::{Operation, Protocol};
 use crate::session::Cluster;
 use crate::sim::{AttemptEnd, DropReason, Kind, Outcome, Trace, TraceRecord, World, WorldConfig};
-pub(crate) use words::{count, rounded};
+pub(crate) use names_and_numbers::{count, rounded};
 
 /// A value that can be described in words.
 pub trait Describe {
@@ -170,7 +170,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
             Some(Kind::AttemptEnded { end, .. }) => Some(end),
             _ => None,
         };
-        operation::ended(&self.names, client, &operation, outcome, last)
+        requests_and_answers::ended(&self.names, client, &operation, outcome, last)
     }
 
     /// The client and the operation of an invocation.

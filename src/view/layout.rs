@@ -4,8 +4,8 @@
 //! The cluster is a sheet of paper with the servers on it. Where its network is parted, the sheet is torn into as many pieces. On a wide
 //! stage people stand at both outer sides; on a tall one they are on the sheet, beside their servers.
 
-mod cables;
 mod crossed_wires;
+mod geometry;
 mod glide;
 mod hit;
 mod joined;
@@ -13,26 +13,26 @@ mod map;
 mod messages;
 mod neighbours;
 mod people;
-mod plane;
 mod room;
-mod seats;
-mod sheet;
+mod server_positions;
 #[cfg(test)]
 mod tests;
+mod torn_sheet;
+mod wires;
 
-pub use cables::{LinkPlace, Wire};
+pub use geometry::{Point, Rect};
 pub use hit::Hit;
 pub use map::{MapPlace, Sites};
 pub use messages::{Fall, Spot};
 pub use neighbours::Direction;
 pub use people::{ClientPlace, closest};
-pub use plane::{Point, Rect};
-pub use seats::NodePlace;
-pub use sheet::Piece;
+pub use server_positions::NodePlace;
+pub use torn_sheet::Piece;
+pub use wires::{LinkPlace, Wire};
 
 use crate::base::{ClientId, NodeId, NodeSet};
-use seats::Seating;
-use sheet::Sheet;
+use server_positions::Seating;
+use torn_sheet::Sheet;
 
 /// From this many nodes on, wires would hide more than they show.
 pub(crate) const CROWD: usize = 7;
@@ -172,7 +172,7 @@ impl Layout {
                 (seating.seats(&members, free), Vec::new())
             };
             self.shapes.extend(shapes);
-            seats::drag(&mut seated, cast.places, free, size_of(self.size));
+            server_positions::drag(&mut seated, cast.places, free, size_of(self.size));
             self.nodes.extend(seated);
         }
         self.nodes.extend(torn.between);

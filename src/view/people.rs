@@ -1,10 +1,10 @@
 //! People's cards: who they are, what they did last, in people's words, and what they were told.
 
-mod answers;
+mod stale_and_lost;
 mod tally;
 
-pub(crate) use answers::gone;
-pub use answers::is_old;
+pub(crate) use stale_and_lost::gone;
+pub use stale_and_lost::is_old;
 pub use tally::{Tally, tallies};
 
 use crate::base::{ClientId, NodeId, OpId, SimDuration};

@@ -7,10 +7,11 @@
 mod answered;
 mod costs;
 mod followed;
-mod grades;
 mod headline;
+mod linearizability;
 mod lost;
 mod one_copy;
+mod other_consistency_levels;
 mod promises;
 mod replicas;
 mod sights;
@@ -19,21 +20,20 @@ mod traffic;
 /// What the page draws of it.
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
-mod verdicts;
 mod window;
 
 pub use answered::{Answered, Share, Untold, Waiting};
 pub use costs::{Account, Cost, Costs, Measure, Stale, weigh};
-pub use grades::{Grade, Grades};
 pub use headline::{Headline, Tone};
+pub use linearizability::{Consistency, Offender, Word};
 pub use lost::{Fate, Loss, Readers};
+pub use other_consistency_levels::{Grade, Grades};
 pub use promises::{Promises, RuleBroken};
 pub(crate) use replicas::fate;
 pub use replicas::{Behind, Replicas};
 pub use sights::Missed;
 pub use spread::Spread;
 pub use traffic::{Leaders, Traffic};
-pub use verdicts::{Consistency, Offender, Word};
 
 use crate::base::{OpId, RecordId, SimDuration, SimTime};
 use crate::lesson::Scenario;
@@ -41,7 +41,7 @@ use crate::session::Cluster;
 use crate::view::chronicle::{Chronicle, OperationBar};
 use crate::view::describe::{Names, asked, outcome};
 use crate::view::playback::Playback;
-use verdicts::Verdicts;
+use linearizability::Verdicts;
 
 /// An operation without an answer after this time counts as unanswered. Sliding readings also cover this much time.
 pub const WINDOW: SimDuration = SimDuration::from_secs(1);
@@ -92,7 +92,7 @@ impl Readings {
 #[derive(Clone, Debug, Default)]
 pub struct Meter {
     verdicts: Verdicts,
-    grades: grades::Graded,
+    grades: other_consistency_levels::Graded,
     tally: costs::Tally,
 }
 
@@ -150,7 +150,7 @@ impl Meter {
     #[must_use]
     pub fn order(&self, playback: &Playback, latest: usize) -> Option<Vec<(OpId, String)>> {
         let seen = Seen::of(playback);
-        let order = verdicts::order(&seen)?;
+        let order = linearizability::order(&seen)?;
         let skipped = order.len().saturating_sub(latest);
         Some(
             order

@@ -2,17 +2,17 @@
 //! and written into one. Knows no controls of the page. What a change makes of a run is in `rerun`.
 
 mod class;
-mod known_systems;
 mod networks;
 mod on_map;
 mod rerun;
+mod swap_system;
 mod value;
 mod world;
 
 pub use class::{keep_in_reach, stands_for};
-pub use known_systems::like;
 pub use networks::{Preset, presets};
 pub use rerun::{Rerun, rerun};
+pub use swap_system::like;
 
 use crate::family::families;
 use crate::lesson::{Configures, Scenario, ScenarioError, System};

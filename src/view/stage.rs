@@ -3,31 +3,31 @@
 
 pub(crate) mod clients;
 pub(crate) mod clocks;
+mod last_answer;
 mod links;
 pub(crate) mod nodes;
 mod overlap;
 mod parted;
-mod rivals;
+mod screen_reader_summary;
 mod shown;
-mod summary;
 #[cfg(test)]
 mod tests;
-mod told;
 /// What the page draws of it.
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
+mod value_colours;
 mod values_on_discs;
 pub(crate) mod versions;
 
 pub use clients::{ClientFrame, Told};
 pub use clocks::ClockFace;
+pub use last_answer::{Answer, Conflict, answer, conflicts, last_answer};
 pub use links::{LinkFrame, LinkState};
 pub use nodes::{Look, NodeFrame, Tally};
 pub use overlap::show_overlap;
 pub use parted::{side_colour, side_name, side_size, side_words};
-pub use rivals::Rivals;
 pub use shown::{Hue, Item, Shown};
-pub use told::{Answer, Conflict, answer, conflicts, last_answer};
+pub use value_colours::Rivals;
 pub use versions::{Holding, Mark, Part, Version, VersionEntry, text_among, text_key};
 pub(crate) use versions::{clock_line, how_read, in_view};
 
@@ -40,7 +40,7 @@ use crate::view::map::MapFrame;
 use crate::view::people::{Person, last_asked, people};
 use crate::view::playback::Playback;
 use crate::view::sides::Side;
-use crate::view::{Pictured, split};
+use crate::view::{Pictured, partition_preview};
 
 /// The party with whose knowledge the stage is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -117,15 +117,15 @@ impl StageFrame {
         let links = links::links(world, seen_by, map.as_ref());
         let clients = clients::clients(world, seen_by);
         let sides = if seen_by == SeenBy::Observer { parted::sides(world) } else { Vec::new() };
-        let summary = summary::summary(&nodes, &links, &sides);
+        let summary = screen_reader_summary::summary(&nodes, &links, &sides);
         let mut frame = Self { nodes, links, clients, sides, map, summary, ..Self::default() };
         frame.name_places();
         // To find out which keys a side can serve, all keys are read: only while it matters. Sides that vote
         // have said it already.
         if !frame.sides.is_empty()
             && let rules = P::rules(world)
-            && rules != split::Rules::Majority
-            && let Some(words) = split::now(&frame, &rules)
+            && rules != partition_preview::Rules::Majority
+            && let Some(words) = partition_preview::now(&frame, &rules)
         {
             frame.summary += &format!(" {words}");
         }

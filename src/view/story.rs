@@ -2,13 +2,13 @@
 //! function of the run and of what its reader has answered.
 
 mod bet;
-mod course;
 mod line_below_the_stage;
+mod opening_and_end;
 mod sentence;
 /// What the page draws of it.
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
 
 pub use bet::{deeds, right};
-pub use course::{Course, Search};
 pub use line_below_the_stage::{Choice, Reader, Telling, address};
+pub use opening_and_end::{Course, Search};

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use netsplit::base::SimTime;
 use netsplit::session::{Replay, RunRecord, ScenarioRef, link};
-use netsplit::view::corrected::goes_otherwise;
+use netsplit::view::changed_run_notice::goes_otherwise;
 
 use super::replay::named;
 use super::stories::{self, KINDS, Story};

@@ -3,12 +3,12 @@
 use netsplit::base::{NodeId, SimTime};
 use netsplit::lesson::Scenario;
 use netsplit::session::{Cluster, Session};
-use netsplit::view::cable::{Answer, Cable, Sight, Size, groupings, moment};
 use netsplit::view::describe::Names;
+use netsplit::view::lanes::{Lanes, LineEnd, Touched, Window};
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::SeenBy;
-use netsplit::view::timeline::{Lanes, LineEnd, Touched, Window};
+use netsplit::view::time_cable::{Answer, Cable, Sight, Size, groupings, moment};
 
 use super::runs::{chronicle, scenario, scenarios, whole};
 

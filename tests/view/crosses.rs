@@ -5,12 +5,12 @@ use netsplit::protocol::{Protocol, Role};
 use netsplit::session::Session;
 use netsplit::sim::{Command, DropReason, LinkPatch, Wire};
 use netsplit::view::inspector::{Piece, Target, inspect};
+use netsplit::view::message_under_pointer::message_at;
+use netsplit::view::messages_in_flight::Traffic;
 use netsplit::view::pace::{DESK, Rate, Speed};
 use netsplit::view::places::Who;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::{SeenBy, StageFrame};
-use netsplit::view::touch::message_at;
-use netsplit::view::traffic::Traffic;
 
 use super::runs::{chronicle, scenario};
 

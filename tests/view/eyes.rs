@@ -7,10 +7,10 @@ use netsplit::session::Session;
 use netsplit::sim::{Command, Wire};
 use netsplit::view::inspector::{Target, inspect_as};
 use netsplit::view::log::{Class, Filter, Log};
+use netsplit::view::messages_in_flight::Traffic;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::{SeenBy, StageFrame};
-use netsplit::view::traffic::Traffic;
 
 /// The first screen's run with n2 and Alice's wires cut at 2.5 s: what moves, every sixtieth of a second to 4 s.
 fn watch(mut see: impl FnMut(&Playback)) {

@@ -5,7 +5,7 @@ use netsplit::protocol::Value;
 use netsplit::session::{Replay, Session};
 use netsplit::sim::Command;
 use netsplit::view::chronicle::OperationBar;
-use netsplit::view::first::{BEGIN, Deed, LESSON, Story, both_answer, split};
+use netsplit::view::first_screen::{BEGIN, Deed, LESSON, Story, both_answer, split};
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::{SeenBy, StageFrame};

@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit::base::{Endpoint, SimTime};
 use netsplit::session::Session;
 use netsplit::view::chronicle::MessageKind;
+use netsplit::view::messages_in_flight::{Streak, Traffic};
 use netsplit::view::pace::{DESK, FASTEST, Rate, Speed};
 use netsplit::view::places::Who;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::{SeenBy, StageFrame};
-use netsplit::view::traffic::{Streak, Traffic};
 
 use super::lessons::{LESSONS, Seen, lesson, steps};
 use super::runs::{scenario, scenarios, whole};

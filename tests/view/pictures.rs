@@ -5,9 +5,9 @@ use netsplit::lesson::{Scenario, System};
 use netsplit::protocol::Key;
 use netsplit::session::{Cluster, Session};
 use netsplit::view::chronicle::{Chronicle, Crossing, MessageKind};
-use netsplit::view::comparison::{Compared, exchange};
+use netsplit::view::hash_ring::{StopPart, preference};
 use netsplit::view::inspector::Target;
-use netsplit::view::preference::{StopPart, preference};
+use netsplit::view::merkle_comparison::{Compared, exchange};
 use netsplit::view::stage::{SeenBy, StageFrame};
 
 use super::runs::{chronicle, scenario, scenarios, whole};

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use netsplit::check::{Consistency, Model};
 
-use super::words::words;
+use super::verdict_sentences::words;
 use crate::args::ReadingWord;
 
 /// What the histories should be.

@@ -9,7 +9,7 @@ use netsplit::check::{Access, Answer, BadPattern, ObservedOp, Undecided, Verdict
 use super::history::HistoryFile;
 use super::judge::Judged;
 use super::model::ModelWord;
-use super::words;
+use super::verdict_sentences;
 use crate::args::{OrderWord, ReadingWord};
 use crate::{BAD_INPUT, FALSE, UNDECIDED};
 
@@ -149,7 +149,7 @@ impl FileReport {
         };
         match &judged.verdict {
             Verdict::Satisfied(order) => {
-                report.words = model.say(words::Said::Kept);
+                report.words = model.say(verdict_sentences::Said::Kept);
                 let line = |at: &usize| file.line(ops[*at].invoked);
                 report.order = order.as_ref().map(|order| order.iter().filter_map(line).collect());
                 let name = |at: &usize| file.file(ops[*at].invoked).map(str::to_owned);
@@ -158,14 +158,14 @@ impl FileReport {
             }
             Verdict::Violated(Violation { operation, against, .. }) => {
                 report.verdict = Said::Violated;
-                report.words = judged.no.map_or_else(|| model.say(words::Said::Broken), str::to_owned);
+                report.words = judged.no.map_or_else(|| model.say(verdict_sentences::Said::Broken), str::to_owned);
                 report.operation = Some(Shown::new(file, *operation));
                 report.against = against.iter().map(|at| Shown::new(file, *at)).collect();
                 report.reason = Some(judged.pattern.map_or(model.explanation(), BadPattern::meaning).to_owned());
             }
             Verdict::Undecided(why) => {
                 report.verdict = Said::Undecided;
-                report.words = model.say(words::Said::Open);
+                report.words = model.say(verdict_sentences::Said::Open);
                 report.is_spent = matches!(why, Undecided::Budget(_));
                 report.reason = Some(why.to_string());
             }

@@ -13,8 +13,8 @@ use crate::sim::{NodeSlot, World};
 use crate::view::Pictured;
 use crate::view::inspector::{Scene, Sheet};
 use crate::view::map::{Awaited, Whom};
+use crate::view::partition_preview::Rules;
 use crate::view::readings::Seen;
-use crate::view::split::Rules;
 use crate::view::stage::{NodeFrame, SeenBy};
 
 use super::monitors::succession;

@@ -15,8 +15,8 @@ use crate::view::Pictured;
 use crate::view::apps::{Page, TextBox};
 use crate::view::inspector::{Scene, Sheet};
 use crate::view::map::Awaited;
+use crate::view::partition_preview::{Replication, Rules};
 use crate::view::readings::Seen;
-use crate::view::split::{Replication, Rules};
 use crate::view::stage::{NodeFrame, SeenBy};
 
 impl Pictured for Leaderless {

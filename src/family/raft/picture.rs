@@ -15,8 +15,8 @@ use crate::view::Pictured;
 use crate::view::apps::{Page, TextBox};
 use crate::view::inspector::{Scene, Sheet};
 use crate::view::map::Awaited;
+use crate::view::partition_preview::Rules;
 use crate::view::readings::Seen;
-use crate::view::split::Rules;
 use crate::view::stage::{NodeFrame, SeenBy};
 
 impl Pictured for Raft {

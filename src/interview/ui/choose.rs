@@ -5,7 +5,7 @@ use crate::interview::{Operation, Question};
 use crate::protocol::leaderless::Conflicts;
 use crate::protocol::leaderless::settings::CONFLICTS;
 use crate::protocol::{Class, Otherwise, WhenCut};
-use crate::ui::query::Query;
+use crate::ui::url_parameters::Query;
 use crate::view::databases::as_in;
 use crate::view::settings::ui::classes::Half;
 use leptos::prelude::*;

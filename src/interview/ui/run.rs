@@ -1,14 +1,14 @@
 //! The runs: an operation as it was chosen, on the stage, with its counts in business words, and the interviewer's follow-ups.
 
 use super::choose::{about, name_of};
-use super::clock::Left;
+use super::countdown::Left;
 use super::{Talk, line, use_talk};
 use crate::base::{SimDuration, SimTime};
 use crate::interview::{Count, Counts, Operation, Play, Question, Turn};
 use crate::lesson::Scenario;
 use crate::session::Session;
 use crate::ui::lab::Clock;
-use crate::ui::words;
+use crate::ui::time_labels;
 use leptos::prelude::*;
 
 /// How much of the run is shown before its first event that matters.
@@ -191,7 +191,7 @@ pub(super) fn told(operation: &Operation, counts: &Counts) -> impl IntoView + us
     };
     let rows = operation.words.iter().filter_map(row).collect_view();
     let longest = (counts.longest > SimDuration(0)).then(|| {
-        view! { <li><b>{words::length(counts.longest)}</b> " was the longest that anybody waited"</li> }
+        view! { <li><b>{time_labels::length(counts.longest)}</b> " was the longest that anybody waited"</li> }
     });
     view! { <ul class="counts">{rows} {longest}</ul> }
 }

@@ -7,14 +7,14 @@ use crate::lesson::{Lesson, Remedy, Scenario};
 use crate::session::link::{self, LinkError};
 use crate::session::{Replay, RunRecord, ScenarioRef, Session};
 use crate::ui::catalogue;
-use crate::ui::frame::Slice;
+use crate::ui::deferred::use_whole;
 use crate::ui::lab::{Lab, Twin};
 use crate::ui::prefs;
-use crate::ui::query::Query;
-use crate::ui::whole::use_whole;
-use crate::view::corrected::goes_otherwise;
+use crate::ui::time_slice::Slice;
+use crate::ui::url_parameters::Query;
+use crate::view::changed_run_notice::goes_otherwise;
 use crate::view::databases;
-use crate::view::first;
+use crate::view::first_screen;
 use crate::view::lessons::ui as lessons;
 use crate::view::lessons::ui::Linked;
 use crate::view::playback::Opening;
@@ -243,7 +243,7 @@ async fn run_to(session: &mut Session, time: SimTime) {
 /// The first screen's run plays by itself, unless the user wants no motion. In a frame it waits for a cut.
 fn begin_home(lab: Lab, plays: bool) {
     lab.is_home.set(true);
-    lab.change(|playback| playback.seek(first::BEGIN));
+    lab.change(|playback| playback.seek(first_screen::BEGIN));
     if plays && !prefs::wants_still() {
         lab.play();
     }

@@ -4,7 +4,7 @@ use super::load::{Loaded, open, watch};
 use crate::session::link::{self, LinkError};
 use crate::ui::dialogs::page_address;
 use crate::ui::lab::Lab;
-use crate::view::first::ui::home;
+use crate::view::first_screen::ui::home;
 use js_sys::Reflect;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

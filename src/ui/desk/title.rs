@@ -2,9 +2,9 @@
 
 use crate::lesson::{KnownSystem, Placed};
 use crate::ui::catalogue;
+use crate::ui::deferred::use_whole;
 use crate::ui::details::{DetailsKey, Measured, Part, use_details};
 use crate::ui::lab::{Lab, Twin, use_lab};
-use crate::ui::whole::use_whole;
 use crate::view::people::{Tally, tallies};
 use crate::view::settings::ui::classes::Lever;
 use crate::view::settings::ui::run_again::run_again;

@@ -2,7 +2,7 @@
 
 use crate::session::{Branch, BranchId};
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::words;
+use crate::ui::time_labels;
 use leptos::prelude::*;
 
 /// A branch as it is listed.
@@ -53,11 +53,11 @@ fn about(branch: &Branch, all: &[Branch]) -> String {
         1 => "1 action".to_owned(),
         count => format!("{count} actions"),
     };
-    let end = words::seconds(branch.furthest().time);
+    let end = time_labels::seconds(branch.furthest().time);
     match branch.parent() {
         Some((parent, at)) => {
             let name = all.iter().find(|other| other.id() == parent).map_or("another", Branch::name);
-            format!("left {name} at {}; {commands}; played up to {end}", words::seconds(at.time))
+            format!("left {name} at {}; {commands}; played up to {end}", time_labels::seconds(at.time))
         }
         None => format!("{commands}; played up to {end}"),
     }

@@ -1,6 +1,6 @@
 //! The share dialog: a link to this run at the current time, and the run as a file, for one that is too long for a link.
 
-use super::embed::Embed;
+use super::embed_snippet::Embed;
 use super::file::RunFile;
 use super::to_copy::ToCopy;
 use crate::session::link;

@@ -2,7 +2,7 @@
 //! highlights and hides.
 
 use crate::lesson;
-use crate::view::cable::Mark;
+use crate::view::time_cable::Mark;
 use leptos::prelude::*;
 
 /// The controls. Outside of lessons, nothing is restricted.

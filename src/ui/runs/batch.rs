@@ -2,7 +2,7 @@
 //! between frames.
 
 use super::super::catalogue::{self, Entry, Shelf};
-use super::super::frame::Slice;
+use super::super::time_slice::Slice;
 use super::runner::{Outcome, Runner};
 use crate::lesson::Scenario;
 use leptos::prelude::*;

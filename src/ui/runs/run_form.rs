@@ -1,7 +1,7 @@
 //! The form that chooses scenarios and seeds, and starts a batch.
 
 use super::super::catalogue::Entry;
-use super::super::query::Query;
+use super::super::url_parameters::Query;
 use super::batch::Batch;
 use super::seeds;
 use leptos::prelude::*;

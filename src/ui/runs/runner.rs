@@ -1,6 +1,6 @@
 //! One run, taken to its end in time slices. The only file of the bench that drives a session.
 
-use super::super::frame::Slice;
+use super::super::time_slice::Slice;
 use crate::lesson::Scenario;
 use crate::session::Session;
 

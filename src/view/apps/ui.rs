@@ -6,8 +6,8 @@ mod text_box;
 
 use super::{App, Page, client_apps, page};
 use crate::base::ClientId;
+use crate::ui::deferred::use_whole;
 use crate::ui::lab::use_lab;
-use crate::ui::whole::use_whole;
 use client::ClientCard;
 use leptos::prelude::*;
 use text_box::TextCard;

@@ -3,7 +3,7 @@
 
 use super::Rank;
 use super::replicas::{named, written};
-use super::sentence::{Teller, fitting};
+use super::wording::{Teller, fitting};
 use crate::base::{ClientId, NodeSet, OpId, RequestId, SimDuration};
 use crate::protocol::Refusal;
 use crate::sim::{AttemptEnd, Outcome};

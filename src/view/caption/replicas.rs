@@ -3,7 +3,7 @@
 
 use super::Rank;
 use super::outcome::answered;
-use super::sentence::{Teller, fitting, noun};
+use super::wording::{Teller, fitting, noun};
 use crate::base::{NodeId, NodeSet, OpId, RequestId};
 use crate::protocol::leaderless::{Content, Way};
 use crate::protocol::{Key, Update};

@@ -1,6 +1,6 @@
 //! The captions of a whole run in the order in which a user would see them during playback. Tests read them.
 
-use super::captioner::{Captioner, Line};
+use super::display_time::{Captioner, Line};
 use super::{Caption, candidates};
 use crate::base::SimTime;
 use crate::check::InvariantBroken;

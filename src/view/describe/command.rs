@@ -1,6 +1,6 @@
 //! Words for interventions.
 
-use super::words::{Names, lengths, list, per_cent};
+use super::names_and_numbers::{Names, lengths, list, per_cent};
 use crate::base::{Distribution, Drift, Endpoint, NodeId, SimDuration};
 use crate::protocol::{Order, Typing};
 use crate::sim::{Command, Direction, LinkPatch, Wire};

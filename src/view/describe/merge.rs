@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use super::words::{count, list};
+use super::names_and_numbers::{count, list};
 use crate::base::{SimDuration, Wall};
 use crate::data::{Causality, MergeNote, Stamp, Stamped};
 

@@ -1,16 +1,16 @@
 //! The page "Explore": the free run first, then chosen runs with a picture each, and a search through all the others.
 
-mod found;
 mod picture;
+mod search;
 
 use crate::lesson::{Card, Entry, Group, Index};
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
-use found::Found;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use picture::{Picture, Pictures};
+use search::Found;
 use std::sync::Arc;
 
 /// The run in which everything is allowed, and the moment that its picture shows.

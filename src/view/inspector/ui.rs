@@ -8,7 +8,7 @@ use super::{Group, Piece, Reason, Sheet, Table, inspect_as};
 use crate::protocol::Key;
 use crate::ui::details::{Beat, go_to};
 use crate::ui::lab::{Lab, Selected, use_lab};
-use crate::ui::words;
+use crate::ui::time_labels;
 use crate::view::stage::SeenBy;
 use leptos::prelude::*;
 use overview::Overview;
@@ -187,7 +187,7 @@ fn after_name(text: String) -> String {
 
 /// A button that seeks to a time.
 fn moment(lab: Lab, at: crate::base::SimTime) -> impl IntoView {
-    let time = words::seconds(at);
+    let time = time_labels::seconds(at);
     view! {
         <button type="button" class="when" title="Go there" aria-label=format!("{time}, go there") on:click=move |_| go_to(lab, at)>{time.clone()}</button>
     }

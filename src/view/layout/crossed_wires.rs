@@ -1,6 +1,6 @@
 //! Which wires a stroke of the pointer crosses. What of them is cut: `src/ui/interventions.rs`.
 
-use super::plane::{Point, crossing};
+use super::geometry::{Point, crossing};
 use super::{Layout, LinkPlace};
 use crate::base::Endpoint;
 

@@ -1,8 +1,8 @@
 //! The transition between two layouts: nodes move, the tear opens or closes, and cables drop or are pulled tight.
 
 use super::Layout;
-use super::cables::Wire;
-use super::plane::{Point, Rect, crossing};
+use super::geometry::{Point, Rect, crossing};
+use super::wires::Wire;
 use crate::base::{ClientId, NodeId};
 
 impl Layout {

@@ -2,8 +2,8 @@
 
 use super::Layout;
 use super::NodePlace;
-use super::cables::Wire;
-use super::plane::{Point, nearest_on};
+use super::geometry::{Point, nearest_on};
+use super::wires::Wire;
 use crate::base::{ClientId, Endpoint, NodeId};
 
 /// Half the width of the invisible stroke that takes clicks.

@@ -1,7 +1,7 @@
 //! Where many servers stand: those that agree so close together that they are one shape, and whoever disagrees beside them.
 
-use super::plane::{Point, Rect};
-use super::seats::{HALO, NodePlace};
+use super::geometry::{Point, Rect};
+use super::server_positions::{HALO, NodePlace};
 use crate::base::{NodeId, NodeSet};
 
 /// How far the discs of a shape are apart, in radii.

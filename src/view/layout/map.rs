@@ -1,11 +1,11 @@
 //! The sheet as a map: nodes stand at their places on it, or as near as there is room. Knows no projection: places come in degrees of
 //! longitude from the map's top left.
 
+use super::geometry::{Point, Rect};
 use super::people::Cards;
-use super::plane::{Point, Rect};
 use super::room::nearest_free;
-use super::seats::NodePlace;
-use super::sheet::Sheet;
+use super::server_positions::NodePlace;
+use super::torn_sheet::Sheet;
 use super::{Cast, Layout};
 use crate::base::{Endpoint, NodeId};
 

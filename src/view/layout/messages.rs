@@ -1,7 +1,7 @@
 //! The position and the heading of a message: on its way, and as it falls from the end of a cable.
 
-use super::cables::Wire;
-use super::plane::Point;
+use super::geometry::Point;
+use super::wires::Wire;
 use super::{Layout, LinkPlace};
 use crate::base::Endpoint;
 

@@ -1,8 +1,8 @@
 //! People: their cards stand at both outer sides of a wide stage, and on a tall one on the sheet, beside their servers.
 
-use super::cables::Wire;
-use super::plane::{Point, Rect};
-use super::sheet::{Piece, Sheet};
+use super::geometry::{Point, Rect};
+use super::torn_sheet::{Piece, Sheet};
+use super::wires::Wire;
 use super::{Caller, Cast};
 use crate::base::{ClientId, NodeId};
 

@@ -1,6 +1,6 @@
 //! Finds the free position nearest to a wanted one. Does not know what is placed there.
 
-use super::plane::{Point, Rect};
+use super::geometry::{Point, Rect};
 
 /// The centre nearest to `wish` at which a box of this size lies in the bounds and overlaps nothing blocked. Exact: the
 /// nearest point of a free region is the wish itself, its projection on an edge, or a corner.

@@ -5,7 +5,7 @@ use super::{Class, Filter, Line, Log};
 use crate::base::Endpoint;
 use crate::ui::details::{Beat, go_to};
 use crate::ui::lab::{Selected, use_lab};
-use crate::ui::words;
+use crate::ui::time_labels;
 use leptos::prelude::*;
 
 #[component]
@@ -105,7 +105,7 @@ fn Filters(filter: RwSignal<Filter>) -> impl IntoView {
 fn LogLine(line: Line) -> impl IntoView {
     let lab = use_lab();
     let Line { at, words: text, target, .. } = line;
-    let time = words::seconds(at);
+    let time = time_labels::seconds(at);
     let go = move |_| {
         go_to(lab, at);
         if let Some(target) = target {

@@ -1,16 +1,19 @@
-//! The keys of playback: play, step, speed, undo. Knows nothing of what is played.
+//! The buttons of playback: play, step, speed, undo. Knows nothing of what is played.
+
+mod keyboard_shortcuts;
+mod undo_and_redo;
 
 use super::Playback;
 use crate::base::SimDuration;
 use crate::lesson::Tool;
 use crate::ui::icon::Icon;
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::lab::use_lab;
 use crate::ui::popover::Popover;
-use crate::ui::prefs::{self, choice};
-use crate::ui::words;
+use crate::ui::time_labels;
 use crate::view::pace::{Rate, Speed};
+pub(crate) use keyboard_shortcuts::{shortcut, undo_by_keys};
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+pub(crate) use undo_and_redo::{redo, undo};
 
 /// A button with an icon and an accessible name.
 #[component]
@@ -78,7 +81,7 @@ pub(crate) fn Speeds() -> impl IntoView {
     let lab = use_lab();
     let short = move || match lab.speed.get() {
         Speed::Fixed(rate) if rate == Rate::REAL => "real".to_owned(),
-        Speed::Fixed(_) => words::speed(lab.speed.get()).replace(' ', ""),
+        Speed::Fixed(_) => time_labels::speed(lab.speed.get()).replace(' ', ""),
         Speed::Story { .. } | Speed::Answers => "1×".to_owned(),
     };
     view! {
@@ -117,12 +120,12 @@ fn Choices() -> impl IntoView {
                 max=NOTCHES.1
                 step="1"
                 prop:value=move || by_hand().to_string()
-                aria-valuetext=move || words::speed(lab.speed.get())
+                aria-valuetext=move || time_labels::speed(lab.speed.get())
                 on:input=move |event| lab.set_speed(Speed::Fixed(rate_of(event_target_value(&event).parse().unwrap_or(0))))
             />
         </label>
         <div class="keys">
-            <output class="time" aria-label="Simulated time">{move || words::seconds(lab.clock.get().time)}</output>
+            <output class="time" aria-label="Simulated time">{move || time_labels::seconds(lab.clock.get().time)}</output>
             <StepKeys />
             <Key icon="redo" label="Redo" press=move || redo(lab) />
         </div>
@@ -138,71 +141,4 @@ fn rate_of(notch: i32) -> Rate {
 
 fn notch(rate: Rate) -> i32 {
     libm::round(10.0 * libm::log10(rate.in_a_second().0 as f64 / 1_000_000.0)) as i32
-}
-
-/// The shortcuts of playback. They work only while the stage or the cable has the focus, and can be switched off (WCAG 2.1.4). Returns
-/// whether the key is one.
-pub(crate) fn shortcut(lab: Lab, key: &str) -> bool {
-    if prefs::chosen(choice::KEYS) == "off" {
-        return false;
-    }
-    match key {
-        "p" => lab.toggle(),
-        "," => {
-            lab.change(Playback::step_back);
-        }
-        "." => lab.step(),
-        "u" => undo(lab),
-        "U" => redo(lab),
-        _ => return false,
-    }
-    true
-}
-
-/// Undoes the last change of settings or the last intervention.
-pub(crate) fn undo(lab: Lab) {
-    let lab = lab.main();
-    if lab.undo_run() {
-        return;
-    }
-    let done = lab.read(|playback| playback.session().applied()).unwrap_or_default();
-    let done_beside = lab.free_twin().and_then(|twin| twin.lab.read(|playback| playback.session().applied()));
-    if done.max(done_beside.unwrap_or_default()) <= lab.guided.floor.get_untracked() {
-        lab.spoken.set("There is nothing to undo".to_owned());
-        return;
-    }
-    if let Err(error) = lab.undo_deed() {
-        lab.notice.set(Some(format!("Nothing changed: {error}")));
-    }
-}
-
-/// Redoes what the last undo took back.
-pub(crate) fn redo(lab: Lab) {
-    let lab = lab.main();
-    if lab.redo_run() {
-        return;
-    }
-    if let Err(error) = lab.redo_deed() {
-        lab.notice.set(Some(format!("Nothing changed: {error}")));
-    }
-}
-
-/// Handles the usual shortcuts for undo and redo, wherever the focus is, except in a form field, which has an undo of its own.
-pub(crate) fn undo_by_keys(lab: Lab) {
-    let handle = window_event_listener(leptos::ev::keydown, move |event| {
-        let is_in_field = event
-            .target()
-            .and_then(|target| target.dyn_into::<web_sys::Element>().ok())
-            .is_some_and(|element| element.matches("input, textarea, select").unwrap_or(false));
-        if is_in_field || event.alt_key() || !(event.ctrl_key() || event.meta_key()) {
-            return;
-        }
-        match (event.key().as_str(), event.shift_key()) {
-            ("z", false) => undo(lab),
-            ("z" | "Z", true) | ("y", false) => redo(lab),
-            _ => return,
-        }
-        event.prevent_default();
-    });
-    on_cleanup(move || handle.remove());
 }

@@ -2,8 +2,8 @@
 //! (regular), and how stale reads were.
 
 use super::Seen;
-use super::grades::{Grade, offender, unknown};
-use super::verdicts::Offender;
+use super::linearizability::Offender;
+use super::other_consistency_levels::{Grade, offender, unknown};
 use crate::base::{OpId, SimDuration};
 use crate::check::{Age, LiveRegisters, RegisterLevel, Verdict};
 use crate::view::chronicle::OperationBar;

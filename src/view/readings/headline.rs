@@ -1,9 +1,9 @@
 //! The sentence that leads the readings: the worst that has happened in the run so far. A lost write or a broken rule comes first,
 //! then a wrong answer, then people without a clear answer, and good news last.
 
+use super::linearizability::{Consistency, Word};
 use super::lost::Loss;
 use super::sights::Sight;
-use super::verdicts::{Consistency, Word};
 use super::{Leaders, Promises, Replicas, Seen, Untold, WINDOW, told};
 use crate::base::{NodeId, OpId, SimTime};
 use crate::sim::Outcome;

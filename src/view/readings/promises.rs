@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::Seen;
+use super::linearizability::{Consistency, Word};
 use super::lost::{Fate, Loss};
-use super::verdicts::{Consistency, Word};
 use crate::base::SimTime;
 use crate::view::playback::Playback;
 

@@ -10,16 +10,16 @@ mod leaders;
 mod parts;
 mod promises;
 mod replicas;
-mod short;
 mod traffic;
+mod uncommitted;
 mod untold;
 
 use super::{Costs, Grades, Meter, Readings};
 use crate::base::OpId;
 use crate::lesson::{Reading as Asked, System};
+use crate::ui::deferred::use_whole;
 use crate::ui::details::Beat;
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::whole::use_whole;
 use crate::view::stage::SeenBy;
 use grades::GradesReading;
 use leptos::prelude::*;
@@ -34,7 +34,7 @@ const ALL: [Reading; 10] = [
     replicas::READING,
     costs::READING,
     leaders::READING,
-    short::READING,
+    uncommitted::READING,
     traffic::READING,
 ];
 

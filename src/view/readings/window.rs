@@ -2,7 +2,7 @@
 //! and all updates that accumulate. Leaving out the rest can only hide a violation, never make one up.
 
 use super::Seen;
-use super::verdicts::observed;
+use super::linearizability::observed;
 use crate::check::Observed;
 use crate::protocol::{Update, Value};
 use crate::sim::Outcome;

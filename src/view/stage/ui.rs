@@ -3,7 +3,7 @@
 
 mod clients;
 pub(crate) mod gestures;
-mod keys;
+mod keyboard_navigation;
 mod lights;
 mod links;
 mod map;
@@ -16,13 +16,13 @@ mod sheet;
 mod siblings;
 mod zoom;
 
+use crate::ui::context_menu::Menu;
+use crate::ui::deferred::use_whole;
 use crate::ui::lab::use_lab;
-use crate::ui::menu::Menu;
-use crate::ui::whole::use_whole;
-use crate::view::first::ui::home::KnifeHint;
+use crate::view::first_screen::ui::home::KnifeHint;
 use clients::Clients;
 pub(crate) use gestures::{EDGE, Gestures, Opened};
-pub(crate) use keys::focus_on;
+pub(crate) use keyboard_navigation::focus_on;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::svg::Svg;
@@ -87,7 +87,7 @@ pub(crate) fn Stage() -> impl IntoView {
                     on:pointerleave=move |_| gestures.hover(None)
                     on:contextmenu=move |event| gestures.context_menu(&event)
                     on:wheel=move |event| gestures.wheel(&event)
-                    on:keydown=move |event| keys::pressed(lab, placing, gestures, &event)
+                    on:keydown=move |event| keyboard_navigation::pressed(lab, placing, gestures, &event)
                 >
                     <MapGround /> <Sheet />
                     <Links /> <Lights />

@@ -1,16 +1,16 @@
 //! What stands under the stage: a sentence, a second line, and what its reader can choose.
 
-use super::course::Course;
+use super::opening_and_end::Course;
 use super::sentence::sentence;
 use crate::base::{ClientId, SimTime};
 use crate::lesson::{Bet, Opens};
 use crate::protocol::Update;
 use crate::sim::Command;
 use crate::view::caption::About;
-use crate::view::first;
+use crate::view::first_screen;
+use crate::view::partition_preview::{self, Rules};
 use crate::view::places::groups;
 use crate::view::playback::Playback;
-use crate::view::split::{self, Rules};
 use crate::view::stage::{Hue, NodeFrame, StageFrame};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct Telling {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Choice {
     /// What the first screen offers.
-    First(first::Deed),
+    First(first_screen::Deed),
     /// Go to the cut, or to what the run asks, at once.
     Skip { say: &'static str, to: SimTime },
     /// An answer to the bet, with the value that it is about.
@@ -78,8 +78,8 @@ fn commands(playback: &Playback) -> usize {
     playback.session().active_branch().commands().len()
 }
 
-impl From<first::Story> for Telling {
-    fn from(first::Story { line, more, is_broken, next, is_over }: first::Story) -> Self {
+impl From<first_screen::Story> for Telling {
+    fn from(first_screen::Story { line, more, is_broken, next, is_over }: first_screen::Story) -> Self {
         Self { line, more, is_broken, choices: next.into_iter().map(Choice::First).collect(), is_over }
     }
 }
@@ -189,7 +189,7 @@ fn running(playback: &Playback, frame: &StageFrame, since: SimTime) -> Telling {
     let rules = Rules::of(playback.session().cluster());
     // Before anybody has written, there is nothing that a side could do.
     let is_unused = matches!(&rules, Rules::Replicas(rules) if rules.homes.is_empty());
-    let more = split::now(frame, &rules).filter(|_| is_turn && !is_unused && !groups(frame).is_empty());
+    let more = partition_preview::now(frame, &rules).filter(|_| is_turn && !is_unused && !groups(frame).is_empty());
     Telling { line, more: more.unwrap_or_default(), is_broken, ..Telling::default() }
 }
 

@@ -82,6 +82,6 @@ mod tests {
         assert_eq!(caught("src/check/history.rs", "let now = std::time::Instant::now();\n"), 2);
         assert_eq!(caught("src/sim/world.rs", "// no HashMap here\nlet is_instant = 1;\nInstantly::f();\n"), 0);
         assert_eq!(caught("src/sim/world.rs", "use std::time::{Duration, SystemTime};\n"), 1);
-        assert_eq!(caught("src/ui/frame.rs", "use std::time::Instant;\n"), 0);
+        assert_eq!(caught("src/ui/time_slice.rs", "use std::time::Instant;\n"), 0);
     }
 }

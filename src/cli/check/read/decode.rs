@@ -1,7 +1,7 @@
 //! Decodes the bytes of a history to text, or says what else the file is.
 
 use super::Bad;
-use crate::text::{Damaged, utf8};
+use crate::encoding::{Damaged, utf8};
 
 pub(super) fn text(bytes: Vec<u8>) -> Result<String, Bad> {
     let bytes = utf8(bytes).map_err(|Damaged { line, what }| Bad::at(line, what))?;

@@ -3,7 +3,7 @@
 use crate::base::SimTime;
 use crate::session::Session;
 use crate::ui::catalogue;
-use crate::ui::frame::Slice;
+use crate::ui::time_slice::Slice;
 use crate::view::gallery::sketch::{Dot, HEIGHT, Mark, NODE, Person, Sketch, WIDTH};
 use crate::view::layout::{Point, Rect};
 use crate::view::pace::Speed;

@@ -4,8 +4,8 @@
 use crate::protocol::Key;
 use crate::ui::details::Beat;
 use crate::ui::lab::{Selected, use_lab};
+use crate::view::hash_ring::{Label, Preference, StopPart, at, preference};
 use crate::view::layout::Point;
-use crate::view::preference::{Label, Preference, StopPart, at, preference};
 use leptos::prelude::*;
 
 /// The ring, if a replica is selected.

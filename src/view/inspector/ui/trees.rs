@@ -3,8 +3,8 @@
 
 use crate::ui::details::{Beat, go_to};
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::words;
-use crate::view::comparison::{Compared, Exchange, Knot, exchange};
+use crate::ui::time_labels;
+use crate::view::merkle_comparison::{Compared, Exchange, Knot, exchange};
 use leptos::prelude::*;
 
 /// The comparison, if a replica is selected that has compared its tree, or the link between two that have.
@@ -20,7 +20,7 @@ pub(super) fn TreesPicture(beat: RwSignal<Beat>) -> impl IntoView {
 }
 
 fn shown(lab: Lab, it: &Exchange) -> impl IntoView + use<> {
-    let (at, time) = (it.at, words::seconds(it.at));
+    let (at, time) = (it.at, time_labels::seconds(it.at));
     let picture = it.picture();
     let more = (picture.left_out > 0).then(|| format!("{} more leaves differ and are not drawn.", picture.left_out));
     let knots = picture.knots.iter().map(knot).collect_view();

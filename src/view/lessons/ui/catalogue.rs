@@ -1,12 +1,12 @@
 //! The list of lessons, each after those that it builds on, with where to start and the learner's progress.
 
-use super::{fetching, kept};
+use super::{fetching, saved_progress};
 use crate::lesson::{LessonEntry, Level};
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
-use kept::Done;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use saved_progress::Done;
 use std::collections::BTreeMap;
 
 /// The learner's progress, by lesson.
@@ -24,7 +24,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
                 <h1>"Lessons"</h1>
                 <p class="line">"Each lesson is a real run that you control. Say what will happen, then see it happen."</p>
                 <p class="quiet">"An interview soon? " <a href="?page=interview">"Design a system, and run your answer"</a> "."</p>
-                {(!kept::is_possible()).then(|| view! {
+                {(!saved_progress::is_possible()).then(|| view! {
                     <p class="card unkept" role="status">"Your progress is not saved, because this browser stores \
                                                           nothing for this page. The lessons still work."</p>
                 })}
@@ -51,7 +51,7 @@ fn Failed(error: FetchError) -> impl IntoView {
 
 #[component]
 fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
-    let done = RwSignal::new(kept::all());
+    let done = RwSignal::new(saved_progress::all());
     let is_any = Memo::new(move |_| !done.read().is_empty());
     let titles: Vec<(String, String)> =
         lessons.iter().map(|lesson| (lesson.id.clone(), lesson.title.clone())).collect();
@@ -82,8 +82,8 @@ fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
             <p class="forget">
                 "Your progress is kept in this browser only. Safari deletes it after seven days without a visit. "
                 <button type="button" class="link" on:click=move |_| {
-                    kept::forget();
-                    done.set(kept::all());
+                    saved_progress::forget();
+                    done.set(saved_progress::all());
                 }>
                     "Forget it"
                 </button>

@@ -1,9 +1,9 @@
 //! A lesson that somebody drives from outside: a speaker's remote, or the page that has the lesson in a frame. Each press does what the
 //! Next button would do, and where that waits for the learner, what the learner would do.
 
-use super::course::{Course, Phase};
+use super::back_and_next::Does;
 use super::fetching;
-use super::foot::Does;
+use super::state::{Course, Phase};
 use crate::lesson::StepWord;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Fetches lessons, finds the one to go on with, and shows why one could not be loaded.
 
-use super::course::Course;
-use super::kept;
+use super::saved_progress;
+use super::state::Course;
 use crate::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
 use crate::ui::fetch::{FetchError, packed};
 use leptos::prelude::*;
@@ -24,7 +24,7 @@ impl Course {
         spawn_local(async move {
             let Ok(all) = index().await else { return };
             let own = self.lesson.with_value(|lesson| lesson.id.clone());
-            let done = kept::all();
+            let done = saved_progress::all();
             let is_new =
                 |lesson: &&LessonEntry| lesson.id != own && !done.get(&lesson.id).is_some_and(|done| done.is_finished);
             let here = all.iter().position(|lesson| lesson.id == own).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! Opens a step with the run of a share link in place of the step's own. If that is the step's own run, or one that the step's
 //! tools can make of it, the lesson stays guided. Any other run is free to explore.
 
-use super::course::{Course, Phase};
+use super::state::{Course, Phase};
 use super::walking::Goes;
 use crate::lesson::hands::permits;
 use crate::lesson::{StepKind, StepWord};

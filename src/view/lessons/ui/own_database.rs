@@ -1,12 +1,12 @@
 //! The database that an address names beside a lesson. A lesson's text is proven for the lesson's own system alone, so the database does
 //! not take its place: each step offers its run on that database, outside of the lesson.
 
-use super::course::{Course, Phase};
+use super::state::{Course, Phase};
 use crate::lesson::KnownSystem;
 use crate::ui::catalogue;
 use crate::ui::desk::title::take;
 use crate::ui::lab::Lab;
-use crate::ui::query::Query;
+use crate::ui::url_parameters::Query;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

@@ -1,13 +1,13 @@
 //! The two runs of a twin step, side by side on one clock. They play to the event in which they diverge, then to the end of both.
 //! Owns where they stop; the clock is the laboratory's.
 
-use super::course::{Course, Phase};
+use super::state::{Course, Phase};
 use crate::base::SimTime;
 use crate::lesson::StepKind;
 use crate::session::walk;
 use crate::session::walk::{Place, Progress};
 use crate::ui::lab::{Clock, Twin};
-use crate::ui::words;
+use crate::ui::time_labels;
 use crate::view::decisive::outcome;
 use leptos::prelude::*;
 
@@ -150,7 +150,7 @@ impl Course {
                 (None, Some(other)) => format!("Then, only in the second run: {other}."),
                 (None, None) => String::new(),
             };
-            Some(Parting { at, words: format!("The same until {}. {then}", words::seconds(at)) })
+            Some(Parting { at, words: format!("The same until {}. {then}", time_labels::seconds(at)) })
         })
     }
 }

@@ -1,17 +1,17 @@
 //! The panel that guides through a lesson: progress, text, the step's controls, and the footer.
 
-use super::course::{Course, Phase, use_course};
-use super::foot::Foot;
+use super::back_and_next::Foot;
 use super::linked::Linked;
 use super::own_database::OwnDatabase;
 use super::predictions::Recall;
 use super::prose::{line, sources, step_text};
+use super::state::{Course, Phase, use_course};
 use super::steps::controls;
 use crate::lesson::text::Span;
 use crate::lesson::{Lesson, StepKind};
 use crate::ui::details::DetailsKey;
+use crate::ui::embed::{Scene, use_scene};
 use crate::ui::lab::use_lab;
-use crate::ui::scene::{Scene, use_scene};
 use crate::view::stage::SeenBy;
 use crate::view::story::ui::Telling;
 use leptos::html::H1;

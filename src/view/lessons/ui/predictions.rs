@@ -1,8 +1,8 @@
 //! The learner's prediction beside what happened. It stays visible after the run that decides it.
 
-use super::course::{Course, Phase, use_course};
 use super::prose::line;
 use super::questions::{without_yes, words};
+use super::state::{Course, Phase, use_course};
 use crate::base::{ClientId, Endpoint};
 use crate::lesson::{Choice, Deciding, Lesson, Mark, Question, StepKind};
 use crate::session::walk;
@@ -99,7 +99,7 @@ impl Course {
             self.lab.selected.set(Some(Selected::Operation(operation)));
         }
         self.lab.guided.marked.set(vec![Mark::End(client.into())]);
-        self.lit.set(Some(format!("At {}: {}.", crate::ui::words::seconds(moment.at), moment.words)));
+        self.lit.set(Some(format!("At {}: {}.", crate::ui::time_labels::seconds(moment.at), moment.words)));
     }
 }
 

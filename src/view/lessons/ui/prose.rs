@@ -1,10 +1,10 @@
 //! Renders a lesson's text: blocks and spans as elements, and glossary terms as buttons with their meaning.
 
-use super::course::Course;
+use super::state::Course;
 use crate::lesson::text::{Block, Span, before_and_after};
 use crate::lesson::{GlossaryEntry, Source};
-use crate::ui::elsewhere;
 use crate::ui::lab::use_lab;
+use crate::ui::new_window;
 use leptos::html::Span as SpanElement;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -133,7 +133,7 @@ pub(super) fn sources(all: &[Source], used: &[usize]) -> Option<impl IntoView + 
 fn source(source: &Source) -> AnyView {
     let (lab, title) = (use_lab(), source.title.clone());
     match source.url.clone() {
-        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| elsewhere::follow(lab, &event)>{title}</a></li> }.into_any(),
+        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| new_window::follow(lab, &event)>{title}</a></li> }.into_any(),
         None => view! { <li>{title}</li> }.into_any(),
     }
 }

@@ -1,11 +1,11 @@
 //! Questions with choices, as large buttons. A prediction is judged later, after the run; an observation is judged at once.
 
-use super::course::{Course, Phase, use_course};
 use super::driven::Heard;
 use super::prose::line;
+use super::state::{Course, Phase, use_course};
 use crate::lesson::text::{Span, plain};
 use crate::lesson::{Choice, Question, StepKind};
-use crate::ui::scene::{Scene, use_scene};
+use crate::ui::embed::{Scene, use_scene};
 use leptos::prelude::*;
 
 /// A question that is answered before anything is seen.

@@ -1,7 +1,7 @@
 //! The runs of a step while the learner watches: played to their end, skipped, changed by the learner, or played until a goal is
 //! reached.
 
-use super::course::{Course, Phase};
+use super::state::{Course, Phase};
 use super::walking::{EVENTS, Goes};
 use crate::base::SimTime;
 use crate::lesson::{StepKind, StepWord, Tool, Until};
@@ -9,9 +9,9 @@ use crate::session::walk;
 use crate::session::walk::{Entry, Place, Progress};
 use crate::session::{BranchId, Session};
 use crate::sim::Command;
-use crate::ui::frame::Slice;
 use crate::ui::lab::Clock;
 use crate::ui::prefs;
+use crate::ui::time_slice::Slice;
 use crate::view::lessons::goal;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -1,10 +1,10 @@
 //! The controls that each kind of step has besides its text: a goal's hints, the runs to compare, the two runs side by side, the
 //! learner's own words.
 
-use super::course::{Phase, use_course};
-use super::kept;
 use super::prose::{blocks, line};
 use super::questions::{Lit, Observation, Prediction};
+use super::saved_progress;
+use super::state::{Phase, use_course};
 use crate::lesson::text::{Block, Span, before_and_after};
 use crate::lesson::{Step, StepKind, Variant};
 use leptos::prelude::*;
@@ -150,10 +150,10 @@ fn OwnWords(question: Vec<Span>, model: Vec<Block>) -> impl IntoView {
     let course = use_course();
     let step = course.here.get_untracked();
     let (lesson, id) = (course.lesson().id.clone(), course.id(step));
-    let written = kept::own_words(&lesson, &id);
+    let written = saved_progress::own_words(&lesson, &id);
     let is_open = RwSignal::new(false);
     let keep = move |text: String| {
-        if !kept::keep_own_words(&lesson, &id, &text) {
+        if !saved_progress::keep_own_words(&lesson, &id, &text) {
             course.is_unkept.set(true);
         }
     };

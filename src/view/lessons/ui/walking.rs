@@ -1,10 +1,10 @@
 //! Computes the runs of a step between frames, in time slices: to where the step begins, and from there to its end. The page then
 //! plays the finished run from its beginning: nothing is decided while the learner watches.
 
-use super::course::{Course, Phase};
+use super::state::{Course, Phase};
 use crate::lesson::{Lesson, Runs};
 use crate::session::walk::{Place, Walk, WalkError};
-use crate::ui::frame::Slice;
+use crate::ui::time_slice::Slice;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use std::sync::Arc;

@@ -6,7 +6,7 @@ use crate::check::{Age, History, LiveRegisters, Observed};
 use crate::lesson::Scenario;
 use crate::protocol::Operation;
 use crate::view::readings::Missed;
-use crate::view::readings::verdicts::setup;
+use crate::view::readings::linearizability::setup;
 
 impl Costs {
     /// The costs of a run that has ended at this time.

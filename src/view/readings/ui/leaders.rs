@@ -4,7 +4,7 @@ use super::Reading;
 use super::parts::figure;
 use crate::lesson::{Reading as Asked, System};
 use crate::ui::lab::{Lab, Selected};
-use crate::ui::words::seconds;
+use crate::ui::time_labels::seconds;
 use crate::view::readings::Leaders;
 use leptos::prelude::*;
 

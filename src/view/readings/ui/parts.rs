@@ -3,8 +3,8 @@
 use crate::base::{OpId, SimTime};
 use crate::ui::details::go_to;
 use crate::ui::lab::{Lab, Selected};
-use crate::ui::words::seconds;
-use crate::view::comparison::ui::name_beside;
+use crate::ui::side_by_side::name_beside;
+use crate::ui::time_labels::seconds;
 use leptos::prelude::*;
 
 pub(super) fn figure(class: &'static str, text: impl Into<String>) -> impl IntoView {

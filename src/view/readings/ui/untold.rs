@@ -4,7 +4,7 @@ use super::parts::{figure, select};
 use super::{Reading, always};
 use crate::lesson::Reading as Asked;
 use crate::ui::lab::Lab;
-use crate::ui::words::length;
+use crate::ui::time_labels::length;
 use crate::view::describe::{Names, list};
 use crate::view::readings::Readings;
 use leptos::prelude::*;

@@ -5,7 +5,7 @@ use super::run_again::run_again;
 use crate::lesson::Scenario;
 use crate::protocol::{Class, Otherwise, WhenCut};
 use crate::ui::lab::{Lab, Twin, use_lab};
-use crate::view::comparison::ui::open_both;
+use crate::ui::side_by_side::open_both;
 use crate::view::settings::{keep_in_reach, rerun};
 use leptos::prelude::*;
 use leptos::task::spawn_local;

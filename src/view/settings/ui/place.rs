@@ -3,8 +3,8 @@
 use crate::lesson::Scenario;
 use crate::protocol::{Class, Otherwise, WhenCut};
 use crate::session::pacelc::{Anomaly, Place, PlaceError, place};
-use crate::ui::frame::Slice;
 use crate::ui::lab::{Lab, use_lab};
+use crate::ui::time_slice::Slice;
 use crate::view::settings::stands_for;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -2,8 +2,8 @@
 
 use crate::lesson::Scenario;
 use crate::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use crate::ui::frame::Slice;
 use crate::ui::lab::Lab;
+use crate::ui::time_slice::Slice;
 use crate::view::settings::{Rerun, rerun};
 use crate::view::story::ui::show_event_again;
 use leptos::prelude::Set;

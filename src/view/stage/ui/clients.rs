@@ -4,7 +4,7 @@ use super::gestures::Gestures;
 use super::placing::Placing;
 use crate::base::ClientId;
 use crate::ui::lab::{Selected, use_lab};
-use crate::ui::ruler::{Ruler, shortened};
+use crate::ui::text_width::{Ruler, shortened};
 use crate::view::layout::{ClientPlace, Rect};
 use crate::view::lessons::ui::is_marked;
 use crate::view::people::{Person, Tone};

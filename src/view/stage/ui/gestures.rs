@@ -11,7 +11,7 @@ use crate::base::{Endpoint, NodeId};
 use crate::ui::details::Details;
 use crate::ui::interventions;
 use crate::ui::lab::{Lab, Selected, Tool};
-use crate::view::first::ui::story::go_on;
+use crate::view::first_screen::ui::story::go_on;
 use crate::view::layout::{Hit, Point, Rect};
 use leptos::prelude::*;
 use leptos::svg::Svg;

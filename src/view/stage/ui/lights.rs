@@ -4,8 +4,8 @@
 use super::placing::Placing;
 use crate::ui::lab::use_lab;
 use crate::view::layout::Layout;
+use crate::view::messages_in_flight::Streak;
 use crate::view::stage::LinkState;
-use crate::view::traffic::Streak;
 use leptos::prelude::*;
 use std::fmt::Write;
 

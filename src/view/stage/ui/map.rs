@@ -2,10 +2,10 @@
 //! everybody: where somebody who is carried would come to be, and what a write would then take.
 
 use super::placing::Placing;
-use crate::ui::elsewhere;
 use crate::ui::fetch;
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::ruler::Ruler;
+use crate::ui::new_window;
+use crate::ui::text_width::Ruler;
 use crate::view::layout::{Point, Rect};
 use crate::view::map::{COAST_UNITS, names};
 use leptos::prelude::*;
@@ -101,7 +101,7 @@ pub(super) fn source(placing: Placing) -> impl IntoView {
                 title="Round trips between Azure regions are medians published by Microsoft, July 2026. Elsewhere they \
                        are estimated from the distance: 1.9 times as long as light takes through glass, because cables \
                        make detours."
-                on:click=move |event| elsewhere::follow(lab, &event)
+                on:click=move |event| new_window::follow(lab, &event)
             >
                 "Azure medians, July 2026"
             </a>

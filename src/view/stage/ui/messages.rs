@@ -4,13 +4,13 @@
 use super::placing::Placing;
 use crate::base::{Endpoint, OpId, RecordId};
 use crate::ui::canvas::{pen, round_rect, stroke};
+use crate::ui::canvas_colours::{Palette, use_palette};
 use crate::ui::lab::{Lab, use_lab};
-use crate::ui::palette::{Palette, use_palette};
 use crate::view::chronicle::{MessageKind, Outline};
 use crate::view::layout::{Layout, Point, Spot};
+use crate::view::message_under_pointer;
+use crate::view::messages_in_flight::{Mover, Traffic};
 use crate::view::stage::{Hue, LinkState, StageFrame};
-use crate::view::touch;
-use crate::view::traffic::{Mover, Traffic};
 use leptos::html::Canvas;
 use leptos::prelude::*;
 use std::collections::BTreeMap;
@@ -53,7 +53,7 @@ pub(super) fn Messages() -> impl IntoView {
 
 /// The message nearest to a point of the stage, if one is close enough.
 pub(super) fn message_at(lab: Lab, layout: &Layout, at: Point) -> Option<RecordId> {
-    touch::message_at(&lab.traffic.read_untracked(), layout, at)
+    message_under_pointer::message_at(&lab.traffic.read_untracked(), layout, at)
 }
 
 struct Picture<'a> {

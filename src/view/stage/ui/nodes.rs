@@ -6,7 +6,7 @@ use super::sheet::under;
 use crate::base::NodeId;
 use crate::ui::lab::{Lab, Selected, use_lab};
 use crate::ui::prefs;
-use crate::ui::ruler::{Ruler, shortened};
+use crate::ui::text_width::{Ruler, shortened};
 use crate::view::layout::NodePlace;
 use crate::view::lessons::ui::is_marked;
 use crate::view::map::whole;

@@ -2,9 +2,9 @@
 //! the next. Knows nothing of what is drawn there.
 
 use crate::base::Endpoint;
-use crate::ui::frame;
+use crate::ui::embed::{by_touch, use_scene};
 use crate::ui::lab::Lab;
-use crate::ui::scene::{by_touch, use_scene};
+use crate::ui::time_slice;
 use crate::view::layout::{Layout, Point, StageSize};
 use crate::view::map::{Aim, Trips};
 use crate::view::places::Who;
@@ -118,12 +118,12 @@ impl Placing {
 
     /// Animates from one layout to another.
     fn glide(self, run: StoredValue<u32>, from: Placed, to: Placed) {
-        let (own, began) = (run.get_value(), frame::now());
+        let (own, began) = (run.get_value(), time_slice::now());
         fn step(placing: Placing, run: StoredValue<u32>, own: u32, began: f64, from: Placed, to: Placed) {
             if run.try_get_value() != Some(own) {
                 return;
             }
-            let share = ((frame::now() - began) / GLIDE).clamp(0.0, 1.0) as f32;
+            let share = ((time_slice::now() - began) / GLIDE).clamp(0.0, 1.0) as f32;
             if share >= 1.0 {
                 placing.layout.try_set(to);
                 return;

@@ -5,7 +5,7 @@ use super::placing::Placing;
 use super::sheet::ground;
 use crate::base::NodeSet;
 use crate::ui::lab::use_lab;
-use crate::ui::ruler::Ruler;
+use crate::ui::text_width::Ruler;
 use crate::view::layout::{Layout, NodePlace, Piece, Point};
 use crate::view::sides::Side;
 use crate::view::stage::{Hue, Look, Shown, side_size};

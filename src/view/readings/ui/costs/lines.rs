@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::ui::words::length;
+use crate::ui::time_labels::length;
 use crate::view::readings::{Cost, Costs, Measure, Spread, weigh};
 
 /// A line, with a cell for each run.

@@ -1,0 +1,47 @@
+//! Links in a scene: one to a lesson keeps the scene's settings, any other opens outside of the frame. Where links are unwanted, none does
+//! anything.
+
+use super::Scene;
+use crate::ui::new_window;
+use leptos::ev::MouseEvent;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlAnchorElement, UrlSearchParams};
+
+pub(super) fn follow(scene: Scene, event: &MouseEvent) {
+    let element = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let link = element.and_then(|element| element.closest("a[href]").ok().flatten());
+    let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else { return };
+    if event.default_prevented() {
+        return;
+    }
+    if scene.wishes.with_value(|wishes| wishes.has_no_links) {
+        event.prevent_default();
+        return;
+    }
+    let location = window().location();
+    let is_inside = link.origin() == location.origin().unwrap_or_default()
+        && link.pathname() == location.pathname().unwrap_or_default();
+    let words = UrlSearchParams::new_with_str(&link.search()).ok();
+    let lesson = words.filter(|_| is_inside && link.target().is_empty()).and_then(|words| words.get("lesson"));
+    match lesson {
+        Some(lesson) => {
+            event.prevent_default();
+            open_inside(&[("lesson", lesson)], "");
+        }
+        None => new_window::open(scene.lab, event, &link),
+    }
+}
+
+/// Opens another lesson or run in this frame, with the same settings. `state` is that of a shared link, with its `#`.
+pub(super) fn open_inside(run: &[(&str, String)], state: &str) {
+    let location = window().location();
+    let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
+    for name in ["lesson", "step", "option", "scenario", "system", "beside", "src", "seed", "start", "end"] {
+        words.delete(name);
+    }
+    for (name, value) in run {
+        words.set(name, value);
+    }
+    let _ = location.set_href(&format!("?{}{state}", String::from(words.to_string())));
+}

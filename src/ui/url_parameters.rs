@@ -1,0 +1,188 @@
+//! The parameters in the page's address: configuration in the query string, a run in the fragment.
+
+use super::embed::{OF_SCENES, yes_or_no};
+use crate::base::SimTime;
+use crate::session::link::{self, LinkError, bare, parts};
+use js_sys::Array;
+use leptos::prelude::window;
+use web_sys::UrlSearchParams;
+
+/// The address's parameters. Unknown ones are ignored; invalid values are reported where they are used.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Query {
+    /// A part of the page by name: `lessons`, `explore`, `databases`, `interview`, `runs`.
+    pub(crate) page: Option<String>,
+    /// A lesson's id.
+    pub(crate) lesson: Option<String>,
+    /// A step of the lesson: its position from 1, or its name.
+    pub(crate) step: Option<String>,
+    /// Which of the runs that the step compares, from 1.
+    pub(crate) option: Option<String>,
+    /// An interview question's id.
+    pub(crate) question: Option<String>,
+    /// A scenario's id.
+    pub(crate) scenario: Option<String>,
+    /// A database that people know, by any of its names: under a cut, or in a scenario.
+    pub(crate) system: Option<String>,
+    /// Another one beside it, under the same cut.
+    pub(crate) beside: Option<String>,
+    /// One seed, or a range of them.
+    pub(crate) seeds: Option<String>,
+    /// The simulated time to open the run at, in milliseconds.
+    pub(crate) start: Option<String>,
+    /// Whether to start a batch of runs at once.
+    pub(crate) run: bool,
+    /// Whether the page is a scene in another page or on a slide: see `scene`.
+    pub(crate) is_scene: bool,
+    /// Where a scenario comes from that is no part of the page.
+    pub(crate) source: Option<String>,
+    pub(crate) theme: Option<String>,
+    /// The fragment, with its `#`.
+    pub(crate) fragment: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Wanted {
+    /// The laboratory: home, a lesson, a scenario, or a run from a link.
+    Desk,
+    /// The list of lessons.
+    Catalogue,
+    /// The gallery of scenarios.
+    Gallery,
+    /// The databases that people know.
+    Databases,
+    /// Batches of runs.
+    Runs,
+}
+
+impl Query {
+    /// Parses the address of this page.
+    pub(crate) fn read() -> Query {
+        let location = window().location();
+        let (search, fragment) = parts(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
+        let Ok(words) = UrlSearchParams::new_with_str(&search) else { return Query { fragment, ..Query::default() } };
+        let is_set = |name: &str| words.get(name).is_some_and(|value| yes_or_no(&value) != Some(false));
+        let is_slide = words.get("mode").is_some_and(|mode| mode.trim().eq_ignore_ascii_case("present"));
+        let name = |of: &str| words.get(of).map(|value| bare(&value).to_owned());
+        Query {
+            page: name("page"),
+            lesson: name("lesson"),
+            step: name("step"),
+            option: name("option"),
+            question: name("question"),
+            scenario: name("scenario"),
+            system: name("system"),
+            beside: name("beside"),
+            seeds: words.get("seed"),
+            start: words.get("start"),
+            run: is_set("run"),
+            is_scene: is_set("embed") || is_slide,
+            source: words.get("src").map(|source| source.trim().to_owned()).filter(|source| !source.is_empty()),
+            theme: words.get("theme"),
+            fragment,
+        }
+    }
+
+    /// The names and values of this page's address, in their order.
+    pub(crate) fn words() -> Vec<(String, String)> {
+        let location = window().location();
+        let (search, _) = parts(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
+        let Ok(words) = UrlSearchParams::new_with_str(&search) else { return Vec::new() };
+        let text = |pair: &Array, at| pair.get(at).as_string().unwrap_or_default();
+        Array::from(&words).iter().map(|pair| Array::from(&pair)).map(|pair| (text(&pair, 0), text(&pair, 1))).collect()
+    }
+
+    /// The address of this page when it is not embedded.
+    pub(crate) fn whole_page() -> String {
+        let location = window().location();
+        let search = location.search().unwrap_or_default();
+        let words = UrlSearchParams::new_with_str(&search).map(|words| {
+            // What only a scene reads would do nothing there.
+            for name in OF_SCENES {
+                words.delete(name);
+            }
+            words.to_string().as_string().unwrap_or_default()
+        });
+        format!("?{}{}", words.unwrap_or_default(), location.hash().unwrap_or_default())
+    }
+
+    /// Whether the address asks for the interview questions.
+    pub(crate) fn is_interview(&self) -> bool {
+        self.page.as_deref() == Some("interview")
+    }
+
+    /// Whether the address asks for nothing else than the first screen.
+    pub(crate) fn is_first_screen(&self) -> bool {
+        let asks = [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some);
+        !asks
+            && !self.is_interview()
+            && self.wanted() == Wanted::Desk
+            && matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
+    }
+
+    pub(crate) fn wanted(&self) -> Wanted {
+        match self.page.as_deref() {
+            Some("runs") => Wanted::Runs,
+            Some("lessons") => Wanted::Catalogue,
+            Some("explore") => Wanted::Gallery,
+            Some("databases") => Wanted::Databases,
+            _ if self.run => Wanted::Runs,
+            _ => Wanted::Desk,
+        }
+    }
+
+    /// Which of the runs that a step compares, from 0.
+    pub(crate) fn option(&self) -> Option<usize> {
+        self.option.as_ref()?.trim().parse::<usize>().ok()?.checked_sub(1)
+    }
+
+    /// The single seed in the address, if there is one.
+    ///
+    /// # Errors
+    /// The text in its place, shortened, if that is no seed.
+    pub(crate) fn seed(&self) -> Result<Option<u32>, String> {
+        let Some(text) = self.seeds.as_deref().map(str::trim).filter(|text| !text.is_empty()) else { return Ok(None) };
+        text.parse().map(Some).map_err(|_| shortened(text))
+    }
+
+    /// The simulated time to open the run at.
+    ///
+    /// # Errors
+    /// The text in its place, shortened, if that is no time.
+    pub(crate) fn start(&self) -> Result<SimTime, String> {
+        let text = self.start.as_deref().map_or("", str::trim);
+        match text.parse::<f64>() {
+            _ if text.is_empty() => Ok(SimTime::ZERO),
+            Ok(ms) if ms.is_finite() && ms >= 0.0 => Ok(SimTime((ms * 1_000.0) as u64)),
+            _ => Err(shortened(text)),
+        }
+    }
+}
+
+/// How many characters of an invalid value are repeated.
+const SHOWN: usize = 40;
+
+fn shortened(text: &str) -> String {
+    text.chars().take(SHOWN).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seed(text: Option<&str>) -> Result<Option<u32>, String> {
+        Query { seeds: text.map(str::to_owned), ..Query::default() }.seed()
+    }
+
+    #[test]
+    fn a_seed_is_a_number_or_what_stands_in_its_place_is_told() {
+        assert_eq!(seed(None), Ok(None));
+        assert_eq!(seed(Some(" ")), Ok(None));
+        assert_eq!(seed(Some(" 7 ")), Ok(Some(7)));
+        assert_eq!(seed(Some("4294967295")), Ok(Some(u32::MAX)));
+        for wrong in ["4294967296", "-1", "0-39", "seven", "1.5"] {
+            assert_eq!(seed(Some(wrong)), Err(wrong.to_owned()));
+        }
+        assert_eq!(seed(Some(&"é".repeat(900))).map_err(|text| text.chars().count()), Err(SHOWN));
+    }
+}
