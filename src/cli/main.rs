@@ -5,6 +5,7 @@ mod args;
 mod check;
 mod compile;
 mod encoding;
+mod exit_codes;
 mod folder;
 mod gallery;
 mod hashes;
@@ -28,6 +29,7 @@ use std::io;
 use std::process::ExitCode;
 
 use args::{Arguments, LessonTask, ScenarioTask, Task};
+use exit_codes::{BAD_INPUT, FALSE, INTERRUPTED, UNDECIDED};
 
 /// Why a command failed.
 #[derive(Debug)]
@@ -45,15 +47,6 @@ impl From<io::Error> for Failure {
         Self::Output(error)
     }
 }
-
-/// Exit code: a claim, an invariant or a check failed.
-const FALSE: u8 = 1;
-/// Exit code: the input is bad, or the output cannot be written.
-const BAD_INPUT: u8 = 2;
-/// Exit code: a checker could not decide.
-const UNDECIDED: u8 = 3;
-/// Exit code that shells report for a program ended by Ctrl-C.
-const INTERRUPTED: u8 = 130;
 
 fn main() -> ExitCode {
     interrupt::install();
@@ -81,18 +74,5 @@ fn main() -> ExitCode {
         Task::Hashes(hashes) => hashes::run(hashes).map(code),
         Task::Swarm(swarm) => swarm::run(swarm).map(code),
     };
-    match result {
-        Ok(code) => ExitCode::from(code),
-        // The reader of a pipe has closed it, as `head` does: that is no error.
-        Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(Failure::Interrupted) => ExitCode::from(INTERRUPTED),
-        Err(Failure::Input(message)) => {
-            output::complain(&message);
-            ExitCode::from(BAD_INPUT)
-        }
-        Err(Failure::Output(error)) => {
-            output::complain(&format!("error: cannot write: {error}"));
-            ExitCode::from(BAD_INPUT)
-        }
-    }
+    exit_codes::of(result)
 }
