@@ -1,6 +1,6 @@
 //! A scene: a lesson's step, a scenario or a shared run in a frame of another page, or on a slide. It fills its frame and never scrolls.
-//! Owns what is around the stage there; the address says how it is shown (`wishes`), and who drives it: readers, a speaker's remote
-//! (`remote`, `keys`), a deck (`deck`) or the page around it (`talk`).
+//! Owns what is around the stage there; the address says how it is shown (`parameters`), and who drives it: readers, a speaker's remote
+//! (`remote`, `slide_keys`), a deck (`slide_deck`) or the page around it (`listener`).
 
 mod commands_from_host;
 mod events_to_host;

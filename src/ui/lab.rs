@@ -16,8 +16,10 @@ use crate::base::{NodeId, OpId, RecordId, SimTime};
 use crate::lesson::{self, Scenario};
 use crate::session::{BranchId, ScenarioRef, Session};
 use crate::view::caption::Caption;
+use crate::view::describe::with_things;
 use crate::view::messages_in_flight::{Streak, Traffic};
 use crate::view::pace::Speed;
+use crate::view::people::Reason;
 use crate::view::playback::Playback;
 use crate::view::stage::{SeenBy, StageFrame};
 use crate::view::story::Reader;
@@ -46,6 +48,8 @@ pub(crate) struct Lab {
     pub(crate) is_plain: RwSignal<bool>,
     /// The requests with wrong answers, as the readings know them.
     pub(crate) wrong: RwSignal<Vec<OpId>>,
+    /// What led to the last bad answer, while the lanes show it.
+    pub(crate) reasons: RwSignal<Vec<Reason>>,
     /// The reactive owner that lives as long as the desk: a twin's signals must outlive the dialog that opened it.
     owner: StoredValue<Option<Owner>>,
     whole: Whole,
@@ -124,6 +128,7 @@ impl Lab {
             is_home: RwSignal::new(false),
             is_plain: RwSignal::new(false),
             wrong: RwSignal::new(Vec::new()),
+            reasons: RwSignal::new(Vec::new()),
             owner: StoredValue::new(Owner::current()),
             whole: use_whole(),
             has_moved: StoredValue::new(false),
@@ -182,6 +187,11 @@ impl Lab {
     /// The scenario that runs, tracked: another may replace it.
     pub(crate) fn running(self) -> Option<Arc<Scenario>> {
         self.scenario.get()
+    }
+
+    /// A sentence of the run, with what its keys are to people.
+    pub(crate) fn in_their_words(self, text: &str) -> String {
+        with_things(text, self.scenario().as_ref().map_or(&[], |scenario| &scenario.story.things))
     }
 
     /// The scenario's title and summary.

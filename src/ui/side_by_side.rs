@@ -1,24 +1,25 @@
 //! The twin: a run with the same seed and commands and one difference, shown beside the main run on the same clock.
 
-use crate::base::SimTime;
-use crate::lesson::{Mark, Remedy, Scenario, System};
+mod second_run;
+
+use crate::base::{ClientId, SimTime};
+use crate::lesson::{Mark, Remedy};
 use crate::protocol::Class;
-use crate::protocol::leaderless::{Conflicts, LeaderlessConfig, ReadRepair};
-use crate::protocol::raft::{Break, RaftConfig, ReadPath};
-use crate::session::{Difference, Replay, RunRecord, ScenarioRef, Session};
+use crate::session::Difference;
 use crate::sim::Wire;
 use crate::ui::desk::title::Tallies;
 use crate::ui::details::Measured;
-use crate::ui::lab::{Dialog, Lab, Twin, use_lab};
+use crate::ui::lab::{Lab, Twin, use_lab};
 use crate::ui::time_labels;
 use crate::view::apps::ui::Apps;
 use crate::view::decisive::{About, decisive};
 use crate::view::describe::line_of;
-use crate::view::settings::keep_in_reach;
+use crate::view::people::{Receipt, Tone, receipts};
 use crate::view::settings::ui::classes::class_of;
 use crate::view::stage::ui::{RulesOff, Stage};
 use leptos::context::Provider;
 use leptos::prelude::*;
+pub(crate) use second_run::{ChooseTwin, TwinKey, open_both, open_class};
 use std::mem::discriminant;
 
 /// One stage, or two side by side.
@@ -134,8 +135,24 @@ fn Label(side: usize, found: Memo<Option<Found>>) -> impl IntoView {
                 <span class="parts-here">" ◆ diverges here"</span>
             </Show>
         </p>
-        <Show when=has_counts><Tallies side /></Show>
+        {move || match lab.running().is_some_and(|scenario| scenario.story.is_of_database()) {
+            true => of_alice(if side == 0 { lab } else { twin }).into_any(),
+            false => has_counts().then(|| view! { <Tallies side /> }).into_any(),
+        }}
     }
+}
+
+/// Each request of the person who is cut off from a database. In the end both stages may look the same, and these do not.
+fn of_alice(lab: Lab) -> impl IntoView {
+    let one = |Receipt { asked, told, tone }| {
+        let was = (tone == Tone::Broken).then(|| view! { <s>"ok"</s> " " });
+        view! { <li class=tone.class()><b>{asked}</b> " " {was} {told}</li> }
+    };
+    let all = move || {
+        lab.frame.track();
+        lab.read(|playback| receipts(playback, ClientId(0))).into_iter().flatten().map(one).collect_view()
+    };
+    view! { <ol class="receipts" aria-label="What became of Alice's requests">{all}</ol> }
 }
 
 /// Chooses the class of the run beside the main one.
@@ -262,7 +279,7 @@ fn outcome_of(lab: Lab, remedy: &Remedy) -> impl IntoView + use<> {
     });
     view! {
         <div class="parting remedy" class:over=is_over>
-            {item(there, &remedy.saves)} {item("The price:".to_owned(), &remedy.costs)}
+            {item(there, &remedy.saves)} {item("It costs:".to_owned(), &remedy.costs)}
             {remedy.leaves.as_ref().map(|leaves| item("But:".to_owned(), leaves))}
         </div>
     }
@@ -284,143 +301,5 @@ fn parting(first: Lab, second: Lab) -> Option<Found> {
         .flatten()
 }
 
-/// A possible difference of a twin: its label, and the change that it makes to the system.
-type Change = (&'static str, fn(&mut System));
-
-/// The differences on offer. Each changes one thing, and leaves other protocols' systems alone.
-const CHANGES: [Change; 12] = [
-    ("with check-quorum", |system| raft(system, |raft| raft.check_quorum = true)),
-    ("without check-quorum", |system| raft(system, |raft| raft.check_quorum = false)),
-    ("with pre-vote", |system| raft(system, |raft| raft.pre_vote = true)),
-    ("without pre-vote", |system| raft(system, |raft| raft.pre_vote = false)),
-    ("leader answers reads by itself (leases)", |system| raft(system, |raft| raft.reads = ReadPath::Lease)),
-    ("leader asks a majority before each read", |system| raft(system, |raft| raft.reads = ReadPath::ReadIndex)),
-    ("confirms before replicating (a rule off)", |system| {
-        raft(system, |raft| raft.break_it = raft.break_it.with(Break::AcknowledgeBeforeReplicating));
-    }),
-    ("the last writer wins", |system| leaderless(system, |it| it.conflicts = Conflicts::LastWriterWins)),
-    ("conflicting versions stay side by side", |system| leaderless(system, |it| it.conflicts = Conflicts::Siblings)),
-    ("a read waits for one more replica", |system| leaderless(system, |it| it.r = it.n.min(it.r + 1))),
-    ("others stand in for dead replicas", |system| leaderless(system, |it| it.sloppy = true)),
-    ("reads repair before they answer", |system| leaderless(system, |it| it.read_repair = ReadRepair::Blocking)),
-];
-
-fn raft(system: &mut System, change: impl FnOnce(&mut RaftConfig)) {
-    if let System::Raft(raft) = system {
-        change(raft);
-    }
-}
-
-fn leaderless(system: &mut System, change: impl FnOnce(&mut LeaderlessConfig)) {
-    if let System::Leaderless(leaderless) = system {
-        change(leaderless);
-    }
-}
-
-/// The dialog that chooses the difference.
-#[component]
-pub(crate) fn ChooseTwin() -> impl IntoView {
-    let lab = use_lab();
-    let Some(record) = lab.record() else { return view! { <p>"There is no run yet."</p> }.into_any() };
-    let Some(scenario) = lab.scenario() else { return ().into_any() };
-    let now = scenario.system.clone();
-    let changes = CHANGES.into_iter().filter(|(_, change)| {
-        let mut changed = now.clone();
-        change(&mut changed);
-        changed != now
-    });
-    let open = move |scenario: Scenario, record: RunRecord, difference: &str| {
-        open(lab, scenario, record, (Some("this run".to_owned()), Some(difference.to_owned())));
-        lab.dialog.set(None);
-    };
-    let last = record.commands.get((record.applied as usize).wrapping_sub(1)).cloned();
-    let without_last = last.map(|_| {
-        let (scenario, mut record) = ((*scenario).clone(), record.clone());
-        record.commands.truncate(record.applied as usize - 1);
-        record.applied -= 1;
-        view! {
-            <button type="button" class="choice" on:click=move |_| open(scenario.clone(), record.clone(), "without the last intervention")>
-                "without the last intervention"
-            </button>
-        }
-    });
-    let buttons = changes.map(|(words, change)| {
-        let (mut changed, record) = ((*scenario).clone(), record.clone());
-        change(&mut changed.system);
-        view! {
-            <button type="button" class="choice" on:click=move |_| open(changed.clone(), record.clone(), words)>
-                {words}
-            </button>
-        }
-    });
-    let own = scenario.system.class(scenario.world.nodes);
-    let others = Class::ALL.into_iter().filter(|class| Some(*class) != own && class.obstacle(&scenario).is_none());
-    let classes = others.map(|class| {
-        let choose = move |_| {
-            open_class(lab, class);
-            lab.dialog.set(None);
-        };
-        view! { <button type="button" class="choice" on:click=choose>{class.as_twin()}</button> }
-    });
-    let classes = classes.collect_view();
-    view! {
-        <p>"A second run beside this one, with the same seed, the same commands and the same clock. Choose what differs:"</p>
-        <div class="choices">{classes} {without_last} {buttons.collect_view()}</div>
-    }
-    .into_any()
-}
-
-/// Opens a twin. The two names are for the main run and for the twin.
-fn open(lab: Lab, scenario: Scenario, record: RunRecord, (own, difference): (Option<String>, Option<String>)) {
-    match beside(&scenario, record) {
-        Ok(session) => {
-            let twin = lab.beside();
-            twin.load(session, ScenarioRef::Inline(Box::new(scenario)));
-            lab.set_twin(Some(Twin { lab: twin, own, difference, lesson: None, stores: None, remedy: None }));
-        }
-        Err(error) => lab.notice.set(Some(format!("This second run is not possible: {error}"))),
-    }
-}
-
-/// Opens a twin of another class, the one that shows most.
-pub(crate) fn open_both(lab: Lab) {
-    let Some(scenario) = lab.scenario() else { return };
-    let own = scenario.system.class(scenario.world.nodes);
-    open_class(lab, own.map_or(Class::ALL[0], |own| own.beside(&scenario)));
-}
-
-/// Opens a twin of a class.
-pub(crate) fn open_class(lab: Lab, class: Class) {
-    let (Some(record), Some(scenario)) = (lab.record(), lab.scenario()) else { return };
-    let mut other = class.applied(&scenario, &lab.former_classes.get_value());
-    keep_in_reach(&mut other, &record.commands);
-    open(lab, other, record, (None, None));
-}
-
 /// The name of a run without a class: a rule is switched off, or there is one server only.
 const NO_CLASS: &str = "without a class";
-
-/// The session of a twin: replays all commands at their times.
-fn beside(scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
-    let at = record.at.time;
-    let mut session = Replay::new(scenario, record).and_then(Replay::finish).map_err(|error| error.to_string())?;
-    session.seek(at);
-    Ok(session)
-}
-
-/// The button that opens the dialog, or closes the twin.
-#[component]
-pub(crate) fn TwinKey() -> impl IntoView {
-    let lab = use_lab();
-    let has_twin = Memo::new(move |_| lab.twin.read().is_some());
-    view! {
-        <button
-            type="button"
-            class="go quiet"
-            aria-pressed=move || if has_twin.get() { "true" } else { "false" }
-            on:click=move |_| if has_twin.get_untracked() { lab.set_twin(None) } else { lab.dialog.set(Some(Dialog::Twin)) }
-        >
-            "Second run"
-        </button>
-    }
-}

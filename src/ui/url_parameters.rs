@@ -32,7 +32,7 @@ pub(crate) struct Query {
     pub(crate) start: Option<String>,
     /// Whether to start a batch of runs at once.
     pub(crate) run: bool,
-    /// Whether the page is a scene in another page or on a slide: see `scene`.
+    /// Whether the page is a scene in another page or on a slide: see `embed`.
     pub(crate) is_scene: bool,
     /// Where a scenario comes from that is no part of the page.
     pub(crate) source: Option<String>,

@@ -1,5 +1,5 @@
 //! Captions: the most important event at the moment and its reason, in one sentence of at most 14 words. Candidates come
-//! from the chronicle's beats; `captioner` decides which of them are shown, and for how long.
+//! from the chronicle's beats; `display_time` decides which of them are shown, and for how long.
 
 mod display_time;
 mod outcome;

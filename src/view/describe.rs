@@ -7,14 +7,14 @@
 mod command;
 pub mod merge;
 mod names_and_numbers;
-mod requests_and_answers;
+mod what_clients_are_told;
 
 pub use crate::family::raft::picture::words as raft;
 pub use command::command;
-pub(crate) use raft::order_refusal;
-pub use requests_and_answers::{asked, attempt_end, deed, outcome, payload, told};
-pub(crate) use requests_and_answers::{plain, shown};
 pub use names_and_numbers::{Names, length, lengths, list, per_cent, seconds, tenths, whose};
+pub(crate) use raft::order_refusal;
+pub use what_clients_are_told::{asked, attempt_end, deed, outcome, payload, told};
+pub(crate) use what_clients_are_told::{plain, shown, with_things};
 
 use crate::base::{ClientId, Endpoint, NodeSet, OpId, RecordId, TimerId, WaitId};
 use crate::family::with_world;
@@ -170,7 +170,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
             Some(Kind::AttemptEnded { end, .. }) => Some(end),
             _ => None,
         };
-        requests_and_answers::ended(&self.names, client, &operation, outcome, last)
+        what_clients_are_told::ended(&self.names, client, &operation, outcome, last)
     }
 
     /// The client and the operation of an invocation.

@@ -84,6 +84,8 @@ pub struct Cast<'a> {
     pub alike: &'a [NodeSet],
     /// Whether pieces lie one above the other even on a wide stage.
     pub stacks: bool,
+    /// Whether the nodes hold a text, which is too long for a disc.
+    pub has_text: bool,
 }
 
 /// The positions of everything on the stage.
@@ -100,6 +102,8 @@ pub struct Layout {
     pub nodes: Vec<NodePlace>,
     /// The nodes that are joined into one shape.
     pub shapes: Vec<NodeSet>,
+    /// Where a text lies on each piece that has room for it.
+    pub texts: Vec<(NodeSet, Rect)>,
     /// The links between all pairs of nodes.
     pub links: Vec<LinkPlace>,
     /// The thick cables from nodes that stand in the gap to the pieces that they reach.
@@ -134,6 +138,7 @@ impl Layout {
             pieces: Vec::new(),
             nodes: Vec::new(),
             shapes: Vec::new(),
+            texts: Vec::new(),
             links: Vec::new(),
             spans: Vec::new(),
             clients: Vec::new(),
@@ -160,10 +165,26 @@ impl Layout {
         };
         for (slot, piece) in self.pieces.iter().enumerate() {
             let own: Vec<usize> = (0..cast.clients.len()).filter(|at| home(at) == slot).collect();
-            let free = if self.is_tall { cards.on(piece, &own, self.text) } else { piece.free(self.text) };
+            let mut free = if self.is_tall { cards.on(piece, &own, self.text) } else { piece.free(self.text) };
             let members: Vec<NodeId> = cast.nodes.iter().copied().filter(|node| piece.nodes.contains(*node)).collect();
             let is_crowded = cast.nodes.len() >= CROWD;
-            let seating = Seating { text: self.text, is_tall: self.is_tall, hangs: piece.hangs(), is_crowded };
+            let has_text =
+                cast.has_text && !is_crowded && free.height > 5.0 * self.text && free.width > 18.0 * self.text;
+            if has_text {
+                let height = (0.36 * free.height).min(6.0 * self.text);
+                // Away from the tear, where cables hang.
+                let (line, rest) =
+                    if self.is_tall && slot > 0 { (free.bottom() - height, free.y) } else { (free.y, free.y + height) };
+                self.texts.push((piece.nodes, Rect { y: line, height, ..free }));
+                free = Rect { y: rest, height: free.height - height, ..free };
+            }
+            let seating = Seating {
+                are_rings: has_text,
+                text: self.text,
+                is_tall: self.is_tall,
+                hangs: piece.hangs(),
+                is_crowded,
+            };
             let (mut seated, shapes) = if is_crowded && !cast.alike.is_empty() {
                 let line = if self.pieces.len() > 1 && free.height > 11.0 * self.text { LINE * self.text } else { 0.0 };
                 let free = Rect { height: free.height - line, ..free };

@@ -53,6 +53,8 @@ pub struct Part {
     /// Where it ends.
     pub until: SimTime,
     pub within: ScreenTime,
+    /// Whether it takes all of that time, at one rate: no message can be followed, and nothing is skipped.
+    pub is_even: bool,
 }
 
 /// Idle time that is skipped quickly.
@@ -147,6 +149,17 @@ impl Pace {
     pub fn plan(&mut self, chronicle: &Chronicle, known_through: SimTime) {
         self.known_through = self.known_through.max(known_through);
         while let Some(part) = self.parts.first().copied() {
+            if part.is_even {
+                // The part before may have been planned beyond its end.
+                self.curve.end_at(self.began);
+                if known_through < part.until {
+                    return;
+                }
+                self.curve.go_evenly(part.until, part.within.0);
+                self.plan_anew(part.until);
+                self.parts.remove(0);
+                continue;
+            }
             let limit = ScreenTime(self.began.0 + part.within.0);
             self.plan_until(chronicle, known_through, limit);
             let (screen, sim) = self.curve.end();
@@ -160,7 +173,6 @@ impl Pace {
                     return;
                 }
                 self.skip_to(part.until);
-                self.began = self.curve.end().0;
             }
             self.parts.remove(0);
         }
@@ -181,6 +193,12 @@ impl Pace {
         // Where little is left, the ramps alone would pass it: it is never slower than what came before.
         let peak = plan::peak(length.0, plan::on_screen(length.0), before, 0).max(before).max(1);
         self.curve.go(time, peak, 0, Some(Skip { length, heartbeats: 0 }));
+        self.plan_anew(time);
+    }
+
+    /// Begins the next part at the end of the plan.
+    fn plan_anew(&mut self, time: SimTime) {
+        self.began = self.curve.end().0;
         self.planner = Planner::new(time, matches!(self.speed, Speed::Story { skip_quiet: true }));
         self.answers = answers::Planner::new(time);
     }

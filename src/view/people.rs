@@ -2,10 +2,12 @@
 
 mod stale_and_lost;
 mod tally;
+mod why;
 
 pub(crate) use stale_and_lost::gone;
 pub use stale_and_lost::is_old;
 pub use tally::{Tally, tallies};
+pub use why::{Reason, why};
 
 use crate::base::{ClientId, NodeId, OpId, SimDuration};
 use crate::protocol::Update;
@@ -71,6 +73,35 @@ pub fn people(playback: &Playback, rivals: &Rivals, seen_by: SeenBy) -> Vec<Pers
     let run = Run { playback, rivals, gone, sees_all: seen_by == SeenBy::Observer };
     let all = (0..playback.session().cluster().config().clients.len()).map(|slot| ClientId(slot as u8));
     all.filter(|client| seen_by.is_at((*client).into())).map(|client| run.person(client)).collect()
+}
+
+/// A request in a word, and what has become of it: "7", "gone".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Receipt {
+    pub asked: String,
+    pub told: String,
+    pub tone: Tone,
+}
+
+/// How many receipts have room in a line.
+const RECEIPTS: usize = 4;
+
+/// What has become of a person's last requests at the cursor, the oldest first.
+#[must_use]
+pub fn receipts(playback: &Playback, client: ClientId) -> Vec<Receipt> {
+    let run = Run { playback, rivals: &Rivals::default(), gone: gone(playback), sees_all: true };
+    let receipt = |bar: &OperationBar| {
+        let (told, tone) = match run.told(bar) {
+            _ if run.gone.contains(&bar.op) => ("gone".to_owned(), Tone::Broken),
+            (_, Tone::Waits) => ("waits".to_owned(), Tone::Waits),
+            told => told,
+        };
+        let update = &bar.operation.update;
+        Receipt { asked: update.written().map_or_else(|| update.word().to_owned(), plain), told, tone }
+    };
+    let mut all: Vec<Receipt> = asked(playback, client).take(RECEIPTS).map(receipt).collect();
+    all.reverse();
+    all
 }
 
 struct Run<'a> {

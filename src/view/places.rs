@@ -18,6 +18,7 @@ pub struct Who {
     /// Where they are on the map; empty without one.
     sites: Vec<(Endpoint, Point)>,
     stacks: bool,
+    has_text: bool,
 }
 
 impl Who {
@@ -44,6 +45,7 @@ impl Who {
             alike: if frame.nodes.len() < CROWD { Vec::new() } else { alike(frame) },
             sites: frame.map.iter().flat_map(|it| &it.sites).map(|(who, site)| (*who, map::place(site))).collect(),
             stacks: false,
+            has_text: !frame.texts.is_empty(),
         }
     }
 
@@ -79,6 +81,7 @@ impl Who {
             sites: chronicle.sites_at(record).iter().map(|(who, site)| (*who, map::place(site))).collect(),
             alike: Vec::new(),
             stacks: false,
+            has_text: false,
             nodes,
             groups,
         }
@@ -112,7 +115,20 @@ impl Who {
         // Who was dragged away stands alone.
         let dragged: NodeSet = places.iter().map(|(node, ..)| *node).collect();
         let alike: Vec<NodeSet> = self.alike.iter().map(|set| set.difference(dragged)).collect();
-        Layout::new(size, &Cast { nodes, clients: &callers, places, groups, wires, map, alike: &alike, stacks })
+        Layout::new(
+            size,
+            &Cast {
+                nodes,
+                clients: &callers,
+                places,
+                groups,
+                wires,
+                map,
+                alike: &alike,
+                stacks,
+                has_text: self.has_text,
+            },
+        )
     }
 }
 

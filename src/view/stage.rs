@@ -3,7 +3,7 @@
 
 pub(crate) mod clients;
 pub(crate) mod clocks;
-mod last_answer;
+mod latest_request;
 mod links;
 pub(crate) mod nodes;
 mod overlap;
@@ -12,6 +12,7 @@ mod screen_reader_summary;
 mod shown;
 #[cfg(test)]
 mod tests;
+mod text_on_sheet;
 /// What the page draws of it.
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
@@ -21,12 +22,13 @@ pub(crate) mod versions;
 
 pub use clients::{ClientFrame, Told};
 pub use clocks::ClockFace;
-pub use last_answer::{Answer, Conflict, answer, conflicts, last_answer};
+pub use latest_request::{Answer, Conflict, answer, conflicts, last_answer};
 pub use links::{LinkFrame, LinkState};
 pub use nodes::{Look, NodeFrame, Tally};
 pub use overlap::show_overlap;
 pub use parted::{side_colour, side_name, side_size, side_words};
 pub use shown::{Hue, Item, Shown};
+pub use text_on_sheet::SheetText;
 pub use value_colours::Rivals;
 pub use versions::{Holding, Mark, Part, Version, VersionEntry, text_among, text_key};
 pub(crate) use versions::{clock_line, how_read, in_view};
@@ -79,6 +81,8 @@ pub struct StageFrame {
     pub people: Vec<Person>,
     /// Which changes compete, and their colours.
     pub rivals: Rivals,
+    /// The versions of a text that people edit, if that is what they speak of.
+    pub texts: Vec<SheetText>,
     /// The sides of a partitioned network, in order; empty while it is whole.
     pub sides: Vec<Side>,
     /// Where everybody is, and how far apart; none in a run that has no places.

@@ -7,7 +7,6 @@ const told = (page) => page.locator("#story .happened");
 /** Opens a database under its cut, bets on nothing, and waits for what came of it. */
 async function cut(page, query) {
   await open(page, query);
-  await page.locator("#skip").click({ timeout: 30_000 });
   await page.locator("#just-go-on").click({ timeout: 30_000 });
 }
 
@@ -25,7 +24,24 @@ test("the setting that matters runs beside it, with what it saves and costs", as
   await open(page, "?system=redis&beside=redis-min-replicas");
   await expect(page.locator(".stages .label")).toHaveText(["min-replicas-to-write = 0", "min-replicas-to-write = 1"]);
   await expect(page.locator(".remedy.over")).toContainText("Without a replica in touch, nobody can write.", { timeout: 60_000 });
-  await expect(page.locator("#twin-client-C0, #twin-stage-summary").first()).toBeAttached();
+  await expect(page.locator(".receipts li")).toHaveText(["7 ok gone", "8 ok gone", "9 ok gone", "7 ok gone", "8 refused", "9 refused"]);
+});
+
+test("a setting of reads shows in a read, and has its price in milliseconds", async ({ page }) => {
+  await open(page, "?system=dynamodb&beside=dynamodb-strong");
+  await expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms here/, { timeout: 60_000 });
+  await expect(page.locator(".receipts li:last-child")).toHaveText(["read 6, old", "read refused"]);
+});
+
+test("frames and lessons take a database", async ({ page }) => {
+  await open(page, "?embed=1&system=redis&beside=k8s");
+  await expect(page.locator(".stages .label")).toHaveText(["Redis", "etcd"]);
+  await expect(page.locator("#notice")).toHaveText("");
+  await open(page, "?lesson=zombie-leader&step=5&system=redis");
+  await page.getByRole("button", { name: "This run on Redis" }).click();
+  await expect(page.locator('[data-node="n1"] .name')).toContainText("primary");
+  await page.getByRole("button", { name: "Back to the lesson" }).click();
+  await expect(page.locator('[data-node="n1"] .name')).toContainText("leader");
 });
 
 test("the page of all databases finds yours, and shows what a cut does to it", async ({ page }) => {
@@ -33,7 +49,7 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   const rows = page.getByRole("row");
   await expect(page.getByRole("link", { name: "Redis", exact: true }).first()).toBeVisible();
   await page.getByRole("searchbox", { name: "Find yours" }).fill("mongo");
-  await expect(rows.filter({ hasText: "MongoDB with w: 1" })).toContainText("ok, lost later");
+  await expect(rows.filter({ hasText: "MongoDB with w: 1" })).toContainText("ok, lost later refused after about 10 s");
   await expect(rows.filter({ hasText: "Redis" })).toHaveCount(0);
   await page.getByRole("searchbox").fill("nosuchthing");
   await expect(page.getByRole("status")).toHaveText("Not here yet.");
@@ -50,4 +66,11 @@ test("questions in people's own words find what answers them", async ({ page }) 
   await page.goto("./?page=explore");
   await page.getByRole("searchbox").fill("is mongodb cp or ap");
   await expect(page.getByRole("link", { name: "Is MongoDB CP or AP?" })).toHaveAttribute("href", "?system=mongodb");
+});
+
+test("the arrow at the title leads to another database, with its own name and story", async ({ page }) => {
+  await open(page, "?system=pg");
+  await page.locator(".others summary").click();
+  await page.getByRole("button", { name: "ZooKeeper" }).click();
+  await expect(page.locator("h1")).toHaveText("ZooKeeper, cut in two");
 });

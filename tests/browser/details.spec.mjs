@@ -72,7 +72,7 @@ test("while a confirmed write is lost, it leads, and no verdict is green", async
   await at(page, "lww-concurrent", 2);
   await details(page);
   const first = page.locator("#panel .reading:visible").first();
-  await expect(first.locator(".headline.broken")).toHaveText(/^Lost: Alice's x = "a", though Alice was told ok/);
+  await expect(first.locator(".headline.broken")).toHaveText(/^Lost: Alice's text "a", though Alice was told ok/);
   await expect(page.locator("#panel .promised:visible")).toHaveCount(0);
 });
 
@@ -194,4 +194,13 @@ test("Details say at the servers where a read meets the last write", async ({ pa
   await expect(meets("n3")).toBeVisible();
   await expect(meets("n3")).toHaveText(", wrote and is read");
   await expect(meets("n4")).toHaveText(", is read");
+});
+
+test("what led to a bad answer has the same numbers in the sentence, on the stage and on the lanes", async ({ page }) => {
+  await at(page, "zombie-leader", 2.2);
+  await details(page, "What happened");
+  await expect(page.locator(".reasons li")).toHaveText(["The cable was cut", /messages to or from n1 were lost/, "Alice got no answer"]);
+  for (const part of [".ground", ".lanes"]) await expect(page.locator(`${part} .reason`)).toHaveText(["3", "2", "1"]);
+  await page.locator("#details-key").click();
+  await expect(page.locator(".reason, .reasons")).toHaveCount(0);
 });

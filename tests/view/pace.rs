@@ -158,7 +158,7 @@ fn a_plan_does_not_depend_on_how_it_was_fed_and_never_changes() {
     {
         let scenario = scenario(id);
         let third = SimTime(scenario.until.0 / 3 + 137);
-        let part = |until, seconds: u64| Part { until, within: ScreenTime(seconds * 1_000_000) };
+        let part = |until, seconds: u64| Part { until, within: ScreenTime(seconds * 1_000_000), is_even: false };
         let parts = vec![part(third, 3), part(SimTime(third.0 * 2), 5)];
         for (from, parts) in [(SimTime::ZERO, Vec::new()), (third, Vec::new()), (SimTime::ZERO, parts)] {
             let mut at_once = Pace::new(STORY, from).within(parts.clone());

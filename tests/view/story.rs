@@ -124,6 +124,24 @@ fn each_database_is_told_in_15_s_and_each_question_answered_in_30_s() {
 }
 
 #[test]
+fn both_prices_are_seen_for_two_seconds_before_one_is_lost() {
+    let systems: Vec<Placed> = compiled("systems/systems.json");
+    for id in ["redis", "postgresql", "cassandra"] {
+        let known = &systems.iter().find(|it| it.system.id == id).expect("it is known").system;
+        let (mut playback, course) = opened(&known.cut_in_two());
+        playback.tell(course.parts(), course.rests(true));
+        playback.play();
+        let mut seen = 0;
+        while !playback.tick(6 * FRAME).has_ended {
+            let frame = StageFrame::shown(&playback, SeenBy::Observer);
+            let prices: Vec<&str> = frame.nodes.iter().map(|node| node.shown.items[0].text.as_str()).collect();
+            seen += u64::from(prices == ["9", "10", "10"]) * 6 * FRAME;
+        }
+        assert!(seen >= 2_000_000, "{id}: {seen} us");
+    }
+}
+
+#[test]
 fn each_way_on_leads_somewhere() {
     let assets = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets");
     for scenario in chosen() {

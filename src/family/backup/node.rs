@@ -7,7 +7,7 @@
 
 mod arbiter;
 mod breaks;
-mod config;
+mod config_and_defaults;
 mod confirm;
 mod copies;
 mod disk;
@@ -26,7 +26,7 @@ mod settings;
 mod start;
 
 pub use breaks::{Break, Breaks};
-pub use config::{BackupConfig, Failover, Reads};
+pub use config_and_defaults::{BackupConfig, Failover, Reads};
 pub use disk::{BackupChange, BackupDurable};
 pub use entry::{Content, Entry, Position};
 pub use failover::{Candidacy, Following};

@@ -10,7 +10,7 @@ mod anti_entropy;
 pub mod breaks;
 mod catch_up;
 mod causal;
-mod config;
+mod config_and_defaults;
 mod coordinate;
 mod elements;
 mod forward;
@@ -35,7 +35,9 @@ mod writes;
 
 pub use breaks::{Break, Breaks};
 pub use catch_up::CatchingUp;
-pub use config::{AntiEntropy, Conflicts, Coordinator, Detector, Fanout, KeyRule, LeaderlessConfig, ReadRepair};
+pub use config_and_defaults::{
+    AntiEntropy, Conflicts, Coordinator, Detector, Fanout, KeyRule, LeaderlessConfig, ReadRepair,
+};
 pub use coordinate::{Coordination, Phase};
 pub use elements::united;
 pub use gossip::Beat;

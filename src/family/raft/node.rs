@@ -9,7 +9,7 @@ mod apply;
 pub mod breaks;
 mod check_quorum;
 pub mod commit_rule;
-mod config;
+mod config_and_defaults;
 mod election;
 mod forward;
 mod leadership;
@@ -34,7 +34,7 @@ mod typing;
 pub mod vote;
 
 pub use breaks::{Break, Breaks};
-pub use config::{Apps, FollowerReads, RaftConfig, ReadPath};
+pub use config_and_defaults::{Apps, FollowerReads, RaftConfig, ReadPath};
 pub use election::Candidacy;
 pub use leadership::Leadership;
 pub use lease::Lease;

@@ -1,6 +1,6 @@
 //! The title of a run, with the way to the same run on another database, its one setting in a sentence, and the button for *Details*.
 
-use crate::lesson::{KnownSystem, Placed};
+use crate::lesson::{KnownSystem, Opens, Placed};
 use crate::ui::catalogue;
 use crate::ui::deferred::use_whole;
 use crate::ui::details::{DetailsKey, Measured, Part, use_details};
@@ -9,6 +9,7 @@ use crate::view::people::{Tally, tallies};
 use crate::view::settings::ui::classes::Lever;
 use crate::view::settings::ui::run_again::run_again;
 use crate::view::settings::{like, rerun};
+use crate::view::story::address;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -36,7 +37,7 @@ pub(crate) fn Title() -> impl IntoView {
                 <div class="so-far"><Show when=move || !is_compared.get()><Tallies /></Show> <DetailsKey /></div>
             </Show>
             <Show when=move || is_one_system.get() && !lab.is_plain.get()>
-                <p class="lever">
+                <p class="lever" class:setup=is_known>
                     // A known database has settings of its own, and says first how it is run.
                     <Show when=move || is_known.get() fallback=|| view! { <Lever is_whole=false /> }>{move || about().1}</Show>
                     <Show when=move || details.is_open.get()>
@@ -98,6 +99,11 @@ fn Others() -> impl IntoView {
 
 /// Runs the same again with the settings of a known system.
 pub(crate) fn take(lab: Lab, known: &KnownSystem) {
+    if lab.scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
+        // Its title, its times and its reason belong to the database that it was.
+        let _ = window().location().set_href(&address(&Opens::System(known.id.clone())));
+        return;
+    }
     let prepared = lab.read(|playback| {
         let session = playback.session();
         rerun(session, like(session.scenario(), &known.system))

@@ -1,5 +1,5 @@
 //! A speaker's remote: a press goes on by one step of the scene, and once there is none left, it is handed to the page around it. The same
-//! presses come from the keys in the frame (`keys`) and, by message, from those outside of it.
+//! presses come from the keys in the frame (`slide_keys`) and, by message, from those outside of it.
 
 use super::{Scene, events_to_host};
 use crate::session::ScenarioRef;

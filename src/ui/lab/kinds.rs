@@ -52,7 +52,7 @@ pub(crate) enum Dialog {
     Elsewhere(String),
 }
 
-/// The run's position and pace in plain values, as of the last full publish: see `shown.rs`.
+/// The run's position and pace in plain values, as of the last full publish: see `refresh.rs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Clock {
     /// The simulated time at the cursor.

@@ -75,7 +75,9 @@ fn interventions_read_as_news() {
 fn every_outcome_is_told_to_its_client() {
     let config = setting();
     let names = Names::new(&config);
-    let tell = |operation: &Operation, outcome, last| operation::ended(&names, ClientId(0), operation, &outcome, last);
+    let tell = |operation: &Operation, outcome, last| {
+        what_clients_are_told::ended(&names, ClientId(0), operation, &outcome, last)
+    };
     let write = write_x(1);
     let read = Operation { key: "x".into(), update: Update::Read };
     let ok = |values| Outcome::Ok { values, swapped: true };

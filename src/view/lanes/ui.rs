@@ -1,6 +1,8 @@
 //! The lanes in *Details*, in the cable's place: the same slider, with messages and answers that can be chosen. Owns what the pointer does
 //! besides.
 
+pub(crate) mod reasons;
+
 use super::{BELOW, Lanes, Line, LineEnd, SpanOf, Touched, Window};
 use crate::base::RecordId;
 use crate::ui::lab::{Lab, Selected, use_lab};
@@ -27,6 +29,7 @@ const ZOOM_MAX: f64 = 400.0;
 pub(crate) fn Lanes() -> impl IntoView {
     let lab = use_lab();
     let slider = Slider::new(lab);
+    reasons::follow(lab);
     slider.view.set(View { names: NAMES, zoom: 1.0, left: 0.0 });
     let count = Memo::new(move |_| lab.frame.read().nodes.len() + lab.frame.read().clients.len());
     let height = move || count.get() as f64 * LANE + BELOW;
@@ -53,13 +56,6 @@ pub(crate) fn Lanes() -> impl IntoView {
         });
         keep_in_sight(slider, clock.is_playing);
     });
-    let marked = move || {
-        let chosen = match lab.selected.get() {
-            Some(Selected::Message(message)) => Some(message),
-            _ => None,
-        };
-        [lab.hovered.get(), chosen]
-    };
     view! {
         <div
             class="lanes"
@@ -81,17 +77,27 @@ pub(crate) fn Lanes() -> impl IntoView {
                 {move || shown.read().lanes.iter().map(|lane| view! { <text class="whose" x="0" y=lane.y + 4.0>{lane.name.clone()}</text> }).collect_view()}
                 <svg x=NAMES width=move || slider.room() height="100%">
                     {move || ground(&shown.read())}
-                    {move || messages(&shown.read().lines, marked())}
+                    {move || messages(&shown.read().lines, marked(lab))}
                     {move || answers(&shown.read())}
                     <rect class="veil" x=move || slider.x() width="100%" height="100%"></rect>
                     <g class="now" transform=move || format!("translate({:.1} 0)", slider.x())>
                         <path d=move || format!("M0 0V{}", height() - BELOW)></path>
                     </g>
+                    {move || reasons::on_lanes(&lab.reasons.read(), &shown.read(), slider)}
                     {move || times(&shown.read(), height() - 7.0)}
                 </svg>
             </svg>
         </div>
     }
+}
+
+/// The message under the pointer, and the one that is chosen.
+fn marked(lab: Lab) -> [Option<RecordId>; 2] {
+    let chosen = match lab.selected.get() {
+        Some(Selected::Message(message)) => Some(message),
+        _ => None,
+    };
+    [lab.hovered.get(), chosen]
 }
 
 fn times(shown: &Lanes, y: f64) -> impl IntoView + use<> {

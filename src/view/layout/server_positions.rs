@@ -10,6 +10,7 @@ pub(super) const HALO: f32 = 1.15;
 
 /// The radius of a disc in letters, by how many nodes share the piece.
 const RADII: [f32; 6] = [4.1, 3.5, 3.1, 2.7, 2.5, 2.3];
+const RING: f32 = 1.4;
 
 /// The positions of a node's parts.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -88,6 +89,8 @@ pub(super) struct Seating {
     pub(super) hangs: bool,
     /// Whether there are so many nodes that no wires are seen between them.
     pub(super) is_crowded: bool,
+    /// Whether what the nodes hold lies on the sheet, so that they are small rings.
+    pub(super) are_rings: bool,
 }
 
 impl Seating {
@@ -111,7 +114,7 @@ impl Seating {
 
     /// The seats with the largest discs.
     fn best(self, count: usize, room: Rect, name: (f32, f32)) -> (Sizes, Vec<Point>) {
-        let most = RADII[(count - 1).min(RADII.len() - 1)] * self.text;
+        let most = self.text * if self.are_rings { RING } else { RADII[(count - 1).min(RADII.len() - 1)] };
         let rows = rows(count, room, most, name);
         if self.is_crowded && count > 1 {
             return rows;

@@ -115,7 +115,7 @@ fn LogLine(line: Line) -> impl IntoView {
     view! {
         <li>
             <span class="time">{time}</span>
-            <button type="button" class="what" title="Go there" on:click=go>{text}</button>
+            <button type="button" class="what" title="Go there" on:click=go>{lab.in_their_words(&text)}</button>
         </li>
     }
 }

@@ -98,6 +98,13 @@ impl Curve {
         }
     }
 
+    /// Goes on to a time in `length` microseconds of screen time, and comes to rest there.
+    pub(super) fn go_evenly(&mut self, to: SimTime, length: u64) {
+        let rate = (u128::from(to.since(self.end().1).0) * SCALE / u128::from(length.max(1))) as u64;
+        self.push(length, to.0, (rate, rate), None);
+        self.hold(1);
+    }
+
     fn push(&mut self, length: u64, sim_end: u64, (rate, rate_end): (u64, u64), skip: Option<Skip>) {
         let (screen, sim) = self.end();
         let sim_end = sim_end.max(sim.0);

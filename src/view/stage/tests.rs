@@ -7,7 +7,7 @@ use crate::protocol::Update;
 use crate::session::Session;
 use crate::sim::Command;
 use crate::view::pace::Speed;
-use crate::view::people::{Person, tallies};
+use crate::view::people::{Person, tallies, why};
 use crate::view::playback::Playback;
 use crate::view::readings::Meter;
 
@@ -114,6 +114,33 @@ fn each_thing_of_a_cart_has_its_place() {
 fn of_a_long_text_the_difference_is_shown() {
     let cut = frame("text-two-boxes", 2_400);
     assert_eq!(discs(&cut), ["…big cat sat. first", "…cat sat here. second", "…cat sat here. second"]);
+}
+
+#[test]
+fn on_the_sheet_only_letters_that_others_lack_have_a_colour() {
+    let lines = |ms| {
+        let run = |(run, hue): &(String, super::Hue)| format!("[{}:{run}]", hue.class());
+        let texts = frame("text-two-boxes", ms).texts;
+        texts.iter().map(|it| (it.nodes.len(), it.runs.iter().map(run).collect())).collect::<Vec<(usize, String)>>()
+    };
+    let apart = [(1, "[calm:The ][first:big ][calm:cat sat.]"), (2, "[calm:The cat sat][second: here][calm:.]")];
+    assert_eq!(lines(2_400), apart.map(|(count, line)| (count, line.to_owned())));
+    assert_eq!(lines(9_000), [(3, "[calm:The big cat sat here.]".to_owned())]);
+}
+
+#[test]
+fn a_bad_answer_has_its_steps_and_a_good_one_has_none() {
+    let steps = |id, ms| why(&playback(id, ms)).into_iter().map(|step| step.text).collect::<Vec<String>>();
+    assert_eq!(steps("refresh-shows-old", 1_040), [""; 0], "she has not read yet");
+    assert_eq!(
+        steps("refresh-shows-old", 1_200),
+        ["Alice was told ok for 1", "n3 answered without it", "Alice read 0"]
+    );
+    let zombie = steps("zombie-leader", 2_200);
+    assert_eq!([&zombie[0], &zombie[2]], ["The cable was cut", "Alice got no answer"]);
+    assert!(zombie[1].ends_with("messages to or from n1 were lost"), "{zombie:?}");
+    assert_eq!(steps("lww-concurrent", 3_500)[2], "Alice was told ok all the same");
+    assert_eq!(steps("leader-disk-hangs", 4_000), [""; 0], "no cut is to blame");
 }
 
 #[test]

@@ -14,12 +14,14 @@ mod rules_off;
 mod shapes;
 mod sheet;
 mod siblings;
+mod texts;
 mod zoom;
 
 use crate::ui::context_menu::Menu;
 use crate::ui::deferred::use_whole;
 use crate::ui::lab::use_lab;
 use crate::view::first_screen::ui::home::KnifeHint;
+use crate::view::lanes::ui::reasons;
 use clients::Clients;
 pub(crate) use gestures::{EDGE, Gestures, Opened};
 pub(crate) use keyboard_navigation::focus_on;
@@ -37,6 +39,7 @@ pub(crate) use rules_off::RulesOff;
 use shapes::Shapes;
 use sheet::{Handle, Sheet};
 use siblings::Siblings;
+use texts::Texts;
 
 /// The stage. It fills the box that it is given.
 #[component]
@@ -91,8 +94,8 @@ pub(crate) fn Stage() -> impl IntoView {
                 >
                     <MapGround /> <Sheet />
                     <Links /> <Lights />
-                    <Shapes /> <Nodes /> <Clients />
-                    <Carried /> <Handle />
+                    <Shapes /> <Texts /> <Nodes /> <Clients />
+                    <Carried /> <Handle /> {move || reasons::on_stage(&lab.reasons.read(), &placing.layout.read())}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 <Messages />

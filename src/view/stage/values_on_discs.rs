@@ -53,6 +53,9 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
             (None, values) => table.shown(values, &|value| hue(value).0),
         };
     }
+    if is_text {
+        frame.texts = super::text_on_sheet::versions(frame, cluster, &key);
+    }
 }
 
 /// The key of the last request; where keys have names among people, of the last request for one of those.

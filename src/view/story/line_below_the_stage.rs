@@ -99,6 +99,10 @@ impl Telling {
             return asked(playback, frame, bet);
         }
         let mut telling = running(playback, frame, reader.course.event);
+        // What each side can still do is what the bet on a database asks.
+        if reader.hides_after().is_some() && reader.course.turns.is_some() {
+            telling.more.clear();
+        }
         if now >= reader.course.end {
             let story = &playback.session().scenario().story;
             let bet = story.bet.as_ref().filter(|_| now == reader.course.end);

@@ -19,6 +19,8 @@ pub struct Course {
     pub bet: Option<SimTime>,
     /// All is told.
     pub end: SimTime,
+    /// Of a database under its cut: when Alice writes a second time, when Bob writes, and when the cable is mended.
+    pub turns: Option<[SimTime; 3]>,
 }
 
 /// How long the parts up to the event, the bet and the end take on the screen at most, but for 1.5 s in which the rest is skipped.
@@ -39,9 +41,21 @@ impl Course {
     /// The parts that are told each within its time.
     #[must_use]
     pub fn parts(&self) -> Vec<Part> {
+        if let Some([again, bob, mended]) = self.turns {
+            // Message by message, her writes would take all the time, and the failover and the loss none. One write is followed.
+            let part = |until, ms: u64, is_even| Part { until, within: ScreenTime(ms * 1_000), is_even };
+            return vec![
+                part(self.event, 1_200, true),
+                part(self.bet.unwrap_or(self.event), 1_000, true),
+                part(again, 2_600, false),
+                part(bob, 2_000, true),
+                part(mended, 3_400, true),
+                part(self.end, 3_000, true),
+            ];
+        }
         let end = self.bet.map(|_| self.end);
-        let later = self.bet.into_iter().chain(end).map(|until| Part { until, within: AFTER });
-        std::iter::once(Part { until: self.event, within: BEFORE }).chain(later).collect()
+        let later = self.bet.into_iter().chain(end).map(|until| Part { until, within: AFTER, is_even: false });
+        std::iter::once(Part { until: self.event, within: BEFORE, is_even: false }).chain(later).collect()
     }
 
     /// Where playback rests by itself. It does not wait for an answer that was given.
@@ -118,8 +132,16 @@ impl Search {
         let looked_at = scenario.claims.iter().map(|claim| claim.until.unwrap_or(claim.from));
         let last = planned.chain(looked_at).chain([event]).max().unwrap_or(event) + ECHO;
         let end = bet.map_or(last.min(scenario.until), |bet| bet.decided);
-        Some(Course { from, event, bet: bet.map(|bet| bet.at), end })
+        Some(Course { from, event, bet: bet.map(|bet| bet.at), end, turns: turns(scenario) })
     }
+}
+
+fn turns(scenario: &Scenario) -> Option<[SimTime; 3]> {
+    let schedule = scenario.world.schedule.iter().filter(|_| scenario.story.is_of_database());
+    let is_write = |it: &Command| matches!(it, Command::Invoke { operation, .. } if !operation.update.is_read());
+    let mut writes = schedule.clone().filter(|(_, it)| is_write(it)).map(|(at, _)| *at);
+    let (mended, _) = schedule.clone().find(|(_, it)| *it == Command::HealAll)?;
+    Some([writes.nth(1)?, writes.next_back()?, *mended])
 }
 
 /// Whether a command makes something worse.

@@ -6,7 +6,7 @@ use crate::protocol::{Key, Update};
 use crate::sim::Outcome;
 use crate::view::caption::{Caption, Rank};
 use crate::view::chronicle::{BeatKind, OperationBar, Stamp};
-use crate::view::describe::{Names, shown};
+use crate::view::describe::{Names, shown, with_things};
 use crate::view::people::is_old;
 use crate::view::playback::Playback;
 use crate::view::readings::{Fate, fate};
@@ -15,7 +15,8 @@ use crate::view::readings::{Fate, fate};
 pub(super) fn sentence(playback: &Playback, since: SimTime) -> Option<(String, bool)> {
     let run = Run { playback, since };
     let news = playback.news().filter(|news| run.holds(news));
-    let told = |news: &Caption| run.in_their_words(news).unwrap_or_else(|| run.with_things(&news.text));
+    let things = &playback.session().scenario().story.things;
+    let told = |news: &Caption| run.in_their_words(news).unwrap_or_else(|| with_things(&news.text, things));
     let last = run.last_old_read();
     let newer = last.filter(|(read, _)| {
         let ended = read.ended.as_ref().map(|(end, _)| end.record);
@@ -67,7 +68,7 @@ impl<'a> Run<'a> {
         let (op, how) = match beat {
             BeatKind::Replica(it) => fate(it)?,
             BeatKind::Lost(at) => {
-                let lost = chronicle.losses()[*at].cells.iter().find(|lost| lost.is_broken_promise())?;
+                let lost = chronicle.losses()[*at].cells.iter().rfind(|lost| lost.is_broken_promise())?;
                 (lost.cell.request?.op, Fate::Gone)
             }
             _ => return None,
@@ -117,20 +118,6 @@ impl<'a> Run<'a> {
             }
             _ => format!("{who} has read the old {thing} {count} times."),
         }
-    }
-
-    /// A caption with what keys are to people in place of the keys.
-    fn with_things(&self, text: &str) -> String {
-        let mut text = text.to_owned();
-        for (key, thing) in &self.playback.session().scenario().story.things {
-            text = text.replace(&format!(" {key} = "), &format!(" {thing} "));
-            for name in [key.to_string(), format!("\"{key}\"")] {
-                for end in ['.', ',', ':', ' '] {
-                    text = text.replace(&format!(" {name}{end}"), &format!(" the {thing}{end}"));
-                }
-            }
-        }
-        text
     }
 
     fn name(&self, client: ClientId) -> String {

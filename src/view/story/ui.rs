@@ -84,6 +84,10 @@ pub(crate) fn Telling() -> impl IntoView {
                 <p class="happened">{move || told.read().line.clone()}</p>
                 <p class="matters">{move || told.read().more.clone()}</p>
             </div>
+            {move || {
+                let steps: Vec<_> = lab.reasons.get().into_iter().map(|it| view! { <li>{it.text}</li> }).collect();
+                (!steps.is_empty()).then(|| view! { <ol class="reasons" aria-label="What led to it">{steps}</ol> })
+            }}
             <p class="deeds">
                 <For each=move || choices.get() key=Choice::clone children=move |choice| offer(lab, choice) />
             </p>

@@ -41,13 +41,12 @@ pub(crate) fn Foot() -> impl IntoView {
     }
 }
 
-/// The cable.
-#[component]
-fn Line() -> impl IntoView {
-    let (lab, whole) = (use_lab(), use_whole());
-    let slider = Slider::new(lab);
+/// The cable of the run, kept current.
+fn follow(lab: Lab, slider: Slider) -> RwSignal<Cable> {
+    let whole = use_whole();
     let cable = RwSignal::new(Cable::default());
     let drawn = StoredValue::new((f64::MIN, 0_u32));
+    let made_of = StoredValue::new(None);
     Effect::new(move |_| {
         let clock = lab.clock.get();
         let width = slider.width.get();
@@ -64,14 +63,31 @@ fn Line() -> impl IntoView {
                 return scale;
             }
             drawn.set_value((now(), clock.turn));
+            // A seek within what was run only moves the playhead, and a long cable takes longer to lay than the seek itself.
+            let (wrong, run) = (wrong(playback), playback.session().furthest().trace_hash());
+            let shown = (sight.known, sight.through, sight.seen_by, size);
+            let parts = Some((lab.scenario(), run, shown, marks.clone(), wrong.clone()));
+            if made_of.with_value(|before| *before == parts) {
+                return slider.scale.get_value();
+            }
+            made_of.set_value(parts);
             let measure = |text: &str| f64::from(Ruler(if size.is_small { 12.0 } else { 13.0 }).bold(text));
-            let (new, scale) = Cable::of(&Sight { wrong: &wrong(playback), ..*sight }, size, &marks, &measure);
+            let (new, scale) = Cable::of(&Sight { wrong: &wrong, ..*sight }, size, &marks, &measure);
             if *cable.read_untracked() != new {
                 cable.set(new);
             }
             scale
         });
     });
+    cable
+}
+
+/// The cable.
+#[component]
+fn Line() -> impl IntoView {
+    let lab = use_lab();
+    let slider = Slider::new(lab);
+    let cable = follow(lab, slider);
     view! {
         <div
             class="cable"

@@ -3,7 +3,7 @@
 use crate::protocol::switches::switches;
 
 switches! {
-    of super::config::BackupConfig;
+    of super::config_and_defaults::BackupConfig;
     /// The primary confirms a write before its own disk has it.
     AnswerBeforePersisting = "answer_before_persisting",
     /// The primary sends a write to its backups before its own disk has it: after a crash they may have writes that it lacks.

@@ -2,7 +2,7 @@
 //! grants an epoch takes nothing from older ones any more, and has waited until the lease that it acknowledged is over.
 
 use super::breaks::Break;
-use super::config::Failover;
+use super::config_and_defaults::Failover;
 use super::entry::Content;
 use super::grant::{self, GrantRefusal, Granter};
 use super::leadership::{Answer, Leadership};

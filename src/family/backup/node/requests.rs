@@ -1,7 +1,7 @@
 //! Client requests: writes at the primary, and reads where the settings or the reader say.
 
 use super::breaks::Break;
-use super::config::Reads;
+use super::config_and_defaults::Reads;
 use super::entry::Content;
 use super::leadership::{Answer, Copied, Leadership};
 use super::note::BackupNote;

@@ -5,7 +5,7 @@
 
 use serde::Deserialize;
 
-use super::config::Reads;
+use super::config_and_defaults::Reads;
 use super::note::BackupNote;
 use super::{Backup, Part, Position, SESSION_TIMER};
 use crate::base::{Monotonic, SimDuration};

@@ -1,7 +1,7 @@
 //! The settings of primary/backup replication, each described once.
 
 use super::breaks::{Break, RULES};
-use super::config::{BackupConfig, Failover, Reads};
+use super::config_and_defaults::{BackupConfig, Failover, Reads};
 use crate::base::{Drift, SimDuration};
 use crate::protocol::settings::{
     Cost, Field, Number, Section, Setting, Settings, Unit, Value, Word, chosen, field, length, maybe_length, number,

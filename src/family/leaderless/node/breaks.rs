@@ -4,7 +4,7 @@
 use crate::protocol::switches::switches;
 
 switches! {
-    of super::config::LeaderlessConfig;
+    of super::config_and_defaults::LeaderlessConfig;
     /// A write is confirmed with one acknowledgement fewer than W (the paper, section 4.5).
     AnswerBeforeQuorum = "answer_before_quorum",
     /// A replica acknowledges a write before it is on its disk.

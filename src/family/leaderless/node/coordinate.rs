@@ -1,7 +1,7 @@
 //! The coordinator of a request: which replicas take part, who has replied, when to answer the client, and the timeout.
 
 use super::breaks::Break;
-use super::config::Coordinator;
+use super::config_and_defaults::Coordinator;
 use super::placement::Targets;
 use super::update::{needs_copy, works_without_copy};
 use super::version::Versions;

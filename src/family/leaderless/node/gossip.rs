@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-use super::config::Detector;
+use super::config_and_defaults::Detector;
 use super::{GOSSIP_TIMER, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote};
 use crate::base::{NodeId, NodeSet, SimDuration, TimeSpan};
 use crate::data::Suspicion;

@@ -1,7 +1,7 @@
 //! Read repair (the paper, section 5): after a read, its coordinator sends the merged versions to replicas that returned older
 //! ones.
 
-use super::config::ReadRepair;
+use super::config_and_defaults::ReadRepair;
 use super::coordinate::Phase;
 use super::reads::{merged, who_holds};
 use super::replica::{Arrival, Then};

@@ -5,7 +5,7 @@
 use xxhash_rust::xxh64::xxh64;
 
 use super::breaks::Break;
-use super::config::{Coordinator, Fanout, ReadRepair};
+use super::config_and_defaults::{Coordinator, Fanout, ReadRepair};
 use super::coordinate::{Coordination, Phase};
 use super::placement::Targets;
 use super::replica::{Arrival, Own, Then};

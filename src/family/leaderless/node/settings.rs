@@ -1,7 +1,7 @@
 //! The settings of leaderless replication, each described once.
 
 use super::breaks::{Break, RULES};
-use super::config::{AntiEntropy, Conflicts, Coordinator, Detector, Fanout, LeaderlessConfig, ReadRepair};
+use super::config_and_defaults::{AntiEntropy, Conflicts, Coordinator, Detector, Fanout, LeaderlessConfig, ReadRepair};
 use crate::base::SimDuration;
 use crate::protocol::pacelc::minority;
 use crate::protocol::settings::{

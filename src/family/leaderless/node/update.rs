@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::breaks::Break;
-use super::config::Conflicts;
+use super::config_and_defaults::Conflicts;
 use super::elements::{stamped_element, united, value_of};
 use super::past::{Past, Resting, Session};
 use super::version::{Content, Versions, Writer};

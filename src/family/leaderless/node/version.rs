@@ -9,7 +9,7 @@ use std::fmt;
 use std::sync::Arc;
 use xxhash_rust::xxh64::xxh64;
 
-use super::config::Conflicts;
+use super::config_and_defaults::Conflicts;
 use super::elements::{contents_of, letters_of, stamped_element, united, value_of};
 use super::past::Resting;
 use crate::base::{NodeId, SimDuration, Wall};

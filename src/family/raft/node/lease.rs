@@ -3,7 +3,7 @@
 //! minimum election timeout by the clock drift that is allowed for.
 
 use super::breaks::Break;
-use super::config::ReadPath;
+use super::config_and_defaults::ReadPath;
 use super::{Raft, RaftRole};
 use crate::base::Monotonic;
 use crate::protocol::Effects;

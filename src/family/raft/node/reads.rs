@@ -1,7 +1,7 @@
 //! Reads that bypass the log (thesis, 6.4): read-index, lease reads, and reads at followers.
 
 use super::breaks::Break;
-use super::config::{FollowerReads, ReadPath};
+use super::config_and_defaults::{FollowerReads, ReadPath};
 use super::lease::Lease;
 use super::log::{Index, Term};
 use super::message::RaftMessage;

@@ -2,7 +2,7 @@
 //! the leader's view of a follower in `progress`.
 
 use super::breaks::Break;
-use super::config::ReadPath;
+use super::config_and_defaults::ReadPath;
 use super::leadership::Leadership;
 use super::log::{Command, Entries, Entry, Index, LogEnd, Term};
 use super::log_match::{self, Meeting};

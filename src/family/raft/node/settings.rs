@@ -1,7 +1,7 @@
 //! Raft's settings, each described once.
 
 use super::breaks::{Break, RULES};
-use super::config::{FollowerReads, RaftConfig, ReadPath};
+use super::config_and_defaults::{FollowerReads, RaftConfig, ReadPath};
 use crate::base::Drift;
 use crate::protocol::settings::{
     Cost, Number, Section, Setting, Settings, Value, Word, chosen, field, length, maybe_length, number,

@@ -4,7 +4,7 @@
 use super::state::{Course, Phase};
 use super::walking::Goes;
 use crate::lesson::hands::permits;
-use crate::lesson::{StepKind, StepWord};
+use crate::lesson::{Scenario, StepKind, StepWord};
 use crate::session::Session;
 use crate::sim::Command;
 use leptos::prelude::*;
@@ -72,7 +72,9 @@ impl Course {
             let place = keep.place.as_ref();
             place.map_or_else(Vec::new, |place| commands(place.shown()))
         });
-        let is_same_system = self.lab.read(|playback| playback.session().scenario() == run.scenario()) == Some(true);
+        // A link may be older than the words in which the lesson tells its run.
+        let is_same = |own: &Scenario| *own == Scenario { story: own.story.clone(), ..run.scenario().clone() };
+        let is_same_system = self.lab.read(|playback| is_same(playback.session().scenario())) == Some(true);
         is_same_system
             && self.with_step(self.here.get_untracked(), |step| {
                 let is_free = matches!(step.kind, StepKind::Explore);

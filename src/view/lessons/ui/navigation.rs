@@ -1,5 +1,5 @@
 //! Moving through a lesson: on, back, out into free exploration, and back into the guided lesson. Owns what a step sets up on the
-//! page; its runs are in `runs`, the labels of its buttons in `foot`.
+//! page; its runs are in `runs`, the labels of its buttons in `back_and_next`.
 
 use super::driven::Heard;
 use super::state::{Course, Phase};

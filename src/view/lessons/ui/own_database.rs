@@ -28,12 +28,12 @@ impl OwnDatabase {
     }
 
     pub(super) fn button(self, course: Course) -> Option<AnyView> {
-        let known = self.0.get().filter(|_| course.phase.get() != Phase::Walking)?;
+        let known = self.0.get()?;
         let says = format!("This run on {}", known.name);
         let go = move |_| {
             course.roam();
             take(course.lab, &known);
         };
-        Some(view! { <button type="button" class="link" id="own-database" on:click=go>{says}</button> }.into_any())
+        Some(view! { <button type="button" class="link" id="own-database" disabled=move || course.phase.get() == Phase::Walking on:click=go>{says}</button> }.into_any())
     }
 }

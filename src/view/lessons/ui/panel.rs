@@ -204,8 +204,9 @@ fn Aside(is_explore: bool) -> impl IntoView {
         view! {
             <p class="asides">
                 <button type="button" class="link" id="again" on:click=move |_| course.again()>"Restart this step"</button>
-                <button type="button" class="link" id="roam" on:click=move |_| course.roam()>"Explore from here"</button>
-                {move || own.button(course)}
+                {move || own.button(course).unwrap_or_else(|| {
+                    view! { <button type="button" class="link" id="roam" on:click=move |_| course.roam()>"Explore from here"</button> }.into_any()
+                })}
             </p>
         }
         .into_any()

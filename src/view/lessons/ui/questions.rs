@@ -108,7 +108,7 @@ pub(super) fn Lit() -> impl IntoView {
             view! {
                 <div class="card lit news" role="status">
                     <p><strong>"The deciding moment"</strong></p>
-                    <p>{words}</p>
+                    <p>{course.lab.in_their_words(&words)}</p>
                     {course.is_observing().then(|| view! {
                         <button type="button" class="link" on:click=move |_| course.light()>"Show it on the stage"</button>
                     })}

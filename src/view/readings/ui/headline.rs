@@ -21,9 +21,10 @@ fn sentence(lab: Lab, it: Headline) -> AnyView {
         Tone::Plain => "",
         Tone::Good => "promised",
     };
+    let words = lab.in_their_words(&it.words);
     let words = match it.moment {
-        Some((at, op)) => moment(lab, it.words, at, op).into_any(),
-        None => it.words.into_any(),
+        Some((at, op)) => moment(lab, words, at, op).into_any(),
+        None => words.into_any(),
     };
     view! {
         <p class=format!("headline {class}")>{words}</p>

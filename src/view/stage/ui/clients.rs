@@ -34,7 +34,10 @@ fn Client(id: ClientId) -> impl IntoView {
         let name = || frame.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
         let mut person = person.or_else(|| Some(nobody(id, name()?)))?;
         if lab.guided.hides_outcomes.get() && person.tone != Tone::Idle {
-            // A lesson asks for it.
+            // A lesson asks what comes next: the question mark is not about a request that is over.
+            if person.tone != Tone::Waits {
+                person.deed.clear();
+            }
             (person.told, person.tone) = ("?".to_owned(), Tone::Unknown);
         }
         Some(person)
@@ -106,6 +109,16 @@ fn initial(person: &Person) -> String {
     person.name.chars().take(1).collect()
 }
 
+/// A line without what can go first: "takes the book out", "sets price to 7", "7 is gone".
+fn briefly(deed: &str) -> String {
+    if let Some(rest) = ["her ", "his ", "their "].into_iter().find_map(|whose| deed.strip_prefix(whose)) {
+        return rest.to_owned();
+    }
+    let without = |(long, short): (&str, &str)| Some(format!("{}{short}", deed.split_once(long)?.0));
+    let short = [(" out of the ", " out"), (" into the ", " in")].into_iter().find_map(without);
+    short.unwrap_or_else(|| deed.replacen(" the ", " ", 1))
+}
+
 /// The least unit of a card: what people did is written a little larger.
 const SMALLEST: f32 = 11.4;
 
@@ -131,9 +144,7 @@ fn lines(person: &Person, card: Rect, text: f32) -> impl IntoView + use<> {
             let ruler = Ruler(size);
             (if is_bold { ruler.bold(words) } else { ruler.plain(words) }) <= room(from)
         };
-        // An article is the first that can go.
-        let short = words.replacen(" the ", " ", 1);
-        if fits(words) { words.to_owned() } else { shortened(&short, fits) }
+        if fits(words) { words.to_owned() } else { shortened(&briefly(words), fits) }
     };
     let line = |class: &'static str, words: String, x: f32, y: f32, size: f32| {
         view! { <text class=class style=("font-size", format!("{size:.1}px")) x=format!("{x:.1}") y=format!("{y:.1}")>{words}</text> }

@@ -7,7 +7,6 @@ use crate::view::layout::Layout;
 use crate::view::messages_in_flight::Streak;
 use crate::view::stage::LinkState;
 use leptos::prelude::*;
-use std::fmt::Write;
 
 /// The lights, from the weakest to the strongest: of heartbeats, fading and steady, and of other messages likewise.
 const LOOKS: [(&str, bool, bool); 4] =
@@ -30,20 +29,17 @@ pub(super) fn Lights() -> impl IntoView {
                 |light: &Streak| cut.contains(&(light.from, light.to)) || cut.contains(&(light.to, light.from));
             let alike = lights.iter().filter(|light| (light.is_foreground, light.fades) == (is_foreground, fades));
             let alike = alike.filter(|light| !is_cut(light));
-            alike.fold(String::new(), |mut path, light| {
-                add(&mut path, &layout, light);
-                path
-            })
+            alike.filter_map(|light| line(&layout, light)).collect::<String>()
         };
         view! { <path class=class d=path></path> }
     };
     view! { <g aria-hidden="true">{LOOKS.map(light).collect_view()}</g> }
 }
 
-/// Adds a light's line to a path.
-fn add(path: &mut String, layout: &Layout, light: &Streak) {
-    for at in 0..=16_u8 {
-        let Some(spot) = layout.message_at(light.from, light.to, f32::from(at) / 16.0) else { return };
-        let _ = write!(path, "{}{:.1} {:.1}", if at == 0 { 'M' } else { 'L' }, spot.point.x, spot.point.y);
+/// The wire that a light lies on, as SVG path data.
+fn line(layout: &Layout, light: &Streak) -> Option<String> {
+    match light.from.client().or(light.to.client()) {
+        Some(client) => Some(layout.wire(client, light.from.node().or(light.to.node())?)?.path()),
+        None => Some(layout.link(light.from.node()?, light.to.node()?)?.path()),
     }
 }

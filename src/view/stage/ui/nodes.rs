@@ -31,29 +31,13 @@ fn Node(id: NodeId) -> impl IntoView {
     let place = Memo::new(move |_| placing.layout.read().node(id).copied());
     let shown = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.shown.clone()).unwrap_or_default());
     let is_joined = Memo::new(move |_| place.read().as_ref().is_some_and(|place| place.is_joined));
-    let class = Memo::new(move |_| {
-        let (frame, shown) = (frame.read(), shown.read());
-        let look = frame.as_ref().map_or(Look::Unknown, |frame| frame.look);
-        let (dim, frozen) = frame.as_ref().map_or((false, false), |frame| (frame.is_dim, frame.is_paused));
-        let mut class = format!("node {} {}", look.class(), shown.hue.class());
-        let is_selected = lab.selected.get() == Some(Selected::Node(id));
-        for (is_so, name) in [
-            (!shown.is_confirmed && !shown.items.is_empty(), " open"),
-            (shown.items.is_empty(), " bare"),
-            (shown.items.len() > 1, " several"),
-            (is_joined.get(), " joined"),
-            (dim, " dim"),
-            (frozen, " frozen"),
-            (is_selected, " selected"),
-            (is_marked(lab, id.into()), " marked"),
-        ] {
-            class += if is_so { name } else { "" };
-        }
-        class
-    });
+    let is_ring = Memo::new(move |_| placing.layout.read().texts.iter().any(|(nodes, _)| nodes.contains(id)));
+    let class =
+        Memo::new(move |_| classes(lab, id, frame.read().as_ref(), &shown.read(), (is_joined.get(), is_ring.get())));
     let radius = Memo::new(move |_| place.read().as_ref().map_or((0.0, 0.0), |place| (place.radius, place.halo())));
     let at = move || place.get().map(|place| format!("translate({:.1} {:.1})", place.centre.x, place.centre.y));
     let spoken = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.name.clone()));
+    let tag = Memo::new(move |_| frame.read().as_ref().map(|frame| tag(lab, placing, frame)));
     let broken = breaking(lab, shown);
     view! {
         <g role="listitem" class=class data-node=id.to_string()>
@@ -76,13 +60,43 @@ fn Node(id: NodeId) -> impl IntoView {
             </g>
             // Visible text is outside of the button, which has an accessible name of its own.
             <g class="holds" aria-hidden="true" transform=at>
-                {move || (!is_joined.get()).then(|| values(&shown.read(), radius.get().0))}
+                {move || (!is_joined.get() && !is_ring.get()).then(|| values(&shown.read(), radius.get().0))}
                 {move || broken.get().map(|old| halves(lab.prefix, id, &old, radius.get_untracked().0))}
             </g>
-            {move || place.get().zip(frame.get()).map(|(place, frame)| name(lab, placing, &place, &frame))}
+            {move || place.get().zip(tag.get()).map(|(place, tag)| name(&place, tag))}
         </g>
     }
 }
+
+fn classes(
+    lab: Lab,
+    id: NodeId,
+    frame: Option<&NodeFrame>,
+    shown: &Shown,
+    (is_joined, is_ring): (bool, bool),
+) -> String {
+    let look = frame.map_or(Look::Unknown, |frame| frame.look);
+    let (dim, frozen) = frame.map_or((false, false), |frame| (frame.is_dim, frame.is_paused));
+    let mut class = format!("node {} {}", look.class(), shown.hue.class());
+    let is_selected = lab.selected.get() == Some(Selected::Node(id));
+    for (is_so, name) in [
+        (!shown.is_confirmed && !shown.items.is_empty(), " open"),
+        (shown.items.is_empty(), " bare"),
+        (shown.items.len() > 1, " several"),
+        (is_joined, " joined"),
+        (is_ring, " hollow"),
+        (dim, " dim"),
+        (frozen, " frozen"),
+        (is_selected, " selected"),
+        (is_marked(lab, id.into()), " marked"),
+    ] {
+        class += if is_so { name } else { "" };
+    }
+    class
+}
+
+/// A value is not written smaller than this, but cut off.
+const SMALLEST: f32 = 12.0;
 
 /// What a disc says: one value as large as fits, or a few things, each at its place.
 pub(super) fn values(shown: &Shown, radius: f32) -> impl IntoView + use<> {
@@ -92,8 +106,8 @@ pub(super) fn values(shown: &Shown, radius: f32) -> impl IntoView + use<> {
     let line = |(at, item): (usize, &Item)| {
         let y = step * (at as f32 - (count as f32 - 1.0) / 2.0);
         let room = 1.75 * (radius * radius - y * y).max(0.0).sqrt();
-        let size = (largest * (room / Ruler(largest).bold(&item.text).max(1.0)).min(1.0)).max(12.0);
-        let text = shortened(&item.text, |text| Ruler(size).bold(text) <= 1.05 * room);
+        let size = (largest * (room / Ruler(largest).bold(&item.text).max(1.0)).min(1.0)).max(SMALLEST);
+        let text = shortened(&item.text, |text| size > SMALLEST || Ruler(size).bold(text) <= 1.05 * room);
         let class = if item.is_gap { "value gap" } else { "value" };
         let class = format!("{class} {}", if count > 1 { item.hue.class() } else { "" });
         view! { <text class=class style=("font-size", format!("{size:.1}px")) y=format!("{:.1}", y + 0.355 * size)>{if item.is_gap { "–".to_owned() } else { text }}</text> }
@@ -109,11 +123,12 @@ fn breaking(lab: Lab, shown: Memo<Shown>) -> RwSignal<Option<Shown>> {
         move || shown.get(),
         move |new, old, _| {
             let competed = |shown: &&Shown| !matches!(shown.hue, Hue::Calm | Hue::Old) && shown.items.len() == 1;
-            let is_whole = lab.frame.with_untracked(|frame| frame.sides.is_empty());
+            // Texts are merged: none of them loses.
+            let can_lose = lab.frame.with_untracked(|frame| frame.sides.is_empty() && frame.texts.is_empty());
             let plays = lab.clock.with_untracked(|clock| clock.is_playing);
             let lost =
                 old.filter(competed).filter(|old| old.items[0].text != new.items.first().map_or("", |it| &it.text));
-            if is_whole && plays && lost.is_some() && !prefs::wants_still() {
+            if can_lose && plays && lost.is_some() && !prefs::wants_still() {
                 broken.set(lost.cloned());
             } else if !plays {
                 broken.set(None);
@@ -148,9 +163,18 @@ fn has_primary(lab: Lab) -> bool {
     lab.running().is_some_and(|scenario| scenario.system.has_primary())
 }
 
-/// A node's name and the one thing that matters besides, if there is room: that it leads or does not run, that its clock is off, or on a
+/// What stands with a node's name. It seldom changes, while the node does with each write.
+#[derive(Clone, PartialEq)]
+struct Tag {
+    word: String,
+    meets: Option<&'static str>,
+    paper: Hue,
+    ruler: Ruler,
+}
+
+/// The one thing that matters besides a node's name: that it leads or does not run, that its clock is off, or on a
 /// map, how far it is from who leads. While a key is read, *Details* show where the quorums meet.
-fn name(lab: Lab, placing: Placing, place: &NodePlace, frame: &NodeFrame) -> impl IntoView + use<> {
+fn tag(lab: Lab, placing: Placing, frame: &NodeFrame) -> Tag {
     let ruler = Ruler(placing.layout.read().text);
     let word = match frame.look {
         Look::Leader if has_primary(lab) => "primary",
@@ -168,16 +192,21 @@ fn name(lab: Lab, placing: Placing, place: &NodePlace, frame: &NodeFrame) -> imp
     let clock = || frame.clock.and_then(ClockFace::words);
     let word = if word.is_empty() { trip.or_else(clock).unwrap_or_default() } else { word.to_owned() };
     let meets = frame.holding.as_ref().filter(|_| word.is_empty()).and_then(Holding::meets);
-    let id = frame.id.to_string();
+    Tag { word, meets, paper: under(&placing.layout.read(), &lab.frame.read(), frame.id), ruler }
+}
+
+/// A node's name, with its word if there is room.
+fn name(place: &NodePlace, Tag { word, meets, paper, ruler }: Tag) -> impl IntoView + use<> {
+    let id = place.node.to_string();
     let fits = !word.is_empty()
-        && ruler.plain(&id) + ruler.bold(&format!(", {word}")) <= place.name.width.max(2.0 * place.radius);
+        && ruler.plain(&id) + ruler.bold(&format!(", {word}")) <= place.name.width.max(2.0 * place.halo());
     let at = place.name;
     // On the disc of a shape there is room below the name. What the shape holds is in its middle: above it, both stand a line higher.
     let is_above = place.is_joined && fits && at.centre().y < place.centre.y;
     let y = at.bottom() - if is_above { 1.4 } else { 0.3 } * ruler.0;
     let (dx, dy) = (place.is_joined.then(|| format!("{:.1}", at.centre().x)), place.is_joined.then_some("1.1em"));
     let word = fits.then(|| view! { {if place.is_joined { "" } else { ", " }}<tspan x=dx dy=dy>{word}</tspan> });
-    let class = format!("name {}", under(&placing.layout.read(), &lab.frame.read(), frame.id).class());
+    let class = format!("name {}", paper.class());
     (!at.is_empty()).then(|| {
         view! { <text class=class aria-hidden="true" x=format!("{:.1}", at.centre().x) y=format!("{y:.1}")>{id}{word}{meets.map(|meets| view! { <tspan class="meets">", " {meets}</tspan> })}</text> }
     })

@@ -112,6 +112,21 @@ pub fn asked(operation: &Operation) -> String {
     }
 }
 
+/// A sentence with what keys are to people in place of the keys.
+pub(crate) fn with_things(text: &str, things: &[(Key, String)]) -> String {
+    let mut text = text.to_owned();
+    for (key, thing) in things {
+        text = text.replace(&format!(" {key} = "), &format!(" {thing} "));
+        // A key that is its own name may have its article already.
+        for name in [key.to_string(), format!("\"{key}\"")].into_iter().filter(|name| name != thing) {
+            for end in ['.', ',', ':', ' ', ')'] {
+                text = text.replace(&format!(" {name}{end}"), &format!(" the {thing}{end}"));
+            }
+        }
+    }
+    text
+}
+
 /// A value as people say it: without quotes.
 pub(crate) fn plain(value: &impl ToString) -> String {
     value.to_string().replace('"', "")
