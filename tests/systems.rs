@@ -197,3 +197,16 @@ fn files_take_the_settings_of_one_by_any_of_its_names() {
     let problems = parsed("reddis").expect_err("nobody calls it so").to_string();
     assert!(problems.contains("there is no database `reddis`") && problems.contains("redis"), "{problems}");
 }
+
+/// Backups whose answers took nearly as long as they may be silent were never in touch; and a failover at the very end had no time.
+#[test]
+fn seeds_that_once_failed_hold() {
+    use netsplit::swarm::{Class, draw_like, try_scenario};
+    let all = systems();
+    for (id, seed) in [("redis-min-replicas", 52_537_183), ("redis-min-replicas", 52_591_725), ("mongodb", 52_605_385)]
+    {
+        let known = all.iter().find(|it| it.id == id).expect("it is known");
+        let failures = try_scenario(&draw_like(&known.system, Class::Safe, seed)).failures;
+        assert!(failures.is_empty(), "{id} {seed}: {failures:?}");
+    }
+}

@@ -234,8 +234,9 @@ fn judge_end(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
     if let Some(claim) = report.claims.iter().find(|claim| !claim.holds) {
         return Some(fails((FailureKind::NoProgress, format!("it is not so that {}", claim.name))));
     }
-    // A write may just be on its way.
-    let until = scenario.until + SimDuration(COPIES * config.copy_interval.0);
+    // A write may just be on its way, or a late heartbeat may just have begun a failover.
+    let failover = if config.failover == Failover::Automatic { FAILOVERS * config.failover_timeout.max.0 } else { 0 };
+    let until = scenario.until + SimDuration(COPIES * config.copy_interval.0 + failover);
     still_missing(&report.cluster, config.copy_interval, until, together::missing).map(fails)
 }
 

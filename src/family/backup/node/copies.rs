@@ -101,6 +101,7 @@ impl Backup {
         let Part::Primary(leadership) = &mut self.part else { return None };
         let backup = leadership.backup(from).filter(|_| epoch == self.epoch)?;
         backup.acknowledged = backup.acknowledged.max(Some(sent_at));
+        backup.heard_at = Some(self.now);
         Some(backup)
     }
 }

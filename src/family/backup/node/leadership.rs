@@ -37,6 +37,8 @@ pub struct Copied {
     pub(super) next: u64,
     /// When the latest copy was sent that it has acknowledged, on the primary's clock.
     pub acknowledged: Option<Monotonic>,
+    /// When its last answer came. A lease counts from the sending, but a backup is in touch however long its answers take.
+    pub(super) heard_at: Option<Monotonic>,
     /// The last entry of the latest message that held as many as it could: when that is acknowledged, the next one follows.
     pub(super) full_through: Option<u64>,
     /// Whether it holds data, and not only grants epochs.
@@ -79,6 +81,7 @@ impl Leadership {
             known: 0,
             next: if opening == 0 { 0 } else { entries },
             acknowledged: None,
+            heard_at: None,
             full_through: None,
             holds: holders.contains(node),
             caught_up: now,

@@ -67,7 +67,7 @@ impl Backup {
             return false;
         }
         let since = Monotonic(self.now.0.saturating_sub(self.config.in_touch_within.0));
-        let is_heard = |backup: &&Copied| backup.holds && backup.acknowledged.is_some_and(|at| at >= since);
+        let is_heard = |backup: &&Copied| backup.holds && backup.heard_at.is_some_and(|at| at >= since);
         let answered = leadership.backups().iter().filter(is_heard);
         answered.count() >= usize::from(self.config.least_in_touch)
     }
