@@ -67,7 +67,7 @@ pub fn remedy(from: &Placed, to: &Placed) -> Option<Remedy> {
         times.into_iter().find(|(_, before, after)| before.0.abs_diff(after.0) > before.0 / 10)
     {
         let said = if after > before { &mut remedy.costs } else { &mut remedy.saves };
-        *said += &format!(" Without a cut, a {what} takes {} here, not {}.", length(after), length(before));
+        *said += &format!(" Without a cut, a {what} takes {} in this model, not {}.", length(after), length(before));
     }
     Some(remedy)
 }

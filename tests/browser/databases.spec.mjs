@@ -14,9 +14,9 @@ test("a database is found by what people call it, and says who was told ok and w
   await cut(page, "?system=pg");
   await expect(page.locator("h1")).toHaveText("PostgreSQL with Patroni, cut in two");
   await expect(page.locator(".lever")).toContainText("Patroni makes a standby the primary");
-  await expect(told(page)).toHaveText("Alice was told ok, and her prices are gone.", { timeout: 40_000 });
+  await expect(told(page)).toHaveText("Alice was told ok, and what she wrote is gone.", { timeout: 40_000 });
   await expect(page.locator("#story .matters")).toContainText("n1 confirmed the prices alone");
-  await expect(page.getByRole("link", { name: "synchronous_standby_names = 'ANY 1 (*)'" })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Try synchronous_mode = on" })).toBeVisible();
   await expect(page.getByRole("link", { name: "All databases" })).toBeVisible();
 });
 
@@ -29,7 +29,7 @@ test("the setting that matters runs beside it, with what it saves and costs", as
 
 test("a setting of reads shows in a read, and has its price in milliseconds", async ({ page }) => {
   await open(page, "?system=dynamodb&beside=dynamodb-strong");
-  await expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms here/, { timeout: 60_000 });
+  await expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms in this model/, { timeout: 60_000 });
   await expect(page.locator(".receipts li:last-child")).toHaveText(["read 6, old", "read refused"]);
 });
 

@@ -97,7 +97,9 @@ impl KnownSystem {
     /// The run that shows it.
     #[must_use]
     pub fn cut_in_two(&self) -> Scenario {
-        self.cut_with(true, None)
+        // Where no write is lost, an old answer is the worst that she meets.
+        let reads = (self.cut.write, self.cut.read) == (Fate::Refused, Heard::Old);
+        self.cut_with(true, reads.then_some(Update::Read))
     }
 
     /// The same, to stand beside another database: both get a cut that is late and long enough for the slower one. Where the two
@@ -189,7 +191,7 @@ impl KnownSystem {
             // The first that holds is right.
             answers: vec![
                 answer(
-                    "no, or nothing",
+                    "an error or a timeout",
                     Predicate::All(told_ok(false)),
                     "Alice was never told ok, so nothing was promised.",
                 ),
@@ -201,7 +203,7 @@ impl KnownSystem {
                 answer(
                     "ok, and it is gone",
                     Predicate::Any(told_ok(true)),
-                    "Alice was told ok, and her prices are gone.",
+                    "Alice was told ok, and what she wrote is gone.",
                 ),
             ],
             store: 0,
@@ -211,7 +213,7 @@ impl KnownSystem {
         };
         let all = Next { say: "All databases".to_owned(), open: Opens::Databases };
         let other = self.remedy.as_ref().map(|it| Next {
-            say: format!("{} = {}", it.setting, it.there),
+            say: format!("Try {} = {}", it.setting, it.there),
             open: Opens::Systems([self.id.clone(), it.system.clone()]),
         });
         Story {

@@ -348,7 +348,7 @@ fn leads((node, term): (NodeId, u64), votes: NodeSet, voters: u8, rival: Option<
 fn takes_over((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeId, u64)>) -> (Rank, String) {
     let others = votes.without(node);
     let text = match rival {
-        Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} still thinks it is."),
+        Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} was not told."),
         None if others.is_empty() => format!("{node} is the primary of epoch {epoch}."),
         None => format!("{node} is the primary of epoch {epoch}, granted by {}.", list(others.iter())),
     };

@@ -56,7 +56,7 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
             <ListHeader here="?page=explore" />
             <main class="page">
                 <h1>"All databases, one cut"</h1>
-                <p class="line">"Cut in two, a database answers or refuses. Otherwise, it waits for its copies or is fast. Long timeouts are shortened here."</p>
+                <p class="line">"Cut in two, a database answers (PA) or refuses (PC). Otherwise, it waits for the latest value (EC) or is fast (EL). Long timeouts are shortened here."</p>
                 {move || match all.get() {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),
                     Some(Err(error)) => view! {
@@ -129,7 +129,8 @@ fn quarter(class: Class, all: All, search: RwSignal<String>) -> impl IntoView {
         let own = found(&all, &search.read()).into_iter().filter(|it| it.class == Some(class));
         let item = |it: &Placed| {
             let published = it.system.published.class.filter(|other| *other != class);
-            let published = published.map(|other| view! { <small>" published as " {other.name()}</small> });
+            let why = it.system.published.measured.as_ref().map_or("", |(_, why)| why);
+            let published = published.map(|other| view! { <small>{format!(" Usually called {other}. {why}")}</small> });
             view! { <li><a href=format!("?system={}", it.system.id)>{it.system.name.clone()}</a> {published}</li> }
         };
         own.map(item).collect_view()

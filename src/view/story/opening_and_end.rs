@@ -34,6 +34,9 @@ const LOOK: SimTime = SimTime::from_secs(30);
 const EXCHANGE: SimDuration = SimDuration::from_secs(2);
 const MOMENT: SimDuration = SimDuration::from_millis(200);
 
+/// A run without a bet that goes on for longer is no single story, and nothing of it is skipped.
+const SHORT: SimDuration = SimDuration::from_secs(30);
+
 /// After the last thing that is planned, this much is still told.
 const ECHO: SimDuration = SimDuration::from_secs(1);
 
@@ -53,9 +56,13 @@ impl Course {
                 part(self.end, 3_000, true),
             ];
         }
-        let end = self.bet.map(|_| self.end);
-        let later = self.bet.into_iter().chain(end).map(|until| Part { until, within: AFTER, is_even: false });
-        std::iter::once(Part { until: self.event, within: BEFORE, is_even: false }).chain(later).collect()
+        let part = |until, within| Part { until, within, is_even: false };
+        let later = match self.bet {
+            Some(bet) => vec![part(bet, AFTER), part(self.end, AFTER)],
+            None if self.end.since(self.event) <= SHORT => vec![part(self.end, ScreenTime(2 * AFTER.0))],
+            None => Vec::new(),
+        };
+        std::iter::once(part(self.event, BEFORE)).chain(later).collect()
     }
 
     /// Where playback rests by itself. It does not wait for an answer that was given.

@@ -150,7 +150,12 @@ fn telling(lab: Lab) -> Memo<Told> {
                 Some(_) => "The same cut, twice. One setting differs.",
                 None => "The same cut, on two databases.",
             };
-            told = Told { line: both.to_owned(), more: String::new(), is_broken: false, ..told };
+            told = Told {
+                line: both.to_owned(),
+                more: "The cable below shows the first.".to_owned(),
+                is_broken: false,
+                ..told
+            };
         }
         // What a cut means for one of two stores is not so for the other.
         let is_of_one = lab.twin.read().as_ref().is_some_and(Twin::is_store) && told.choices.is_empty();
