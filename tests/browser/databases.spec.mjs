@@ -40,8 +40,9 @@ test("frames and lessons take a database", async ({ page }) => {
   await open(page, "?lesson=zombie-leader&step=5&system=redis");
   await page.getByRole("button", { name: "This run on Redis" }).click();
   await expect(page.locator('[data-node="n1"] .name')).toContainText("primary");
+  await expect(page.locator(".client .told").first()).toHaveText("ok");
   await page.getByRole("button", { name: "Back to the lesson" }).click();
-  await expect(page.locator('[data-node="n1"] .name')).toContainText("leader");
+  await expect(page.locator(".client .told").first()).toHaveText("no answer");
 });
 
 test("the page of all databases finds yours, and shows what a cut does to it", async ({ page }) => {

@@ -145,7 +145,9 @@ impl Look<'_> {
     fn sequential(&self) -> Grade {
         let verdict = sequential(&self.window.history, &self.setup).plain();
         let good = "One order explains every answer and keeps each person's own, whatever the clock says.";
-        self.grade("Sequential", &verdict, good, "No order that keeps each person's own explains this answer.")
+        let bad = "No order that keeps each person's own explains all answers.";
+        // Where the search got stuck need not be the answer that is wrong.
+        Grade { offender: None, ..self.grade("Sequential", &verdict, good, bad) }
     }
 
     fn causal(&self) -> Grade {

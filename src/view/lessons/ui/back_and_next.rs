@@ -82,7 +82,11 @@ impl Course {
             Does::Skip if self.is_twin() => self.skip_pair(),
             Does::Skip => self.skip(),
             Does::GoOn => self.go_on(),
-            Does::Return => self.again(),
+            Does::Return => {
+                // It is about the run that the learner leaves.
+                self.lab.notice.set(None);
+                self.again();
+            }
             Does::Leave => self.leave_lesson(),
         }
     }
