@@ -138,6 +138,9 @@ fn both_prices_are_seen_for_two_seconds_before_one_is_lost() {
             seen += u64::from(prices == ["9", "10", "10"]) * 6 * FRAME;
         }
         assert!(seen >= 2_000_000, "{id}: {seen} us");
+        playback.seek(SimTime(known.cut.at.0 + known.cut.lasts.0 - 1));
+        let line = told(&playback, &Reader { answer: Some(None), ..Reader::new(course, &playback) }, None).line;
+        assert!(!line.contains("tries again"), "{id}: Bob has long been told ok: {line}");
     }
 }
 

@@ -4,7 +4,7 @@
 use crate::base::{ClientId, SimTime};
 use crate::protocol::{Key, Update};
 use crate::sim::Outcome;
-use crate::view::caption::{Caption, Rank};
+use crate::view::caption::{About, Caption, Rank};
 use crate::view::chronicle::{BeatKind, OperationBar, Stamp};
 use crate::view::describe::{Names, shown, with_things};
 use crate::view::people::is_old;
@@ -47,7 +47,10 @@ impl<'a> Run<'a> {
     fn holds(&self, news: &Caption) -> bool {
         let bar = news.about.operation().and_then(|op| self.playback.chronicle().operation(op));
         let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
-        let later = self.ended().rfind(|other| other.client == bar.client && other.record > bar.record);
+        // What was said of an attempt is over with the request's own answer.
+        let is_attempt = matches!(news.about, About::Attempt(_) | About::Awaited(_));
+        let is_later = |other: &OperationBar| other.record > bar.record || is_attempt && other.op == bar.op;
+        let later = self.ended().rfind(|other| other.client == bar.client && is_later(other));
         later.is_none_or(|later| !later.is_acknowledged())
     }
 
