@@ -116,7 +116,7 @@ test("the parts go by arrows, and each can be left by Tab", async ({ page }) => 
 test("a line of the list leads to its moment and to what it is about", async ({ page }) => {
   await zombie(page, "As a list");
   await page.getByRole("button", { name: "Clients" }).click();
-  const line = page.locator(".log-lines li").filter({ hasText: "Alice asks: write x" }).last();
+  const line = page.locator(".log-lines li").filter({ hasText: "Alice asks: write note" }).last();
   const time = Number.parseFloat(await line.locator(".time").textContent());
   await line.getByRole("button").click();
   expect(await clock(page)).toBe(time);
