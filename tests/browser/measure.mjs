@@ -122,6 +122,8 @@ export async function faults(page) {
         if (menu && menu.contains(a.element) !== menu.contains(b.element)) continue;
         // A text lies in its own card, cell or key; two texts never lie on each other.
         if (a.owner === b.owner && !(a.isText && b.isText)) continue;
+        // The number of a reason is pinned to the card or disc that it is about. Texts come first among the things.
+        if (a.element.closest(".reason") && b.element.matches(".card, .disc")) continue;
         if (a.element.contains(b.element) || b.element.contains(a.element)) {
           // The parts of a text in a picture have one box.
           if (!(a.element === b.element && a.isText && b.isText) || a.element instanceof SVGElement) continue;
