@@ -57,6 +57,10 @@ impl Answers {
         if !look.config.fencing && epoch < newest {
             return;
         }
+        // A backup that keeps nothing may have restarted since it acknowledged, and no primary can know that.
+        if !look.config.keeps_data {
+            return;
+        }
         let need = if leadership.is_alone() { 0 } else { usize::from(look.config.wait_for_replica_count) };
         let has = |other: &NodeId| *other != node && holds(look.world, *other, place);
         let have = look.world.nodes().map(|(other, _)| other).filter(has).count();
