@@ -160,7 +160,7 @@ invariants! {
     /// B3. Synchronous and semi-synchronous copies.
     ConfirmedIsCopied = "B3" of "backup", "confirmed is copied",
         "A write that a client was told is done is on the disks of as many backups as `wait_for_replica_count` says.",
-        "No disk lies or is erased, and the primary has not given up waiting, which `semi_sync_timeout` allows.";
+        "No disk lies or is erased, data survive a restart, and the primary has not given up waiting, which `semi_sync_timeout` allows.";
     /// B4. An epoch is granted once.
     OnePrimary = "B4" of "backup", "one primary in an epoch",
         "At most one server is the primary of an epoch, over the whole run.",
