@@ -237,7 +237,7 @@ impl Layout {
     /// The wire from a client's card to a node, even if that is not its contact at the moment.
     #[must_use]
     pub fn wire(&self, client: ClientId, node: NodeId) -> Option<Wire> {
-        Some(Wire::tie(self.client(client)?, self.node(node)?))
+        Some(self.tie(self.client(client)?, self.node(node)?))
     }
 
     /// Where a node comes to rest if the centre of its disc is dropped at a point: as near as possible, on its own piece, and on nothing

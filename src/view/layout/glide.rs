@@ -2,7 +2,6 @@
 
 use super::Layout;
 use super::geometry::{Point, Rect, crossing};
-use super::wires::Wire;
 use crate::base::{ClientId, NodeId};
 
 impl Layout {
@@ -45,7 +44,7 @@ impl Layout {
                     height: along(old.height, new.height),
                 };
             }
-            place.wire = between.node(place.contact).map(|node| Wire::tie(&place, node));
+            place.wire = between.node(place.contact).map(|node| between.tie(&place, node));
             between.clients[at] = place;
         }
         between

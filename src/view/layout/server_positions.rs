@@ -102,7 +102,7 @@ impl Seating {
         let line = if self.hangs { -1.35 } else { 1.35 } * self.text;
         let names = [(7.8 * self.text, line), (1.7 * self.text, line), (0.0, 0.0)];
         let [titled, named, bare] = names.map(|name| self.best(nodes.len(), room, name));
-        let (sizes, seats) = if named.0.radius < 0.7 * bare.0.radius {
+        let (sizes, seats) = if named.0.radius < (0.7 * bare.0.radius).min(self.text) {
             bare
         } else if titled.0.radius < 0.9 * named.0.radius {
             named

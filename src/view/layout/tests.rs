@@ -92,6 +92,20 @@ fn everything_is_on_the_stage_and_nothing_covers_anything() {
     assert!(wrong.is_empty(), "{} of them:\n{}", wrong.len(), wrong[..wrong.len().min(60)].join("\n"));
 }
 
+#[test]
+fn a_persons_wire_goes_around_the_servers_on_its_way() {
+    for size in [(750.0, 330.0), (1_216.0, 300.0), (1_376.0, 396.0)] {
+        let layout = stage(size, 5, 1, &[]);
+        for node in &layout.nodes {
+            let wire = layout.wire(ClientId(0), node.node).expect("both are on the stage");
+            for other in layout.nodes.iter().filter(|other| other.node != node.node) {
+                let is_beside = |step: u8| other.centre.distance(wire.at(f32::from(step) / 50.0)) > other.radius;
+                assert!((0..=50).all(is_beside), "{size:?}: the wire to {} runs behind {}", node.node, other.node);
+            }
+        }
+    }
+}
+
 proptest! {
     #[test]
     fn so_it_is_in_any_size_and_for_any_groups(

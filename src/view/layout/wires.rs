@@ -3,7 +3,7 @@
 
 use super::geometry::{Point, Rect};
 use super::server_positions::NodePlace;
-use super::{CROWD, Cast, ClientPlace, Hang, Layout, Piece};
+use super::{CROWD, Cast, ClientPlace, Hang, Layout, Piece, size_of};
 use crate::base::NodeId;
 
 /// A Bézier curve.
@@ -30,8 +30,8 @@ impl Wire {
         Self { start, first: start.towards(by, 2.0 / 3.0), second: end.towards(by, 2.0 / 3.0), end }
     }
 
-    /// The dotted line from a card to a node, or on a map from where its person is.
-    pub(super) fn tie(client: &ClientPlace, node: &NodePlace) -> Self {
+    /// The shortest line from a card to a node, or on a map from where its person is.
+    fn tie(client: &ClientPlace, node: &NodePlace) -> Self {
         let card = client.card;
         let is_over = (card.x..=card.right()).contains(&node.centre.x);
         let away = node.centre.minus(card.centre());
@@ -185,6 +185,30 @@ fn loose(node: &NodePlace, end: Point, rise: f32) -> Wire {
 }
 
 impl Layout {
+    /// The dotted line from a card to a node. It goes around other nodes where the stage has room: a line that runs behind one seems to
+    /// end there.
+    pub(super) fn tie(&self, client: &ClientPlace, node: &NodePlace) -> Wire {
+        let direct = Wire::tie(client, node);
+        let is_clear = |wire: &Wire| {
+            let is_free = |at: Point| {
+                let is_beside = |other: &NodePlace| other.node == node.node || other.centre.distance(at) > other.halo();
+                self.nodes.iter().all(is_beside) && size_of(self.size).contains(at)
+            };
+            wire.pieces().all(|(_, to)| is_free(to))
+        };
+        if self.nodes.len() >= CROWD || self.map.is_some() || is_clear(&direct) {
+            return direct;
+        }
+        let aside = node.centre.minus(direct.start).unit().turned().times(node.radius);
+        let around = |bow: f32| {
+            let [first, second] =
+                [0.3, 0.7].map(|share| direct.start.towards(node.centre, share).plus(aside.times(bow)));
+            let end = node.centre.plus(second.minus(node.centre).unit().times(node.halo()));
+            Wire { start: direct.start, first, second, end }
+        };
+        [-1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0].into_iter().map(around).find(is_clear).unwrap_or(direct)
+    }
+
     /// Draws the wires of everybody who has a place.
     pub(super) fn wire_up(&mut self, cast: &Cast<'_>) {
         let hang = |link: &LinkPlace| {
@@ -223,7 +247,7 @@ impl Layout {
         self.links = links;
         for at in 0..self.clients.len() {
             let client = self.clients[at];
-            self.clients[at].wire = self.node(client.contact).map(|node| Wire::tie(&client, node));
+            self.clients[at].wire = self.node(client.contact).map(|node| self.tie(&client, node));
         }
     }
 
