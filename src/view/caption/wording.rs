@@ -6,7 +6,7 @@ use super::{About, Caption, Rank, WORDS_MAX};
 use crate::base::{Endpoint, NodeId, NodeSet, OpId, RequestId};
 use crate::check::InvariantBroken;
 use crate::protocol::{Refusal, Update};
-use crate::sim::{AttemptEnd, Command, Direction, Halt, Wire};
+use crate::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, Wire};
 use crate::view::chronicle::{Beat, BeatKind, Chronicle, Loss, OperationBar, Stamp, Standing, TallyOf, WhyDown};
 use crate::view::describe::{Names, command, list, order_refusal, rounded};
 use crate::view::sides::Side;
@@ -125,6 +125,11 @@ impl Teller<'_> {
                 return Some((Rank::Quorum, text));
             }
         }
+        if let Command::SetLink { wire, patch } = it
+            && let Some(text) = self.delayed(*wire, patch)
+        {
+            return Some((Rank::Rest, text));
+        }
         if matches!(it, Command::HealAll) {
             let sides = self.chronicle.sides_at(when.record);
             let reach = sides.iter().map(|side| side.reach).max().unwrap_or(0);
@@ -137,6 +142,17 @@ impl Teller<'_> {
         let said = sentence(&command(it, self.names));
         let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
         Some((Rank::Rest, fitting(&[said, short])))
+    }
+
+    /// How long a wire takes, if nothing else about it changes that one could see.
+    fn delayed(&self, wire: Wire, patch: &LinkPatch) -> Option<String> {
+        let delay = patch.delay.as_ref().filter(|_| patch.loss_ppm.is_none() && patch.duplicate_ppm.is_none())?;
+        let takes = delay.constant().map_or_else(|| format!("about {}", delay.median()), |length| length.to_string());
+        let (from, to) = (self.names.endpoint(wire.from), self.names.endpoint(wire.to));
+        Some(match wire.direction {
+            Direction::Both => format!("Messages between {from} and {to} now take {takes}."),
+            Direction::OneWay => format!("Messages from {from} to {to} now take {takes}."),
+        })
     }
 
     /// Whether a cut comes at the same moment, which matters more than how fast a wire is.

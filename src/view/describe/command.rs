@@ -106,7 +106,7 @@ fn partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
             let are = if first.len() == 1 { "is" } else { "are" };
             format!("{one} {are} cut off from {other}")
         }
-        _ => format!("the network splits: {}", sides.join(" | ")),
+        _ => format!("the network splits in {}: {}", sides.len(), sides.join("; ")),
     }
 }
 

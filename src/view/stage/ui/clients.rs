@@ -122,8 +122,10 @@ fn briefly(deed: &str) -> [String; 2] {
         ["her ", "his ", "their ", "the "].into_iter().find_map(|whose| deed.strip_prefix(whose)).map(str::to_owned);
     let short = rest.or_else(|| [(" out of the ", " out"), (" into the ", " in")].into_iter().find_map(without));
     let short = short.unwrap_or_else(|| deed.replacen(" the ", " ", 1));
-    let shorter =
-        ["sets ", "changes ", "takes the "].into_iter().find_map(|verb| short.strip_prefix(verb)).unwrap_or(&short);
+    let shorter = ["sets ", "writes ", "changes ", "takes the "]
+        .into_iter()
+        .find_map(|verb| short.strip_prefix(verb))
+        .unwrap_or(&short);
     [short.clone(), shorter.to_owned()]
 }
 

@@ -38,7 +38,10 @@ fn offer(lab: Lab, conflict: Conflict) -> impl IntoView {
     let frame = lab.frame.get_untracked();
     let name = frame.clients.iter().find(|it| it.id == conflict.client).map(|it| it.name.clone()).unwrap_or_default();
     let count = conflict.values.len();
-    let says = format!("{name} has read {count} conflicting versions of {}. Which one should stay?", conflict.key);
+    let says = lab.in_their_words(&format!(
+        "{name} has read {count} conflicting versions of {}. Which one should stay?",
+        conflict.key
+    ));
     let ways = conflict.ways_out().into_iter().map(|(words, value)| {
         let conflict = conflict.clone();
         view! {
