@@ -91,28 +91,29 @@ pub struct Reason {
 /// The sheet of a target at the cluster's current moment. `None` if there is no such target then.
 #[must_use]
 pub fn inspect(cluster: &Cluster, chronicle: &Chronicle, target: Target) -> Option<Sheet> {
-    with_world!(cluster, world => sheet(world, chronicle, target))
+    inspect_as(SeenBy::Observer, cluster, chronicle, target)
 }
 
 /// The sheet as far as a party of the run can know it: its own state and operations. It has no reasons, since
 /// those lie with others.
 #[must_use]
 pub fn inspect_as(seen_by: SeenBy, cluster: &Cluster, chronicle: &Chronicle, target: Target) -> Option<Sheet> {
-    let is_own = match target {
-        _ if seen_by == SeenBy::Observer => return inspect(cluster, chronicle, target),
+    let is_observed = seen_by == SeenBy::Observer;
+    let is_known = match target {
+        _ if is_observed => true,
         Target::Node(node) => seen_by.is_at(node.into()),
         Target::Client(client) => seen_by.is_at(client.into()),
         Target::Operation(op) => chronicle.operation(op).is_some_and(|bar| seen_by.is_at(bar.client.into())),
         // No party of the run knows what becomes of a message in flight, or of a link.
         Target::Link(..) | Target::Message(_) => false,
     };
-    let sheet = if is_own { inspect(cluster, chronicle, target) } else { None };
-    sheet.map(|sheet| Sheet { why: Vec::new(), ..sheet })
+    let sheet = is_known.then(|| with_world!(cluster, world => sheet(world, chronicle, target, is_observed)))??;
+    Some(if is_observed { sheet } else { Sheet { why: Vec::new(), ..sheet } })
 }
 
 /// The sheet of any target. A node's depends on its protocol.
-fn sheet<P: Pictured>(world: &World<P>, chronicle: &Chronicle, target: Target) -> Option<Sheet> {
-    let scene = Scene::new(world, chronicle);
+fn sheet<P: Pictured>(world: &World<P>, chronicle: &Chronicle, target: Target, is_observed: bool) -> Option<Sheet> {
+    let scene = Scene::new(world, chronicle, is_observed);
     match target {
         Target::Node(node) => P::sheet(&scene, node),
         Target::Link(from, to) => link::sheet(&scene, from, to),

@@ -50,11 +50,11 @@ pub type Group = (&'static str, Vec<Setting>);
 /// The settings of a system by group, in the order of the page.
 #[must_use]
 pub fn sections(system: &System) -> Vec<Group> {
-    let mut all = world::SECTIONS.iter().map(group).collect::<Vec<_>>();
+    let mut all = own_sections(system);
+    all.extend(world::SECTIONS.iter().map(group));
     if system.has_sessions() {
         all.push(group(&world::CLIENTS));
     }
-    all.extend(own_sections(system));
     all
 }
 

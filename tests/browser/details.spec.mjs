@@ -154,6 +154,18 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   await expect(third).toHaveAttribute("aria-label", /down/);
 });
 
+test("beside a server that is laid open, a thin cable leads back in time", async ({ page }) => {
+  await zombie(page);
+  await choose(page, node(page, "n1"), "Look inside");
+  const [panel, cable] = [page.locator("#panel"), page.getByRole("slider", { name: "Moment of the run" })];
+  await expect(panel.getByText("It has not heard that")).toBeInViewport();
+  await expect(panel.getByRole("table").first()).toBeInViewport();
+  const before = await clock(page);
+  await cable.click({ position: { x: 20, y: 12 } });
+  expect(await clock(page)).toBeLessThan(before);
+  await expect(panel).not.toContainText("It has not heard that");
+});
+
 test("what cannot be is said beside the setting, and changes nothing", async ({ page }) => {
   await zombie(page, "All settings");
   await enter(page.getByRole("textbox", { name: "Nodes", exact: true }), "12");

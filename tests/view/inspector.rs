@@ -4,7 +4,7 @@ use netsplit::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
 use netsplit::lesson::Scenario;
 use netsplit::session::Session;
 use netsplit::view::chronicle::Chronicle;
-use netsplit::view::inspector::{Piece, Sheet, Target, inspect};
+use netsplit::view::inspector::{Piece, Sheet, Target, inspect, inspect_as};
 use netsplit::view::log::{Class, Filter, Log};
 use netsplit::view::stage::{SeenBy, StageFrame, Version};
 
@@ -82,6 +82,16 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
     );
     assert!(words(&sheet.why[0].words).contains("becomes leader of term 2"), "{:?}", sheet.why);
     assert!(sheet.why.len() > 2, "with what led to it");
+    let later = at(&scenario("zombie-leader"), 2_200);
+    let seen = |by: SeenBy| {
+        let sheet = inspect_as(by, later.cluster(), &chronicle(later.cluster()), Target::Node(NodeId(1)));
+        let sheet = sheet.expect("n1 knows itself");
+        (rows(&sheet, "Why it believes that it leads"), rows(&sheet, "Waits for").concat().contains("were lost"))
+    };
+    let (votes, checks) = ("n1, n2 and n5 voted for it in term 2.", "It does not check that a majority still answers.");
+    let said = |knows: &str| [votes, knows, checks].map(str::to_owned).to_vec();
+    assert_eq!(seen(SeenBy::Observer), (said("It has not heard that n4 leads term 3."), true));
+    assert_eq!(seen(SeenBy::Node(NodeId(1))), (said("It knows of no later term."), false));
     let alice = Target::Client(ClientId(0));
     let sheet = inspect(session.cluster(), &knows, alice).expect("Alice is there");
     assert_eq!(rows(&sheet, "Its operations"), ["in all: 2", "ok: 0", "refused: 0", "unknown: 1"]);

@@ -15,14 +15,16 @@ pub(crate) struct Scene<'a, P: Vocabulary> {
     pub(crate) chronicle: &'a Chronicle,
     pub(crate) describer: Describer<'a, P>,
     pub(crate) now: SimTime,
+    /// Whether it is the observer who looks. A party does not know what became of its messages, or what others believe.
+    pub(crate) is_observed: bool,
     /// The number of records before the cursor.
     seen: u64,
 }
 
 impl<'a, P: Vocabulary> Scene<'a, P> {
-    pub(crate) fn new(world: &'a World<P>, chronicle: &'a Chronicle) -> Self {
+    pub(crate) fn new(world: &'a World<P>, chronicle: &'a Chronicle, is_observed: bool) -> Self {
         let describer = Describer::new(world.config(), world.trace());
-        Self { world, chronicle, describer, now: world.now().time, seen: world.trace().len() }
+        Self { world, chronicle, describer, now: world.now().time, is_observed, seen: world.trace().len() }
     }
 
     pub(crate) fn names(&self) -> &Names<'a> {

@@ -4,7 +4,7 @@ mod overview;
 mod ring;
 mod trees;
 
-use super::{Group, Piece, Reason, Sheet, Table, inspect_as};
+use super::{Group, Piece, Reason, Table, inspect_as};
 use crate::protocol::Key;
 use crate::ui::details::{Beat, go_to};
 use crate::ui::lab::{Lab, Selected, use_lab};
@@ -41,34 +41,33 @@ pub(crate) fn InspectorPanel(beat: RwSignal<Beat>) -> impl IntoView {
         let called: Vec<String> = called.map(|(key, thing)| format!("{key} is the {thing}")).collect();
         (!called.is_empty()).then(|| view! { <p class="detail">{called.join(", ")} "."</p> })
     };
-    // The pictures between the two parts of the sheet are rendered on their own, so that a choice in them is not lost with every
-    // event.
+    let switch = move |(party, name): (SeenBy, String)| {
+        view! {
+            <label class="knows">
+                <input
+                    type="checkbox"
+                    role="switch"
+                    prop:checked=move || lab.seen_by.get() == party
+                    on:change=move |event| lab.see_as(if event_target_checked(&event) { party } else { SeenBy::Observer })
+                />
+                " See only what " {name} " knows"
+            </label>
+        }
+    };
+    let groups = move |skip: usize, take: usize| {
+        let groups = sheet.get()?.groups.into_iter().skip(skip).take(take);
+        Some(groups.map(|group| group_view(lab, group)).collect_view())
+    };
+    // The pictures among the groups are rendered on their own, so that a choice in them is not lost with every event.
     view! {
-        <Show
-            when=move || is_free.get()
-            fallback=move || view! {
-                <p>
-                    <button type="button" class="link" on:click=move |_| lab.selected.set(None)>"Everything on the stage"</button>
-                </p>
-            }
-        >
-            <Overview beat />
+        <Show when=move || !is_free.get() fallback=move || view! { <Overview beat /> {names} }>
+            <div class="inspected">
+                {move || sheet.read().as_ref().map(|sheet| view! { <h2 id="inspected">{sheet.title.clone()}</h2> })}
+                {move || party(lab.selected.get()?).map(switch)}
+                {names}
+                <button type="button" class="link" on:click=move |_| lab.selected.set(None)>"Everything on the stage"</button>
+            </div>
         </Show>
-        {names}
-        {move || party(lab.selected.get()?).map(|(party, name)| {
-            let is_on = move || lab.seen_by.get() == party;
-            view! {
-                <label class="knows">
-                    <input
-                        type="checkbox"
-                        role="switch"
-                        prop:checked=is_on
-                        on:change=move |event| lab.see_as(if event_target_checked(&event) { party } else { SeenBy::Observer })
-                    />
-                    " See only what " {name} " knows"
-                </label>
-            }
-        })}
         <Show when=move || is_gone.get()>
             <p class="empty">
                 {move || match lab.seen_by.get() {
@@ -77,10 +76,13 @@ pub(crate) fn InspectorPanel(beat: RwSignal<Beat>) -> impl IntoView {
                 }}
             </p>
         </Show>
-        {move || sheet.get().map(|sheet| view! { <First sheet /> })}
-        <RingPicture beat />
-        <TreesPicture beat />
-        {move || sheet.get().map(|sheet| view! { <Rest sheet /> })}
+        <div class="sheet">
+            {move || groups(0, FIRST)}
+            {move || sheet.get().map(|sheet| chain(lab, sheet.why))}
+            <RingPicture beat />
+            <TreesPicture beat />
+            {move || groups(FIRST, usize::MAX)}
+        </div>
     }
 }
 
@@ -97,30 +99,8 @@ fn party(selected: Selected) -> Option<(SeenBy, String)> {
     }
 }
 
-/// The most important groups, and the reasons.
-#[component]
-fn First(sheet: Sheet) -> impl IntoView {
-    let lab = use_lab();
-    let groups = sheet.groups.into_iter().take(FIRST);
-    view! {
-        <section class="sheet">
-            <h2 id="inspected">{sheet.title}</h2>
-            {groups.map(|group| group_view(lab, group)).collect_view()}
-            {chain(lab, sheet.why)}
-        </section>
-    }
-}
-
-/// The other groups.
-#[component]
-fn Rest(sheet: Sheet) -> impl IntoView {
-    let lab = use_lab();
-    let groups = sheet.groups.into_iter().skip(FIRST);
-    view! { <section class="sheet">{groups.map(|group| group_view(lab, group)).collect_view()}</section> }
-}
-
 /// How many groups come before the reasons.
-const FIRST: usize = 2;
+const FIRST: usize = 3;
 
 fn group_view(lab: Lab, group: Group) -> impl IntoView {
     let (named, plain): (Vec<_>, Vec<_>) = group.rows.into_iter().partition(|row| !row.name.is_empty());
@@ -163,7 +143,7 @@ fn chain(lab: Lab, why: Vec<Reason>) -> impl IntoView {
             let link = if at == 0 { "" } else { "because " };
             view! { <li>{moment(lab, reason.at)} " " {link} {pieces(lab, reason.words)}</li> }
         });
-        view! { <h3>"Why"</h3> <ol class="chain">{rows.collect_view()}</ol> }
+        view! { <div><h3>"What led to it"</h3> <ol class="chain">{rows.collect_view()}</ol></div> }
     })
 }
 

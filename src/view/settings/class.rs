@@ -191,7 +191,7 @@ pub fn stands_for(scenario: &Scenario) -> String {
         }
         _ => String::new(),
     };
-    format!("{class}, by {}{quorums}. All settings are below.", scenario.system.title())
+    format!("{class}, by {}{quorums}.", scenario.system.title())
 }
 
 /// Lets clients that ask the nearest node ask the next one if a command cuts them off from it: users turn to what answers.

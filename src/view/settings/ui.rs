@@ -61,8 +61,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
     let rows =
         move |settings: Vec<Setting>| settings.into_iter().map(|it| view! { <Row it=it draft /> }).collect_view();
     let sections = move || {
-        let mut presets = Some(view! { <Presets draft /> });
-        let section = |(title, settings)| view! { <h3>{title}</h3> {presets.take()} {rows(settings)} };
+        let section = |(title, settings)| view! { <div><h3>{title}</h3> {rows(settings)}</div> };
         of_system().0.into_iter().map(section).collect_view()
     };
     let breaks = move || rows(of_system().1);
@@ -74,23 +73,26 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
             .then(|| view! { <p class="wrong" role="alert">"Nothing changed" {whole.join("; ")} "."</p> })
     };
     view! {
-        <p class="detail">
-            "A change replays the run up to this moment, with the same seed and everything you did. Undo brings back \
-             the run before."
-        </p>
-        <Show when=move || !lab.twin.read().as_ref().is_some_and(Twin::is_store)>
-            <p><Lever is_whole=true /></p>
-        </Show>
-        <Placing />
-        <p class="detail" role="status">{move || draft.is_busy.get().then_some("Replaying …")}</p>
         <div class="setting whole">{whole}</div>
-        {sections}
-        <section class="breaks">
-            <h3>"Break it"</h3>
-            <p class="detail">
-                "Each switch turns off one rule that keeps data safe. Turn one on and see what breaks."
-            </p>
-            {breaks}
+        <div class="sheet">
+            <div>
+                <Placing />
+                <Show when=move || !lab.twin.read().as_ref().is_some_and(Twin::is_store)>
+                    <p><Lever is_whole=true /></p>
+                </Show>
+                <p class="detail">
+                    "A change replays the run up to this moment, with the same seed and everything you did. Undo brings back \
+                     the run before."
+                </p>
+                <p class="detail" role="status">{move || draft.is_busy.get().then_some("Replaying …")}</p>
+            </div>
+            {sections}
+            <div><h3>"Take over"</h3> <Presets draft /></div>
+        </div>
+        <section class="rules">
+            <h3>"Break a rule on purpose"</h3>
+            <p class="detail">"Each switch turns off one rule that keeps data safe."</p>
+            <div class="sheet">{breaks}</div>
         </section>
     }
 }

@@ -55,6 +55,10 @@ fn title(node: NodeId, slot: &NodeSlot<Raft>) -> String {
 
 fn running(scene: &Scene<'_, Raft>, node: NodeId, slot: &NodeSlot<Raft>, raft: &Raft, sheet: &mut Sheet) {
     let now = slot.clock(scene.now).monotonic;
+    if let RaftRole::Leader(leadership) = raft.role() {
+        sheet.add(belief(scene, node, raft));
+        sheet.add(followers(leadership, now));
+    }
     let mut group = Group::new("Role");
     group.text("process", machine::status(slot.status()));
     group.text("term", raft.term().to_string());
@@ -72,9 +76,33 @@ fn running(scene: &Scene<'_, Raft>, node: NodeId, slot: &NodeSlot<Raft>, raft: &
     sheet.add(waits(scene, node, raft));
     sheet.add(log(scene, raft));
     sheet.add(store(raft));
-    if let RaftRole::Leader(leadership) = raft.role() {
-        sheet.add(followers(leadership, now));
+}
+
+/// What made a server the leader, and what would tell it that it no longer is.
+fn belief(scene: &Scene<'_, Raft>, node: NodeId, raft: &Raft) -> Group {
+    let mut group = Group::new("Why it believes that it leads");
+    let mut say = |words: &str| group.row("", scene.pieces(words));
+    let beats = scene.chronicle.beats();
+    let passed = &beats[..beats.partition_point(|beat| scene.has(beat.when.record))];
+    let won = passed.iter().rev().find_map(|beat| match beat.what {
+        BeatKind::Leads { node: winner, term, votes, .. } if (winner, term) == (node, raft.term().0) => Some(votes),
+        _ => None,
+    });
+    if let Some(votes) = won {
+        say(&format!("{} voted for it in term {}.", list(votes.iter()), raft.term()));
     }
+    let others = scene.world.nodes().filter_map(|(id, slot)| Some((id, slot.process()?)));
+    let newer = others.filter(|(_, it)| matches!(it.role(), RaftRole::Leader(_)) && it.term() > raft.term());
+    match newer.max_by_key(|(_, it)| it.term()).filter(|_| scene.is_observed) {
+        Some((other, it)) => say(&format!("It has not heard that {other} leads term {}.", it.term())),
+        None => say("It knows of no later term."),
+    }
+    say(if raft.config().check_quorum {
+        "It steps down if a majority stays silent (check quorum)."
+    } else {
+        "It does not check that a majority still answers."
+    });
+    group
 }
 
 fn known(scene: &Scene<'_, Raft>, node: Option<NodeId>, none: &str) -> Vec<Piece> {
@@ -154,18 +182,15 @@ fn followers(leadership: &Leadership, now: Monotonic) -> Group {
     let mut group = Group::new("What it knows about the others");
     let rows = leadership.followers().iter().map(|(node, progress)| {
         let mode = match progress.mode {
-            Mode::Probe => "looking for the last entry that matches",
-            Mode::Pipeline => "sends new entries at once",
-            Mode::Snapshot { .. } => "has sent a snapshot",
+            Mode::Probe => "looks for a match",
+            Mode::Pipeline => "sends at once",
+            Mode::Snapshot { .. } => "sent a snapshot",
         };
         let heard = format!("{} ago", length(now.since(progress.heard_at)));
         vec![node.to_string(), progress.matched.to_string(), progress.next.to_string(), heard, mode.to_owned()]
     });
-    group.table = Some(Table {
-        head: vec!["node", "match index", "next index", "heard", "how"],
-        rows: rows.collect(),
-        left_out: 0,
-    });
+    group.table =
+        Some(Table { head: vec!["node", "match", "next", "heard", "how"], rows: rows.collect(), left_out: 0 });
     group
 }
 
@@ -216,7 +241,9 @@ fn entry_waits(
     let since = appended_at(scene, node, raft.log(), index);
     let mut text =
         format!("entry {index}: stored on {}, needs {need}; waits for {}", list(have.iter()), list(missing.iter()));
-    text += &deaths(scene, node, missing, since);
+    if scene.is_observed {
+        text += &deaths(scene, node, missing, since);
+    }
     scene.pieces(&text)
 }
 

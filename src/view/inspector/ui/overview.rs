@@ -29,20 +29,22 @@ pub(super) fn Overview(beat: RwSignal<Beat>) -> impl IntoView {
     let clients = Memo::new(move |_| shown.read().clients.iter().map(|client| client.id).collect::<Vec<_>>());
     view! {
         <section class="sheet overview" aria-label="Everything on the stage">
-            <p>{move || shown.read().summary.clone()}</p>
-            <p>
-                <button type="button" class="chip" on:click=move |_| describe(lab)>"Describe now"</button>
-            </p>
-            <h3 id="all-nodes">"Nodes"</h3>
-            <ul class="things" aria-labelledby="all-nodes">
-                <For each=move || nodes.get() key=|node| *node children=move |node| node_row(lab, shown, node) />
-            </ul>
-            <AddServer nodes />
-            <h3 id="all-clients">"Clients"</h3>
-            <ul class="things" aria-labelledby="all-clients">
-                <For each=move || clients.get() key=|client| *client children=move |client| client_row(lab, shown, client) />
-            </ul>
-            <h3 id="all-links">"Links"</h3>
+            <div>
+                <h3 id="all-nodes">"Nodes"</h3>
+                <ul class="things" aria-labelledby="all-nodes">
+                    <For each=move || nodes.get() key=|node| *node children=move |node| node_row(lab, shown, node) />
+                </ul>
+                <AddServer nodes />
+            </div>
+            <div>
+                <h3 id="all-clients">"Clients"</h3>
+                <ul class="things" aria-labelledby="all-clients">
+                    <For each=move || clients.get() key=|client| *client children=move |client| client_row(lab, shown, client) />
+                </ul>
+                <p>{move || shown.read().summary.clone()}</p>
+                <p><button type="button" class="chip" on:click=move |_| describe(lab)>"Describe now"</button></p>
+            </div>
+            <div><h3 id="all-links">"Links"</h3>
             <table aria-labelledby="all-links">
                 <thead>
                     <tr>
@@ -56,7 +58,7 @@ pub(super) fn Overview(beat: RwSignal<Beat>) -> impl IntoView {
                 <tbody>
                     <For each=move || links.get() key=|link| *link children=move |(from, to)| link_row(lab, shown, from, to) />
                 </tbody>
-            </table>
+            </table></div>
         </section>
     }
 }

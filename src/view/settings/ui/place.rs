@@ -47,7 +47,6 @@ pub(super) fn Placing() -> impl IntoView {
         }
     };
     view! {
-        <p class="detail" id="stands-for">{move || scenario.read().as_ref().map(stands_for)}</p>
         <table class="class-map">
             <caption>"During a cut, and otherwise"</caption>
             <thead>
@@ -55,6 +54,7 @@ pub(super) fn Placing() -> impl IntoView {
             </thead>
             <tbody>{row(WhenCut::Refuse)} {row(WhenCut::Answer)}</tbody>
         </table>
+        <p class="detail" id="stands-for">{move || scenario.read().as_ref().map(stands_for)}</p>
         <button type="button" class="go quiet" id="measure-class" disabled=is_running on:click=move |_| measure(lab, measured)>
             {move || if is_running() { "Measuring …" } else { "Measure this system's class" }}
         </button>
