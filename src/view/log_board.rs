@@ -8,6 +8,7 @@ use crate::base::NodeId;
 use crate::family::with_world;
 use crate::session::Cluster;
 use crate::view::Pictured;
+use crate::view::chronicle::{Crossing, MessageKind};
 use crate::view::stage::SeenBy;
 
 /// So many entries of each log are shown: those up to the end of the longest.
@@ -54,4 +55,22 @@ impl LogBoard {
     pub fn of(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
         with_world!(cluster, world => Pictured::log_board(world, seen_by))
     }
+}
+
+/// What a message says, for those who learn the protocol: beside the board, messages are words instead of shapes. Where the board has
+/// no logs, entries matter only as the leader's sign of life.
+#[must_use]
+pub fn says(message: &Crossing, has_logs: bool) -> Option<&'static str> {
+    Some(match message.kind {
+        _ if message.is_refusal => "no",
+        MessageKind::VoteRequest => "vote?",
+        MessageKind::PreVoteRequest => "could I win?",
+        MessageKind::Vote | MessageKind::PreVote => "yes",
+        MessageKind::Append if has_logs => "entry",
+        MessageKind::AppendAck if has_logs => "stored",
+        MessageKind::Append | MessageKind::Heartbeat => "I lead",
+        MessageKind::AppendAck | MessageKind::HeartbeatAck => "heard",
+        MessageKind::Reply => "answer",
+        _ => return None,
+    })
 }

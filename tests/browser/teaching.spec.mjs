@@ -100,7 +100,7 @@ test("the teacher's window steers the wall, which asks first and tells when it i
   await expect(next(page)).toHaveText("Show what happens");
   await next(page).click();
   await expect(wall.locator(".meant")).toContainText("two entries short", { timeout: 60_000 });
-  await expect(page.locator("#step-line")).toHaveText("step 5 of 11");
+  await expect(page.locator("#step-line")).toHaveText("step 5 of 12");
   await page.getByRole("button", { name: /^Step 2,/ }).click();
   await expect(wall.locator("#step-title")).toHaveText("Committed");
   await expect(page.frameLocator("iframe >> nth=0").locator("#step-title")).toHaveText("Committed");

@@ -1,5 +1,6 @@
 //! What teachers rely on: topics, notes, a plan that fills a class, further seeds, and goals about a whole history.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::sync::Arc;
 
@@ -7,8 +8,9 @@ use netsplit::lesson::format::lesson::{Library, parse};
 use netsplit::lesson::{Lesson, LessonEntry, Topic};
 use netsplit::session::proof::{Seeds, prove};
 use netsplit::session::walk::Walk;
+use netsplit::view::chronicle::Chronicle;
 use netsplit::view::lessons::plan::{AROUND, CLASS, minutes};
-use netsplit::view::log_board::{Cell, LogBoard};
+use netsplit::view::log_board::{Cell, LogBoard, says};
 use netsplit::view::stage::SeenBy;
 
 use super::{load, root, shipped};
@@ -71,6 +73,21 @@ fn a_goal_asks_for_what_a_checker_or_a_sum_says() {
     assert!(refuted("{ violates = \"monotonic_reads\" }").contains("does not reach the goal"));
     assert_eq!(refuted("{ all = [{ bytes_sent = { at_least = 1 } }, { stale_reads = 1 }] }"), "");
     assert!(refuted("{ bytes_sent = { at_least = 100000000 } }").contains("does not reach the goal"));
+}
+
+#[test]
+fn with_every_seed_a_log_that_is_behind_is_seen_to_be_refused() {
+    let lesson = named("log-replication");
+    for seed in [lesson.scenario.seed].into_iter().chain(lesson.seeds.iter().copied()) {
+        let lesson = Arc::new(lesson.with_seed(seed));
+        let place = Walk::reach(&lesson, lesson.step_named("refused").expect("it has it")).and_then(Walk::finish);
+        let end = place.and_then(|place| Walk::solve(&lesson, place)?.finish()).expect("it can be walked");
+        let mut chronicle = Chronicle::new();
+        chronicle.read_on(end.shown().cluster());
+        let on_the_way = chronicle.crossings().iter().filter(|it| it.end.is_none());
+        let refuse = on_the_way.filter(|it| says(it, true) == Some("no")).map(|it| it.from.to_string());
+        assert_eq!(refuse.collect::<BTreeSet<_>>(), ["n2", "n3"].map(str::to_owned).into(), "seed {seed}");
+    }
 }
 
 #[test]

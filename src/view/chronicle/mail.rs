@@ -23,13 +23,14 @@ impl Reader {
         when: Stamp,
         book: &mut Book,
     ) {
-        let mut brings = payload.request();
+        let (mut brings, mut is_refusal) = (payload.request(), false);
         let (kind, is_foreground) = match payload {
             Payload::Node(message) => {
                 let said = P::said(message);
                 if let About::Entries(cells) = &said.about {
                     brings = cells.last().and_then(|cell| cell.request);
                 }
+                is_refusal = matches!(said.about, About::Vote(_, false) | About::Answer(None));
                 let own = payload.request().and_then(|request| book.operation(request.op));
                 let own = own.map(|bar| bar.operation.key.clone());
                 let stamps = P::stamps(message).into_iter();
@@ -58,6 +59,7 @@ impl Reader {
             bytes: size(payload),
             request: payload.request(),
             brings,
+            is_refusal,
             cause,
         });
     }

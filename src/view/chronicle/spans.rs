@@ -40,6 +40,8 @@ pub struct Crossing {
     pub request: Option<RequestId>,
     /// The change that it brings, if it brings one.
     pub brings: Option<OpId>,
+    /// Whether it refuses a vote, or entries.
+    pub is_refusal: bool,
     /// The record that led to its sending; for a duplicate, the original.
     pub cause: Option<RecordId>,
 }

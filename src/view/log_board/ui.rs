@@ -2,9 +2,17 @@
 //! timeout runs while nothing happens.
 
 use super::{Cell, LogBoard, Row};
+use crate::base::RecordId;
 use crate::lesson::Panel;
-use crate::ui::lab::use_lab;
+use crate::ui::lab::{Lab, use_lab};
 use leptos::prelude::*;
+
+/// What a message says beside the board; nothing where no step asks for the board.
+pub(crate) fn says(lab: Lab, message: RecordId) -> Option<&'static str> {
+    let has = |panel| lab.guided.panels.read().contains(&panel);
+    (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
+    lab.read(|playback| super::says(playback.chronicle().crossing(message)?, has(Panel::Logs)))?
+}
 
 #[component]
 pub(crate) fn Logs() -> impl IntoView {

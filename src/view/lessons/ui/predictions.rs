@@ -135,9 +135,13 @@ pub(super) fn Recall() -> impl IntoView {
         // After opening a link, the learner has not watched the run: assume the lesson's own.
         let seen = course.borne_out.read().get(&asked.step).copied();
         let is_decided = is_decided.get();
+        // Of several runs, only the first is the question's.
+        if is_news && course.shown.get().is_some_and(|option| option != 0) {
+            return ().into_any();
+        }
         question.with_value(|question| {
             let seen = seen.unwrap_or_else(|| question.choices.iter().position(|choice| choice.is_right));
-            card(question, answer, is_decided.then_some(seen), is_news)
+            card(question, answer, is_decided.then_some(seen), is_news).into_any()
         })
     })
 }

@@ -1,5 +1,5 @@
 //! Draws messages on a canvas above the stage, once per animation frame: those on their way, and those that were lost as they fall. One that
-//! brings a value is a small disc with it; all others are small shapes, of which nothing else needs to be known.
+//! brings a value is a small disc with it; all others are small shapes, or words where a lesson teaches the protocol.
 
 use super::placing::Placing;
 use crate::base::{Endpoint, OpId, RecordId};
@@ -8,9 +8,9 @@ use crate::ui::canvas_colours::{Palette, use_palette};
 use crate::ui::lab::{Lab, use_lab};
 use crate::view::chronicle::{MessageKind, Outline};
 use crate::view::layout::{Layout, Point, Spot};
-use crate::view::message_under_pointer;
 use crate::view::messages_in_flight::{Mover, Traffic};
 use crate::view::stage::{Hue, LinkState, StageFrame};
+use crate::view::{log_board, message_under_pointer};
 use leptos::html::Canvas;
 use leptos::prelude::*;
 use std::collections::BTreeMap;
@@ -46,7 +46,10 @@ pub(super) fn Messages() -> impl IntoView {
         let size = (f64::from(layout.size.width), f64::from(layout.size.height));
         let Some(pen) = pen(&canvas, size) else { return };
         let frame = lab.frame.get_untracked();
-        palette.with(|ink| Picture { pen, layout: &layout, traffic: &traffic, frame: &frame, ink }.draw(marked));
+        let says = |message| log_board::ui::says(lab, message);
+        palette.with(|ink| {
+            Picture { pen, layout: &layout, traffic: &traffic, frame: &frame, ink, says: &says }.draw(marked)
+        });
     });
     view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
 }
@@ -62,6 +65,7 @@ struct Picture<'a> {
     traffic: &'a Traffic,
     frame: &'a StageFrame,
     ink: &'a Palette,
+    says: &'a dyn Fn(RecordId) -> Option<&'static str>,
 }
 
 impl Picture<'_> {
@@ -82,7 +86,7 @@ impl Picture<'_> {
         for mark in self.traffic.marks.iter().filter(|mark| mark.is_foreground) {
             let Some(fall) = self.layout.fall(mark.from, mark.to, mark.progress, mark.age) else { continue };
             let turn = f64::from(fall.turn).to_radians();
-            self.message((mark.kind, mark.brings), fall.point, (0.0, turn), f64::from(fall.strength));
+            self.message((mark.kind, mark.brings, None), fall.point, (0.0, turn), f64::from(fall.strength));
         }
         self.pen.set_global_alpha(1.0);
     }
@@ -97,7 +101,14 @@ impl Picture<'_> {
                     self.disc(spot.point, size * self.radius(), hue, strength);
                 }
             }
-            self.message((mover.kind, mover.brings), spot.point, (f64::from(spot.heading).to_radians(), 0.0), 1.0);
+            self.message(
+                (mover.kind, mover.brings, (self.says)(mover.message)),
+                spot.point,
+                (f64::from(spot.heading).to_radians(), 0.0),
+                1.0,
+            );
+        } else if self.is_within_a_shape(mover) {
+            // It would run across the value that the shape holds.
         } else if mover.can_be_followed(self.layout) {
             self.pulse(spot);
         } else {
@@ -107,6 +118,11 @@ impl Picture<'_> {
             let light = 4.0 * f64::from(mover.progress * (1.0 - mover.progress));
             self.line((end(0.0), end(if is_cut { 0.49 } else { 1.0 })), (PULSE * light, 4.0));
         }
+    }
+
+    fn is_within_a_shape(&self, mover: &Mover) -> bool {
+        let Some((from, to)) = mover.from.node().zip(mover.to.node()) else { return false };
+        self.layout.shapes.iter().any(|shape| shape.contains(from) && shape.contains(to))
     }
 
     /// What a message brings, and the colour of that.
@@ -131,18 +147,23 @@ impl Picture<'_> {
     /// A message with its heading, and how far it has turned since it fell.
     fn message(
         &self,
-        (kind, brings): (MessageKind, Option<OpId>),
+        (kind, brings, says): (MessageKind, Option<OpId>, Option<&str>),
         at: Point,
         (heading, turn): (f64, f64),
         strength: f64,
     ) {
         let pen = &self.pen;
-        let Some((text, hue)) = self.value(brings) else {
-            pen.set_global_alpha(strength);
-            return self.shape(kind, (f64::from(at.x), f64::from(at.y)), heading + turn);
+        let size = f64::from(self.layout.text);
+        let (text, fill, ink, radius, letters) = match (self.value(brings), says) {
+            (Some((text, hue)), _) => (text, &self.ink.hue(hue).0, &self.ink.hue(hue).1, self.radius(), 1.05 * size),
+            // As with shapes, requests are filled and answers are open.
+            (None, Some(word)) if kind.is_answer() => (word, &self.ink.paper, &self.ink.ink, 0.75 * size, size),
+            (None, Some(word)) => (word, &self.ink.ink, &self.ink.paper, 0.75 * size, size),
+            (None, None) => {
+                pen.set_global_alpha(strength);
+                return self.shape(kind, (f64::from(at.x), f64::from(at.y)), heading + turn);
+            }
         };
-        let (fill, ink) = self.ink.hue(hue);
-        let (radius, letters) = (self.radius(), 1.05 * f64::from(self.layout.text));
         pen.save();
         let _ = pen.translate(f64::from(at.x), f64::from(at.y));
         let _ = pen.rotate(turn);
@@ -154,6 +175,11 @@ impl Picture<'_> {
         round_rect(pen, (-half, -radius), (2.0 * half, 2.0 * radius), radius);
         pen.set_fill_style_str(fill);
         pen.fill();
+        if kind.is_answer() {
+            pen.set_stroke_style_str(ink);
+            pen.set_line_width(1.5);
+            pen.stroke();
+        }
         pen.set_fill_style_str(ink);
         let _ = pen.fill_text(text, 0.0, 0.36 * letters);
         pen.restore();
