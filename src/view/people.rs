@@ -4,8 +4,8 @@ mod stale_and_lost;
 mod tally;
 mod why;
 
-pub(crate) use stale_and_lost::gone;
 pub use stale_and_lost::is_old;
+pub(crate) use stale_and_lost::{gone, lingers};
 pub use tally::{Tally, tallies};
 pub use why::{Reason, why};
 
@@ -140,6 +140,7 @@ impl Run<'_> {
         };
         let deed = plain(&deed(&bar.operation, &self.playback.session().scenario().story.things));
         let (told, tone) = match broken {
+            Some(bar) if lingers(self.playback, bar) => ("ok, for now".to_owned(), Tone::Unknown),
             Some(bar) => (broken_promise(&bar.operation.update, &name), Tone::Broken),
             None => self.told(bar),
         };

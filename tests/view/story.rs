@@ -1,11 +1,13 @@
 //! The runs of *Explore* as stories: each opens at its event, asks before it tells, and is over soon.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use netsplit::base::SimTime;
 use netsplit::lesson::{Index, Opens, Placed, Scenario};
 use netsplit::session::Session;
+use netsplit::view::messages_in_flight::Traffic;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::{SeenBy, StageFrame};
@@ -205,4 +207,28 @@ fn of_what_happens_at_once_the_cut_is_told() {
     // The second cut, and a link that gets slower at the same moment.
     play(std::slice::from_mut(&mut playback), SimTime::from_millis(950));
     assert_eq!(told(&playback, &reader, None).line, "n1, n2 and Alice are cut off from n3, n4, n5 and Bob.");
+}
+
+#[test]
+fn after_the_mending_both_values_travel_and_none_is_called_gone_while_a_server_shows_it() {
+    let scenario = scenario("like-cassandra");
+    let (mut playback, course) = opened(&scenario);
+    play(std::slice::from_mut(&mut playback), SimTime(u64::MAX));
+    for command in deeds(scenario.story.bet.as_ref().expect("it has a bet"), scenario.world.clients.len()) {
+        playback.apply(&command).expect("the cable can be mended");
+    }
+    let (mut travelled, mut told) = (BTreeSet::new(), Vec::new());
+    playback.play();
+    while playback.session().now().time < course.end && playback.is_playing() {
+        playback.tick(FRAME);
+        travelled.extend(Traffic::of(&playback, SeenBy::Observer).values.into_iter().map(|(_, text)| text));
+        let frame = StageFrame::shown(&playback, SeenBy::Observer);
+        let is_shown = frame.nodes.iter().any(|node| node.shown.items.iter().any(|item| item.text == "19"));
+        let says_gone = Telling::of(&playback, &frame, None, None).line.contains("19 is gone");
+        told.push((frame.people[0].told.clone(), is_shown, says_gone));
+    }
+    told.dedup();
+    assert_eq!(travelled, ["19", "20"].map(str::to_owned).into());
+    let expected = [("ok", true, false), ("ok, for now", true, false), ("her 19 is gone", false, true)];
+    assert_eq!(told[..3], expected.map(|(card, is_shown, says_gone)| (card.to_owned(), is_shown, says_gone)));
 }

@@ -23,19 +23,22 @@ impl Reader {
         when: Stamp,
         book: &mut Book,
     ) {
-        let (mut brings, mut is_refusal) = (payload.request(), false);
+        let (mut brings, mut is_refusal) = (payload.request().map(|request| request.op), false);
         let (kind, is_foreground) = match payload {
             Payload::Node(message) => {
                 let said = P::said(message);
                 if let About::Entries(cells) = &said.about {
-                    brings = cells.last().and_then(|cell| cell.request);
+                    brings = cells.last().and_then(|cell| Some(cell.request?.op));
                 }
                 is_refusal = matches!(said.about, About::Vote(_, false) | About::Answer(None));
                 let own = payload.request().and_then(|request| book.operation(request.op));
                 let own = own.map(|bar| bar.operation.key.clone());
                 let stamps = P::stamps(message).into_iter();
-                let brings = stamps.filter_map(|(key, stamp)| Some((key.or_else(|| own.clone())?, stamp)));
-                self.replicas.sent(when.record, brings.collect());
+                let cargo: Vec<_> =
+                    stamps.filter_map(|(key, stamp)| Some((key.or_else(|| own.clone())?, stamp))).collect();
+                let write = P::write_in(message).map(|request| request.op);
+                brings = self.replicas.written(&cargo, book).or(write).or(brings);
+                self.replicas.sent(when.record, cargo);
                 self.said((from, to), said, when, book)
             }
             Payload::Request(_) => (MessageKind::Request, true),
@@ -45,7 +48,7 @@ impl Reader {
         let is_carrier =
             matches!(kind, MessageKind::Request | MessageKind::Forward | MessageKind::Append | MessageKind::Version);
         let is_change = |op: &OpId| book.operation(*op).is_some_and(|bar| !bar.operation.update.is_read());
-        let brings = brings.filter(|_| is_carrier).map(|request| request.op).filter(is_change);
+        let brings = brings.filter(|_| is_carrier).filter(is_change);
         book.crossings.push(Crossing {
             message: when.record,
             from,

@@ -15,7 +15,7 @@ use crate::base::{NodeId, NodeSet, OpId, RecordId, RequestId, SharedMap, SharedV
 use crate::check::{Age, Datum, LiveRegisters, Model, Setup, asked, end_of};
 use crate::data;
 use crate::protocol::leaderless::{Break, Content, LeaderlessConfig, LeaderlessNote, Way};
-use crate::protocol::{Key, Operation};
+use crate::protocol::{Key, Operation, Update};
 use crate::sim::{Outcome, WorldConfig};
 
 /// The state with which the next note is read. Copies share their maps.
@@ -103,6 +103,13 @@ impl Replicas {
             }
             Age::Behind { .. } | Age::Fresh | Age::Nowhere => None,
         }
+    }
+
+    /// The write whose value is the one version in a message. A sum is no such value: it has more in it than the last addition.
+    pub(super) fn written(&self, cargo: &[(Key, data::Stamp)], book: &Book) -> Option<OpId> {
+        let [version] = cargo else { return None };
+        let op = self.stamped.get(version)?.op;
+        matches!(book.operation(op)?.operation.update, Update::Write(_) | Update::Delete).then_some(op)
     }
 
     /// A message with versions of these stamps is sent.

@@ -51,6 +51,11 @@ pub(crate) trait Chronicled: Protocol {
         Vec::new()
     }
 
+    /// The write that a coordinator sends to a replica in a message.
+    fn write_in(_: &Self::Message) -> Option<RequestId> {
+        None
+    }
+
     fn wait(wait: WaitId) -> WaitFor;
 }
 

@@ -1,6 +1,7 @@
 //! Which answers were old, and which did not hold.
 
 use crate::base::OpId;
+use crate::check::Facts;
 use crate::protocol::{Update, Value};
 use crate::sim::Outcome;
 use crate::view::chronicle::{BeatKind, LockBeat, OperationBar};
@@ -74,4 +75,11 @@ pub(crate) fn gone(playback: &Playback) -> Vec<OpId> {
         }
     }
     gone
+}
+
+/// Whether a replica still serves what a write wrote. One replica may have thrown it away, and another has yet to hear of the winner.
+pub(crate) fn lingers(playback: &Playback, write: &OperationBar) -> bool {
+    let (cluster, Update::Write(value)) = (playback.session().cluster(), &write.operation.update) else { return false };
+    let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
+    cluster.as_leaderless().is_some() && cluster.nodes().into_iter().any(serves)
 }

@@ -7,7 +7,7 @@ use crate::sim::Outcome;
 use crate::view::caption::{About, Caption, Rank};
 use crate::view::chronicle::{BeatKind, OperationBar, Stamp};
 use crate::view::describe::{Names, plain, shown, with_things};
-use crate::view::people::is_old;
+use crate::view::people::{is_old, lingers};
 use crate::view::playback::Playback;
 use crate::view::readings::{Fate, fate};
 
@@ -79,6 +79,9 @@ impl<'a> Run<'a> {
         let bar = chronicle.operation(op)?;
         let (who, thing) = (self.name(bar.client), self.thing(&bar.operation.key));
         Some(match &bar.operation.update {
+            Update::Write(value) if lingers(self.playback, bar) => {
+                format!("{who} was told ok, but the {thing} {value} loses: another has a later stamp.")
+            }
             Update::Write(value) => format!("{who} was told ok, and the {thing} {value} is gone."),
             Update::Add(amount) => format!("{who} was told ok, and {amount:+} does not count."),
             Update::Exclude(what) if how == Fate::Undone => {

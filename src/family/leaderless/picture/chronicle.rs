@@ -1,6 +1,6 @@
 //! Translates the messages and notes of leaderless replicas into the chronicle's terms, which all protocols share.
 
-use crate::base::{TimerId, WaitId};
+use crate::base::{RequestId, TimerId, WaitId};
 use crate::data::{Branch, Stamp};
 use crate::protocol::Key;
 use crate::protocol::leaderless::{Leaderless, LeaderlessConfig, LeaderlessMessage, LeaderlessNote, Versions};
@@ -107,6 +107,10 @@ impl Chronicled for Leaderless {
             | LeaderlessMessage::NotYet { .. }
             | LeaderlessMessage::Lacks { .. } => Vec::new(),
         }
+    }
+
+    fn write_in(message: &LeaderlessMessage) -> Option<RequestId> {
+        if let LeaderlessMessage::Put { request, .. } = message { Some(*request) } else { None }
     }
 
     fn wait(wait: WaitId) -> WaitFor {
