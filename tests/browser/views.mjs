@@ -57,9 +57,9 @@ const ANYWHERE = {
   overlap: at("quorums-meet", 1.13),
   confirmed: at("lww-concurrent", 1.599),
   ring: at("ring-of-seven", 1.2),
-  // Boards of Raft, with messages as words.
-  terms: (page, more) => open(page, `?lesson=first-election&step=predict-tie${more}`),
-  logs: (page, more) => open(page, `?lesson=log-replication&step=refused${more}`),
+  // Boards of Raft.
+  terms: (page, more) => open(page, `?lesson=first-election&step=predict-next${more}`),
+  logs: (page, more) => open(page, `?lesson=log-replication&step=how-many${more}`),
   // Boards: a save that is refused, and a write that waits for the clock.
   lock: at("lock-fenced", 17.53),
   intervals: at("commit-wait", 1.05),

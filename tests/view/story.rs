@@ -91,6 +91,9 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
             runs.iter_mut().for_each(|run| run.apply(&command).expect("the network can be mended"));
         }
         reader = Reader { answer: Some(Some(0)), ..Reader::new(course, &runs[0]) };
+        if let Some(news) = runs[0].news().filter(|news| news.at < bet.at) {
+            assert_ne!(told(&runs[0], &reader, None).line, news.text, "{id} does not repeat itself after the bet");
+        }
         let all = event + until_bet + play(&mut runs, SimTime(u64::MAX));
         assert!(all <= 30.0, "{id}: {all} s until its verdict");
         assert_eq!(runs[0].session().now().time, course.end, "{id} ends with its verdict");

@@ -200,11 +200,11 @@ pub(crate) fn short_operation(operation: &Operation) -> String {
     match &operation.update {
         Update::Read | Update::ReadAt(_) => "read".to_owned(),
         Update::Write(value) | Update::CompareAndSet { value, .. } => short_value(value),
-        Update::Append(value) | Update::Include(value) => clip(&format!("+{}", element(value))),
+        Update::Append(value) | Update::Include(value) => format!("+{}", clip(&element(value))),
         Update::Lock(act) => {
             act.token().filter(|_| operation.update.is_save()).map(|token| token.to_string()).unwrap_or_default()
         }
-        Update::Exclude(value) => clip(&format!("−{}", element(value))),
+        Update::Exclude(value) => format!("−{}", clip(&element(value))),
         Update::Add(amount) => clip(&format!("{amount:+}")),
         Update::Delete => "del".to_owned(),
     }

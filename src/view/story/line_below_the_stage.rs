@@ -91,7 +91,7 @@ impl Telling {
     pub fn of(playback: &Playback, frame: &StageFrame, reader: Option<&Reader>, right: Option<usize>) -> Self {
         let now = playback.session().now().time;
         let Some(reader) = reader.filter(|reader| reader.is_followed(playback)) else {
-            return running(playback, frame, SimTime::ZERO);
+            return running(playback, frame, SimTime::ZERO, SimTime::ZERO);
         };
         if now < reader.course.event {
             return soon(playback, reader);
@@ -99,7 +99,9 @@ impl Telling {
         if let Some(bet) = reader.open_bet(playback).filter(|bet| now >= bet.at) {
             return asked(playback, frame, bet);
         }
-        let mut telling = running(playback, frame, reader.course.event);
+        // The bet has summed up what came before it.
+        let told = reader.course.bet.filter(|bet| now >= *bet).unwrap_or_default();
+        let mut telling = running(playback, frame, reader.course.event, told);
         // What each side can still do is what the bet on a database asks.
         if reader.hides_after().is_some() && reader.course.turns.is_some() {
             telling.more.clear();
@@ -183,8 +185,8 @@ fn last_value(playback: &Playback, client: ClientId) -> Option<String> {
 }
 
 /// What happens now, and what a cut means for people.
-fn running(playback: &Playback, frame: &StageFrame, since: SimTime) -> Telling {
-    let (mut line, is_broken) = sentence(playback, since).unwrap_or_default();
+fn running(playback: &Playback, frame: &StageFrame, since: SimTime, told: SimTime) -> Telling {
+    let (mut line, is_broken) = sentence(playback, since, told).unwrap_or_default();
     if line == MENDED
         && let Some((one, other)) = rivals(frame)
     {

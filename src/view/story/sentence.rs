@@ -11,12 +11,13 @@ use crate::view::people::{is_old, lingers};
 use crate::view::playback::Playback;
 use crate::view::readings::{Fate, fate};
 
-/// What is said at the cursor of a run whose story began at a time, and whether a promise was broken.
-pub(super) fn sentence(playback: &Playback, since: SimTime) -> Option<(String, bool)> {
+/// What is said at the cursor of a run whose story began at a time, and whether a promise was broken. News from before `told` has been
+/// told already.
+pub(super) fn sentence(playback: &Playback, since: SimTime, told: SimTime) -> Option<(String, bool)> {
     let run = Run { playback, since };
-    let news = playback.news().filter(|news| run.holds(news));
+    let news = playback.news().filter(|news| news.at >= told && run.holds(news));
     let things = &playback.session().scenario().story.things;
-    let told = |news: &Caption| run.in_their_words(news).unwrap_or_else(|| with_things(&news.text, things));
+    let worded = |news: &Caption| run.in_their_words(news).unwrap_or_else(|| with_things(&news.text, things));
     let last = run.last_old_read();
     let newer = last.filter(|(read, _)| {
         let ended = read.ended.as_ref().map(|(end, _)| end.record);
@@ -24,7 +25,7 @@ pub(super) fn sentence(playback: &Playback, since: SimTime) -> Option<(String, b
     });
     match (newer, news) {
         (Some((read, count)), _) => Some((run.reads_old(read, count), false)),
-        (None, Some(news)) => Some((told(news), news.rank >= Rank::LostWrite)),
+        (None, Some(news)) => Some((worded(news), news.rank >= Rank::LostWrite)),
         (None, None) => None,
     }
 }
