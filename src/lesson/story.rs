@@ -25,6 +25,12 @@ impl Story {
     pub fn is_of_database(&self) -> bool {
         self.next.iter().any(|next| next.open == Opens::Databases)
     }
+
+    /// Whether its author tells it, from a question to an end. With other settings only the end is left.
+    #[must_use]
+    pub fn is_told(&self) -> bool {
+        self.bet.is_some() || !self.next.is_empty()
+    }
 }
 
 /// A question that is asked before the run answers it.

@@ -61,7 +61,7 @@ pub(crate) fn Desk(query: Query) -> impl IntoView {
         is_lesson && asked && whole.is_here() && !details.is_open.get()
     });
     // A run that tells a story needs nobody's apps; one without is about them.
-    let is_told = Memo::new(move |_| lab.running().is_some_and(|scenario| scenario.story.bet.is_some()));
+    let is_told = Memo::new(move |_| lab.running().is_some_and(|scenario| scenario.story.is_told()));
     view! {
         <div class="desk" class:first=move || lab.is_plain.get() class:taught=is_taught class:told=is_told class:open=is_open>
             <Header />

@@ -39,6 +39,21 @@ test("the switch in the title takes the same cut again at once, and the cut-off 
   await expect(page.getByRole("button", { name: /^Alice, .*, (ok|\d+)/ })).toBeVisible();
 });
 
+test("after the switch, a story's verdict and its title no longer pass for those of the run", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./?scenario=like-cassandra");
+  await page.locator("#play").click();
+  await page.getByRole("button", { name: /Bob's/ }).click({ timeout: 60_000 });
+  await expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 });
+  await page.locator(".lever").getByRole("button", { name: "refuses" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Like Cassandra at ONE, changed");
+  await expect(page.locator("#notice")).toContainText("PC/EC");
+  await expect(page.getByRole("link", { name: "The same with etcd" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator("#story")).not.toContainText(/is gone|You were right|You said/);
+  await page.locator(".lever").getByRole("button", { name: "answers" }).click();
+  await expect(page.locator("#notice")).toContainText("PA/EL");
+});
+
 test("all four classes live the same cut, and differ in who is answered", async ({ page }) => {
   // n1 and n2 are cut off with Alice since 5 s.
   await at(page, "minority-cut", 10);

@@ -7,6 +7,8 @@ use crate::session::{RunRecord, ScenarioRef, Session};
 use crate::sim::Command;
 use crate::view::describe::{Names, command};
 
+const CHANGED: &str = ", changed";
+
 /// What to run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rerun {
@@ -25,7 +27,11 @@ pub struct Rerun {
 /// # Errors
 /// When that scenario cannot run.
 pub fn rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
-    let (scenario, mut left_out) = fitting(scenario);
+    let (mut scenario, mut left_out) = fitting(scenario);
+    // A title such as "Like Cassandra" must not pass for the name of what runs now.
+    if scenario.system != session.scenario().system && !scenario.title.ends_with(CHANGED) {
+        scenario.title += CHANGED;
+    }
     let problems = scenario.problems();
     if !problems.is_empty() {
         return Err(problems);
@@ -65,9 +71,10 @@ fn adds(command: &Command) -> bool {
     matches!(command, Command::AddNode)
 }
 
-/// Leaves out what names nodes that do not exist, and the claims, which are about the author's settings.
+/// Leaves out what names nodes that do not exist, and the claims and the bet, which are about the author's settings.
 fn fitting(mut scenario: Scenario) -> (Scenario, Vec<String>) {
     scenario.claims.clear();
+    scenario.story.bet = None;
     let mut left_out = Vec::new();
     let clients = scenario.world.clients.len() as u8;
     let mut nodes = scenario.world.nodes;

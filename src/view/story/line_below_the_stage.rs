@@ -99,17 +99,17 @@ impl Telling {
         if let Some(bet) = reader.open_bet(playback).filter(|bet| now >= bet.at) {
             return asked(playback, frame, bet);
         }
-        // The bet has summed up what came before it.
-        let told = reader.course.bet.filter(|bet| now >= *bet).unwrap_or_default();
+        // A bet's words are for its author's seed and settings. It has summed up what came before it.
+        let story = &playback.session().scenario().story;
+        let bet = story.bet.as_ref().filter(|_| reader.course.bet.is_some());
+        let told = bet.map(|bet| bet.at).filter(|at| now >= *at).unwrap_or_default();
         let mut telling = running(playback, frame, reader.course.event, told);
         // What each side can still do is what the bet on a database asks.
         if reader.hides_after().is_some() && reader.course.turns.is_some() {
             telling.more.clear();
         }
         if now >= reader.course.end {
-            let story = &playback.session().scenario().story;
-            let bet = story.bet.as_ref().filter(|_| now == reader.course.end);
-            if let Some((bet, right)) = bet.zip(right) {
+            if let Some((bet, right)) = bet.filter(|_| now == reader.course.end).zip(right) {
                 telling.line.clone_from(&bet.answers[right].then);
                 let said = match reader.answer.flatten() {
                     Some(answer) if answer == right => "You were right.".to_owned(),

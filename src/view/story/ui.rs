@@ -28,7 +28,7 @@ pub(crate) fn begin(lab: Lab, course: Course, plays: bool) {
     }
 }
 
-/// Tells the same story of a run with other settings. Its bet is over, since what it says may not be so there.
+/// Tells the same story of a run with other settings. That has no bet, so nobody waits for an answer.
 pub(crate) fn tell_again(lab: Lab, reader: Option<Reader>) {
     let Some(Reader { course, answer, .. }) = reader else { return };
     follow(lab, course, Some(answer.flatten()));

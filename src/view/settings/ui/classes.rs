@@ -9,6 +9,7 @@ use crate::ui::side_by_side::open_both;
 use crate::view::settings::{keep_in_reach, rerun};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use std::sync::Arc;
 
 /// The class of a run, tracked. `None` for a single node, or if a rule is switched off. While no run is loaded, it keeps its last value.
 pub(crate) fn class_of(lab: Lab) -> Memo<Option<Class>> {
@@ -33,7 +34,7 @@ pub(crate) fn Lever(is_whole: bool) -> impl IntoView {
     // A story without a cut is about distance, whether it stands on a map or not.
     let has_cut = Memo::new(move |_| {
         let cuts = |scenario: &Scenario| scenario.world.schedule.iter().any(|(_, command)| command.is_cut());
-        let tells = lab.running().is_some_and(|scenario| scenario.story.bet.is_some() && !cuts(&scenario));
+        let tells = lab.running().is_some_and(|scenario| scenario.story.is_told() && !cuts(&scenario));
         is_whole || !tells || !lab.frame.read().sides.is_empty()
     });
     let is_far = Memo::new(move |_| is_whole || !has_cut.get() || lab.frame.read().map.is_some());
@@ -51,7 +52,14 @@ pub(crate) fn Lever(is_whole: bool) -> impl IntoView {
     let when_cut = move |to: WhenCut, word: &'static str| {
         let is_on = Signal::derive(move || now.get().is_some_and(|class| class.when_cut == to));
         let choose = move |_| {
-            let class = Class { when_cut: to, ..present() };
+            let mut class = Class { when_cut: to, ..present() };
+            if !is_far.get_untracked() && present().when_cut != to {
+                // With this half alone in sight, it leads back to where one was, or else to servers that do what it says: a primary
+                // that is cut off would go on answering.
+                let of = |it: &Arc<Scenario>| it.system.class(it.world.nodes).filter(|class| class.when_cut == to);
+                let before = lab.former_classes.with_value(|former| former.iter().rev().find_map(of));
+                class = before.unwrap_or(if to == WhenCut::Refuse { strict } else { class });
+            }
             choose(class, Class { otherwise: class.otherwise.other(), ..class });
         };
         view! { <Half is_on title=to.sentence() on:click=choose>{word}</Half> }
