@@ -3,7 +3,7 @@
 use super::Layout;
 use super::NodePlace;
 use super::geometry::{Point, nearest_on};
-use super::wires::Wire;
+use super::wires::{LinkPlace, Wire};
 use crate::base::{ClientId, Endpoint, NodeId};
 
 /// Half the width of the invisible stroke that takes clicks.
@@ -38,8 +38,15 @@ impl Layout {
             wire.pieces().map(|(from, to)| nearest_on(from, to, point).distance(point)).fold(f32::MAX, f32::min)
         };
         let links = self.links.iter().filter(|link| !link.is_quiet);
+        // The gap of a cut wire belongs to it, unless the sheet is torn there.
+        let gap = |link: &LinkPlace| {
+            let is_torn = self.pieces.iter().any(|it| it.nodes.contains(link.from) != it.nodes.contains(link.to));
+            link.ends()
+                .filter(|_| !is_torn)
+                .map_or(f32::MAX, |[one, other]| nearest_on(one, other, point).distance(point))
+        };
         let links =
-            links.map(|link| (far(&link.cables[0]).min(far(&link.cables[1])), link.from.into(), link.to.into()));
+            links.map(|link| (link.cables.iter().map(far).fold(gap(link), f32::min), link.from.into(), link.to.into()));
         let wires =
             self.clients.iter().filter_map(|it| Some((far(it.wire.as_ref()?), it.client.into(), it.contact.into())));
         let nearest = links.chain(wires).min_by(|a, b| a.0.total_cmp(&b.0))?;

@@ -93,6 +93,15 @@ fn everything_is_on_the_stage_and_nothing_covers_anything() {
 }
 
 #[test]
+fn the_gap_of_a_cut_wire_is_hit_as_that_wire() {
+    let (nodes, wires) = ([1, 2, 3].map(NodeId), [(NodeId(1), NodeId(3), Hang::Cut)]);
+    let cast = Cast { nodes: &nodes, wires: &wires, ..Cast::default() };
+    let layout = Layout::new(StageSize { width: 1_376.0, height: 396.0 }, &cast);
+    let gap = layout.link(NodeId(1), NodeId(3)).expect("they are linked").middle();
+    assert_eq!(layout.hit(gap), Some(Hit::Link(NodeId(1).into(), NodeId(3).into())));
+}
+
+#[test]
 fn a_persons_wire_goes_around_the_servers_on_its_way() {
     for size in [(750.0, 330.0), (1_216.0, 300.0), (1_376.0, 396.0)] {
         let layout = stage(size, 5, 1, &[]);
