@@ -26,7 +26,7 @@ pub struct LogBoard {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub node: NodeId,
-    /// "follower", "candidate", "leader" or "down".
+    /// "follower", "asks", "candidate", "leader" or "down".
     pub role: &'static str,
     pub term: u64,
     pub voted_for: Option<NodeId>,

@@ -36,7 +36,8 @@ fn row(
         Some(RaftRole::Leader(_)) => "leader",
         Some(RaftRole::Candidate(_)) => "candidate",
         // It has only asked whether it could win: it has begun no term, and has no votes.
-        Some(RaftRole::PreCandidate(_) | RaftRole::Follower { .. }) => "follower",
+        Some(RaftRole::PreCandidate(_)) => "asks",
+        Some(RaftRole::Follower { .. }) => "follower",
     };
     let cell = |index: u64| {
         let entry = log(slot).get(Index(index))?;
