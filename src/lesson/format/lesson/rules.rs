@@ -16,7 +16,7 @@ pub(super) fn check(steps: &[(Range<usize>, Step)], minutes: Option<(u8, Range<u
     let Some((last_at, last)) = steps.last() else { return };
     let has = |word| steps.iter().any(|(_, step)| step.kind.word() == word);
     if last.kind.word() != StepWord::Explore {
-        reader.problem(last_at.clone(), "a lesson ends with a step `{explore}`, which opens the same state");
+        reader.problem(last_at.clone(), "a lesson must end with a step `{explore}`, which opens the same state");
     }
     for (word, why) in [
         (StepWord::Predict, "who has said beforehand what will happen sees it better"),
@@ -24,7 +24,7 @@ pub(super) fn check(steps: &[(Range<usize>, Step)], minutes: Option<(u8, Range<u
         (StepWord::Vary, "the learner changes something and compares"),
     ] {
         if !has(word) {
-            reader.problem(last_at.clone(), format!("a lesson has a step `{{{}}}`: {why}", word.word()));
+            reader.problem(last_at.clone(), format!("this lesson lacks a step `{{{}}}`: {why}", word.word()));
         }
     }
     check_order(steps, reader);
