@@ -68,6 +68,8 @@ pub fn says(message: &Crossing, has_logs: bool) -> Option<&'static str> {
         MessageKind::Vote | MessageKind::PreVote => "yes",
         MessageKind::Append if has_logs => "entry",
         MessageKind::AppendAck if has_logs => "stored",
+        MessageKind::Heartbeat if has_logs => "up to date?",
+        MessageKind::HeartbeatAck if has_logs => "yes",
         MessageKind::Append | MessageKind::Heartbeat => "I lead",
         MessageKind::AppendAck | MessageKind::HeartbeatAck => "heard",
         MessageKind::Reply => "answer",

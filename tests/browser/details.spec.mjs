@@ -166,6 +166,14 @@ test("beside a server that is laid open, a thin cable leads back in time", async
   await expect(panel).not.toContainText("It has not heard that");
 });
 
+test("the thin cable covers no answer of a bet", async ({ page }) => {
+  await page.goto("./?scenario=minority-cut");
+  await page.locator("#skip").click();
+  await details(page, "Look inside");
+  const [answer, cable] = [await page.locator(".bet").first().boundingBox(), await page.locator(".cable").boundingBox()];
+  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
+});
+
 test("what cannot be is said beside the setting, and changes nothing", async ({ page }) => {
   await zombie(page, "All settings");
   await enter(page.getByRole("textbox", { name: "Nodes", exact: true }), "12");

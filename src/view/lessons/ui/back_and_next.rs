@@ -46,10 +46,9 @@ impl Course {
             (false, _) => open(self.with_step(here + 1, leads_to), Does::GoOn),
             (true, _) if self.is_homework() => open("Hand in", Does::Leave),
             (true, None) => open("All lessons", Does::Leave),
-            (true, Some(next)) => Next {
-                about: format!("Next: {}", next.title),
-                ..open(&format!("Next lesson, {} min", next.minutes), Does::Leave)
-            },
+            (true, Some(next)) => {
+                Next { about: format!("{}, {} min", next.title, next.minutes), ..open("Next lesson", Does::Leave) }
+            }
         };
         match phase {
             Phase::Walking | Phase::Failed(_) => shut(),

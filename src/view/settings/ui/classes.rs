@@ -54,11 +54,11 @@ pub(crate) fn Lever(is_whole: bool) -> impl IntoView {
         let choose = move |_| {
             let mut class = Class { when_cut: to, ..present() };
             if !is_far.get_untracked() && present().when_cut != to {
-                // With this half alone in sight, it leads back to where one was, or else to servers that do what it says: a primary
-                // that is cut off would go on answering.
+                // With this half alone in sight, it leads back to where one was, or else to servers that do at once what it says: a
+                // primary that is cut off would go on answering, and quorums would first wait for those beyond the cut.
                 let of = |it: &Arc<Scenario>| it.system.class(it.world.nodes).filter(|class| class.when_cut == to);
                 let before = lab.former_classes.with_value(|former| former.iter().rev().find_map(of));
-                class = before.unwrap_or(if to == WhenCut::Refuse { strict } else { class });
+                class = before.unwrap_or(if to == WhenCut::Refuse { strict } else { strict.opposite() });
             }
             choose(class, Class { otherwise: class.otherwise.other(), ..class });
         };
