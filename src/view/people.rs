@@ -147,6 +147,12 @@ impl Run<'_> {
         Person { client, name, hue, deed, told, tone }
     }
 
+    /// Where others have lost something since, it is news that a change is still there. An earlier loss says nothing of it.
+    fn has_won(&self, bar: &OperationBar) -> bool {
+        let competed = !self.gone.is_empty() && self.rivals.hue_of(bar.op) != Hue::Calm;
+        competed && !stale_and_lost::gone_since(self.playback, bar.record).is_empty()
+    }
+
     fn told(&self, bar: &OperationBar) -> (String, Tone) {
         let seen = self.playback.seen();
         let Some((_, outcome)) = bar.ended.as_ref().filter(|(stamp, _)| stamp.record.0 < seen) else {
@@ -163,10 +169,7 @@ impl Run<'_> {
             Outcome::Ok { swapped: false, .. } | Outcome::Failed(_) => (words, Tone::Refused),
             Outcome::Unknown => (words, Tone::Unknown),
             Outcome::Ok { .. } if self.sees_all && is_old(self.playback, bar) => (format!("{words}, old"), Tone::Old),
-            // Where others lost something, it is news that this is still there.
-            Outcome::Ok { .. } if !self.gone.is_empty() && self.rivals.hue_of(bar.op) != Hue::Calm => {
-                ("kept".to_owned(), Tone::Ok)
-            }
+            Outcome::Ok { .. } if self.has_won(bar) => ("kept".to_owned(), Tone::Ok),
             Outcome::Ok { .. } => (words, Tone::Ok),
         }
     }

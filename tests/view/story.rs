@@ -6,11 +6,12 @@ use std::path::Path;
 
 use netsplit::base::SimTime;
 use netsplit::lesson::{Index, Opens, Placed, Scenario};
+use netsplit::protocol::{Class, Otherwise, WhenCut};
 use netsplit::session::Session;
 use netsplit::view::messages_in_flight::Traffic;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
-use netsplit::view::stage::{SeenBy, StageFrame};
+use netsplit::view::stage::{Hue, SeenBy, StageFrame};
 use netsplit::view::story::{Choice, Course, Reader, Search, Telling, deeds, right};
 
 use super::runs::scenario;
@@ -234,4 +235,15 @@ fn after_the_mending_both_values_travel_and_none_is_called_gone_while_a_server_s
     assert_eq!(travelled, ["19", "20"].map(str::to_owned).into());
     let expected = [("ok", true, false), ("ok, for now", true, false), ("her 19 is gone", false, true)];
     assert_eq!(told[..3], expected.map(|(card, is_shown, says_gone)| (card.to_owned(), is_shown, says_gone)));
+}
+
+#[test]
+fn during_a_cut_no_write_is_called_kept_because_of_a_loss_before_it() {
+    let fast = Class::new(WhenCut::Answer, Otherwise::BeFast).applied(&scenario("minority-cut"), &[]);
+    let mut playback =
+        Playback::new(Session::new(&fast, fast.seed).expect("it can run"), Speed::Story { skip_quiet: true });
+    playback.seek(fast.story.bet.as_ref().expect("it has a bet").decided);
+    let people = StageFrame::shown(&playback, SeenBy::Observer).people;
+    assert!(people.iter().all(|person| person.hue != Hue::Calm), "both have written during the cut");
+    assert!(people.iter().all(|person| person.told != "kept"), "{people:?}");
 }

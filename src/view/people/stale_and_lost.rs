@@ -1,6 +1,6 @@
 //! Which answers were old, and which did not hold.
 
-use crate::base::OpId;
+use crate::base::{OpId, RecordId};
 use crate::check::Facts;
 use crate::protocol::{Update, Value};
 use crate::sim::Outcome;
@@ -59,11 +59,16 @@ fn written(bar: &OperationBar) -> Option<Option<&Value>> {
 
 /// The changes for which somebody was told ok and that are lost or undone at the cursor.
 pub(crate) fn gone(playback: &Playback) -> Vec<OpId> {
+    gone_since(playback, RecordId(0))
+}
+
+/// Those of them that were lost or undone since a record.
+pub(super) fn gone_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
     let (chronicle, seen) = (playback.chronicle(), playback.seen());
     let beats = chronicle.beats();
     let passed = &beats[..beats.partition_point(|beat| beat.when.record.0 < seen)];
     let mut gone = Vec::new();
-    for beat in passed.iter().rev().take(BEATS) {
+    for beat in passed.iter().rev().take(BEATS).take_while(|beat| beat.when.record >= since) {
         match &beat.what {
             BeatKind::Replica(beat) => gone.extend(fate(beat).map(|(op, _)| op)),
             BeatKind::Lock(LockBeat::Overwritten { lost, .. }) => gone.push(lost.by.op),
