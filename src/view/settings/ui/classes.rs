@@ -52,14 +52,8 @@ pub(crate) fn Lever(is_whole: bool) -> impl IntoView {
     let when_cut = move |to: WhenCut, word: &'static str| {
         let is_on = Signal::derive(move || now.get().is_some_and(|class| class.when_cut == to));
         let choose = move |_| {
-            let mut class = Class { when_cut: to, ..present() };
-            if !is_far.get_untracked() && present().when_cut != to {
-                // With this half alone in sight, it leads back to where one was, or else to servers that do at once what it says: a
-                // primary that is cut off would go on answering, and quorums would first wait for those beyond the cut.
-                let of = |it: &Arc<Scenario>| it.system.class(it.world.nodes).filter(|class| class.when_cut == to);
-                let before = lab.former_classes.with_value(|former| former.iter().rev().find_map(of));
-                class = before.unwrap_or(if to == WhenCut::Refuse { strict } else { strict.opposite() });
-            }
+            let is_alone = !is_far.get_untracked() && present().when_cut != to;
+            let class = if is_alone { class_that(lab, to) } else { Class { when_cut: to, ..present() } };
             choose(class, Class { otherwise: class.otherwise.other(), ..class });
         };
         view! { <Half is_on title=to.sentence() on:click=choose>{word}</Half> }
@@ -100,6 +94,14 @@ pub(crate) fn Lever(is_whole: bool) -> impl IntoView {
             })}
         </span>
     }
+}
+
+/// Where the first switch leads while it is alone in sight: back to where one was, or else to servers that do at once what it says. A
+/// primary that is cut off would go on answering, and quorums would first wait for those beyond the cut.
+fn class_that(lab: Lab, does: WhenCut) -> Class {
+    let of = |it: &Arc<Scenario>| it.system.class(it.world.nodes).filter(|class| class.when_cut == does);
+    let plainest = Class::new(does, if does == WhenCut::Refuse { Otherwise::Wait } else { Otherwise::BeFast });
+    lab.former_classes.with_value(|former| former.iter().rev().find_map(of)).unwrap_or(plainest)
 }
 
 /// One button of a switch. It stays pressed.
