@@ -7,8 +7,11 @@ const held = (page, name) => page.locator(`.node[data-node="${name}"] .holds > .
 
 test("sides that both answer hold different values, and mended, one of the two is gone", async ({ page }) => {
   await at(page, "explore", 1.4);
-  await page.locator(".lever").getByRole("button", { name: "answers" }).click();
+  // With quorums and hints, the two values meet before anybody writes over them.
+  await details(page, "All settings");
+  await page.locator("#panel").getByRole("button", { name: "answers" }).click();
   await expect(page.locator(".node.replica")).toHaveCount(5);
+  await page.locator("#details-key").click();
   await part(page, ["n1", "n2", "Alice"]);
   await playTo(page, 5);
   const [small, large] = [await held(page, "n1").textContent(), await held(page, "n3").textContent()];
