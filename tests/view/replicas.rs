@@ -4,19 +4,21 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use netsplit::base::{OpId, SimTime};
+use netsplit::base::{NodeId, OpId, SimTime};
 use netsplit::check::leaderless::divergence;
 use netsplit::check::{Consistency, Facts, Verdict};
 use netsplit::lesson::{Scenario, System};
-use netsplit::protocol::Update;
+use netsplit::protocol::{Class, Otherwise, Update, WhenCut};
 use netsplit::session::{Cluster, Session};
-use netsplit::sim::NodeStatus;
+use netsplit::sim::{Command, NodeStatus};
 use netsplit::view::caption::{Caption, Rank, candidates};
 use netsplit::view::chronicle::{Beat, BeatKind, Chronicle, ReplicaBeat};
 use netsplit::view::describe::Names;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::readings::{Fate, Meter, Readings};
+use rand::rngs::ChaCha8Rng;
+use rand::{RngExt, SeedableRng};
 
 use super::runs::{chronicle, scenario, scenarios, whole};
 
@@ -251,4 +253,42 @@ fn a_partial_write_is_told_as_unknown() {
         captions.iter().filter(|it| it.rank == Rank::Outcome).map(|it| it.text.as_str()).collect();
     assert_eq!(outcomes, ["Alice got no clear answer: 1 of the 3 servers needed answered."]);
     assert!(captions.iter().all(|it| !it.text.contains("fail")));
+}
+
+/// One write at W = 1 on disks that may lie, and power that fails at some replicas, at drawn times.
+fn power_fails(seed: u32) -> Scenario {
+    let mut scenario = Class::new(WhenCut::Answer, Otherwise::BeFast).applied(&scenario("hostile-lying-disk"), &[]);
+    let mut draws = ChaCha8Rng::seed_from_u64(seed.into());
+    scenario.seed = seed;
+    scenario.world.schedule.retain(|(_, it)| !matches!(it, Command::Crash { .. } | Command::Restart(_)));
+    scenario.world.schedule.retain(|(_, it)| !matches!(it, Command::SetLying { .. }) || draws.random_ratio(7, 8));
+    let at = 3_000_000 + [20_000, 200_000, 1_200_000][seed as usize % 3];
+    let at = SimTime(draws.random_range(3_000_000..at));
+    for node in (1..=3).map(NodeId) {
+        if draws.random_ratio(7, 8) {
+            let at = SimTime(at.0 + draws.random_range(0..2_000));
+            let crash = Command::Crash { node, keep_some: draws.random_ratio(1, 4) };
+            scenario.world.schedule.extend([(at, crash), (SimTime(at.0 + 100_000), Command::Restart(node))]);
+        }
+    }
+    scenario.world.schedule.sort_by_key(|(at, _)| *at);
+    scenario
+}
+
+#[test]
+fn a_write_that_a_crash_takes_from_all_disks_is_told_as_lost_and_no_other() {
+    let (mut told_lost, mut untold, mut kept) = (0, 0, 0);
+    for scenario in (0..400).map(power_fails) {
+        let cluster = whole(&scenario);
+        let chronicle = chronicle(&cluster);
+        let write = &chronicle.operations()[0];
+        let Update::Write(value) = &write.operation.update else { panic!("Alice writes first") };
+        let is_held = cluster.nodes().into_iter().any(|node| cluster.holds(node, &write.operation.key, value));
+        let is_told = moments(&chronicle).any(|(_, it)| matches!(it, ReplicaBeat::CopyLost { .. }));
+        assert!(!(is_told && is_held), "seed {}: it is called lost, and is there", scenario.seed);
+        told_lost += u32::from(is_told);
+        untold += u32::from(write.is_acknowledged() && !is_held && !is_told);
+        kept += u32::from(is_held);
+    }
+    assert!(told_lost > 50 && kept > 50 && untold == 0, "{told_lost} told, {untold} not, {kept} kept");
 }

@@ -150,7 +150,7 @@ impl Reader {
         book.crossings[at].over(end(when, Ending::Delivered));
         let (from, to, kind) = (book.crossings[at].from, book.crossings[at].to, book.crossings[at].kind);
         let Some(receiver) = to.node() else { return };
-        self.replicas.delivered(book.crossings[at].message, receiver);
+        self.replicas.delivered(book.crossings[at].message, receiver, when);
         if matches!(kind, MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot) {
             self.node(receiver).owed.push_back((from, at));
         }

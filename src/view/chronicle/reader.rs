@@ -106,7 +106,7 @@ impl Reader {
                     book.beat(when, BeatKind::TimedOut { node });
                 }
             }
-            Kind::Persisting { node, token } => self.node(node).log.persisting(token),
+            Kind::Persisting { node, token } => self.persisting(node, token, when),
             Kind::Persisted { node, token } => self.persisted(node, token),
             Kind::Note { node, note } => {
                 self.note(node, P::news(&note), when, book);
@@ -214,7 +214,7 @@ impl Reader {
     fn stopped(&mut self, node: NodeId, lost_writes: u32, when: Stamp, book: &mut Book) {
         self.mesh.stopped(node, when, book);
         self.waits.forget(node);
-        self.replicas.stopped(node, when, book);
+        self.replicas.stopped(node, lost_writes, when, book);
         self.end_reign(node, when, book);
         let state = self.node(node);
         state.owed.clear();
@@ -223,6 +223,11 @@ impl Reader {
             self.lost_in_crash(node, taken, when, book);
         }
         self.look_for_quorum(when, book);
+    }
+
+    fn persisting(&mut self, node: NodeId, token: PersistToken, when: Stamp) {
+        self.node(node).log.persisting(token);
+        self.replicas.persisting(node, when);
     }
 
     fn persisted(&mut self, node: NodeId, token: PersistToken) {

@@ -1,6 +1,7 @@
 //! Turns the notes of leaderless replicas into beats. Tracks which writes were confirmed, who had seen which, and which node
 //! may hold what, all from the trace. Where that is uncertain, it reports nothing.
 
+mod copies;
 mod met;
 
 use std::sync::Arc;
@@ -17,6 +18,7 @@ use crate::data;
 use crate::protocol::leaderless::{Break, Content, LeaderlessConfig, LeaderlessNote, Way};
 use crate::protocol::{Key, Operation, Update};
 use crate::sim::{Outcome, WorldConfig};
+use copies::Copies;
 
 /// The state with which the next note is read. Copies share their maps.
 #[derive(Clone, Debug, Default)]
@@ -38,8 +40,7 @@ pub(super) struct Replicas {
     gone: SharedMap<OpId, ()>,
     /// Writes discarded before their clients were told ok, and the content that stayed instead.
     in_vain: SharedMap<OpId, Content>,
-    /// The latest stamp of a key that a node may hold.
-    may_hold: SharedMap<(NodeId, Key), data::Stamp>,
+    copies: Copies,
     /// The stamps in flight, by message.
     cargo: SharedMap<RecordId, Arc<[(Key, data::Stamp)]>>,
     hints: SharedMap<(NodeId, NodeId, Key), ()>,
@@ -125,9 +126,9 @@ impl Replicas {
         }
     }
 
-    pub(super) fn delivered(&mut self, message: RecordId, node: NodeId) {
+    pub(super) fn delivered(&mut self, message: RecordId, node: NodeId, when: Stamp) {
         for (key, stamp) in self.cargo.remove(&message).iter().flat_map(|cargo| cargo.iter()) {
-            self.holds(node, key, *stamp);
+            self.copies.came(node, key, *stamp, when.at);
         }
     }
 
@@ -135,36 +136,41 @@ impl Replicas {
         self.cargo.remove(&message);
     }
 
-    fn holds(&mut self, node: NodeId, key: &Key, stamp: data::Stamp) {
-        let name = (node, key.clone());
-        if self.may_hold.get(&name).is_none_or(|held| *held < stamp) {
-            self.may_hold.insert(name, stamp);
-        }
+    pub(super) fn persisting(&mut self, node: NodeId, when: Stamp) {
+        self.copies.persisting(node, when.at);
     }
 
     /// A disk is erased.
     pub(super) fn wiped(&mut self, node: NodeId, when: Stamp, book: &mut Book) {
         self.hints_lost(node, true, when, book);
-        let own: Vec<(Key, data::Stamp)> =
-            self.may_hold.iter().filter(|((at, _), _)| *at == node).map(|((_, key), at)| (key.clone(), *at)).collect();
-        for (key, stamp) in own {
-            self.may_hold.remove(&(node, key.clone()));
+        for (key, stamp) in self.copies.wiped(node) {
             self.purged.remove(&(node, key.clone()));
-            let is_elsewhere = self.may_hold.iter().any(|((_, other), held)| *other == key && *held >= stamp)
-                || self.cargo.values().any(|cargo| cargo.iter().any(|(other, held)| *other == key && *held >= stamp));
-            let op = self.stamped.get(&(key, stamp)).map(|write| write.op);
-            if let Some(op) = op.filter(|op| !is_elsewhere && is_confirmed(book, *op)) {
-                self.gone.insert(op, ());
-                beat(book, when, ReplicaBeat::CopyLost { op });
+            self.copy_lost(key, stamp, when, book);
+        }
+    }
+
+    /// A process stops. Its memory is lost, and so are the writes that were not durable, whatever its disk has said of them.
+    pub(super) fn stopped(&mut self, node: NodeId, lost_writes: u32, when: Stamp, book: &mut Book) {
+        self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
+        if self.breaks(Break::HintDroppedOnRestart) {
+            self.hints_lost(node, false, when, book);
+        }
+        for (key, stamp) in self.copies.stopped(node, lost_writes) {
+            // A coordinator without a copy may still hand it over.
+            if self.stamped.get(&(key.clone(), stamp)).is_some_and(|write| write.has_copy) {
+                self.copy_lost(key, stamp, when, book);
             }
         }
     }
 
-    /// A process stops, and its memory is lost.
-    pub(super) fn stopped(&mut self, node: NodeId, when: Stamp, book: &mut Book) {
-        self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
-        if self.breaks(Break::HintDroppedOnRestart) {
-            self.hints_lost(node, false, when, book);
+    /// Reports a confirmed write if that was its last copy.
+    fn copy_lost(&mut self, key: Key, stamp: data::Stamp, when: Stamp, book: &mut Book) {
+        let is_elsewhere = self.copies.has(&key, stamp)
+            || self.cargo.values().any(|cargo| cargo.iter().any(|(other, held)| *other == key && *held >= stamp));
+        let op = self.stamped.get(&(key, stamp)).map(|write| write.op);
+        if let Some(op) = op.filter(|op| !is_elsewhere && is_confirmed(book, *op)) {
+            self.gone.insert(op, ());
+            beat(book, when, ReplicaBeat::CopyLost { op });
         }
     }
 
@@ -216,7 +222,7 @@ impl Replicas {
             }
             LeaderlessNote::Purged { key } => {
                 self.purged.insert((node, key.clone()), ());
-                self.may_hold.remove(&(node, key.clone()));
+                self.copies.purged(node, key);
                 beat(book, when, ReplicaBeat::Purged { node, key: key.clone() });
             }
             LeaderlessNote::Suspects { node: whom } => self.suspects(node, *whom, when, book),
@@ -285,7 +291,7 @@ impl Replicas {
         if let Some((stamp, over)) = stamps {
             self.stamped.insert((key.clone(), stamp), Write { op, over, has_copy });
             if has_copy {
-                self.holds(node, key, stamp);
+                self.copies.came(node, key, stamp, when.at);
             }
         }
         if *content == Content::Deleted {
