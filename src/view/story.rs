@@ -8,6 +8,7 @@ mod sentence;
 /// What the page draws of it.
 #[cfg(feature = "ui")]
 pub(crate) mod ui;
+mod verdict;
 
 pub use bet::{deeds, right};
 pub use line_below_the_stage::{Choice, Reader, Telling, address};

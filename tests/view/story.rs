@@ -4,15 +4,18 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use netsplit::base::SimTime;
+use netsplit::base::{OpId, SimTime};
 use netsplit::lesson::{Index, Opens, Placed, Scenario};
 use netsplit::protocol::{Class, Otherwise, WhenCut};
 use netsplit::session::Session;
 use netsplit::view::messages_in_flight::Traffic;
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
+use netsplit::view::readings::Meter;
+use netsplit::view::settings::rerun;
 use netsplit::view::stage::{Hue, SeenBy, StageFrame};
 use netsplit::view::story::{Choice, Course, Reader, Search, Telling, deeds, right};
+use netsplit::view::time_cable::wrong;
 
 use super::runs::scenario;
 
@@ -85,6 +88,8 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         let until_bet = play(&mut runs, SimTime(u64::MAX));
         assert_eq!(runs[0].session().now().time, bet.at, "{id} waits for an answer");
         let asked = told(&runs[0], &reader, None);
+        let before =
+            Telling::of(&runs[0], &StageFrame::of(runs[0].session().cluster(), SeenBy::Observer), None, None).line;
         assert_eq!((&asked.line, asked.choices.len()), (&bet.say, bet.answers.len() + 1), "{id}");
         assert_eq!(right(runs[bet.store].session(), bet), None, "{id} is not decided yet");
 
@@ -92,8 +97,9 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
             runs.iter_mut().for_each(|run| run.apply(&command).expect("the network can be mended"));
         }
         reader = Reader { answer: Some(Some(0)), ..Reader::new(course, &runs[0]) };
-        if let Some(news) = runs[0].news().filter(|news| news.at < bet.at) {
-            assert_ne!(told(&runs[0], &reader, None).line, news.text, "{id} does not repeat itself after the bet");
+        if runs[0].news().is_some_and(|news| news.at < bet.at) {
+            let line = told(&runs[0], &reader, None).line;
+            assert!(line.is_empty() || line != before, "{id} repeats itself after the bet: {line}");
         }
         let all = event + until_bet + play(&mut runs, SimTime(u64::MAX));
         assert!(all <= 30.0, "{id}: {all} s until its verdict");
@@ -229,6 +235,8 @@ fn after_the_mending_both_values_travel_and_none_is_called_gone_while_a_server_s
         let frame = StageFrame::shown(&playback, SeenBy::Observer);
         let is_shown = frame.nodes.iter().any(|node| node.shown.items.iter().any(|item| item.text == "19"));
         let says_gone = Telling::of(&playback, &frame, None, None).line.contains("19 is gone");
+        let is_read = |op: &OpId| playback.chronicle().operation(*op).is_some_and(|it| it.operation.update.is_read());
+        assert!(!is_shown || wrong(&playback).iter().all(is_read), "nor on the cable");
         told.push((frame.people[0].told.clone(), is_shown, says_gone));
     }
     told.dedup();
@@ -243,7 +251,35 @@ fn during_a_cut_no_write_is_called_kept_because_of_a_loss_before_it() {
     let mut playback =
         Playback::new(Session::new(&fast, fast.seed).expect("it can run"), Speed::Story { skip_quiet: true });
     playback.seek(fast.story.bet.as_ref().expect("it has a bet").decided);
+    assert!(Meter::default().read(&playback).has_lost(), "people have overwritten each other before the cut");
     let people = StageFrame::shown(&playback, SeenBy::Observer).people;
     assert!(people.iter().all(|person| person.hue != Hue::Calm), "both have written during the cut");
     assert!(people.iter().all(|person| person.told != "kept"), "{people:?}");
+}
+
+/// What is told at the end of a story after a switch has given it another class.
+fn flipped(scenario: &Scenario, to: Class) -> Telling {
+    let (playback, course) = opened(scenario);
+    let again = rerun(playback.session(), to.applied(scenario, &[])).expect("it can run").scenario;
+    let session = Session::new(&again, again.seed).expect("it can run");
+    let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
+    playback.seek(course.end);
+    told(&playback, &Reader { answer: Some(None), ..Reader::new(course, &playback) }, None)
+}
+
+#[test]
+fn a_story_with_other_settings_ends_with_what_its_own_run_has_come_to() {
+    let [strict, .., fast] = Class::ALL;
+    let end = |id: &str, to: Class| {
+        let end = flipped(&scenario(id), to);
+        (format!("{} {}", end.line, end.more), end.is_broken)
+    };
+    let kept = "Nothing that was confirmed is lost. Alice got no answer once. Bob was always answered.";
+    assert_eq!(end("lww-concurrent", strict), (kept.to_owned(), false));
+    let cut =
+        "Nothing is lost so far, but the cable is still cut. Alice read an old value once. Bob was always answered.";
+    assert_eq!(end("stale-read", fast), (cut.to_owned(), false));
+    for id in ["zombie-leader", "lww-skew", "hostile-lying-disk"] {
+        assert!(end(id, fast).1, "{id}: {}", end(id, fast).0);
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::opening_and_end::Course;
 use super::sentence::sentence;
+use super::verdict::{Verdict, verdict};
 use crate::base::{ClientId, SimTime};
 use crate::lesson::{Bet, Opens};
 use crate::protocol::Update;
@@ -119,6 +120,17 @@ impl Telling {
                     None => String::new(),
                 };
                 telling.more = [bet.why.clone(), said].join(" ").trim().to_owned();
+            } else if bet.is_none()
+                && story.is_told()
+                && now == reader.course.end
+                && let Some(Verdict { line, more, is_broken }) = verdict(playback, frame, reader.course.from)
+            {
+                // A loss that is being told says who has lost what.
+                telling = if telling.is_broken {
+                    Self { more, ..telling }
+                } else {
+                    Self { line, more, is_broken, ..telling }
+                };
             }
             telling.choices = story.next.iter().map(way_on).collect();
         }

@@ -20,8 +20,9 @@ pub(super) fn sentence(playback: &Playback, since: SimTime, told: SimTime) -> Op
     let worded = |news: &Caption| run.in_their_words(news).unwrap_or_else(|| with_things(&news.text, things));
     let last = run.last_old_read();
     let newer = last.filter(|(read, _)| {
-        let ended = read.ended.as_ref().map(|(end, _)| end.record);
-        news.is_none_or(|news| news.rank < Rank::LostWrite && news.record < ended)
+        let is_newer =
+            |end: Stamp| news.is_none_or(|news| news.rank < Rank::LostWrite && news.record < Some(end.record));
+        read.ended.as_ref().is_some_and(|(end, _)| end.at >= told && is_newer(*end))
     });
     match (newer, news) {
         (Some((read, count)), _) => Some((run.reads_old(read, count), false)),

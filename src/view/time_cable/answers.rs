@@ -8,7 +8,7 @@ use crate::sim::Outcome;
 use crate::view::chronicle::OperationBar;
 use crate::view::describe::{plain, shown};
 use crate::view::locks::{self, wording};
-use crate::view::people::{PATIENCE, Tone, gone, is_old};
+use crate::view::people::{PATIENCE, Tone, gone, is_old, lingers};
 use crate::view::playback::Playback;
 use crate::view::stage::{Hue, SeenBy};
 
@@ -46,7 +46,9 @@ pub fn wrong(playback: &Playback) -> Vec<OpId> {
     let all = playback.chronicle().operations();
     let known = all.partition_point(|bar| bar.record.0 < playback.known());
     let recent = all[..known].iter().rev().take(RECENT).filter(|bar| is_old(playback, bar)).map(|bar| bar.op);
-    recent.chain(gone(playback)).collect()
+    // A value is not called gone while a server shows it.
+    let is_shown = |op: &OpId| playback.chronicle().operation(*op).is_some_and(|bar| lingers(playback, bar));
+    recent.chain(gone(playback).into_iter().filter(|op| !is_shown(op))).collect()
 }
 
 /// Whose answers are above and whose are below.
