@@ -99,6 +99,9 @@ pub struct Setting<C: 'static> {
     pub key: &'static str,
     /// The name on the page; empty for a setting that only files have.
     pub name: &'static str,
+    /// What the page says, with `{}` where the value and its unit are entered: twice for a span. A switch says what holds while it is on.
+    pub phrase: &'static str,
+    /// What it means.
     pub sentence: &'static str,
     pub value: Value<C>,
 }

@@ -9,6 +9,7 @@ macro_rules! switches {
             $crate::protocol::settings::Setting {
                 key: $name,
                 name: $name,
+                phrase: $name,
                 sentence: Break::$rule.effect(),
                 value: $crate::protocol::settings::Value::Switch($crate::protocol::settings::Field {
                     get: |it| it.break_it.contains(Break::$rule),

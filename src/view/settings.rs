@@ -16,6 +16,7 @@ pub use swap_system::like;
 
 use crate::family::families;
 use crate::lesson::{Configures, Scenario, ScenarioError, System};
+use crate::protocol::Class;
 use crate::protocol::settings::{self as described, Number, Section, Settings, Unit, Value, Word};
 use std::fmt;
 
@@ -105,6 +106,42 @@ impl Setting {
             Some(End::Shortest) => format!("{}, shortest", self.of.name()),
             Some(End::Longest) => format!("{}, longest", self.of.name()),
         }
+    }
+
+    /// The words before and after its value on the page. The two ends of a span share one phrase.
+    #[must_use]
+    pub fn phrase(self) -> (&'static str, &'static str) {
+        let mut parts = self.of.phrase().split("{}");
+        let [first, second, third] = [(); 3].map(|()| parts.next().unwrap_or_default());
+        match self.entry() {
+            Entry::Switch => ("", first),
+            _ if self.goes_on() => ("", third),
+            _ => (first, second),
+        }
+    }
+
+    /// Whether it goes on with the phrase of the setting before it.
+    #[must_use]
+    pub fn goes_on(self) -> bool {
+        self.end == Some(End::Longest)
+    }
+
+    /// Which of its other values would give a scenario another class, in words. Empty if none would.
+    #[must_use]
+    pub fn leads_to(self, scenario: &Scenario) -> String {
+        let class = |of: &Scenario| of.system.class(of.world.nodes);
+        let with = |value: &String| {
+            let mut other = scenario.clone();
+            self.set(&mut other, value).ok()?;
+            let to = class(&other).filter(|to| Some(*to) != class(scenario) && other.problems().is_empty())?;
+            Some((to, if matches!(self.entry(), Entry::Number(_)) { value.clone() } else { self.shown(&other) }))
+        };
+        let found: Vec<(Class, String)> = self.of.values().iter().filter_map(with).collect();
+        let told = Class::ALL.into_iter().filter_map(|class| {
+            let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
+            (!values.is_empty()).then(|| format!("Set to {}, the class is {class}.", values.join(" or ")))
+        });
+        told.collect::<Vec<_>>().join(" ")
     }
 
     #[must_use]
@@ -206,7 +243,10 @@ impl<C: Configures> Held for C {
 trait Control: Sync {
     fn key(&self) -> &'static str;
     fn name(&self) -> &'static str;
+    fn phrase(&self) -> &'static str;
     fn sentence(&self) -> &'static str;
+    /// All its values as they are entered, if they are few.
+    fn values(&self) -> Vec<String>;
     fn entry(&self) -> Entry;
     fn get(&self, scenario: &Scenario, end: Option<End>) -> Option<String>;
     fn set(&self, scenario: &mut Scenario, end: Option<End>, text: &str) -> Result<(), String>;
@@ -221,8 +261,23 @@ impl<C: Held> Control for described::Setting<C> {
         self.name
     }
 
+    fn phrase(&self) -> &'static str {
+        self.phrase
+    }
+
     fn sentence(&self) -> &'static str {
         self.sentence
+    }
+
+    fn values(&self) -> Vec<String> {
+        match self.value {
+            Value::Switch(_) => vec!["on".to_owned(), "off".to_owned()],
+            Value::Choice(words, _) => words.iter().map(|word| word.key.to_owned()).collect(),
+            Value::Number(Number { min, max, .. }, _) if max <= Scenario::NODES_MAX.into() => {
+                (min..=max).map(|number| number.to_string()).collect()
+            }
+            Value::Number(..) | Value::Span(..) | Value::Table => Vec::new(),
+        }
     }
 
     fn entry(&self) -> Entry {

@@ -235,3 +235,26 @@ fn what_names_a_node_that_is_gone_is_left_out_and_said() {
     put(&mut wrong, "Election timeout, shortest", "900").expect("a number");
     assert!(rerun(&session, wrong).is_err());
 }
+
+#[test]
+fn each_phrase_has_a_place_for_each_of_its_values() {
+    for name in System::NAMES {
+        for setting in Setting::all(&System::named(name).expect("it is in the list")) {
+            let places = if setting.end.is_some() { 2 } else { usize::from(setting.entry() != Entry::Switch) };
+            let phrase = setting.of.phrase();
+            assert!(!phrase.is_empty() && phrase.matches("{}").count() == places, "{name}, {setting:?}: {phrase}");
+        }
+    }
+    let ends = ["Delay, shortest", "Delay, longest"].map(|name| named(&scenario(), name).phrase());
+    assert_eq!(ends, [("A message takes ", " to "), ("", ".")]);
+}
+
+#[test]
+fn a_setting_says_which_of_its_values_lead_to_another_class() {
+    let at_one = LeaderlessConfig { n: 3, r: 1, w: 1, sloppy: false, ..LeaderlessConfig::default() };
+    let at_one = Scenario { system: System::Leaderless(at_one), ..scenario() };
+    let leads_to = |name| named(&at_one, name).leads_to(&at_one);
+    assert_eq!(leads_to("A write waits for, W"), "Set to 2 or 3, the class is PC/EL.", "more than N cannot run");
+    assert_eq!(leads_to("One owner for each key"), "Set to on, the class is PC/EL.");
+    assert_eq!(leads_to("Hints"), "");
+}

@@ -1,4 +1,4 @@
-//! The settings, each with an explanation, and the rules that can be switched off in a section of their own. A change reruns the
+//! The settings, each a sentence with its value in it, and the rules that can be switched off in a section of their own. A change reruns the
 //! same cluster, seed and commands up to the same time; undo returns to the run before.
 
 pub(crate) mod classes;
@@ -15,6 +15,9 @@ use leptos::task::spawn_local;
 use place::Placing;
 use presets::Presets;
 use run_again::run_again;
+
+/// So many sections stand before the class, which is then in the third column of a wide window.
+const BEFORE_CLASS: usize = 2;
 
 /// The settings as entered, with their errors.
 #[derive(Clone, Copy)]
@@ -58,13 +61,11 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
             .map(|now| (sections(&now.system), rules(&now.system)))
             .unwrap_or_default()
     };
-    let rows =
-        move |settings: Vec<Setting>| settings.into_iter().map(|it| view! { <Row it=it draft /> }).collect_view();
-    let sections = move || {
-        let section = |(title, settings)| view! { <div><h3>{title}</h3> {rows(settings)}</div> };
-        of_system().0.into_iter().map(section).collect_view()
+    let sections = move |skip: usize, take: usize| {
+        let section = move |(title, settings)| view! { <Section title settings draft /> };
+        move || of_system().0.into_iter().skip(skip).take(take).map(section).collect_view()
     };
-    let breaks = move || rows(of_system().1);
+    let breaks = move || rows(&of_system().1, draft);
     let whole = move || {
         let wrong = draft.wrong.get();
         let whole: Vec<String> =
@@ -75,6 +76,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
     view! {
         <div class="setting whole">{whole}</div>
         <div class="sheet">
+            {sections(0, BEFORE_CLASS)}
             <div>
                 <Placing />
                 <Show when=move || !lab.twin.read().as_ref().is_some_and(Twin::is_store)>
@@ -86,7 +88,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
                 </p>
                 <p class="detail" role="status">{move || draft.is_busy.get().then_some("Replaying …")}</p>
             </div>
-            {sections}
+            {sections(BEFORE_CLASS, usize::MAX)}
             <div><h3>"Take over"</h3> <Presets draft /></div>
         </div>
         <section class="rules">
@@ -97,27 +99,63 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
     }
 }
 
+/// Settings that belong together. What they mean is shown on demand.
 #[component]
-fn Row(it: Setting, draft: Draft) -> impl IntoView {
-    let id = format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"));
-    let help = format!("{id}-help");
-    let value = Memo::new(move |_| draft.scenario.read().as_ref().map(|scenario| it.get(scenario)).unwrap_or_default());
-    let wrong = move || draft.wrong.get().into_iter().find(|(setting, _)| *setting == Some(it)).map(|(_, words)| words);
-    let control = control(it, draft, value, id.clone(), help.clone());
-    let more = move || match it.entry() {
-        Entry::Choice(all) => all.iter().find(|word| word.key == value.get()).map(|word| format!(" {}", word.sentence)),
-        Entry::Number(_) | Entry::Switch => None,
-    };
+fn Section(title: &'static str, settings: Vec<Setting>, draft: Draft) -> impl IntoView {
+    let explains = RwSignal::new(false);
+    let word = move || if explains.get() { "In short" } else { "In detail" };
     view! {
-        <div class="setting">
-            <label for=id>
-                <span>{spoken(it)}</span>
-                {control}
-            </label>
-            <p class="detail" id=help>{plain(it.sentence())} {more}</p>
-            {move || wrong().map(|words| view! { <p class="wrong" role="alert">{spoken(it)} {words} ". Nothing changed."</p> })}
+        <div class="settings" class:explained=explains>
+            <h3>{title}</h3>
+            <button
+                type="button"
+                class="link"
+                aria-label=move || format!("{}: {title}", word())
+                aria-expanded=move || explains.get().to_string()
+                on:click=move |_| explains.set(!explains.get())
+            >
+                {word}
+            </button>
+            {rows(&settings, draft)}
         </div>
     }
+}
+
+fn rows(settings: &[Setting], draft: Draft) -> impl IntoView + use<> {
+    settings.chunk_by(|_, next| next.goes_on()).map(|all| view! { <Row all=all.to_vec() draft /> }).collect_view()
+}
+
+/// A sentence with its values in it: one, or both ends of a span.
+#[component]
+fn Row(all: Vec<Setting>, draft: Draft) -> impl IntoView {
+    let it = all[0];
+    let help = format!("{}-help", id(it));
+    let parts = all.iter().map(|part| {
+        let (before, after) = part.phrase();
+        view! { {before} {control(*part, draft, help.clone())} {after.replace('_', " ")} }
+    });
+    let parts = parts.collect_view();
+    let wrong = move || {
+        let (part, words) = draft.wrong.get().into_iter().find(|(part, _)| part.is_some_and(|it| all.contains(&it)))?;
+        Some(view! { <p class="wrong" role="alert">{part.map(spoken)} {words} ". Nothing changed."</p> })
+    };
+    let more = move || {
+        let (Entry::Choice(all), value) = (it.entry(), draft.value(it)) else { return None };
+        all.iter().find(|word| word.key == value).map(|word| format!(" {}", word.sentence))
+    };
+    let leads_to = move || draft.scenario.read().as_ref().map(|scenario| it.leads_to(scenario));
+    view! {
+        <div class="setting">
+            <label>{parts}</label>
+            <p class="leads-to">{leads_to}</p>
+            <p class="detail" id=help>{plain(it.sentence())} {more}</p>
+            {wrong}
+        </div>
+    }
+}
+
+fn id(it: Setting) -> String {
+    format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"))
 }
 
 /// The name of a rule, with spaces for underscores.
@@ -133,7 +171,8 @@ fn plain(sentence: &str) -> String {
         .replace("leader_stickiness", "leader stickiness")
 }
 
-fn control(it: Setting, draft: Draft, value: Memo<String>, id: String, help: String) -> AnyView {
+fn control(it: Setting, draft: Draft, help: String) -> AnyView {
+    let (id, value) = (id(it), Memo::new(move |_| draft.value(it)));
     let enter = move |text: String| draft.change(Some(it), |scenario| it.set(scenario, &text));
     match it.entry() {
         Entry::Switch => view! {
@@ -147,17 +186,17 @@ fn control(it: Setting, draft: Draft, value: Memo<String>, id: String, help: Str
         }
         .into_any(),
         Entry::Number(unit) => view! {
-            <span class="entry">
-                <input
-                    type="text"
-                    inputmode="decimal"
-                    id=id
-                    aria-describedby=help
-                    prop:value=move || value.get()
-                    on:change=move |event| enter(event_target_value(&event))
-                />
-                {unit}
-            </span>
+            <input
+                type="text"
+                inputmode="decimal"
+                size="6"
+                id=id
+                aria-label=it.name()
+                aria-describedby=help
+                prop:value=move || value.get()
+                on:change=move |event| enter(event_target_value(&event))
+            />
+            {(!unit.is_empty()).then(|| format!("\u{a0}{unit}"))}
         }
         .into_any(),
         Entry::Choice(all) => {
@@ -165,7 +204,7 @@ fn control(it: Setting, draft: Draft, value: Memo<String>, id: String, help: Str
                 view! { <option value=word.key prop:selected=move || value.get() == word.key>{word.name}</option> }
             });
             view! {
-                <select id=id aria-describedby=help on:change=move |event| enter(event_target_value(&event))>
+                <select id=id aria-label=it.name() aria-describedby=help on:change=move |event| enter(event_target_value(&event))>
                     {options.collect_view()}
                 </select>
             }
@@ -175,6 +214,10 @@ fn control(it: Setting, draft: Draft, value: Memo<String>, id: String, help: Str
 }
 
 impl Draft {
+    fn value(self, of: Setting) -> String {
+        self.scenario.read().as_ref().map(|scenario| of.get(scenario)).unwrap_or_default()
+    }
+
     /// Applies a change, and reruns the session if the whole scenario is valid.
     fn change(self, setting: Option<Setting>, change: impl FnOnce(&mut Scenario) -> Result<(), String>) {
         if self.is_busy.get_untracked() {

@@ -22,6 +22,7 @@ const NETWORK: [Setting<Scenario>; 3] = [
     Setting {
         key: "nodes",
         name: "Nodes",
+        phrase: "There are {} nodes.",
         sentence: "How many nodes there are.",
         value: Value::Number(
             Number::count(1, Scenario::NODES_MAX as u64, ""),
@@ -34,6 +35,7 @@ const NETWORK: [Setting<Scenario>; 3] = [
     Setting {
         key: "network.between_nodes",
         name: "Delay",
+        phrase: "A message takes {} to {}.",
         sentence: "How long a message takes, one way.",
         value: Value::Span(
             Number { min: 0, ..Number::TIMER },
@@ -48,6 +50,7 @@ const NETWORK: [Setting<Scenario>; 3] = [
     Setting {
         key: "",
         name: "Loss",
+        phrase: "{} of messages are lost.",
         sentence: "The chance that a message is lost.",
         value: Value::Number(
             Number { unit: Unit::PerCent, min: 0, max: 1_000_000 },
@@ -68,6 +71,7 @@ pub(super) const CLIENTS: Section<Scenario> = Section { name: "Clients", setting
 const RETRIES: Setting<Scenario> = Setting {
     key: "",
     name: "Without an answer",
+    phrase: "Without an answer, people {}.",
     sentence: "What clients do when no answer comes in time.",
     value: Value::Choice(
         &[

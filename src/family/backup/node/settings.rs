@@ -81,12 +81,14 @@ const COPIES: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "copy_interval",
         name: "Missing copies are sent every",
+        phrase: "The primary sends what backups lack every {}.",
         sentence: "How often the primary sends its backups what they lack. This is also its heartbeat.",
         value: Value::Number(Number::TIMER, length!(copy_interval)),
     },
     Setting {
         key: "wait_for_replica_count",
         name: "A write waits for",
+        phrase: "A write waits for {}.",
         sentence: "How many backups must have a write on disk before it is confirmed. 0 is asynchronous, all of them \
                    is synchronous, anything between is semi-synchronous. MySQL: \
                    `rpl_semi_sync_source_wait_for_replica_count`; PostgreSQL: `ANY k` in `synchronous_standby_names`.",
@@ -95,6 +97,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "semi_sync_timeout",
         name: "It gives up waiting after",
+        phrase: "It gives up waiting after {} (empty: never).",
         sentence: "How long the primary waits for its backups before it confirms writes alone, until enough of them \
                    have caught up. If left out, it never gives up, like PostgreSQL. MySQL: \
                    `rpl_semi_sync_source_timeout`.",
@@ -103,6 +106,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "least_in_touch",
         name: "It takes writes with",
+        phrase: "The primary takes writes with at least {}.",
         sentence: "How many backups must have answered lately for the primary to take writes. It does not wait for \
                    them, so this bounds what a failover loses. Redis: `min-replicas-to-write`.",
         value: Value::Number(Number::count(0, 8, "backups in touch"), number!(least_in_touch)),
@@ -110,12 +114,14 @@ const COPIES: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "in_touch_within",
         name: "In touch means within",
+        phrase: "A backup is in touch if it has answered within {}.",
         sentence: "How long ago the answer of a backup may be. Redis: `min-replicas-max-lag`.",
         value: Value::Number(Number::TIMER, length!(in_touch_within)),
     },
     Setting {
         key: "in_sync_within",
         name: "A backup is in sync within",
+        phrase: "Writes wait for all backups that are at most {} behind (empty: for the number above).",
         sentence: "How far a backup may be behind until writes no longer wait for it. Then a write waits for all that are \
                    in sync, only these may take over, and \"A write waits for\" is the least number of them. If left out, a \
                    write waits for exactly that number. Kafka: `replica.lag.time.max.ms`, and \
@@ -125,6 +131,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "keeps_data",
         name: "Data survive a restart",
+        phrase: "Data survive a restart.",
         sentence: "Whether a server has its data again after a restart. Without, the primary starts empty, and its backups \
                    copy that. Redis: `appendonly no` and no snapshots.",
         value: Value::Switch(field!(keeps_data)),
@@ -135,6 +142,7 @@ const READS: [Setting<BackupConfig>; 3] = [
     Setting {
         key: "reads",
         name: "Reads",
+        phrase: "Reads are answered by {}.",
         sentence: "Who answers reads that do not choose a level themselves.",
         value: Value::Choice(
             &[
@@ -161,6 +169,7 @@ const READS: [Setting<BackupConfig>; 3] = [
     Setting {
         key: "session_wait",
         name: "A copy that is behind waits",
+        phrase: "A copy that is behind a session's token waits {}.",
         sentence: "How long a copy that lacks something the session token asks for waits for it before it sends the \
                    client to the primary.",
         value: Value::Number(WAIT, length!(session_wait)),
@@ -168,6 +177,7 @@ const READS: [Setting<BackupConfig>; 3] = [
     Setting {
         key: "shows_unconfirmed",
         name: "Unconfirmed writes are seen",
+        phrase: "Readers see writes that are not confirmed yet.",
         sentence: "Whether readers at the primary see a write before enough backups have it. A failover may take it back. \
                    MongoDB: read concern `local`.",
         value: Value::Switch(field!(shows_unconfirmed)),
@@ -181,6 +191,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "failover",
         name: "Failover",
+        phrase: "Failover is {}.",
         sentence: "When a backup takes the primary's place.",
         value: Value::Choice(
             &[
@@ -199,6 +210,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "failover_timeout",
         name: "A backup takes over after",
+        phrase: "A backup stands after {} to {} without a primary.",
         sentence: "How long a backup must hear nothing from a primary before it asks for the next epoch. Drawn at \
                    random each time.",
         value: Value::Span(Number::TIMER, field!(failover_timeout)),
@@ -206,6 +218,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "witness",
         name: "Witness, by number",
+        phrase: "Server number {} alone grants epochs (empty: a majority does).",
         sentence: "The one server that grants epochs, for example 3 for n3. It holds a copy like the others. If left \
                    out, a majority of the servers grants them.",
         value: Value::Number(
@@ -216,6 +229,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "lease_length",
         name: "Lease",
+        phrase: "A primary's lease lasts {}.",
         sentence: "How long a primary may confirm writes after sending a message that those who grant epochs \
                    acknowledged. Until then they grant no new epoch.",
         value: Value::Number(Number::TIMER, length!(lease_length)),
@@ -223,12 +237,14 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
+        phrase: "It counts on clocks that drift by at most {}.",
         sentence: "How fast or slow a clock may run for a lease to be safe.",
         value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
     },
     Setting {
         key: "fencing",
         name: "An old primary stops",
+        phrase: "A primary stops when its lease ends (fencing).",
         sentence: "Whether a primary needs a lease to confirm writes and to answer reads that must be the latest. Without, as \
                    with Redis and its Sentinels, an old primary goes on until it hears of the new one.",
         value: Value::Switch(field!(fencing)),
@@ -236,6 +252,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "arbiters",
         name: "Servers that only vote",
+        phrase: "The last {} only vote.",
         sentence: "How many servers, the last ones, grant epochs and hold no data: a Sentinel, MongoDB's arbiter, or the \
                    store in which Patroni keeps its lock.",
         value: Value::Number(Number::count(0, 8, "servers"), number!(arbiters)),
@@ -243,6 +260,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "promotes_any_log",
         name: "A backup that is behind may take over",
+        phrase: "A backup that is behind may take over.",
         sentence: "Whether a backup that lacks confirmed writes may take over. They are lost then, and the cluster goes on. \
                    Kafka: `unclean.leader.election.enable`.",
         value: Value::Switch(field!(promotes_any_log)),

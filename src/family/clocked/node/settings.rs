@@ -64,6 +64,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
         key: "clocks",
         name: "Clocks",
+        phrase: "Clocks are {}.",
         sentence: "Who pays for the error of the clocks.",
         value: Value::Choice(
             &[
@@ -86,6 +87,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
         key: "bound",
         name: "Clocks are off by at most",
+        phrase: "Servers assume that they are off by at most {}.",
         sentence: "What servers assume, true or not. With intervals: how far a wall clock is from true time. With hybrid \
                    clocks: how far two are from each other. CockroachDB: `--max-offset`.",
         value: Value::Number(BOUND, length!(bound)),
@@ -93,6 +95,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
         key: "sync_interval",
         name: "The time master is asked every",
+        phrase: "A time master is asked every {} (empty: never).",
         sentence: "With intervals: how often a server asks the last server for the time. Its interval is then that of the \
                    master, plus the round trip, plus the drift since. If left out, it is the bound around its own wall clock.",
         value: Value::Number(Number::TIMER, maybe_length!(sync_interval)),
@@ -100,12 +103,14 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
+        phrase: "In between, an interval grows by {} on each side.",
         sentence: "How fast an interval grows on each side between two answers of the time master.",
         value: Value::Number(DRIFT, number!(drift_bound_ppm)),
     },
     Setting {
         key: "compare_interval",
         name: "Clocks are compared every",
+        phrase: "Hybrid clocks are compared every {} (empty: never).",
         sentence: "With hybrid clocks: how often a server asks the others for the time. It stops itself if half of all servers \
                    are more than 80 % of the bound away. If left out, it never does.",
         value: Value::Number(Number::TIMER, maybe_length!(compare_interval)),
@@ -116,6 +121,7 @@ const READS: [Setting<ClockedConfig>; 2] = [
     Setting {
         key: "reads",
         name: "Reads",
+        phrase: "A read is about {}.",
         sentence: "Which moment a read is about, unless it chooses a level itself.",
         value: Value::Choice(
             &[
@@ -132,6 +138,7 @@ const READS: [Setting<ClockedConfig>; 2] = [
     Setting {
         key: "read_age",
         name: "The past is",
+        phrase: "The past is {} ago.",
         sentence: "How far back a read of the past looks.",
         value: Value::Number(Number::TIMER, length!(read_age)),
     },
@@ -141,6 +148,7 @@ const GROUPS: [Setting<ClockedConfig>; 4] = [
     Setting {
         key: "groups",
         name: "Keys are spread over",
+        phrase: "Keys are spread over {}.",
         sentence: "Each group has a log and a leader of its own: at first n1, n2 and n3. The keys x, y and z go to the \
                    groups in turn.",
         value: Value::Number(Number::count(1, MOST_GROUPS as u64, "groups"), number!(groups)),
@@ -148,18 +156,21 @@ const GROUPS: [Setting<ClockedConfig>; 4] = [
     Setting {
         key: "lease_length",
         name: "Lease",
+        phrase: "A leader's lease lasts {}.",
         sentence: "How far ahead a leader reserves stamps for itself. The next leader waits until they have passed.",
         value: Value::Number(Number::TIMER, length!(lease_length)),
     },
     Setting {
         key: "election_timeout",
         name: "Election timeout",
+        phrase: "An election starts after {} to {} without a leader.",
         sentence: "How long a member of a group hears no leader before it stands. Drawn at random each time.",
         value: Value::Span(Number::TIMER, field!(election_timeout)),
     },
     Setting {
         key: "heartbeat_interval",
         name: "Heartbeat",
+        phrase: "A leader sends a heartbeat every {}.",
         sentence: "How often a leader tells its group that it lives, and up to which stamp the log is complete.",
         value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
     },

@@ -99,24 +99,28 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
         key: "n",
         name: "Replicas of a key, N",
+        phrase: "Each key is on {} replicas (N).",
         sentence: "How many replicas hold each key: N.",
         value: Value::Number(REPLICAS, number!(n)),
     },
     Setting {
         key: "r",
         name: "A read waits for, R",
+        phrase: "A read waits for {} of them (R).",
         sentence: "How many replicas a read waits for: R.",
         value: Value::Number(REPLICAS, number!(r)),
     },
     Setting {
         key: "w",
         name: "A write waits for, W",
+        phrase: "A write waits for {} of them (W).",
         sentence: "How many replicas a write waits for: W.",
         value: Value::Number(REPLICAS, number!(w)),
     },
     Setting {
         key: "sloppy",
         name: "Others stand in",
+        phrase: "Others stand in for replicas that seem dead (sloppy quorum).",
         sentence: "Whether other nodes stand in for replicas that seem dead, so that any W live nodes are enough for a \
                    write, and any R for a read.",
         value: Value::Switch(field!(sloppy)),
@@ -124,6 +128,7 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
         key: "coordinator",
         name: "Coordinator",
+        phrase: "A request is handled by {}.",
         sentence: "Which node handles a request.",
         value: Value::Choice(
             &[
@@ -144,6 +149,7 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
         key: "read_fanout",
         name: "A read asks",
+        phrase: "A read asks {}.",
         sentence: "How many replicas a read asks.",
         value: Value::Choice(
             &[
@@ -156,6 +162,7 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
         key: "request_timeout",
         name: "The coordinator waits",
+        phrase: "The coordinator gives up after {}.",
         sentence: "How long the node that handles a request waits for the others.",
         value: Value::Number(Number::TIMER, length!(request_timeout)),
     },
@@ -214,16 +221,18 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "conflicts",
         name: "Conflicts",
+        phrase: "Conflicts are settled by {}.",
         sentence: "What happens to versions that conflict.",
         value: Value::Choice(
             &CONFLICTS,
             Field { get: |it| it.conflicts as usize, set: |it, at| it.conflicts = Conflicts::ALL[at] },
         ),
     },
-    Setting { key: "rules", name: "", sentence: "Keys with their own rule.", value: Value::Table },
+    Setting { key: "rules", name: "", phrase: "", sentence: "Keys with their own rule.", value: Value::Table },
     Setting {
         key: "causal",
         name: "Causal order",
+        phrase: "A write shows only with all that its writer had seen (causal order).",
         sentence: "Whether a write records what its writer had seen, so that servers show it only together with all of \
                    that. This keeps causal order across keys.",
         value: Value::Switch(field!(causal)),
@@ -231,6 +240,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "ask_first",
         name: "Writes ask first",
+        phrase: "A write first asks for the latest timestamp.",
         sentence: "Whether a write first asks R replicas for the latest timestamp and takes a later one, so that wrong \
                    clocks lose no write. Only where the last writer wins.",
         value: Value::Switch(field!(ask_first)),
@@ -238,6 +248,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "one_owner",
         name: "One owner for each key",
+        phrase: "One owner takes all writes of a key.",
         sentence: "Whether the first of a key's replicas owns it and takes all its writes, so that none conflict. Who cannot \
                    reach the owner cannot write. Only where the last writer wins.",
         value: Value::Switch(field!(one_owner)),
@@ -245,6 +256,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "read_repair",
         name: "Read repair",
+        phrase: "A read repairs old copies: {}.",
         sentence: "Whether a read updates replicas that are behind.",
         value: Value::Choice(
             &[
@@ -262,31 +274,36 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "hinted_handoff",
         name: "Hints",
+        phrase: "Others keep the writes that a replica misses (hints).",
         sentence: "Whether other nodes keep the writes that a replica has missed, to hand them over later.",
         value: Value::Switch(field!(hinted_handoff)),
     },
     Setting {
         key: "handoff_interval",
         name: "Hints are offered every",
+        phrase: "Hints are offered every {}.",
         sentence: "How often a node tries to hand over the hints it keeps.",
         value: Value::Number(Number::TIMER, length!(handoff_interval)),
     },
     Setting {
         key: "hint_expiry",
         name: "Hints are kept for",
+        phrase: "Hints are kept for {} (empty: for ever).",
         sentence: "How long a hint is kept. If left out, forever.",
         value: Value::Number(Number { min: 1_000, ..Number::KEPT }, maybe_length!(hint_expiry)),
     },
     Setting {
         key: "hint_window",
         name: "Hints are collected for",
+        phrase: "Hints are collected for {} (empty: for ever).",
         sentence: "How long after a replica went away hints are still collected for it. If left out, always.",
         value: Value::Number(Number { min: 1_000, ..Number::KEPT }, maybe_length!(hint_window)),
     },
-    Setting { key: "anti_entropy", name: "", sentence: COMPARING, value: Value::Table },
+    Setting { key: "anti_entropy", name: "", phrase: "", sentence: COMPARING, value: Value::Table },
     Setting {
         key: "",
         name: "Replicas compare",
+        phrase: "Replicas compare their copies (anti-entropy).",
         sentence: COMPARING,
         value: Value::Switch(Field {
             get: |it| it.anti_entropy.is_some(),
@@ -299,6 +316,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "",
         name: "Compare every",
+        phrase: "They compare every {}.",
         sentence: COMPARE_INTERVAL,
         value: Value::Number(
             Number::TIMER,
@@ -311,6 +329,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "",
         name: "Send at most",
+        phrase: "For that they send at most {}.",
         sentence: COMPARE_RATE,
         value: Value::Number(
             Number::count(1, 1_000_000_000, "B/s"),
@@ -333,12 +352,14 @@ const DELETIONS: [Setting<LeaderlessConfig>; 2] = [
     Setting {
         key: "tombstone_grace",
         name: "Deletions are kept for",
+        phrase: "A deletion is kept for {} (tombstone).",
         sentence: "How old a deletion must be before it is forgotten.",
         value: Value::Number(Number::KEPT, length!(tombstone_grace)),
     },
     Setting {
         key: "compaction_interval",
         name: "Look for old deletions every",
+        phrase: "Old ones are looked for every {}.",
         sentence: "How often replicas look for deletions that are old enough to be forgotten.",
         value: Value::Number(Number::TIMER, length!(compaction_interval)),
     },
@@ -350,13 +371,15 @@ const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
     Setting {
         key: "gossip_interval",
         name: "Nodes gossip every",
+        phrase: "Nodes gossip every {}.",
         sentence: "How often a node tells another one which nodes it has heard from.",
         value: Value::Number(Number::TIMER, length!(gossip_interval)),
     },
-    Setting { key: "detector", name: "", sentence: SUSPECTS, value: Value::Table },
+    Setting { key: "detector", name: "", phrase: "", sentence: SUSPECTS, value: Value::Table },
     Setting {
         key: "",
         name: "Considered dead",
+        phrase: "A silent node counts as dead: {}.",
         sentence: SUSPECTS,
         value: Value::Choice(
             &[
@@ -385,6 +408,7 @@ const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
     Setting {
         key: "",
         name: "After a silence of",
+        phrase: "If silence decides, it must last {}.",
         sentence: "How long nothing must be heard from a node. Empty if silence alone does not decide.",
         value: Value::Number(
             Number::TIMER,

@@ -83,18 +83,21 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
     Setting {
         key: "election_timeout",
         name: "Election timeout",
+        phrase: "An election starts after {} to {} without a leader.",
         sentence: "How long a follower waits for a leader before it starts an election. Drawn at random each time.",
         value: Value::Span(Number::TIMER, field!(election_timeout)),
     },
     Setting {
         key: "heartbeat_interval",
         name: "Heartbeat every",
+        phrase: "A leader sends a heartbeat every {}.",
         sentence: "How often a leader tells its followers that it is alive.",
         value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
     },
     Setting {
         key: "pre_vote",
         name: "Pre-vote",
+        phrase: "A server first asks whether it could win (pre-vote).",
         sentence: "Whether a server asks if it could win before it raises its term. Voters that still hear a leader \
                    say no only with `leader_stickiness`.",
         value: Value::Switch(field!(pre_vote)),
@@ -102,6 +105,7 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
     Setting {
         key: "leader_stickiness",
         name: "Leader stickiness",
+        phrase: "Who still hears a leader ignores candidates (stickiness).",
         sentence: "Whether a server that has heard a leader within the minimum election timeout ignores candidates. It \
                    always ignores candidates that are not members.",
         value: Value::Switch(field!(leader_stickiness)),
@@ -109,12 +113,14 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
     Setting {
         key: "check_quorum",
         name: "Check quorum",
+        phrase: "A leader that hears no majority steps down (check quorum).",
         sentence: "Whether a leader steps down when no majority has answered it within the minimum election timeout.",
         value: Value::Switch(field!(check_quorum)),
     },
     Setting {
         key: "noop_on_election",
         name: "Empty entry first",
+        phrase: "A new leader begins with an empty entry.",
         sentence: "Whether a new leader starts its term with an empty entry, so that older entries can be committed.",
         value: Value::Switch(field!(noop_on_election)),
     },
@@ -124,6 +130,7 @@ const READS: [Setting<RaftConfig>; 4] = [
     Setting {
         key: "reads",
         name: "Reads",
+        phrase: "A leader answers reads: {}.",
         sentence: "How a leader answers reads.",
         value: Value::Choice(
             &[
@@ -145,6 +152,7 @@ const READS: [Setting<RaftConfig>; 4] = [
     Setting {
         key: "follower_reads",
         name: "Reads at followers",
+        phrase: "Asked to read, a follower will {}.",
         sentence: "What a follower does with reads.",
         value: Value::Choice(
             &[
@@ -172,12 +180,14 @@ const READS: [Setting<RaftConfig>; 4] = [
     Setting {
         key: "lease_length",
         name: "Lease",
+        phrase: "A leader's lease lasts {} (empty: as long as is safe).",
         sentence: "How long a lease lasts on the leader's clock. If left out, as long as is safe.",
         value: Value::Number(Number::TIMER, maybe_length!(lease_length)),
     },
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
+        phrase: "It counts on clocks that drift by at most {}.",
         sentence: "How fast or slow a clock may run for a lease to be safe.",
         value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
     },
@@ -187,12 +197,14 @@ const LOG: [Setting<RaftConfig>; 5] = [
     Setting {
         key: "max_entries_per_append",
         name: "Entries in a message",
+        phrase: "A message carries at most {}.",
         sentence: "How many entries one message may carry.",
         value: Value::Number(Number::count(1, 10_000, "entries"), number!(max_entries_per_append)),
     },
     Setting {
         key: "own_disk_first",
         name: "Own disk first",
+        phrase: "A leader writes to its own disk before it sends.",
         sentence: "Whether a leader sends new entries only once they are on its own disk. If its disk hangs, all writes wait; \
                    otherwise the others can confirm them without it.",
         value: Value::Switch(field!(own_disk_first)),
@@ -200,6 +212,7 @@ const LOG: [Setting<RaftConfig>; 5] = [
     Setting {
         key: "snapshot_after",
         name: "Snapshot after",
+        phrase: "A snapshot is taken after {} (empty: never).",
         sentence: "After how many applied entries a server takes a snapshot and drops the log before it. If left out, \
                    never.",
         value: Value::Number(
@@ -213,12 +226,14 @@ const LOG: [Setting<RaftConfig>; 5] = [
     Setting {
         key: "sets",
         name: "",
+        phrase: "",
         sentence: "Whether keys may also hold sets, to which clients add elements and from which they remove them.",
         value: Value::Table,
     },
     Setting {
         key: "text",
         name: "",
+        phrase: "",
         sentence: "The key of a text that people edit together. A change counts once a majority has stored it. Turning \
                    this on also allows sets.",
         value: Value::Table,
@@ -231,6 +246,7 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
     Setting {
         key: "lock_lease",
         name: "A lock's lease",
+        phrase: "A lock's lease lasts {} (empty: no locks).",
         sentence: "How long the servers keep a client's locks after its last renewal. If left out, they hand out no locks.",
         value: Value::Number(
             Number::TIMER,
@@ -245,6 +261,7 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
     Setting {
         key: "storage",
         name: "Storage",
+        phrase: "The last node {}.",
         sentence: "Whether the last node is a storage for files beside the servers. With one, leases last 10 s unless `lock_lease` \
                    says otherwise.",
         value: Value::Choice(

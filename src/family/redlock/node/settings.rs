@@ -43,12 +43,14 @@ impl Settings for RedlockConfig {
             Setting {
                 key: "lock_lease",
                 name: "A lock's lease",
+                phrase: "A lock's lease lasts {}.",
                 sentence: "How long a server keeps a lock that is not renewed, by its wall clock.",
                 value: Value::Number(Number::TIMER, length!(lock_lease)),
             },
             Setting {
                 key: "storage",
                 name: "The last node is a storage",
+                phrase: "The last node is a storage for files.",
                 sentence: "Whether the last node is a storage for files. It takes every save, since Redlock's tokens have no order.",
                 value: Value::Switch(field!(storage)),
             },
