@@ -5,7 +5,7 @@ mod tally;
 mod why;
 
 pub use stale_and_lost::is_old;
-pub(crate) use stale_and_lost::{gone, lingers};
+pub(crate) use stale_and_lost::{gone, gone_since, lingers};
 pub use tally::{Tally, tallies};
 pub use why::{Reason, why};
 
@@ -150,7 +150,7 @@ impl Run<'_> {
     /// Where others have lost something since, it is news that a change is still there. An earlier loss says nothing of it.
     fn has_won(&self, bar: &OperationBar) -> bool {
         let competed = !self.gone.is_empty() && self.rivals.hue_of(bar.op) != Hue::Calm;
-        competed && !stale_and_lost::gone_since(self.playback, bar.record).is_empty()
+        competed && !gone_since(self.playback, bar.record).is_empty()
     }
 
     fn told(&self, bar: &OperationBar) -> (String, Tone) {

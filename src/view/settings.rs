@@ -11,6 +11,7 @@ mod world;
 
 pub use class::{keep_in_reach, stands_for};
 pub use networks::{Preset, presets};
+pub(crate) use rerun::is_changed;
 pub use rerun::{Rerun, rerun};
 pub use swap_system::like;
 
@@ -139,7 +140,8 @@ impl Setting {
         let found: Vec<(Class, String)> = self.of.values().iter().filter_map(with).collect();
         let told = Class::ALL.into_iter().filter_map(|class| {
             let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
-            (!values.is_empty()).then(|| format!("Set to {}, the class is {class}.", values.join(" or ")))
+            (!values.is_empty())
+                .then(|| format!("If set to {}, the system {} ({class}).", values.join(" or "), class.words()))
         });
         told.collect::<Vec<_>>().join(" ")
     }

@@ -10,6 +10,6 @@ mod sentence;
 pub(crate) mod ui;
 mod verdict;
 
-pub use bet::{deeds, right};
+pub use bet::{deeds, mending, right};
 pub use line_below_the_stage::{Choice, Reader, Telling, address};
 pub use opening_and_end::{Course, Search};

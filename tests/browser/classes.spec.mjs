@@ -42,16 +42,46 @@ test("the switch in the title takes the same cut again at once, and the cut-off 
 test("after the switch, a story's verdict and its title no longer pass for those of the run", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./?scenario=like-cassandra");
+  await expect(page.locator("#story")).toContainText("cut off");
   await page.locator("#play").click();
   await page.getByRole("button", { name: /Bob's/ }).click({ timeout: 60_000 });
   await expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 });
   await page.locator(".lever").getByRole("button", { name: "refuses" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Like Cassandra at ONE, changed");
-  await expect(page.locator("#notice")).toContainText("PC/EC");
-  await expect(page.getByRole("link", { name: "The same with etcd" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Like Cassandra at ONE (changed)");
+  await expect(page.getByRole("link", { name: "Another run" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator("#story")).toContainText(/Nothing that was confirmed is lost.*Alice (got no answer|had to wait)/);
   await expect(page.locator("#story")).not.toContainText(/is gone|You were right|You said/);
+  await expect(page.locator("#notice"), "nothing moves the stage").toBeEmpty();
+  await details(page, "All settings");
+  await expect(page.locator("#stands-for")).toContainText("PC/EC");
   await page.locator(".lever").getByRole("button", { name: "answers" }).click();
-  await expect(page.locator("#notice")).toContainText("PA/EL");
+  await expect(page.locator("#stands-for")).toContainText("PA/EL");
+});
+
+test("a story that ends cut after the switch can be mended, and then says what is lost", async ({ page }) => {
+  await page.goto("./?scenario=minority-cut");
+  await page.locator("#skip").click();
+  await page.locator(".lever").getByRole("button", { name: "answers" }).click();
+  await expect(page.locator("#story")).toContainText("57 has yet to meet 64", { timeout: 60_000 });
+  await page.locator("#mend").click();
+  await expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator("#story")).toContainText("Alice lost a change");
+  await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
+});
+
+test("a setting is a sentence that says where another value leads, and it does", async ({ page }) => {
+  await page.goto("./?scenario=like-cassandra");
+  await details(page, "All settings");
+  const writes = page.locator(".setting", { hasText: "A write waits for" });
+  await expect(writes).toContainText("If set to 2 or 3, the system refuses during a cut, else is fast (PC/EL).");
+  await expect(writes.getByText("How many replicas")).toBeHidden();
+  await page.getByRole("button", { name: "In detail: Quorums" }).click();
+  await expect(writes.getByText("How many replicas")).toBeVisible();
+  await writes.getByRole("textbox").fill("2");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
+  await page.locator("#measure-class").click();
+  await expect(page.locator("#measured")).toContainText("Measured: PC/EL", { timeout: 120_000 });
 });
 
 test("all four classes live the same cut, and differ in who is answered", async ({ page }) => {

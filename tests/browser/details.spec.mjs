@@ -135,7 +135,7 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   const [heartbeat, third] = [page.getByLabel("Heartbeat every"), node(page, "n3")];
   const was = await heartbeat.inputValue();
   await enter(heartbeat, "20");
-  await expect(page.locator("#notice")).toContainText("Heartbeat every: 20 ms");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
   expect(await clock(page)).toBe(time);
   await choose(page, third, "Crash");
   await details(page, "All settings");

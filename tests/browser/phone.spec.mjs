@@ -90,3 +90,16 @@ test("a menu comes from below and leaves all servers in sight", async ({ page })
   await expect(page.getByRole("menu")).toHaveCount(0);
   await expect(node(page, "n1")).toBeFocused();
 });
+
+test("with the settings open, a bet keeps its question and its answers, and the thin cable leads back in time", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./?scenario=minority-cut");
+  await page.locator("#skip").click();
+  await expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 });
+  await details(page, "All settings");
+  expect(await hidden(page, ".matters, .bet, .cable")).toEqual([]);
+  const [answer, cable] = [await page.locator(".bet").last().boundingBox(), await page.locator(".cable").boundingBox()];
+  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
+  await page.locator(".cable").click({ position: { x: 20, y: 12 } });
+  await expect(page.locator("#skip")).toBeVisible();
+});

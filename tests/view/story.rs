@@ -274,12 +274,19 @@ fn a_story_with_other_settings_ends_with_what_its_own_run_has_come_to() {
         let end = flipped(&scenario(id), to);
         (format!("{} {}", end.line, end.more), end.is_broken)
     };
-    let kept = "Nothing that was confirmed is lost. Alice got no answer once. Bob was always answered.";
-    assert_eq!(end("lww-concurrent", strict), (kept.to_owned(), false));
-    let cut =
-        "Nothing is lost so far, but the cable is still cut. Alice read an old value once. Bob was always answered.";
-    assert_eq!(end("stale-read", fast), (cut.to_owned(), false));
-    for id in ["zombie-leader", "lww-skew", "hostile-lying-disk"] {
-        assert!(end(id, fast).1, "{id}: {}", end(id, fast).0);
+    for (id, to, words, is_broken) in [
+        ("lww-concurrent", strict, "Nothing that was confirmed is lost. Alice got no answer. Bob was answered.", false),
+        // What was lost before the cut is not its doing, and Alice's card has said "no answer".
+        ("minority-cut", fast, "Alice had to wait once. Bob read an old value twice. The cable is still cut.", false),
+        (
+            "hostile-lying-disk",
+            fast,
+            "1 confirmed change is lost. Alice lost a change and read an old value once.",
+            true,
+        ),
+    ] {
+        assert_eq!(end(id, to), (words.to_owned(), is_broken), "{id}");
     }
+    let ways = flipped(&scenario("minority-cut"), fast).choices;
+    assert!(matches!(ways[..], [Choice::Mend, Choice::Open { .. }]), "not “What if both answered?”: {ways:?}");
 }

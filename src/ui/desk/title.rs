@@ -117,15 +117,15 @@ pub(crate) fn take(lab: Lab, known: &KnownSystem) {
         let _ = window().location().set_href(&address(&Opens::System(known.id.clone())));
         return;
     }
-    run_with(lab, known.name.clone(), |scenario| like(scenario, &known.system));
+    run_with(lab, Some(known.name.clone()), |scenario| like(scenario, &known.system));
 }
 
-/// Runs the same again in a scenario that differs in what `changed` says.
-pub(crate) fn run_with(lab: Lab, changed: String, change: impl FnOnce(&Scenario) -> Scenario) {
+/// Runs the same again in another scenario. A notice says what was `changed`, if no control shows it.
+pub(crate) fn run_with(lab: Lab, changed: Option<String>, change: impl FnOnce(&Scenario) -> Scenario) {
     let prepared = lab.read(|playback| rerun(playback.session(), change(playback.session().scenario())));
     match prepared {
         Some(Ok(prepared)) => {
-            spawn_local(async move { run_again(lab, prepared, &[changed]).await });
+            spawn_local(async move { run_again(lab, prepared, changed.as_slice()).await });
         }
         Some(Err(problems)) => {
             let words: Vec<String> = problems.iter().map(ToString::to_string).collect();

@@ -125,7 +125,7 @@ pub(crate) fn LockLever() -> impl IntoView {
             if is_on.get_untracked() {
                 return;
             }
-            run_with(lab, format!("The storage {words}"), |scenario| {
+            run_with(lab, None, |scenario| {
                 let mut scenario = scenario.clone();
                 scenario
                     .system

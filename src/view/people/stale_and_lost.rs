@@ -63,7 +63,7 @@ pub(crate) fn gone(playback: &Playback) -> Vec<OpId> {
 }
 
 /// Those of them that were lost or undone since a record.
-pub(super) fn gone_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
+pub(crate) fn gone_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
     let (chronicle, seen) = (playback.chronicle(), playback.seen());
     let beats = chronicle.beats();
     let passed = &beats[..beats.partition_point(|beat| beat.when.record.0 < seen)];

@@ -7,7 +7,12 @@ use crate::session::{RunRecord, ScenarioRef, Session};
 use crate::sim::Command;
 use crate::view::describe::{Names, command};
 
-const CHANGED: &str = ", changed";
+const CHANGED: &str = " (changed)";
+
+/// Whether a scenario runs with another protocol or other settings of it than its author's.
+pub(crate) fn is_changed(scenario: &Scenario) -> bool {
+    scenario.title.ends_with(CHANGED)
+}
 
 /// What to run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +34,7 @@ pub struct Rerun {
 pub fn rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
     let (mut scenario, mut left_out) = fitting(scenario);
     // A title such as "Like Cassandra" must not pass for the name of what runs now.
-    if scenario.system != session.scenario().system && !scenario.title.ends_with(CHANGED) {
+    if scenario.system != session.scenario().system && !is_changed(&scenario) {
         scenario.title += CHANGED;
     }
     let problems = scenario.problems();

@@ -254,7 +254,14 @@ fn a_setting_says_which_of_its_values_lead_to_another_class() {
     let at_one = LeaderlessConfig { n: 3, r: 1, w: 1, sloppy: false, ..LeaderlessConfig::default() };
     let at_one = Scenario { system: System::Leaderless(at_one), ..scenario() };
     let leads_to = |name| named(&at_one, name).leads_to(&at_one);
-    assert_eq!(leads_to("A write waits for, W"), "Set to 2 or 3, the class is PC/EL.", "more than N cannot run");
-    assert_eq!(leads_to("One owner for each key"), "Set to on, the class is PC/EL.");
+    assert_eq!(
+        leads_to("A write waits for, W"),
+        "If set to 2 or 3, the system refuses during a cut, else is fast (PC/EL).",
+        "more than N cannot run"
+    );
+    assert_eq!(
+        leads_to("One owner for each key"),
+        "If set to on, the system refuses during a cut, else is fast (PC/EL)."
+    );
     assert_eq!(leads_to("Hints"), "");
 }

@@ -257,7 +257,7 @@ impl Draft {
         self.is_busy.set(true);
         let lab = self.lab;
         spawn_local(async move {
-            run_again(lab, prepared, &changed).await;
+            run_again(lab, prepared, if changed.len() > 1 { &changed } else { &[] }).await;
             self.is_busy.try_set(false);
         });
     }

@@ -5,12 +5,15 @@ use crate::lesson::{Bet, Sight};
 use crate::session::Session;
 use crate::sim::Command;
 
-/// What any answer does to the run. Where it mends the network, people wait to see what is left.
+/// What any answer does to the run.
 #[must_use]
 pub fn deeds(bet: &Bet, people: usize) -> Vec<Command> {
-    if !bet.mends {
-        return Vec::new();
-    }
+    if bet.mends { mending(people) } else { Vec::new() }
+}
+
+/// Mends the network. People wait to see what is left.
+#[must_use]
+pub fn mending(people: usize) -> Vec<Command> {
     let waits = |person| Command::SetWorkload { client: ClientId(person as u8), on: false };
     (0..people).map(waits).chain([Command::HealAll]).collect()
 }

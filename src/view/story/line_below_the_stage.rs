@@ -13,6 +13,7 @@ use crate::view::locks::LockFrame;
 use crate::view::partition_preview::{self, Rules};
 use crate::view::places::groups;
 use crate::view::playback::Playback;
+use crate::view::settings::is_changed;
 use crate::view::stage::{Hue, NodeFrame, StageFrame};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,6 +37,8 @@ pub enum Choice {
     Answer { at: usize, say: String, value: Option<(Hue, String)> },
     /// Go on without an answer, in these words.
     GoOn(&'static str),
+    /// Mend the cable at the story's end, and see what is left.
+    Mend,
     /// Another run or a lesson, at this address.
     Open { say: String, address: String },
 }
@@ -120,26 +123,38 @@ impl Telling {
                     None => String::new(),
                 };
                 telling.more = [bet.why.clone(), said].join(" ").trim().to_owned();
-            } else if bet.is_none()
-                && story.is_told()
-                && now == reader.course.end
-                && let Some(Verdict { line, more, is_broken }) = verdict(playback, frame, reader.course.from)
-            {
-                // A loss that is being told says who has lost what.
-                telling = if telling.is_broken {
-                    Self { more, ..telling }
-                } else {
-                    Self { line, more, is_broken, ..telling }
-                };
+            } else if bet.is_none() && story.is_told() && now == reader.course.end {
+                telling = ended(playback, frame, &reader.course, telling);
             }
-            telling.choices = story.next.iter().map(way_on).collect();
+            telling.choices = ways_on(playback, frame, reader.course.end);
         }
         telling
     }
 }
 
-fn way_on(next: &crate::lesson::Next) -> Choice {
-    Choice::Open { say: next.say.clone(), address: address(&next.open) }
+/// The end of a story that has no bet, in place of what was `running`.
+fn ended(playback: &Playback, frame: &StageFrame, course: &Course, running: Telling) -> Telling {
+    let undecided = match (rivals(frame), groups(frame).is_empty()) {
+        (Some((one, other)), false) => Some(format!("The cable is still cut: {one} has yet to meet {other}.")),
+        (Some((one, other)), true) => Some(format!("Servers still hold both {one} and {other}.")),
+        (None, false) => Some("The cable is still cut.".to_owned()),
+        (None, true) => None,
+    };
+    let Some(Verdict { line, more, is_broken }) = verdict(playback, course, undecided) else { return running };
+    // A loss that is being told says who has lost what.
+    if running.is_broken { Telling { more, ..running } } else { Telling { line, more, is_broken, ..running } }
+}
+
+/// Its author's ways on start from the author's settings.
+fn ways_on(playback: &Playback, frame: &StageFrame, end: SimTime) -> Vec<Choice> {
+    let scenario = playback.session().scenario();
+    let open = |say: &str, address: String| Choice::Open { say: say.to_owned(), address };
+    if !is_changed(scenario) || scenario.story.is_of_database() || !scenario.story.is_told() {
+        return scenario.story.next.iter().map(|next| open(&next.say, address(&next.open))).collect();
+    }
+    let is_cut = !groups(frame).is_empty() && playback.session().now().time == end;
+    let first = if is_cut { Choice::Mend } else { open("Real databases", address(&Opens::Databases)) };
+    vec![first, open("Another run", "?page=explore".to_owned())]
 }
 
 /// The page's address of a run or a list.

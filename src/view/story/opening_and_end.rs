@@ -65,6 +65,12 @@ impl Course {
         std::iter::once(part(self.event, BEFORE)).chain(later).collect()
     }
 
+    /// The same story, going on after its end, where the cable is mended.
+    #[must_use]
+    pub fn mended(self) -> Self {
+        Self { bet: None, end: self.end + ECHO + ECHO, ..self }
+    }
+
     /// Where playback rests by itself. It does not wait for an answer that was given.
     #[must_use]
     pub fn rests(&self, is_answered: bool) -> Vec<SimTime> {

@@ -1,6 +1,6 @@
 //! What is told under the stage: one sentence, a second line, and what its reader can choose.
 
-use super::{Choice, Course, Reader, Telling as Told, deeds, right};
+use super::{Choice, Course, Reader, Telling as Told, deeds, mending, right};
 use crate::base::{ClientId, SimTime};
 use crate::ui::lab::{Lab, Twin, use_lab};
 use crate::ui::prefs;
@@ -184,6 +184,7 @@ fn offer(lab: Lab, choice: Choice) -> AnyView {
         Choice::GoOn(words) => {
             view! { <button type="button" class="link" id="just-go-on" on:click=move |_| choose(lab, None)>{words}</button> }.into_any()
         }
+        Choice::Mend => view! { <button type="button" class="go" id="mend" on:click=move |_| mend(lab)>"Mend the cable"</button> }.into_any(),
         Choice::Open { say, address } => view! { <a class="go" href=address>{say}</a> }.into_any(),
     }
 }
@@ -202,6 +203,15 @@ fn choose(lab: Lab, answer: Option<usize>) {
     // What an answer does belongs to the story.
     if let Some(reader) = lab.reader.get_untracked() {
         follow(lab, reader.course, Some(answer));
+    }
+    go_on_to_the_end(lab);
+}
+
+fn mend(lab: Lab) {
+    let (people, reader) = (lab.frame.read_untracked().clients.len(), lab.reader.get_untracked());
+    mending(people).iter().for_each(|command| lab.act(command));
+    if let Some(reader) = reader {
+        follow(lab, reader.course.mended(), reader.answer);
     }
     go_on_to_the_end(lab);
 }

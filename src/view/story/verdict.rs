@@ -3,15 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::{ClientId, SimTime};
+use super::opening_and_end::Course;
+use crate::base::{ClientId, OpId};
 use crate::sim::Outcome;
 use crate::view::chronicle::{Broken, OperationBar, Outage};
 use crate::view::describe::{Names, count, list};
 use crate::view::locks::wording::is_background;
-use crate::view::people::{PATIENCE, gone, is_old};
-use crate::view::places::groups;
+use crate::view::people::{PATIENCE, gone, gone_since, is_old};
 use crate::view::playback::Playback;
-use crate::view::stage::StageFrame;
 
 pub(super) struct Verdict {
     pub(super) line: String,
@@ -19,51 +18,71 @@ pub(super) struct Verdict {
     pub(super) is_broken: bool,
 }
 
-/// The verdict at the cursor on what was asked since a time; none if nobody has asked.
-pub(super) fn verdict(playback: &Playback, frame: &StageFrame, since: SimTime) -> Option<Verdict> {
-    let is_of_story = |bar: &&OperationBar| bar.invoked_at >= since && bar.record.0 < playback.seen();
-    let all = playback.chronicle().operations().iter().filter(is_of_story);
-    let asked: Vec<&OperationBar> = all.filter(|bar| !is_background(bar)).collect();
-    let config = playback.session().cluster().config();
-    let of = |client: ClientId| {
-        let own: Vec<&OperationBar> = asked.iter().copied().filter(|bar| bar.client == client).collect();
-        fared(playback, &own).map(|words| format!("{} {words}.", Names::new(config).client(client)))
+/// The verdict at the cursor; none if nobody has asked for anything. `undecided` says why it may not be the last word.
+pub(super) fn verdict(playback: &Playback, course: &Course, undecided: Option<String>) -> Option<Verdict> {
+    let (chronicle, cluster) = (playback.chronicle(), playback.session().cluster());
+    let event = chronicle.beats().get(chronicle.beats().partition_point(|beat| beat.when.at < course.event));
+    let lost: BTreeSet<OpId> = event.iter().flat_map(|event| gone_since(playback, event.when.record)).collect();
+    let is_of_story = |bar: &&OperationBar| {
+        (bar.invoked_at >= course.from || lost.contains(&bar.op)) && bar.record.0 < playback.seen()
     };
-    let more: Vec<String> = (0..config.clients.len() as u8).map(ClientId).filter_map(of).collect();
+    let asked = || chronicle.operations().iter().filter(is_of_story).filter(|bar| !is_background(bar));
+    let of = |client: ClientId| {
+        let words = fared(playback, asked().filter(|bar| bar.client == client), &lost)?;
+        Some(format!("{} {words}.", Names::new(cluster.config()).client(client)))
+    };
+    let more: Vec<String> = (0..cluster.config().clients.len() as u8).map(ClientId).filter_map(of).collect();
     let more = (!more.is_empty()).then(|| more.join(" "))?;
-    let lost = gone(playback).into_iter().collect::<BTreeSet<_>>().len() as u64;
     // Of replicas that merge, the trace does not always tell what a crash has taken.
     let is_crash = |it: &Outage| matches!(it.what, Broken::Down(_)) && it.from.record.0 < playback.seen();
-    let is_unsure =
-        playback.session().cluster().as_leaderless().is_some() && playback.chronicle().outages().iter().any(is_crash);
-    let line = match (lost, groups(frame).is_empty()) {
-        (0, _) if is_unsure => return Some(Verdict { line: more, more: String::new(), is_broken: false }),
-        (0, true) => "Nothing that was confirmed is lost.".to_owned(),
-        (0, false) => "Nothing is lost so far, but the cable is still cut.".to_owned(),
-        _ => format!("{} lost.", count(lost, "confirmed change is", "confirmed changes are")),
+    let is_unsure = cluster.as_leaderless().is_some() && chronicle.outages().iter().any(is_crash);
+    let line = if !lost.is_empty() {
+        format!("{} lost.", count(lost.len() as u64, "confirmed change is", "confirmed changes are"))
+    } else if is_unsure || undecided.is_some() {
+        return Some(Verdict { line: more, more: undecided.unwrap_or_default(), is_broken: false });
+    } else if gone(playback).is_empty() {
+        "Nothing that was confirmed is lost.".to_owned()
+    } else {
+        "Nothing more is lost.".to_owned()
     };
-    Some(Verdict { line, more, is_broken: lost > 0 })
+    Some(Verdict { line, more, is_broken: !lost.is_empty() })
 }
 
 /// What somebody's requests came to, as a sentence without its subject; none before the first is due.
-fn fared(playback: &Playback, own: &[&OperationBar]) -> Option<String> {
-    let (mut answered, mut old, mut refused, mut unanswered) = (0, 0, 0, 0);
-    for bar in own {
-        match bar.ended.as_ref().filter(|(end, _)| end.record.0 < playback.seen()) {
-            Some((_, Outcome::Ok { .. })) if is_old(playback, bar) => old += 1,
-            Some((_, Outcome::Ok { .. })) => answered += 1,
-            Some((_, Outcome::Failed(_))) => refused += 1,
-            Some((_, Outcome::Unknown)) => unanswered += 1,
-            None => unanswered += u64::from(playback.session().now().time.since(bar.invoked_at) > PATIENCE),
+fn fared<'a>(
+    playback: &Playback,
+    own: impl Iterator<Item = &'a OperationBar>,
+    lost: &BTreeSet<OpId>,
+) -> Option<String> {
+    const ANSWERED: &str = "was answered";
+    const BAD: [&str; 5] = ["lost a change", "read an old value", "was refused", "got no answer", "had to wait"];
+    let [loses, old, refused, unanswered, waited] = BAD;
+    let came_to = |bar: &OperationBar| {
+        let end = bar.ended.as_ref().filter(|(end, _)| end.record.0 < playback.seen());
+        // By then a person's card has said "no answer".
+        let is_late = end.map_or(playback.session().now().time, |(end, _)| end.at).since(bar.invoked_at) > PATIENCE;
+        match end.map(|(_, outcome)| outcome) {
+            Some(Outcome::Ok { .. }) if lost.contains(&bar.op) => Some(loses),
+            Some(Outcome::Ok { .. }) if is_old(playback, bar) => Some(old),
+            Some(Outcome::Ok { .. }) => Some(if is_late { waited } else { ANSWERED }),
+            Some(Outcome::Failed(_)) => Some(refused),
+            Some(Outcome::Unknown) => Some(unanswered),
+            None => is_late.then_some(unanswered),
         }
-    }
-    let bad = [("was refused", refused), ("got no answer", unanswered), ("read an old value", old)];
-    let times = |times: u64| match times {
-        1 => "once".to_owned(),
-        2 => "twice".to_owned(),
-        _ => format!("{times} times"),
     };
-    let bad: Vec<String> =
-        bad.iter().filter(|(_, n)| *n > 0).map(|(what, n)| format!("{what} {}", times(*n))).collect();
-    if bad.is_empty() { (answered > 0).then(|| "was always answered".to_owned()) } else { Some(list(bad)) }
+    let all: Vec<&str> = own.filter_map(came_to).collect();
+    let counted = |what: &str| match all.iter().filter(|it| **it == what).count() {
+        0 => None,
+        1 if what == loses => Some(what.to_owned()),
+        1 => Some(format!("{what} once")),
+        2 => Some(format!("{what} twice")),
+        times => Some(format!("{what} {times} times")),
+    };
+    let bad: Vec<String> = BAD.into_iter().filter_map(counted).collect();
+    match all[..] {
+        [] => None,
+        [only] => Some(only.to_owned()),
+        _ if bad.is_empty() => Some("was always answered".to_owned()),
+        _ => Some(list(bad)),
+    }
 }

@@ -144,7 +144,7 @@ fn switch(lab: Lab, to: Class, is_busy: RwSignal<bool>) {
     };
     is_busy.set(true);
     spawn_local(async move {
-        run_again(lab, prepared, &[to.as_twin()]).await;
+        run_again(lab, prepared, &[]).await;
         is_busy.try_set(false);
     });
 }

@@ -11,7 +11,8 @@ use leptos::prelude::Set;
 /// Events between two checks of the wall clock.
 const EVENTS: u64 = 500;
 
-/// Reruns a session, replaces the current run by it, and shows what was changed. Another store on the same servers is rerun too.
+/// Reruns a session, replaces the current run by it, and shows what was `changed`. What a control shows anyway is better left out
+/// there, since a notice moves the stage. Another store on the same servers is rerun too.
 pub(crate) async fn run_again(lab: Lab, prepared: Rerun, changed: &[String]) {
     let left_out = prepared.left_out.clone();
     let store = lab.other_store();
