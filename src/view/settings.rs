@@ -140,8 +140,13 @@ impl Setting {
         let found: Vec<(Class, String)> = self.of.values().iter().filter_map(with).collect();
         let told = Class::ALL.into_iter().filter_map(|class| {
             let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
-            (!values.is_empty())
-                .then(|| format!("If set to {}, the system {} ({class}).", values.join(" or "), class.words()))
+            (!values.is_empty()).then(|| {
+                format!(
+                    "If set to {}, the system {} ({class}).",
+                    values.join(" or "),
+                    class.words().replace(", else", " and otherwise")
+                )
+            })
         });
         told.collect::<Vec<_>>().join(" ")
     }

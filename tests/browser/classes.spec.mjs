@@ -62,6 +62,8 @@ test("a story that ends cut after the switch can be mended, and then says what i
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
   await page.locator(".lever").getByRole("button", { name: "answers" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
+  expect(await page.locator("#story").textContent(), "what was lost before the story is no news").not.toContain("is gone");
   await expect(page.locator("#story")).toContainText("57 has yet to meet 64", { timeout: 60_000 });
   await page.locator("#mend").click();
   await expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 });
@@ -73,7 +75,7 @@ test("a setting is a sentence that says where another value leads, and it does",
   await page.goto("./?scenario=like-cassandra");
   await details(page, "All settings");
   const writes = page.locator(".setting", { hasText: "A write waits for" });
-  await expect(writes).toContainText("If set to 2 or 3, the system refuses during a cut, else is fast (PC/EL).");
+  await expect(writes).toContainText("If set to 2 or 3, the system refuses during a cut and otherwise is fast (PC/EL).");
   await expect(writes.getByText("How many replicas")).toBeHidden();
   await page.getByRole("button", { name: "In detail: Quorums" }).click();
   await expect(writes.getByText("How many replicas")).toBeVisible();

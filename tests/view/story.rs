@@ -277,7 +277,12 @@ fn a_story_with_other_settings_ends_with_what_its_own_run_has_come_to() {
     for (id, to, words, is_broken) in [
         ("lww-concurrent", strict, "Nothing that was confirmed is lost. Alice got no answer. Bob was answered.", false),
         // What was lost before the cut is not its doing, and Alice's card has said "no answer".
-        ("minority-cut", fast, "Alice had to wait once. Bob read an old value twice. The cable is still cut.", false),
+        (
+            "minority-cut",
+            fast,
+            "Alice had to wait once. Bob read an old value twice. The cable is still cut. Earlier, 2 changes were lost.",
+            false,
+        ),
         (
             "hostile-lying-disk",
             fast,

@@ -37,7 +37,10 @@ pub(crate) fn tell_again(lab: Lab, reader: Option<Reader>) {
 /// Shows the event again at once, as after a change of settings.
 pub(crate) fn show_event_again(lab: Lab) {
     let Some(course) = lab.reader.read_untracked().as_ref().map(|reader| reader.course) else { return };
-    lab.change(|playback| playback.seek(course.from));
+    lab.change(|playback| {
+        playback.seek(course.from);
+        playback.tell_from(playback.seen());
+    });
     go_on_to_the_end(lab);
 }
 

@@ -32,19 +32,21 @@ pub(super) fn verdict(playback: &Playback, course: &Course, undecided: Option<St
         Some(format!("{} {words}.", Names::new(cluster.config()).client(client)))
     };
     let more: Vec<String> = (0..cluster.config().clients.len() as u8).map(ClientId).filter_map(of).collect();
-    let more = (!more.is_empty()).then(|| more.join(" "))?;
+    let people = (!more.is_empty()).then(|| more.join(" "))?;
+    // The tally beside the title counts these too.
+    let earlier = gone(playback).into_iter().collect::<BTreeSet<_>>().difference(&lost).count() as u64;
+    let before = (earlier > 0).then(|| format!("Earlier, {} lost.", count(earlier, "change was", "changes were")));
     // Of replicas that merge, the trace does not always tell what a crash has taken.
     let is_crash = |it: &Outage| matches!(it.what, Broken::Down(_)) && it.from.record.0 < playback.seen();
     let is_unsure = cluster.as_leaderless().is_some() && chronicle.outages().iter().any(is_crash);
-    let line = if !lost.is_empty() {
-        format!("{} lost.", count(lost.len() as u64, "confirmed change is", "confirmed changes are"))
-    } else if is_unsure || undecided.is_some() {
-        return Some(Verdict { line: more, more: undecided.unwrap_or_default(), is_broken: false });
-    } else if gone(playback).is_empty() {
-        "Nothing that was confirmed is lost.".to_owned()
+    let (line, more) = if !lost.is_empty() {
+        (format!("{} lost.", count(lost.len() as u64, "confirmed change is", "confirmed changes are")), Some(people))
+    } else if is_unsure || undecided.is_some() || earlier > 0 {
+        (people, undecided)
     } else {
-        "Nothing more is lost.".to_owned()
+        ("Nothing that was confirmed is lost.".to_owned(), Some(people))
     };
+    let more = more.into_iter().chain(before).collect::<Vec<_>>().join(" ");
     Some(Verdict { line, more, is_broken: !lost.is_empty() })
 }
 
