@@ -47,7 +47,8 @@ async function compare(page) {
   const options = page.locator(".option");
   for (let at = 0; at < (await options.count()); at += 1) {
     await options.nth(at).click();
-    await expect(next(page)).toHaveText("Skip to the end", { timeout: 30_000 });
+    // A short run can be over between two looks.
+    await expect(next(page).filter({ hasText: "Skip to the end" }).or(page.locator(".came").nth(at)).first()).toBeVisible({ timeout: 30_000 });
     await skip(page);
     await expect(page.locator(".came")).toHaveCount(at + 1);
   }
