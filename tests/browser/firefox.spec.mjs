@@ -67,7 +67,8 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
 });
 
 test("Firefox: back and forward give the same hash, and so do a link and the native command line", { tag: "@rare" }, async ({ visit }) => {
-  const page = await opened(visit, "./?scenario=zombie-leader");
+  // At a moment, since a story plays and rests by itself.
+  const page = await opened(visit, "./?scenario=zombie-leader&start=100");
   await playTo(page, 2);
   const address = await shared(page);
   const { scenario, seed, time, hash } = unsteered(address);
