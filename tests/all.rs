@@ -24,7 +24,9 @@ mod locks;
 #[path = "palette/main.rs"]
 mod palette;
 mod place;
-mod released_paths;
+#[path = "released_api/main.rs"]
+mod released_api;
+mod released_scenarios;
 mod scenarios;
 mod session;
 mod stores;
