@@ -1,8 +1,7 @@
 //! The text's speed: editing traces of real documents, typed by one editor, received by another, written by several at once;
 //! and a page of 10,000 letters on two replicas that heals.
 
-#[path = "../tests/support/text_traces.rs"]
-mod text_traces;
+use netsplit_test_support::text_traces;
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
 use netsplit::base::NodeId;

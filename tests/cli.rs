@@ -1,21 +1,15 @@
 //! The command line as a person or a script meets it: the built program, its exit codes and what it prints.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
-#[path = "cli/authors.rs"]
 mod authors;
-#[path = "cli/files.rs"]
+mod check;
 mod files;
-#[path = "cli/grading.rs"]
 mod grading;
-#[path = "cli/saved.rs"]
+mod lessons;
 mod saved;
-#[path = "cli/streams.rs"]
 mod streams;
-#[path = "cli/swarm.rs"]
 mod swarm;
-#[path = "cli/systems.rs"]
 mod systems;
-#[path = "cli/teaching.rs"]
 mod teaching;
 
 use serde_json::Value;

@@ -5,16 +5,12 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use netsplit::lesson::format;
 use netsplit::session::Cluster;
 
 /// The trace hash of each bundled scenario with its own seed, by id and by the number of its store.
 fn hashes() -> BTreeMap<String, String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/scenarios");
     let mut hashes = BTreeMap::new();
-    for entry in fs::read_dir(folder).expect("the scenarios are there") {
-        let source = fs::read(entry.expect("an entry can be read").path()).expect("a scenario can be read");
-        let scenario = format::parse(&source, "scenario", None).expect("a bundled scenario is valid");
+    for scenario in netsplit_test_assets::scenarios() {
         for (number, store) in scenario.of_each_store().iter().enumerate() {
             let mut cluster = Cluster::new(store, store.seed);
             cluster.advance(store.until);
@@ -25,7 +21,6 @@ fn hashes() -> BTreeMap<String, String> {
 }
 
 #[test]
-#[expect(clippy::disallowed_methods, reason = "the environment asks for new lines")]
 fn released_scenarios_keep_their_trace_hashes() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released_scenarios.tsv");
     let pinned = fs::read_to_string(&file).expect("the pinned hashes are there");
@@ -42,7 +37,7 @@ fn released_scenarios_keep_their_trace_hashes() {
         "these released scenarios changed or are gone; give a changed one a new id: {changed:?}"
     );
     let new_lines: String = unpinned.iter().map(|(key, hash)| format!("{key}\t{hash}\n")).collect();
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
+    if netsplit_test_support::updates_golden() {
         fs::write(file, pinned + &new_lines).expect("the pinned hashes can be written");
     } else {
         assert!(new_lines.is_empty(), "these scenarios are not pinned yet; UPDATE_GOLDEN=1 adds them:\n{new_lines}");

@@ -5,37 +5,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
 
 use netsplit::base::SimTime;
 use netsplit::check::Facts;
 use netsplit::lesson::{Literal, Predicate, Quantifier, Scenario, format};
 use netsplit::session::{Cluster, Session, run_scenario};
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-#[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn is_update() -> bool {
-    std::env::var_os("UPDATE_GOLDEN").is_some()
-}
-
-fn sources() -> Vec<PathBuf> {
-    let entries = fs::read_dir(root().join("assets/scenarios")).expect("the folder of scenarios is there");
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("a folder entry can be read").path()).collect();
-    files.sort();
-    files
-}
-
-fn scenarios() -> Vec<Scenario> {
-    let read = |path: &PathBuf| {
-        let stem = path.file_stem().and_then(|stem| stem.to_str()).expect("a scenario's name is text");
-        let source = fs::read(path).expect("a scenario can be read");
-        format::parse(&source, stem, Some(stem)).unwrap_or_else(|problems| panic!("{problems}"))
-    };
-    sources().iter().map(read).collect()
-}
+use netsplit_test_assets::scenarios;
+use netsplit_test_support::{assert_golden, root};
 
 /// The same, with a scenario for each store where there are several.
 fn stores() -> Vec<Scenario> {
@@ -154,7 +130,7 @@ fn a_summary_says_what_people_were_told() {
 
 #[test]
 fn the_schema_is_current() {
-    keep(&root().join("assets/scenario.schema.json"), &format::schema());
+    assert_golden(&root().join("assets/scenario.schema.json"), &format::schema());
 }
 
 #[test]
@@ -163,45 +139,5 @@ fn the_documentation_is_current() {
     let path = root().join("docs/scenarios.md");
     let text = fs::read_to_string(&path).expect("the documentation can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    keep(&path, &format!("{by_hand}{BEGIN}\n{}", format::tables()));
-}
-
-/// Compares a committed file with what it should be, or writes it.
-fn keep(path: &Path, expected: &str) {
-    if is_update() {
-        fs::write(path, expected).expect("a generated file can be written");
-        return;
-    }
-    let committed = fs::read_to_string(path).unwrap_or_default();
-    assert!(committed == expected, "{} is not current: UPDATE_GOLDEN=1 rewrites it", path.display());
-}
-
-#[test]
-fn the_compiled_scenarios_are_current() {
-    let folder = root().join("assets/compiled");
-    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compiled");
-    let _ = fs::remove_dir_all(&out);
-    let mut netsplit = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    let run =
-        netsplit.args(["scenario", "build"]).args(sources()).arg("--gallery").arg(root().join("assets/gallery.toml"));
-    let run = run.arg("--out").arg(&out).output();
-    assert!(run.expect("the command line runs").status.success());
-    let read = |folder: &Path| -> Vec<(String, Vec<u8>)> {
-        let entries = fs::read_dir(folder).expect("the folder can be read");
-        let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry can be read").path()).collect();
-        files.retain(|file| file.extension().is_some_and(|extension| extension == "json" || extension == "bin"));
-        files.sort();
-        let bytes = |file: &PathBuf| fs::read(file).expect("a compiled scenario can be read");
-        files
-            .iter()
-            .map(|file| (file.file_name().expect("a file").to_string_lossy().into_owned(), bytes(file)))
-            .collect()
-    };
-    if is_update() {
-        fs::create_dir_all(&folder).expect("the folder can be made");
-        for (name, bytes) in read(&out) {
-            fs::write(folder.join(name), bytes).expect("a compiled scenario can be written");
-        }
-    }
-    assert!(read(&folder) == read(&out), "assets/compiled is out of date: UPDATE_GOLDEN=1 writes it anew");
+    assert_golden(&path, &format!("{by_hand}{BEGIN}\n{}", format::tables()));
 }

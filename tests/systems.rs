@@ -1,38 +1,18 @@
 //! The databases that people know: what their files say, and what they do when they run.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use netsplit::lesson::format::known::{parse, tables};
-use netsplit::lesson::{Asked, Index, KnownSystem, Opens, Placed, Scenario};
+use netsplit::lesson::format::known::tables;
+use netsplit::lesson::{Asked, KnownSystem, Opens, Placed};
 use netsplit::protocol::{Class, Otherwise, WhenCut};
 use netsplit::session::pacelc::place;
 use netsplit::session::under_cut::under_cut;
 use netsplit::view::databases::{as_in, named, remedy};
 use netsplit::view::settings::like;
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-fn systems() -> Vec<KnownSystem> {
-    let entries = fs::read_dir(root().join("assets/systems")).expect("the folder can be read");
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry can be read").path()).collect();
-    files.sort();
-    let read = |path: &PathBuf| {
-        let stem = path.file_stem().and_then(|stem| stem.to_str());
-        let text = fs::read(path).expect("a file can be read");
-        parse(&text, &path.display().to_string(), stem).unwrap_or_else(|problems| panic!("{problems}"))
-    };
-    files.iter().map(read).collect()
-}
-
-fn scenario(id: &str) -> Scenario {
-    let file = root().join(format!("assets/compiled/{id}.json"));
-    serde_json::from_slice(&fs::read(file).expect("the scenario is there")).expect("it is a scenario")
-}
+use netsplit_test_assets::{known_systems as systems, scenario};
+use netsplit_test_support::root;
 
 #[test]
 fn each_is_found_by_what_people_call_it() {
@@ -73,13 +53,13 @@ fn each_is_where_it_is_published() {
 /// The page reads a compiled file.
 #[test]
 fn the_page_has_what_the_files_say() {
-    let file = root().join("assets/compiled/systems/systems.json");
+    let file = crate::compiled::folder("systems").join("systems.json");
     let compiled = fs::read(file).expect("the file is there");
     let compiled: Vec<Placed> = serde_json::from_slice(&compiled).expect("it holds systems");
     let files = systems();
-    assert_eq!(compiled.len(), files.len(), "run `cargo xtask scenarios`");
+    assert_eq!(compiled.len(), files.len(), "one entry for each file");
     for it in &files {
-        assert!(compiled.iter().any(|other| other.system == *it), "{}: run `cargo xtask scenarios`", it.id);
+        assert!(compiled.iter().any(|other| other.system == *it), "{}", it.id);
     }
     for Placed { system, class, .. } in &compiled {
         let measured = system.published.measured.as_ref().map(|(class, _)| *class);
@@ -97,14 +77,13 @@ fn the_page_has_what_the_files_say() {
 
 #[test]
 fn each_question_is_found_and_leads_somewhere() {
-    let index = fs::read(root().join("assets/compiled/index.json")).expect("the index is there");
-    let index: Index = serde_json::from_slice(&index).expect("it is an index");
+    let index = netsplit_test_assets::index();
     let all = systems();
-    let is_there = |folder: &str, id: &str| root().join(format!("assets/{folder}{id}.json")).is_file();
+    let is_there = |file: String| root().join("assets").join(file).is_file();
     for Asked { ask, open } in &index.questions {
         let leads = match open {
-            Opens::Scenario(id) => is_there("compiled/", id),
-            Opens::Lesson(id) => is_there("compiled/lessons/", id),
+            Opens::Scenario(id) => is_there(format!("scenarios/{id}.toml")),
+            Opens::Lesson(id) => is_there(format!("lessons/{id}.md")),
             Opens::System(id) => all.iter().any(|it| it.id == *id),
             Opens::Systems(_) | Opens::Databases => true,
         };
@@ -134,7 +113,7 @@ fn each_does_to_people_what_its_file_says() {
 
 #[test]
 fn each_setting_changes_what_people_meet_and_has_its_measured_price() {
-    let compiled = fs::read(root().join("assets/compiled/systems/systems.json")).expect("the file is there");
+    let compiled = fs::read(crate::compiled::folder("systems").join("systems.json")).expect("the file is there");
     let all: Vec<Placed> = serde_json::from_slice(&compiled).expect("it holds systems");
     let of = |word: &str| named(&all, word).expect("it is known");
     let met = |it: &KnownSystem| (it.cut.write, it.cut.read, it.cut.refuses_after.is_some());

@@ -1,20 +1,19 @@
-//! Rules that are enforced by a test and not by review: which layer may use which, how long files and functions are, and
-//! what must not be written at all. Each rule is a function over one file's text, and is itself tested with a text that
-//! breaks it.
+//! Rules that the compiler and clippy don't enforce: how long files and functions are, and that no work is left unfinished. Each
+//! rule is a function of one file's text, and is itself tested with a text that breaks it.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "support/tidy/mod.rs"]
 mod rules;
 
 use rules::source::Source;
-use rules::{broken_in, layers, shape, words};
+use rules::{broken_in, shape, words};
 use std::path::{Path, PathBuf};
 
 /// Every Rust file of the product, its tests and its tasks, in the order of their names.
 fn sources() -> Vec<Source> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut files = Vec::new();
-    for folder in ["src", "tests", "xtask/src", "benches", "examples"] {
+    for folder in ["src", "crates", "tests", "xtask/src", "benches", "examples"] {
         collect(&root.join(folder), &mut files);
     }
     files.sort();
@@ -43,11 +42,6 @@ fn check(rules: &[rules::Rule]) {
 }
 
 #[test]
-fn layers_use_only_what_is_below_them() {
-    check(&[layers::uses_only_lower_layers, layers::keeps_the_browser_out, layers::keeps_protocols_out_of_the_kernel]);
-}
-
-#[test]
 fn files_and_functions_are_short_and_say_what_they_own() {
     check(&[shape::file_is_short, shape::functions_are_short, shape::opens_with_what_it_owns]);
 }
@@ -55,11 +49,6 @@ fn files_and_functions_are_short_and_say_what_they_own() {
 #[test]
 fn nothing_is_left_undone() {
     check(&[words::nothing_is_left_undone]);
-}
-
-#[test]
-fn the_core_has_no_ambient_order_or_time() {
-    check(&[words::core_is_deterministic]);
 }
 
 #[test]

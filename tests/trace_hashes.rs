@@ -15,7 +15,7 @@ fn runs_have_the_committed_hashes() {
     let lines: Vec<String> = runs().iter().map(|run| line(run, straight(run))).collect();
     let found = lines.join("\n") + "\n";
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/trace-hashes.tsv");
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/trace_hashes.tsv");
         std::fs::write(file, found).expect("the file of hashes can be written");
         return;
     }

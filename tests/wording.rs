@@ -134,7 +134,11 @@ fn texts_are_plain_english() {
         );
     }
     let mut sources = Vec::new();
-    rust(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut sources);
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    rust(&root.join("src"), &mut sources);
+    for entry in fs::read_dir(root.join("crates")).expect("the crates are there") {
+        rust(&entry.expect("an entry can be read").path().join("src"), &mut sources);
+    }
     for path in sources {
         texts.extend(quoted(&read(&path)).into_iter().map(|text| (path.clone(), text)));
     }

@@ -1,14 +1,15 @@
 //! `netsplit scenario`: checks and compiles files, and prints their schema.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::{Entry, INDEX_FORMAT, Index, Scenario, format};
+use netsplit::lesson::{Asked, Entry, Group, INDEX_FORMAT, Index, Scenario, format};
 
 use crate::folder::{self, write_if_changed};
 use crate::library::SCENARIOS;
-use crate::{Failure, gallery, interrupt, library, load, output};
+use crate::{Failure, interrupt, library, load, output};
 
 /// Reads every file. The error lists all problems of all files.
 fn load_all(files: &[PathBuf]) -> Result<BTreeMap<String, Scenario>, Failure> {
@@ -50,12 +51,12 @@ pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) ->
             "error: a scenario cannot have the id `index`: that file lists them all".to_owned(),
         ));
     }
-    let new: Vec<Entry> = scenarios.values().map(entry).collect();
+    let new: Vec<Entry> = scenarios.values().map(Entry::of).collect();
     let Index { scenarios: mut entries, gallery: mut groups, mut questions, .. } = listed(folder, &new)?;
     folder::put(&mut entries, new, |entry| &entry.id);
     entries.sort_by(|one, other| one.id.cmp(&other.id));
     if let Some(file) = gallery {
-        (groups, questions) = gallery::read(file, &entries)?;
+        (groups, questions) = read_gallery(file, &entries)?;
     }
     folder::make(folder)?;
     let mut written = 0;
@@ -84,21 +85,16 @@ fn listed(folder: &Path, new: &[Entry]) -> Result<Index, Failure> {
     index.scenarios.retain(|entry| folder::has(folder, &entry.file));
     let titled = |entry: &Entry| (entry.id.clone(), entry.title.clone());
     let all = |entries: &[Entry]| entries.iter().map(titled).collect::<Vec<_>>();
-    folder::refuse_shipped(
-        folder,
-        &SCENARIOS,
-        &all(&index.scenarios),
-        &all(new),
-        &all(&library::scenarios().scenarios),
-    )?;
+    folder::refuse_shipped(folder, &SCENARIOS, &all(&index.scenarios), &all(new), &all(&library::scenarios()))?;
     let is_there = |id: &String| index.scenarios.iter().chain(new).any(|entry| entry.id == *id);
     index.gallery.iter_mut().for_each(|group| group.cards.retain(|card| is_there(&card.scenario)));
     Ok(index)
 }
 
-fn entry(scenario: &Scenario) -> Entry {
-    let Scenario { id, title, summary, seed, until, .. } = scenario.clone();
-    Entry { file: format!("{id}.json"), id, title, summary, seed, until_us: until.0 }
+fn read_gallery(file: &Path, scenarios: &[Entry]) -> Result<(Vec<Group>, Vec<Asked>), Failure> {
+    let text = fs::read_to_string(file).map_err(|error| error.to_string());
+    let gallery = text.and_then(|text| format::gallery::parse(&text, scenarios));
+    gallery.map_err(|problem| Failure::Input(format!("error: {}: {problem}", file.display())))
 }
 
 /// `netsplit scenario schema`.

@@ -117,7 +117,7 @@ fn listed(folder: &Path, new: &[LessonEntry]) -> Result<Vec<LessonEntry>, Failur
     let titled = |all: &[LessonEntry]| -> Vec<folder::Titled> {
         all.iter().map(|entry| (entry.id.clone(), entry.title.clone())).collect()
     };
-    folder::refuse_shipped(folder, &LESSONS, &titled(&lessons), &titled(new), &titled(&library::lessons().lessons))?;
+    folder::refuse_shipped(folder, &LESSONS, &titled(&lessons), &titled(new), &titled(&library::lessons()))?;
     Ok(lessons)
 }
 

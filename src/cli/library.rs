@@ -3,7 +3,9 @@
 use std::path::Path;
 
 use include_dir::{Dir, include_dir};
-use netsplit::lesson::{Index, LessonIndex};
+use netsplit::lesson::{Entry, LessonEntry, Scenario, format};
+
+use crate::lesson::in_order;
 
 /// Either the scenarios or the lessons.
 pub(super) struct Library {
@@ -36,7 +38,7 @@ pub(super) static INTERVIEWS: Library = Library {
 };
 
 pub(super) static SYSTEMS: Library =
-    Library { word: "system", folder: "systems", extension: "toml", sources: netsplit::lesson::format::known::FILES };
+    Library { word: "system", folder: "systems", extension: "toml", sources: format::known::FILES };
 
 impl Library {
     /// The file name of an id.
@@ -54,13 +56,23 @@ impl Library {
     }
 }
 
-/// The index of the scenarios. It is compiled in too, because Cargo then notices that one was added.
-pub(super) fn scenarios() -> Index {
-    serde_json::from_str(include_str!("../../assets/compiled/index.json")).expect("the program was built with its list")
+fn scenario(id: &str) -> Result<Scenario, String> {
+    let source = SCENARIOS.text(id).ok_or("there is no such scenario")?;
+    format::parse(source, id, Some(id)).map_err(|problems| problems.to_string())
 }
 
-/// The index of the lessons, each after those that it builds on.
-pub(super) fn lessons() -> LessonIndex {
-    let list = include_str!("../../assets/compiled/lessons/index.json");
-    serde_json::from_str(list).expect("the program was built with its list")
+/// The bundled scenarios, sorted by id. One that doesn't parse is left out, so that `netsplit scenario build` can report it.
+pub(super) fn scenarios() -> Vec<Entry> {
+    let mut entries: Vec<Entry> = SCENARIOS.ids().filter_map(|id| Some(Entry::of(&scenario(id).ok()?))).collect();
+    entries.sort_by(|one, other| one.id.cmp(&other.id));
+    entries
+}
+
+/// The bundled lessons that parse, each after its prerequisites.
+pub(super) fn lessons() -> Vec<LessonEntry> {
+    let ids = |library: &Library| -> Vec<String> { library.ids().map(str::to_owned).collect() };
+    let (scenarios, lessons) = (ids(&SCENARIOS), ids(&LESSONS));
+    let library = format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
+    let parsed = LESSONS.ids().filter_map(|id| format::lesson::parse(LESSONS.text(id)?, id, Some(id), &library).ok());
+    in_order(parsed.map(|lesson| LessonEntry::of(&lesson)).collect())
 }

@@ -19,8 +19,8 @@ struct Entry {
 }
 
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
-    let scenarios = library::scenarios().scenarios.into_iter();
-    let lessons = library::lessons().lessons.into_iter();
+    let scenarios = library::scenarios().into_iter();
+    let lessons = library::lessons().into_iter();
     let list = List {
         scenarios: scenarios.map(|it| Entry { id: it.id, title: it.title, summary: it.summary }).collect(),
         lessons: lessons.map(|it| Entry { id: it.id, title: it.title, summary: it.summary }).collect(),

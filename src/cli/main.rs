@@ -7,7 +7,6 @@ mod compile;
 mod encoding;
 mod exit_codes;
 mod folder;
-mod gallery;
 mod grade;
 mod hashes;
 mod interrupt;

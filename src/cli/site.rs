@@ -107,7 +107,7 @@ impl Site {
 fn own(file: &PathBuf) -> Result<Arc<Lesson>, Failure> {
     let lesson = lesson::proven(slice::from_ref(file))?.remove(0);
     let is_taken = |it: &LessonEntry| it.id == lesson.id && it.title != lesson.title;
-    if lesson.id == "index" || library::lessons().lessons.iter().any(is_taken) {
+    if lesson.id == "index" || library::lessons().iter().any(is_taken) {
         let (file, id) = (file.display(), &lesson.id);
         return Err(Failure::Input(format!("{file}: Netsplit has the id `{id}` already: give yours another")));
     }

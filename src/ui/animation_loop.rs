@@ -1,8 +1,9 @@
 //! The page's one animation loop (`requestAnimationFrame`). It runs only while something moves, and does not know what that is.
 
-use super::time_slice;
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
+
+use super::time_slice;
 
 /// When the loop wants its next frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

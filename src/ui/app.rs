@@ -1,5 +1,7 @@
 //! The root component: chooses the part of the page that the address asks for.
 
+use leptos::prelude::*;
+
 use super::canvas_colours::provide_palette;
 use super::deferred::provide_whole;
 use super::desk::Desk;
@@ -7,10 +9,9 @@ use super::embed::ScenePage;
 use super::prefs::{provide_theme, take_up};
 use super::runs::RunsPage;
 use super::url_parameters::{Query, Wanted};
-use crate::view::databases::ui::DatabasesPage;
-use crate::view::gallery::ui::GalleryPage;
-use crate::view::lessons::ui::{CataloguePage, TeachersPage};
-use leptos::prelude::*;
+use crate::ui::databases::DatabasesPage;
+use crate::ui::gallery::GalleryPage;
+use crate::ui::lessons::{CataloguePage, TeachersPage};
 
 #[component]
 pub(crate) fn App() -> impl IntoView {

@@ -1,6 +1,7 @@
 //! The 2D context of a canvas, and the few shapes that are drawn with it. Knows nothing of what they stand for.
 
 use std::f64::consts::TAU;
+
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 

@@ -1,12 +1,13 @@
 //! The theme's colours for canvases, read from the styles when the theme changes, on the page or in the system. With forced
 //! colours, they are the system's.
 
-use super::prefs::use_theme;
-use crate::view::stage::Hue;
 use leptos::prelude::*;
+use netsplit_view::stage::Hue;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::MediaQueryList;
+
+use super::prefs::use_theme;
 
 /// Media queries for the system's colour settings.
 const QUERIES: [&str; 2] = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];

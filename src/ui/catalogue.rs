@@ -1,11 +1,12 @@
 //! The scenarios that come with the page.
 
 use super::fetch::{self, FetchError};
-pub(crate) use crate::lesson::Entry;
-use crate::lesson::{INDEX_FORMAT, Index, Placed, Scenario, packed};
-use crate::view::databases::named;
+pub(crate) use netsplit_session::lesson::Entry;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+
+use netsplit_session::lesson::{INDEX_FORMAT, Index, Placed, Scenario, packed};
+use netsplit_view::databases::named;
 
 const FOLDER: &str = "scenarios";
 

@@ -4,16 +4,17 @@
 mod entries;
 mod position;
 
-use super::lab::{Lab, Selected, use_lab};
-use crate::view::layout::{Point, Rect};
-use crate::view::stage::ui::placing::Placing;
-use crate::view::stage::ui::{Gestures, Opened, focus_on};
-use entries::{Entry, Part, Shown};
 use leptos::html::Div;
 use leptos::prelude::*;
-use position::Target;
+use netsplit_view::layout::{Point, Rect};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
+
+use super::lab::{Lab, Selected, use_lab};
+use crate::ui::stage::placing::Placing;
+use crate::ui::stage::{Gestures, Opened, focus_on};
+use entries::{Entry, Part, Shown};
+use position::Target;
 
 /// The open menu, if there is one.
 #[component]

@@ -3,24 +3,23 @@
 
 mod tries;
 
-use super::canvas_colours;
-use super::lab::{Dialog, Lab, Selected, use_lab};
-use super::prefs;
-use super::time_slice;
-use crate::base::SimTime;
-use crate::lesson::Panel;
-use crate::ui::side_by_side::TwinKey;
-use crate::view::inspector::Target;
-use crate::view::inspector::ui::InspectorPanel;
-use crate::view::lanes::ui::Lanes;
-use crate::view::log::ui::LogPanel;
-use crate::view::playback::Playback;
-use crate::view::readings::ui::{Both, ReadingsPanel, Taken, follow};
-use crate::view::settings::ui::SettingsPanel;
 use leptos::prelude::*;
-use tries::TriesPanel;
+use netsplit_session::lesson::Panel;
+use netsplit_sim::base::SimTime;
+use netsplit_view::inspector::Target;
+use netsplit_view::playback::Playback;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
+
+use super::lab::{Dialog, Lab, Selected, use_lab};
+use super::{canvas_colours, prefs, time_slice};
+use crate::ui::inspector::InspectorPanel;
+use crate::ui::lanes::Lanes;
+use crate::ui::log::LogPanel;
+use crate::ui::readings::{Both, ReadingsPanel, Taken, follow};
+use crate::ui::settings::SettingsPanel;
+use crate::ui::side_by_side::TwinKey;
+use tries::TriesPanel;
 
 /// The parts of *Details*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,13 +7,14 @@ pub(crate) mod preferences;
 pub(crate) mod share;
 pub(crate) mod to_copy;
 
-use super::lab::{Dialog, use_lab};
-use crate::ui::side_by_side::ChooseTwin;
-use crate::view::lessons::ui::HandIn;
-use crate::view::partition_preview::ui::Partition;
-use keyboard_help::Keyboard;
 use leptos::html;
 use leptos::prelude::*;
+
+use super::lab::{Dialog, use_lab};
+use crate::ui::lessons::HandIn;
+use crate::ui::partition_preview::Partition;
+use crate::ui::side_by_side::ChooseTwin;
+use keyboard_help::Keyboard;
 use preferences::Preferences;
 use share::Share;
 pub(crate) use share::{page_address, share_address};

@@ -14,26 +14,26 @@ mod slide_deck;
 mod slide_keys;
 mod wall;
 
-use super::canvas_colours;
+use leptos::prelude::*;
+use netsplit_session::session::Session;
+use netsplit_sim::base::{Moment, SimTime};
+
 use super::desk::{Failed, Loaded, Notice, Unreadable, begin};
 use super::details::{Details, DetailsPanel, Measured, Part, use_details};
 use super::dialogs::Dialogs;
 use super::icon::Icon;
 use super::lab::{Lab, Tool};
-use super::new_window;
 use super::prefs::{self, Theme, use_theme};
 use super::tools::Tools;
 use super::url_parameters::Query;
-use crate::base::{Moment, SimTime};
-use crate::session::Session;
+use super::{canvas_colours, new_window};
+use crate::ui::first_screen::home;
+use crate::ui::lessons::{Course, LessonPanel, NoLesson};
+use crate::ui::playback::{Key, PlayKey, UndoKey, undo_by_keys};
+use crate::ui::settings::classes::Lever;
 use crate::ui::side_by_side::Stages;
-use crate::view::first_screen::ui::home;
-use crate::view::lessons::ui::{Course, LessonPanel, NoLesson};
-use crate::view::playback::ui::{Key, PlayKey, UndoKey, undo_by_keys};
-use crate::view::settings::ui::classes::Lever;
-use crate::view::story::ui::Telling;
-use crate::view::time_cable::ui::Foot;
-use leptos::prelude::*;
+use crate::ui::story::Telling;
+use crate::ui::time_cable::Foot;
 use parameters::{Answers, Controls, Extra, Mode, Wishes};
 pub(crate) use parameters::{OF_SCENES, yes_or_no};
 
@@ -306,7 +306,7 @@ fn set_up_run(scene: Scene) {
 
 /// A diagram that is only watched: no tool but those of time.
 fn keep_as_is(scene: Scene) {
-    use crate::lesson::Tool as Allowed;
+    use netsplit_session::lesson::Tool as Allowed;
     Effect::new(move |_| {
         scene.loaded.track();
         let guided = scene.lab.guided.allowed;

@@ -1,7 +1,8 @@
 //! A still of the stage as an SVG picture of its own, or as a PNG: for slides and pages that take no frame.
 
-use leptos::prelude::*;
 use std::fmt::Write;
+
+use leptos::prelude::*;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -1,8 +1,8 @@
 //! Fetching the page's own data: packed files beside it.
 
-use crate::lesson::packed;
 use js_sys::Uint8Array;
 use leptos::prelude::window;
+use netsplit_session::lesson::packed;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -1,9 +1,10 @@
 //! The glossary: terms on the page that a newcomer may not know, with their meaning. Each term is a button; clicking or pointing
 //! at it shows the meaning in a native popover, which stays open while it is being read and closes on Escape.
 
+use std::time::Duration;
+
 use leptos::html;
 use leptos::prelude::*;
-use std::time::Duration;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, PointerEvent};
 

@@ -1,8 +1,9 @@
 //! The page's header: its name, its parts, and the button that shares a run.
 
+use leptos::prelude::*;
+
 use super::deferred::use_whole;
 use super::lab::{Dialog, use_lab};
-use leptos::prelude::*;
 
 #[component]
 pub(crate) fn Header() -> impl IntoView {

@@ -1,18 +1,19 @@
 //! The user's interventions: each function sends one command to a run. Menus, tools, gestures, keys and dialogs share them.
 
-use super::lab::{Lab, Selected};
-use crate::base::{ClientId, Distribution, Endpoint, NodeId, NodeSet, SimDuration};
-use crate::check::Facts;
-use crate::lesson::hands::{own_key, own_value};
-use crate::protocol::{Key, Level, Operation, Order, Update, Value};
-use crate::session::Cluster;
-use crate::sim::{Command, LinkPatch, Site, Wire};
-use crate::view::first_screen;
-use crate::view::layout::Point;
-use crate::view::sides::sides;
-use crate::view::stage::ui::placing::Placing;
-use crate::view::stage::{Conflict, LinkState, Look, StageFrame};
 use leptos::prelude::*;
+use netsplit_check::Facts;
+use netsplit_session::lesson::hands::{own_key, own_value};
+use netsplit_session::session::Cluster;
+use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, NodeSet, SimDuration};
+use netsplit_sim::protocol::{Key, Level, Operation, Order, Update, Value};
+use netsplit_sim::sim::{Command, LinkPatch, Site, Wire};
+use netsplit_view::first_screen;
+use netsplit_view::layout::Point;
+use netsplit_view::sides::sides;
+use netsplit_view::stage::{Conflict, LinkState, Look, StageFrame};
+
+use super::lab::{Lab, Selected};
+use crate::ui::stage::placing::Placing;
 
 /// Cuts a link. One that is cut, one-way or flapping is healed instead.
 pub(crate) fn toggle_link(lab: Lab, from: Endpoint, to: Endpoint) {

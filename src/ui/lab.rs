@@ -9,25 +9,28 @@ pub(crate) mod refresh;
 pub(crate) mod stores;
 pub(crate) mod undo_settings;
 
+use netsplit_session::lesson::{self, Scenario};
+use netsplit_session::session::{BranchId, ScenarioRef, Session};
+use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
+use netsplit_view::caption::Caption;
+use netsplit_view::describe::with_things;
+use netsplit_view::messages_in_flight::{Streak, Traffic};
+use netsplit_view::pace::Speed;
+use netsplit_view::people::Reason;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::story::Reader;
+
 use super::animation_loop::{Next, Pulse};
 use super::deferred::{Whole, use_whole};
 use super::panic_screen;
-use crate::base::{NodeId, OpId, RecordId, SimTime};
-use crate::lesson::{self, Scenario};
-use crate::session::{BranchId, ScenarioRef, Session};
-use crate::view::caption::Caption;
-use crate::view::describe::with_things;
-use crate::view::messages_in_flight::{Streak, Traffic};
-use crate::view::pace::Speed;
-use crate::view::people::Reason;
-use crate::view::playback::Playback;
-use crate::view::stage::{SeenBy, StageFrame};
-use crate::view::story::Reader;
 use act_in_both::Took;
 use guided::Guided;
 pub(crate) use kinds::{Clock, Dialog, Selected, Tool, Twin};
-use leptos::prelude::*;
 use std::sync::Arc;
+
+use leptos::prelude::*;
+
 use undo_settings::Former;
 
 #[derive(Clone, Copy)]

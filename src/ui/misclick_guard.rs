@@ -1,8 +1,9 @@
 //! A short rest after a run that ends by itself. Who wants to skip the wait just then would press a button that has become "Next",
 //! and see no result.
 
-use leptos::prelude::*;
 use std::time::Duration;
+
+use leptos::prelude::*;
 
 /// About the time between seeing a word and pressing.
 const REST: Duration = Duration::from_millis(400);

@@ -1,10 +1,11 @@
 //! Links that open in a new window. Inside a frame, the browser may refuse that; then the address is shown to be copied.
 
-use super::lab::{Dialog, Lab};
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlAnchorElement, Window};
+
+use super::lab::{Dialog, Lab};
 
 /// The page that has this one in a frame.
 pub(crate) fn host() -> Option<Window> {

@@ -1,13 +1,14 @@
 //! What the page shows after a panic. The elements for it are in `index.html`, outside of what Leptos renders, since after a
 //! panic nothing is rendered any more.
 
-use crate::session::{RunRecord, link};
-use leptos::prelude::document;
 use std::panic::{self, PanicHookInfo};
+
+use leptos::prelude::document;
+use netsplit_session::session::{RunRecord, link};
 
 #[expect(clippy::disallowed_types, reason = "the page has one thread, and a panic can be told nothing in another way")]
 mod kept {
-    use crate::session::RunRecord;
+    use netsplit_session::session::RunRecord;
     use std::cell::RefCell;
 
     thread_local! {

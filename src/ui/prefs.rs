@@ -2,10 +2,12 @@
 //! storage; without it, they last until the page is closed. All but the theme live in attributes of the root element and nowhere
 //! else, so that styles and code read the same values.
 
-use super::{canvas_colours, text_size};
-use leptos::prelude::*;
 use std::sync::atomic::{AtomicBool, Ordering};
+
+use leptos::prelude::*;
 use web_sys::Storage;
+
+use super::{canvas_colours, text_size};
 
 /// The prefix of all keys in storage, with its version.
 const KEY: &str = "netsplit.v1";

@@ -7,9 +7,10 @@ mod run_form;
 mod runner;
 mod seeds;
 
+use leptos::prelude::*;
+
 use super::url_parameters::Query;
 use batch::{Batch, Listing};
-use leptos::prelude::*;
 use results::Results;
 use run_form::RunForm;
 

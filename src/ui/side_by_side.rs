@@ -2,23 +2,25 @@
 
 mod second_run;
 
-use crate::base::{ClientId, SimTime};
-use crate::lesson::{Mark, Remedy};
-use crate::protocol::Class;
-use crate::session::Difference;
-use crate::sim::Wire;
+use leptos::context::Provider;
+use leptos::prelude::*;
+use netsplit_session::lesson::{Mark, Remedy};
+use netsplit_session::session::Difference;
+use netsplit_sim::base::{ClientId, SimTime};
+use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::Wire;
+use netsplit_view::decisive::{About, decisive};
+use netsplit_view::describe::line_of;
+use netsplit_view::people::{Receipt, Tone, receipts};
+use netsplit_view::settings::class_obstacle;
+
+use crate::ui::apps::Apps;
 use crate::ui::desk::title::Tallies;
 use crate::ui::details::Measured;
 use crate::ui::lab::{Lab, Twin, use_lab};
+use crate::ui::settings::classes::class_of;
+use crate::ui::stage::{RulesOff, Stage};
 use crate::ui::time_labels;
-use crate::view::apps::ui::Apps;
-use crate::view::decisive::{About, decisive};
-use crate::view::describe::line_of;
-use crate::view::people::{Receipt, Tone, receipts};
-use crate::view::settings::ui::classes::class_of;
-use crate::view::stage::ui::{RulesOff, Stage};
-use leptos::context::Provider;
-use leptos::prelude::*;
 pub(crate) use second_run::{ChooseTwin, TwinKey, open_both, open_class};
 use std::mem::discriminant;
 
@@ -161,7 +163,7 @@ fn ClassBeside(now: Memo<Option<Class>>) -> impl IntoView {
     let lab = use_lab();
     let options = move || {
         let scenario = lab.scenario();
-        let possible = move |class: &Class| scenario.as_ref().is_none_or(|it| class.obstacle(it).is_none());
+        let possible = move |class: &Class| scenario.as_ref().is_none_or(|it| class_obstacle(*class, it).is_none());
         let option = |class: Class| {
             view! { <option value=class.name() prop:selected=move || now.get() == Some(class)>{class.as_twin()}</option> }
         };

@@ -1,11 +1,13 @@
 //! How wide texts are, as the browser draws them. The system chooses the page's font, and a text in DejaVu Sans is a quarter wider than in
 //! Arial: what has to fit into a shape is measured, and never counted in letters.
 
-use super::text_size::root_style;
-use leptos::prelude::document;
 use std::cell::Cell;
+
+use leptos::prelude::document;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+use super::text_size::root_style;
 
 /// Measures texts of one size, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]

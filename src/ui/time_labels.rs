@@ -1,7 +1,7 @@
 //! Speeds and times, as the controls of the page say them.
 
-pub(crate) use crate::view::describe::{length, seconds};
-use crate::view::pace::Speed;
+pub(crate) use netsplit_view::describe::{length, seconds};
+use netsplit_view::pace::Speed;
 
 /// A speed: "story", "1/30 ×", "1/1.3 ×", "2 ×".
 pub(crate) fn speed(speed: Speed) -> String {

@@ -1,13 +1,14 @@
 //! The tools: what a click on a node does. Every tool's action is also in the node's menu.
 
-use crate::lesson::Tool as Asked;
+use leptos::prelude::*;
+use netsplit_session::lesson::Tool as Asked;
+
 use crate::ui::deferred::use_whole;
 use crate::ui::icon::Icon;
 use crate::ui::interventions::heal_all;
 use crate::ui::lab::{Dialog, Tool, use_lab};
+use crate::ui::lessons::{has_no_tools, is_cued, offers};
 use crate::ui::popover::Popover;
-use crate::view::lessons::ui::{has_no_tools, is_cued, offers};
-use leptos::prelude::*;
 
 const TOOLS: [(Tool, &str, &str, &str); 5] = [
     (Tool::Knife, "knife", "Cut", "Drag across cables to cut them"),

@@ -1,11 +1,12 @@
 //! The parameters in the page's address: configuration in the query string, a run in the fragment.
 
-use super::embed::{OF_SCENES, yes_or_no};
-use crate::base::SimTime;
-use crate::session::link::{self, LinkError, bare, parts};
 use js_sys::Array;
 use leptos::prelude::window;
+use netsplit_session::session::link::{self, LinkError, bare, parts};
+use netsplit_sim::base::SimTime;
 use web_sys::UrlSearchParams;
+
+use super::embed::{OF_SCENES, yes_or_no};
 
 /// The address's parameters. Unknown ones are ignored; invalid values are reported where they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

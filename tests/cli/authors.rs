@@ -20,7 +20,7 @@ fn text(path: &Path) -> &str {
 /// A folder of the page, as it is shipped, with a compressed copy of each file.
 fn page(name: &str, of: &str) -> std::path::PathBuf {
     let folder = folder(name);
-    for entry in fs::read_dir(Path::new("assets/compiled").join(of)).expect("the page has the folder") {
+    for entry in fs::read_dir(crate::compiled::folder(of)).expect("the page has the folder") {
         let from = entry.expect("a folder entry can be read").path();
         if from.extension().is_some_and(|extension| extension == "json" || extension == "bin") {
             let to = folder.join(from.file_name().expect("it is a file"));
@@ -124,7 +124,7 @@ fn a_new_lesson_takes_its_files_name_and_the_place_of_nothing() {
 fn building_again_renews_one_lesson_and_deleting_its_files_removes_it() {
     let (here, page) = (folder("renewed"), page("renewed-page", "lessons"));
     let file = here.join("good.md");
-    let good = fs::read_to_string("tests/lessons/good.md").expect("the lesson is there");
+    let good = fs::read_to_string("crates/format/tests/lessons/good.md").expect("the lesson is there");
     let build = |source: &str| {
         fs::write(&file, source).expect("a file can be written");
         let built = run(&["lesson", "build", text(&file), "--out", text(&page)]);
@@ -162,7 +162,7 @@ fn building_again_renews_one_lesson_and_deleting_its_files_removes_it() {
 #[test]
 fn nothing_of_ones_own_takes_the_place_of_what_comes_with_the_page() {
     let here = folder("taken");
-    let good = fs::read_to_string("tests/lessons/good.md").expect("the lesson is there");
+    let good = fs::read_to_string("crates/format/tests/lessons/good.md").expect("the lesson is there");
     let lesson = here.join("mine.md");
     fs::write(&lesson, good.replacen("id = \"good\"", "id = \"the-cut\"", 1)).expect("a file can be written");
     let scenario = write(&here, "minority-cut", "eventually = { leaders = 1 }");
@@ -186,7 +186,7 @@ fn nothing_of_ones_own_takes_the_place_of_what_comes_with_the_page() {
 #[test]
 fn scenarios_and_questions_are_added_too() {
     let here = folder("added");
-    let page_folder = page("added-scenarios", "");
+    let page_folder = page("added-scenarios", "scenarios");
     let before: Index = packed(&page_folder, "index.bin");
     let scenario = write(&here, "my-own", "eventually = { leaders = 1 }");
     let built = run(&["scenario", "build", &scenario, "--out", text(&page_folder)]);
@@ -211,8 +211,8 @@ fn scenarios_and_questions_are_added_too() {
 #[test]
 fn a_question_of_format_1_is_added_to_a_list_of_format_1() {
     let folder = folder("first-format");
-    fs::copy("tests/interviews/format-1/index.bin", folder.join("index.bin")).expect("a file can be copied");
-    let built = run(&["lesson", "build", "tests/interviews/format-1/view-counter.toml", "--out", text(&folder)]);
+    fs::copy("crates/interview/tests/format-1/index.bin", folder.join("index.bin")).expect("a file can be copied");
+    let built = run(&["lesson", "build", "crates/interview/tests/format-1/view-counter.toml", "--out", text(&folder)]);
     assert!(out(&built).starts_with("view-counter: good (2 operations, 28 runs)"), "{}{}", out(&built), err(&built));
     let after: Interviews = packed(&folder, "index.bin");
     assert_eq!((after.format, after.questions.len()), (2, 6));

@@ -116,7 +116,7 @@ fn a_file_reads_the_same_however_it_was_saved() {
         assert_eq!(json(&["run", &scenario, "--json"]), expected, "{how}");
     }
     let lesson = folder.join("a lesson (2).md");
-    let refuted = fs::read_to_string("tests/lessons/unreachable.md").expect("the lesson is there");
+    let refuted = fs::read_to_string("crates/format/tests/lessons/unreachable.md").expect("the lesson is there");
     for (how, bytes) in saved(&refuted) {
         fs::write(&lesson, bytes).expect("a file can be written");
         let output = run(&["lesson", "check", text(&lesson)]);
@@ -158,7 +158,7 @@ fn an_empty_front_matter_says_all_that_is_missing() {
 #[test]
 fn a_lesson_may_come_after_one_whose_file_has_another_name() {
     let folder = folder("prereqs");
-    let good = fs::read_to_string("tests/lessons/good.md").expect("the lesson is there");
+    let good = fs::read_to_string("crates/format/tests/lessons/good.md").expect("the lesson is there");
     let before = folder.join("first (1).md");
     fs::write(&before, good.replacen("id = \"good\"", "id = \"comes-before\"", 1)).expect("a file can be written");
     let after = folder.join("second.md");

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use netsplit::base::{NodeId, SimDuration};
-use netsplit::lesson::{Lesson, packed};
+use netsplit::lesson::Lesson;
 use netsplit::session::homework::{Actions, HandedIn, Homework, seed_for};
 use netsplit::session::walk::Walk;
 use netsplit::sim::{Command, Wire};
@@ -16,8 +16,7 @@ use super::{err, folder, out, run};
 const GOAL: &str = "cut-off";
 
 fn lesson() -> Lesson {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/compiled/lessons/log-replication.bin");
-    packed::unpack(&fs::read(file).expect("it is committed")).expect("it can be unpacked")
+    Lesson::clone(&netsplit_test_assets::lesson("log-replication"))
 }
 
 /// Homework whose goal is gone for with these commands, and whose first question is answered rightly.

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use netsplit::base::SimTime;
 use netsplit::session::{Replay, RunRecord, ScenarioRef, link};
 use netsplit::view::changed_run_notice::goes_otherwise;
+use netsplit_test_support::updates_golden;
 
 use super::replay::named;
 use super::stories::{self, KINDS, Story};
@@ -18,11 +19,6 @@ const CORRECTED: [(&str, &str); 0] = [];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links")
-}
-
-#[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn is_update() -> bool {
-    std::env::var_os("UPDATE_GOLDEN").is_some()
 }
 
 /// A kept link and what it leads to.
@@ -97,7 +93,7 @@ fn this_version_keeps_its_links() {
     for story in stories::all() {
         let now = Kept::of(&story);
         let file = folder().join(format!("{}.txt", now.name));
-        if !file.exists() && is_update() {
+        if !file.exists() && updates_golden() {
             fs::write(&file, now.write(story.what)).expect("a link can be written");
         }
         assert!(file.exists(), "{} is missing: UPDATE_GOLDEN=1 adds it", file.display());

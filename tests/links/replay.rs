@@ -1,20 +1,11 @@
 //! A record that is replayed in slices is the run that it was made from, whatever the slices.
 
-use std::fs;
-use std::path::Path;
-
 use netsplit::base::{Moment, NodeId, SimTime};
-use netsplit::lesson::Scenario;
 use netsplit::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
 use netsplit::sim::{Command, Wire};
 use proptest::prelude::*;
 
-/// A scenario that comes with the page.
-pub(crate) fn named(id: &str) -> Scenario {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("assets/compiled/{id}.json"));
-    let text = fs::read_to_string(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{id}: {error}"))
-}
+pub(crate) use netsplit_test_assets::scenario as named;
 
 fn record(session: &Session) -> RunRecord {
     session.record(ScenarioRef::Named("five-nodes-writing".to_owned()))

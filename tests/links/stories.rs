@@ -67,7 +67,7 @@ fn left_in_the_past() -> Story {
 }
 
 fn inline_everything() -> Story {
-    let scenario = whole("tests/format/everything.toml", "everything");
+    let scenario = whole("crates/format/tests/scenarios/everything.toml", "everything");
     let mut session = Session::new(&scenario, 12).expect("the scenario can run");
     act(&mut session, ms(1_000), [Command::HealAll]);
     session.advance(ms(1_100));

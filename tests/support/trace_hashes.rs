@@ -1,5 +1,5 @@
 //! The runs that must be the same everywhere, and the hashes that they have: native and WASM tests both read this file
-//! and `tests/golden/trace-hashes.tsv`.
+//! and `tests/trace_hashes.tsv`.
 
 use netsplit::base::{Distribution, NodeId, SimDuration, SimTime};
 use netsplit::lesson::{SCENARIO_FORMAT, Scenario, System};
@@ -10,7 +10,7 @@ use netsplit::sim::plan::{FaultKinds, FaultPlan};
 use netsplit::sim::{ClientConfig, Command, Contact, Workload, WorldConfig};
 
 /// The hashes as committed: name, seed, hash, each line one run.
-pub(crate) const EXPECTED: &str = include_str!("../golden/trace-hashes.tsv");
+pub(crate) const EXPECTED: &str = include_str!("../trace_hashes.tsv");
 
 const END: SimTime = SimTime::from_secs(6);
 

@@ -1,19 +1,20 @@
 //! The entries of the menus for a node, a link and a client, the likeliest first: the label and the action of each, and what a
 //! lesson must allow for it.
 
-use crate::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
-use crate::lesson::Tool;
-use crate::lesson::regions;
-use crate::protocol::{Level, Order};
-use crate::sim::{Command, LinkPatch, Wire};
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_session::lesson::{Tool, regions};
+use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
+use netsplit_sim::protocol::{Level, Order};
+use netsplit_sim::sim::{Command, LinkPatch, Wire};
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::{LinkState, Look, SeenBy, membership, wanted};
+
 use crate::ui::details::{self, use_details};
 use crate::ui::interventions;
 use crate::ui::lab::{Lab, Selected};
-use crate::view::playback::Playback;
-use crate::view::stage::ui::{Gestures, Opened};
-use crate::view::stage::{LinkState, Look, SeenBy, membership, wanted};
-use leptos::prelude::*;
-use std::sync::Arc;
+use crate::ui::stage::{Gestures, Opened};
 
 /// An entry: what a lesson must allow for it, its label, and its action.
 pub(super) type Entry = (Needs, String, Arc<dyn Fn() + Send + Sync>);
@@ -221,7 +222,7 @@ fn region_entries(lab: Lab, who: Endpoint) -> Vec<Entry> {
     let frame = lab.frame.get_untracked();
     let here = frame.map.as_ref().and_then(|map| map.site(who));
     let there = regions().filter(|region| here != Some(&region.site()));
-    let to = |region: crate::lesson::Region| {
+    let to = |region: netsplit_session::lesson::Region| {
         let words = format!("{}, {}", region.name, region.continent);
         tool(Tool::LinkSettings, entry(words, move || interventions::move_to(lab, who, region.site())))
     };

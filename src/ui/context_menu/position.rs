@@ -1,10 +1,11 @@
 //! Where a menu opens: at the pointer if that opened it, else at its target. It never covers the target and never leaves the
 //! window. In pixels from the stage's corner.
 
-use crate::base::Endpoint;
+use netsplit_sim::base::Endpoint;
+use netsplit_view::layout::{Layout, Point, Rect};
+
 use crate::ui::lab::Selected;
-use crate::view::layout::{Layout, Point, Rect};
-use crate::view::stage::ui::{EDGE, Gestures};
+use crate::ui::stage::{EDGE, Gestures};
 
 /// The distance between a menu and its target.
 const CLEAR: f32 = 10.0;

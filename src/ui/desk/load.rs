@@ -1,30 +1,27 @@
 //! Loads what the address asks for: a scenario by name, a run from a link, a lesson, or the run of the home screen.
 
-use crate::base::{SimDuration, SimTime};
-use crate::interview::Interview;
-use crate::interview::ui as interview;
-use crate::lesson::{Lesson, Remedy, Scenario};
-use crate::session::link::{self, LinkError};
-use crate::session::{Replay, RunRecord, ScenarioRef, Session};
-use crate::ui::catalogue;
-use crate::ui::deferred::use_whole;
-use crate::ui::lab::{Lab, Twin};
-use crate::ui::prefs;
-use crate::ui::time_slice::Slice;
-use crate::ui::url_parameters::Query;
-use crate::view::changed_run_notice::goes_otherwise;
-use crate::view::databases;
-use crate::view::first_screen;
-use crate::view::lessons::ui as lessons;
-use crate::view::lessons::ui::Linked;
-use crate::view::playback::Opening;
-use crate::view::stage::ui::fetch_coast;
-use crate::view::story::ui as story;
-use crate::view::story::{Course, Search};
-use leptos::prelude::*;
-use leptos::task::spawn_local;
 use std::rc::Rc;
 use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_interview::Interview;
+use netsplit_session::lesson::{Lesson, Remedy, Scenario};
+use netsplit_session::session::link::{self, LinkError};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_view::changed_run_notice::goes_otherwise;
+use netsplit_view::playback::Opening;
+use netsplit_view::story::{Course, Search};
+use netsplit_view::{databases, first_screen};
+
+use crate::ui::deferred::use_whole;
+use crate::ui::lab::{Lab, Twin};
+use crate::ui::lessons::{self, Linked};
+use crate::ui::stage::fetch_coast;
+use crate::ui::time_slice::Slice;
+use crate::ui::url_parameters::Query;
+use crate::ui::{catalogue, interview, prefs, story};
 
 /// The scenario of the home screen.
 const HOME: &str = "pull-the-cable";

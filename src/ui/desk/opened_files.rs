@@ -1,16 +1,17 @@
 //! Opens saved runs: from a file that was chosen, or dropped on the page. Whatever was open before stays within reach.
 
-use super::load::{Loaded, open, watch};
-use crate::session::link::{self, LinkError};
-use crate::ui::dialogs::page_address;
-use crate::ui::lab::Lab;
-use crate::view::first_screen::ui::home;
 use js_sys::Reflect;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
+use netsplit_session::session::link::{self, LinkError};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, File, FileList};
+
+use super::load::{Loaded, open, watch};
+use crate::ui::dialogs::page_address;
+use crate::ui::first_screen::home;
+use crate::ui::lab::Lab;
 
 /// No saved run has more bytes, even if an editor has saved it as UTF-16.
 const BYTES_MAX: f64 = 3_000_000.0;

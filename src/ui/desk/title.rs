@@ -1,18 +1,19 @@
 //! The title of a run, with the way to the same run on another database, its one setting in a sentence, and the button for *Details*.
 
-use crate::lesson::{KnownSystem, Opens, Placed, Scenario};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::{KnownSystem, Opens, Placed, Scenario};
+use netsplit_view::people::{Tally, tallies};
+use netsplit_view::settings::{like, rerun};
+use netsplit_view::story::address;
+
 use crate::ui::catalogue;
 use crate::ui::deferred::use_whole;
 use crate::ui::details::{DetailsKey, Measured, Part, use_details};
 use crate::ui::lab::{Lab, Twin, use_lab};
-use crate::view::locks::ui::LockLever;
-use crate::view::people::{Tally, tallies};
-use crate::view::settings::ui::classes::Lever;
-use crate::view::settings::ui::run_again::run_again;
-use crate::view::settings::{like, rerun};
-use crate::view::story::address;
-use leptos::prelude::*;
-use leptos::task::spawn_local;
+use crate::ui::locks::LockLever;
+use crate::ui::settings::classes::Lever;
+use crate::ui::settings::run_again::run_again;
 
 #[component]
 pub(crate) fn Title() -> impl IntoView {

@@ -1,9 +1,10 @@
 //! Earlier tries: the branches of the run, with a way back to each. Intervening in the past opens one, and so does undo.
 
-use crate::session::{Branch, BranchId};
+use leptos::prelude::*;
+use netsplit_session::session::{Branch, BranchId};
+
 use crate::ui::lab::{Lab, use_lab};
 use crate::ui::time_labels;
-use leptos::prelude::*;
 
 /// A branch as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]

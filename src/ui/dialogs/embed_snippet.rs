@@ -1,13 +1,14 @@
 //! The scene as it is now for other pages and slides: what it will look like there, what to copy, and a still for those that take no frame.
 
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use web_sys::Url;
+
 use super::file::{save, save_data};
 use super::share::{page_address, share_address};
 use super::to_copy::ToCopy;
 use crate::ui::export_picture;
 use crate::ui::lab::{Lab, use_lab};
-use leptos::prelude::*;
-use leptos::task::spawn_local;
-use web_sys::Url;
 
 /// Where a scene can go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

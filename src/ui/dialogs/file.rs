@@ -1,15 +1,16 @@
 //! Saving and opening a run as a file: for one that is too long for a link, or that the user wants to keep.
 
-use super::to_copy::ToCopy;
-use crate::session::RunRecord;
-use crate::session::link;
-use crate::ui::desk::SavedRuns;
-use crate::ui::lab::use_lab;
+use std::time::Duration;
+
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use std::time::Duration;
+use netsplit_session::session::{RunRecord, link};
 use web_sys::{Blob, BlobPropertyBag, Event, HtmlAnchorElement, HtmlInputElement, Url};
+
+use super::to_copy::ToCopy;
+use crate::ui::desk::SavedRuns;
+use crate::ui::lab::use_lab;
 
 const NAME: &str = "netsplit-run.txt";
 

@@ -1,7 +1,8 @@
 //! The preferences as radio buttons. Each takes effect at once, and is stored.
 
-use crate::ui::prefs::{Theme, choice, choose, chosen, use_theme};
 use leptos::prelude::*;
+
+use crate::ui::prefs::{Theme, choice, choose, chosen, use_theme};
 
 /// A preference: its name in storage, its label, an explanation, and its options, each with value and label. The first option is
 /// the default, and has an empty value.

@@ -1,11 +1,12 @@
 //! The share dialog: a link to this run at the current time, and the run as a file, for one that is too long for a link.
 
+use leptos::prelude::*;
+use netsplit_session::session::link;
+
 use super::embed_snippet::Embed;
 use super::file::RunFile;
 use super::to_copy::ToCopy;
-use crate::session::link;
 use crate::ui::lab::{Lab, use_lab};
-use leptos::prelude::*;
 
 /// The address of the page with this run as it is now; in a lesson, that of the step.
 ///

@@ -1,23 +1,23 @@
 //! What the page around a scene may ask of it, by message. Each order does what a reader could do; one that cannot be carried out is
 //! answered with the reason.
 
+use leptos::prelude::*;
+use netsplit_sim::base::{Endpoint, NodeId, SimTime};
+use netsplit_sim::protocol::{Key, Operation, Update, Value};
+use netsplit_sim::sim::{Command, Wire};
+use netsplit_view::chronicle::OperationBar;
+use netsplit_view::describe::Names;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::answer;
+use wasm_bindgen::JsValue;
+
 use super::events_to_host::{self, Trouble};
 use super::message::{Letter, list, object};
 use super::parameters::Wishes;
 use super::remote::{self, Press};
 use super::{Scene, links, slide_deck};
-use crate::base::{Endpoint, NodeId, SimTime};
-use crate::protocol::{Key, Operation, Update, Value};
-use crate::sim::{Command, Wire};
 use crate::ui::dialogs::share_address;
-use crate::ui::export_picture;
-use crate::ui::prefs;
-use crate::view::chronicle::OperationBar;
-use crate::view::describe::Names;
-use crate::view::playback::Playback;
-use crate::view::stage::answer;
-use leptos::prelude::*;
-use wasm_bindgen::JsValue;
+use crate::ui::{export_picture, prefs};
 
 pub(super) type Done = Result<JsValue, (Trouble, String)>;
 
@@ -244,7 +244,7 @@ fn get(scene: Scene, letter: &Letter) -> Done {
         "metrics" => {
             let (mut ok, mut failed, mut unknown, mut open) = (0, 0, 0, 0);
             lab.read(|playback| {
-                let tally = crate::check::Facts::tally(playback.session().cluster(), None);
+                let tally = netsplit_check::Facts::tally(playback.session().cluster(), None);
                 (ok, failed, unknown) = (tally.ok, tally.failed, tally.unknown);
                 open = tally.invoked - ok - failed - unknown;
             });

@@ -1,17 +1,18 @@
 //! What a scene tells the page around it. Sizes, steps and states are no secret; what a learner answers, and what a run holds, is told only
 //! to a page that the address names.
 
+use leptos::prelude::*;
+use netsplit_view::log::{Class, Filter, Log};
+use wasm_bindgen::JsValue;
+
 use super::Scene;
 use super::message::{list, object};
 use super::parameters::Resize;
 use super::remote::Press;
 use super::slide_deck::Place;
+use crate::ui::lessons::Heard;
 use crate::ui::new_window::host;
 use crate::ui::time_labels;
-use crate::view::lessons::ui::Heard;
-use crate::view::log::{Class, Filter, Log};
-use leptos::prelude::*;
-use wasm_bindgen::JsValue;
 
 /// Why something did not happen, in one word for programs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! Links in a scene: one to a lesson keeps the scene's settings, any other opens outside of the frame. Where links are unwanted, none does
 //! anything.
 
-use super::Scene;
-use crate::ui::new_window;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlAnchorElement, UrlSearchParams};
+
+use super::Scene;
+use crate::ui::new_window;
 
 pub(super) fn follow(scene: Scene, event: &MouseEvent) {
     let element = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());

@@ -1,14 +1,15 @@
 //! Hears what the page around the scene says. Nobody else is heard, and no more than anybody can mean: what is too long, or comes too
 //! often, is refused with a reason.
 
-use super::events_to_host::{self, Trouble};
-use super::message::{Letter, TooLong};
-use super::{Scene, commands_from_host, remote};
-use crate::ui::time_slice;
 use js_sys::{Array, Object, Reflect};
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
+
+use super::events_to_host::{self, Trouble};
+use super::message::{Letter, TooLong};
+use super::{Scene, commands_from_host, remote};
+use crate::ui::time_slice;
 
 /// The most messages that are heard in a second.
 const A_SECOND: u32 = 60;

@@ -1,9 +1,10 @@
 //! What the address of a scene wishes for: how it is shown, and who drives it. Values are read as people write them; what cannot be read
 //! is told, and its default holds.
 
-use crate::base::SimTime;
+use netsplit_sim::base::SimTime;
+use netsplit_view::pace::Speed;
+
 use crate::ui::prefs::Theme;
-use crate::view::pace::Speed;
 
 /// What the frame is for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -291,8 +292,8 @@ impl Reader<'_> {
 /// A speed as a factor of real time.
 fn speed_of(text: &str) -> Option<Speed> {
     let factor = text.trim().parse::<f64>().ok().filter(|factor| (0.001..=100.0).contains(factor))?;
-    let length = crate::base::SimDuration((factor * 1_000_000.0) as u64);
-    Some(Speed::Fixed(crate::view::pace::Rate::per_second(length)))
+    let length = netsplit_sim::base::SimDuration((factor * 1_000_000.0) as u64);
+    Some(Speed::Fixed(netsplit_view::pace::Rate::per_second(length)))
 }
 
 /// Whether two words differ in one letter: changed, missing, added, or swapped with the next.

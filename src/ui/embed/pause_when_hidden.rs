@@ -1,10 +1,11 @@
 //! Whether the scene is in sight. One that is not costs nothing: it stands still, and goes on when it is seen again.
 
-use super::{Scene, events_to_host, remote};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
+
+use super::{Scene, events_to_host, remote};
 
 pub(super) fn follow(scene: Scene) {
     let notice = move |entries: js_sys::Array| {

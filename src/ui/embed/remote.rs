@@ -1,13 +1,14 @@
 //! A speaker's remote: a press goes on by one step of the scene, and once there is none left, it is handed to the page around it. The same
 //! presses come from the keys in the frame (`slide_keys`) and, by message, from those outside of it.
 
-use super::{Scene, events_to_host};
-use crate::session::ScenarioRef;
-use crate::ui::prefs;
-use crate::view::first_screen::ui::story::{advance as advance_story, goes_on};
-use crate::view::playback::ui::undo;
 use leptos::prelude::*;
+use netsplit_session::session::ScenarioRef;
 use wasm_bindgen::JsCast;
+
+use super::{Scene, events_to_host};
+use crate::ui::first_screen::story::{advance as advance_story, goes_on};
+use crate::ui::playback::undo;
+use crate::ui::prefs;
 
 /// Where a press leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

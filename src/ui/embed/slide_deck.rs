@@ -1,17 +1,19 @@
 //! What a scene and a deck's script (`assets/embed/netsplit-deck.js`) say to each other, so that the scene's steps count as the slide's own.
 //! In the speaker's window the same scene is a preview: it goes by presses to where the audience's is, or one press further.
 
+use std::time::Duration;
+
+use leptos::prelude::*;
+use netsplit_sim::base::SimTime;
+use netsplit_view::first_screen;
+use wasm_bindgen::JsValue;
+
 use super::commands_from_host::{Done, refused};
 use super::message::Letter;
 use super::remote::{self, Press};
 use super::{Scene, events_to_host};
-use crate::base::SimTime;
+use crate::ui::first_screen::story::{advance as advance_story, next_deed};
 use crate::ui::prefs;
-use crate::view::first_screen;
-use crate::view::first_screen::ui::story::{advance as advance_story, next_deed};
-use leptos::prelude::*;
-use std::time::Duration;
-use wasm_bindgen::JsValue;
 
 /// Where a scene is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,13 +1,14 @@
 //! Keys that are pressed in the frame of a slide. A remote does not know where its speaker has clicked last, so its keys go through the
 //! scene and on to the deck from here too. Whoever tabs through the scene has them for what is in it.
 
-use super::remote::{self, Press};
-use super::{Scene, events_to_host};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::Event;
+
+use super::remote::{self, Press};
+use super::{Scene, events_to_host};
 
 /// Listens to the remote's keys where the scene is on a slide, or hands keys on.
 pub(super) fn take(scene: Scene) {

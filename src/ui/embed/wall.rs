@@ -1,10 +1,11 @@
 //! The wall of a lecture hall: a lesson as large as its window allows, with a QR code of the step. The teacher's window steers it
 //! (`view::lessons::ui::teacher`), or a remote's keys do.
 
+use leptos::prelude::*;
+use netsplit_view::lessons::qr_code::qr_code;
+
 use super::Scene;
 use crate::ui::dialogs::page_address;
-use crate::view::lessons::qr_code::qr_code;
-use leptos::prelude::*;
 
 #[component]
 pub(super) fn OnWall(scene: Scene) -> impl IntoView {

@@ -1,14 +1,15 @@
 //! Interventions where two runs are side by side: each applies to both, so that the runs keep their one difference, unless the
 //! user wants it in one run only. Undo and redo cover both. Owns nothing of a single run.
 
-use super::{Lab, Twin};
-use crate::base::SimTime;
-use crate::lesson::hands::permits;
-use crate::session::Session;
-use crate::sim::Command;
-use crate::ui::side_by_side::name_beside;
-use crate::view::playback::Playback;
 use leptos::prelude::*;
+use netsplit_session::lesson::hands::permits;
+use netsplit_session::session::Session;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::sim::Command;
+use netsplit_view::playback::Playback;
+
+use super::{Lab, Twin};
+use crate::ui::side_by_side::name_beside;
 
 /// Which of two runs took part in an intervention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

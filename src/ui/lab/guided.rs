@@ -1,10 +1,10 @@
 //! What a lesson, an interview or a host page controls in the laboratory: which tools a learner may use, and what the page shows,
 //! highlights and hides.
 
-use crate::lesson;
-use crate::view::lessons::guess::Guess;
-use crate::view::time_cable::Mark;
 use leptos::prelude::*;
+use netsplit_session::lesson;
+use netsplit_view::lessons::guess::Guess;
+use netsplit_view::time_cable::Mark;
 
 /// The controls. Outside of lessons, nothing is restricted.
 #[derive(Clone, Copy)]

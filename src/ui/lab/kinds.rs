@@ -1,11 +1,13 @@
 //! The types of what can be selected, used as a tool, opened and shown in the laboratory.
 
+use std::sync::Arc;
+
+use netsplit_session::lesson::Remedy;
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
+use netsplit_view::pace::{Rate, Skip};
+
 use super::Lab;
 use super::stores::Stores;
-use crate::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
-use crate::lesson::Remedy;
-use crate::view::pace::{Rate, Skip};
-use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Selected {
@@ -51,7 +53,7 @@ pub(crate) enum Dialog {
     /// The address of a new window that the browser refused to open.
     Elsewhere(String),
     /// Homework as it will be saved, and how many of its questions and goals are not done.
-    HandIn(Box<crate::session::homework::Homework>, usize),
+    HandIn(Box<netsplit_session::session::homework::Homework>, usize),
 }
 
 /// The run's position and pace in plain values, as of the last full publish: see `refresh.rs`.

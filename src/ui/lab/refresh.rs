@@ -1,16 +1,18 @@
 //! What the page shows of a run, and how often: messages on every frame, everything else less often. Decides nothing of the run.
 
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_view::caption::{Caption, Rank};
+use netsplit_view::messages_in_flight::{Mover, Traffic};
+use netsplit_view::pace::{Rate, Skip, Speed};
+use netsplit_view::playback::{Playback, happened};
+use netsplit_view::stage::{SeenBy, StageFrame};
+
 use super::{Clock, Lab};
 use crate::ui::animation_loop::Next;
 use crate::ui::prefs::{self, choice};
 use crate::ui::time_slice;
-use crate::view::caption::{Caption, Rank};
-use crate::view::messages_in_flight::{Mover, Traffic};
-use crate::view::pace::{Rate, Skip, Speed};
-use crate::view::playback::{Playback, happened};
-use crate::view::stage::{SeenBy, StageFrame};
-use leptos::prelude::*;
-use std::sync::Arc;
 
 /// The minimum time between two full publishes while the run plays, in milliseconds. Messages move on every frame; nodes, clock
 /// and texts cost several times as much, and eyes cannot tell the difference.

@@ -1,11 +1,13 @@
 //! Two stores on the same servers: each is a run of its own in a laboratory of its own, and both share one clock. Owns how they
 //! are set up, how they are put into one record, and which of them is in front.
 
-use super::{Lab, Twin};
-use crate::lesson::Scenario;
-use crate::session::{RunRecord, ScenarioRef, Session, StoreRun};
-use leptos::prelude::*;
 use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::{RunRecord, ScenarioRef, Session, StoreRun};
+
+use super::{Lab, Twin};
 
 /// The scenario with both stores, as it was when the run was opened.
 #[derive(Clone)]

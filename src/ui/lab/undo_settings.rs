@@ -1,12 +1,13 @@
 //! Undo and redo of changed settings and opened files. Each replaces the run by another one, and undo and redo switch between the two.
 //! Owns the stacks of replaced runs; knows nothing of what a setting is.
 
-use super::Lab;
-use crate::base::Moment;
-use crate::session::{BranchId, ScenarioRef, Session};
-use crate::sim::Command;
-use crate::view::story::ui::tell_again;
 use leptos::prelude::*;
+use netsplit_session::session::{BranchId, ScenarioRef, Session};
+use netsplit_sim::base::Moment;
+use netsplit_sim::sim::Command;
+
+use super::Lab;
+use crate::ui::story::tell_again;
 
 /// A run that was replaced by another. It can be restored while the other has no interventions of its own.
 pub(crate) struct Former {

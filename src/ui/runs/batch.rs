@@ -1,14 +1,16 @@
 //! The state of the bench, and the one loop that advances it: runs are taken from a list, one after another, in time slices
 //! between frames.
 
+use std::rc::Rc;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::Scenario;
+
 use super::super::catalogue::{self, Entry, Shelf};
 use super::super::time_slice::Slice;
 use super::runner::{Outcome, Runner};
-use crate::lesson::Scenario;
-use leptos::prelude::*;
-use leptos::task::spawn_local;
-use std::rc::Rc;
-use std::sync::Arc;
 
 /// The list of scenarios, which has to be fetched.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! The results of a batch: its progress while it runs, a single run in full, or a line for each of several.
 
-use super::batch::{Batch, Done};
 use leptos::prelude::*;
+
+use super::batch::{Batch, Done};
 
 #[component]
 pub(super) fn Results(batch: Batch) -> impl IntoView {

@@ -1,11 +1,13 @@
 //! The form that chooses scenarios and seeds, and starts a batch.
 
+use std::sync::Arc;
+
+use leptos::prelude::*;
+
 use super::super::catalogue::Entry;
 use super::super::url_parameters::Query;
 use super::batch::Batch;
 use super::seeds;
-use leptos::prelude::*;
-use std::sync::Arc;
 
 /// The option for all scenarios.
 const EVERY: &str = "*";

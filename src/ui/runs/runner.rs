@@ -1,8 +1,9 @@
 //! One run, taken to its end in time slices. The only file of the bench that drives a session.
 
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Session;
+
 use super::super::time_slice::Slice;
-use crate::lesson::Scenario;
-use crate::session::Session;
 
 /// Events between two checks of the wall clock: well below a millisecond of work.
 const EVENTS: u64 = 500;

@@ -1,13 +1,14 @@
 //! Opens a second run: the differences on offer, and the dialog that chooses one.
 
-use crate::lesson::{Scenario, System};
-use crate::protocol::Class;
-use crate::protocol::leaderless::{Conflicts, LeaderlessConfig, ReadRepair};
-use crate::protocol::raft::{Break, RaftConfig, ReadPath};
-use crate::session::{Replay, RunRecord, ScenarioRef, Session};
-use crate::ui::lab::{Dialog, Lab, Twin, use_lab};
-use crate::view::settings::keep_in_reach;
 use leptos::prelude::*;
+use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
+use netsplit_protocols::raft::node::{Break, RaftConfig, ReadPath};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
+use netsplit_sim::protocol::Class;
+use netsplit_view::settings::{class_obstacle, comparison_class, keep_in_reach, with_class};
+
+use crate::ui::lab::{Dialog, Lab, Twin, use_lab};
 
 /// A possible difference of a twin: its label, and the change that it makes to the system.
 type Change = (&'static str, fn(&mut System));
@@ -79,7 +80,8 @@ pub(crate) fn ChooseTwin() -> impl IntoView {
         }
     });
     let own = scenario.system.class(scenario.world.nodes);
-    let others = Class::ALL.into_iter().filter(|class| Some(*class) != own && class.obstacle(&scenario).is_none());
+    let others =
+        Class::ALL.into_iter().filter(|class| Some(*class) != own && class_obstacle(*class, &scenario).is_none());
     let classes = others.map(|class| {
         let choose = move |_| {
             open_class(lab, class);
@@ -111,13 +113,13 @@ fn open(lab: Lab, scenario: Scenario, record: RunRecord, (own, difference): (Opt
 pub(crate) fn open_both(lab: Lab) {
     let Some(scenario) = lab.scenario() else { return };
     let own = scenario.system.class(scenario.world.nodes);
-    open_class(lab, own.map_or(Class::ALL[0], |own| own.beside(&scenario)));
+    open_class(lab, own.map_or(Class::ALL[0], |own| comparison_class(own, &scenario)));
 }
 
 /// Opens a twin of a class.
 pub(crate) fn open_class(lab: Lab, class: Class) {
     let (Some(record), Some(scenario)) = (lab.record(), lab.scenario()) else { return };
-    let mut other = class.applied(&scenario, &lab.former_classes.get_value());
+    let mut other = with_class(class, &scenario, &lab.former_classes.get_value());
     keep_in_reach(&mut other, &record.commands);
     open(lab, other, record, (None, None));
 }

@@ -65,9 +65,10 @@ pub(crate) fn opens_with_what_it_owns(source: &Source) -> Vec<(usize, String)> {
     (!is_said).then_some((1, problem)).into_iter().collect()
 }
 
-/// Files below `src` that no `mod` line leads to: nobody compiles them.
+/// Files in `src` and `crates` that no `mod` line leads to: nobody compiles them.
 pub(crate) fn files_that_no_module_names(sources: &[Source]) -> Vec<String> {
-    let is_root = |path: &str| matches!(path, "src/lib.rs" | "src/main.rs" | "src/cli/main.rs");
+    let is_root = |path: &str| ["/lib.rs", "/main.rs", "/build.rs"].iter().any(|name| path.ends_with(name));
+    let is_product = |path: &str| path.starts_with("src/") || path.starts_with("crates/");
     let is_named = |source: &Source| {
         let stem = source.path.trim_end_matches(".rs").trim_end_matches("/mod");
         let (folder, name) = stem.rsplit_once('/').unwrap_or(("", stem));
@@ -80,7 +81,7 @@ pub(crate) fn files_that_no_module_names(sources: &[Source]) -> Vec<String> {
         let line = format!("mod {name};");
         sources.iter().filter(|other| parents.contains(&other.path)).any(|parent| parent.code.contains(&line))
     };
-    let below = sources.iter().filter(|source| source.path.starts_with("src/") && !is_root(&source.path));
+    let below = sources.iter().filter(|source| is_product(&source.path) && !is_root(&source.path));
     below.filter(|source| !is_named(source)).map(|source| source.path.clone()).collect()
 }
 

@@ -20,31 +20,6 @@ impl Source {
     pub(crate) fn code_lines(&self) -> impl Iterator<Item = (usize, &str)> {
         self.code.lines().enumerate().map(|(at, line)| (at + 1, line))
     }
-
-    /// The top folder or file below `src`: the layer; none for what is elsewhere. In a family's folder each part belongs to a layer, and
-    /// what a part of the page draws is in `ui` below its plain values.
-    pub(crate) fn layer(&self) -> Option<&str> {
-        let below = self.path.strip_prefix("src/")?;
-        let mut names = below.split('/').map(|name| name.strip_suffix(".rs").unwrap_or(name));
-        if names.clone().any(|name| name == "ui") {
-            return Some("ui");
-        }
-        let first = names.next()?;
-        let part = names.nth(1).filter(|_| first == "family");
-        Some(part.and_then(layer_of_part).unwrap_or(first))
-    }
-}
-
-/// The layer that a part of a protocol family belongs to.
-pub(crate) fn layer_of_part(part: &str) -> Option<&'static str> {
-    match part {
-        "node" => Some("protocol"),
-        "monitors" => Some("check"),
-        "format" => Some("lesson"),
-        "swarm" => Some("swarm"),
-        "picture" => Some("view"),
-        _ => None,
-    }
 }
 
 enum State {
@@ -142,13 +117,5 @@ mod tests {
     fn lines_stay_lines() {
         let text = "a\n/* b\nc */\n\"d\ne\"\nf\n";
         assert_eq!(blank_out(text).lines().count(), text.lines().count());
-    }
-
-    #[test]
-    fn a_layer_is_a_folder_or_a_file() {
-        let layer = |path: &str| Source::new(path, "").layer().map(str::to_owned);
-        assert_eq!(layer("src/sim/world/timers.rs").as_deref(), Some("sim"));
-        assert_eq!(layer("src/sim.rs").as_deref(), Some("sim"));
-        assert_eq!(layer("tests/tidy.rs"), None);
     }
 }

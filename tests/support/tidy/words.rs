@@ -8,21 +8,10 @@ const UNDONE: [(&str, bool); 6] = [
     (concat!("todo", "!"), false),
     (concat!("unimplemented", "!"), false),
     (concat!("dbg", "!"), false),
-    (concat!("#[", "ignore"), false),
+    // An ignored test must give its reason, which `cargo xtask test` reports.
+    (concat!("#[", "ignore]"), false),
     (concat!("TO", "DO"), true),
     (concat!("FIX", "ME"), true),
-];
-
-/// The layers in which a run happens, where order and time must be the run's own.
-const CORE: [&str; 9] = ["base", "data", "protocol", "sim", "check", "lesson", "session", "swarm", "view"];
-/// What takes order or time from the machine, with what to take instead.
-const AMBIENT: [(&str, &str); 6] = [
-    ("HashMap", "BTreeMap"),
-    ("HashSet", "BTreeSet"),
-    ("RandomState", "BTreeMap"),
-    ("std::time", "base::SimTime"),
-    ("Instant::now", "base::SimTime"),
-    ("thread_rng", "Stream"),
 ];
 
 pub(crate) fn nothing_is_left_undone(source: &Source) -> Vec<(usize, String)> {
@@ -35,18 +24,6 @@ pub(crate) fn nothing_is_left_undone(source: &Source) -> Vec<(usize, String)> {
         }
     }
     broken
-}
-
-pub(crate) fn core_is_deterministic(source: &Source) -> Vec<(usize, String)> {
-    if !source.layer().is_some_and(|layer| CORE.contains(&layer)) {
-        return Vec::new();
-    }
-    let found = source.code_lines().flat_map(|(number, line)| {
-        AMBIENT.iter().filter(move |(word, _)| has_word(line, word)).map(move |entry| (number, entry))
-    });
-    found
-        .map(|(number, (word, instead))| (number, format!("`{word}` differs from run to run: use `{instead}`")))
-        .collect()
 }
 
 /// Whether the word is there, and not as a part of a longer one.
@@ -69,19 +46,9 @@ mod tests {
     fn what_is_undone_is_caught() {
         let caught = |text: &str| found(nothing_is_left_undone, "src/a.rs", text).len();
         assert_eq!(caught(&format!("fn f() {{ {}() }}", UNDONE[0].0)), 1);
-        assert_eq!(caught(&format!("{} = \"slow\"]", UNDONE[3].0)), 1);
+        assert_eq!(caught(UNDONE[3].0), 1);
         assert_eq!(caught(&format!("// {}: later", UNDONE[4].0)), 1);
         assert_eq!(caught(&format!("let text = \"{}()\";", UNDONE[2].0)), 0, "in a text it is only a word");
         assert_eq!(caught(&format!("// MAS{}", UNDONE[4].0)), 0);
-    }
-
-    #[test]
-    fn ambient_order_in_the_core_is_caught() {
-        let caught = |path, text| found(core_is_deterministic, path, text).len();
-        assert_eq!(caught("src/sim/world.rs", "use std::collections::HashMap;\n"), 1);
-        assert_eq!(caught("src/check/history.rs", "let now = std::time::Instant::now();\n"), 2);
-        assert_eq!(caught("src/sim/world.rs", "// no HashMap here\nlet is_instant = 1;\nInstantly::f();\n"), 0);
-        assert_eq!(caught("src/sim/world.rs", "use std::time::{Duration, SystemTime};\n"), 1);
-        assert_eq!(caught("src/ui/time_slice.rs", "use std::time::Instant;\n"), 0);
     }
 }

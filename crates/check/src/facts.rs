@@ -1,0 +1,58 @@
+//! What an observer may know of a cluster at one moment, independent of its protocol.
+
+mod world;
+
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
+use netsplit_sim::protocol::{Key, Observation, Value};
+use netsplit_sim::sim::{NodeStatus, Outcome, Tally};
+
+use super::consistency::Consistency;
+use super::verdict::Verdict;
+
+/// The facts that checkers and claims may use.
+pub trait Facts {
+    fn nodes(&self) -> Vec<NodeId>;
+    /// Whether a node's process is up, paused or down.
+    fn status(&self, node: NodeId) -> Option<NodeStatus>;
+    /// A process's state as an observer sees it; `None` if it is down.
+    fn observation(&self, node: NodeId) -> Option<Observation>;
+    /// The values that a process would return for a key; `None` if it is down.
+    fn values(&self, node: NodeId, key: &Key) -> Option<Vec<Value>>;
+    /// How many hinted writes a process keeps for unreachable replicas; `None` if it is down.
+    fn hints(&self, node: NodeId) -> Option<u64>;
+    /// The outcomes so far of one client's operations, or of all clients'.
+    fn tally(&self, client: Option<ClientId>) -> Tally;
+    /// The outcome of a client's last operation.
+    fn last_outcome(&self, client: ClientId) -> Option<&Outcome>;
+    /// The verdict of a checker on the history so far. Runs a search: do not call it after every event.
+    fn verdict(&self, consistency: Consistency) -> Verdict;
+    /// Whether the history so far satisfies a model; `None` if the checker is undecided. A run searches again only if an operation
+    /// has begun or ended since it was last asked the same.
+    fn satisfies(&self, consistency: Consistency) -> Option<bool> {
+        match self.verdict(consistency) {
+            Verdict::Satisfied(()) => Some(true),
+            Verdict::Violated(_) => Some(false),
+            Verdict::Undecided(_) => None,
+        }
+    }
+    /// The number of stale reads: completed reads of a value that had certainly been overwritten. Walks the trace if an operation has
+    /// begun or ended since it was last asked.
+    fn stale_reads(&self) -> u64;
+    /// How many bytes the nodes have sent each other, in postcard's encoding and without duplicated messages. Walks what is new in the trace.
+    fn bytes_sent(&self) -> u64;
+    /// The result of a client's last successful read.
+    fn last_read(&self, client: ClientId) -> Option<&[Value]>;
+    /// How long a client's last successful operation took. Walks the trace.
+    fn last_took(&self, client: ClientId) -> Option<SimDuration>;
+    /// Whether the link from one endpoint to another is up.
+    fn passes(&self, from: Endpoint, to: Endpoint) -> bool;
+    /// Whether a process holds an update that writes this value, committed or not.
+    fn holds(&self, node: NodeId, key: &Key, value: &Value) -> bool;
+    /// The clients that believe that they hold a lock.
+    fn believers(&self) -> Vec<ClientId> {
+        Vec::new()
+    }
+    /// The outcome of a client's n-th operation, from 1: `None` if it was never invoked, `Some(None)` while it is pending.
+    /// Walks the trace.
+    fn operation(&self, client: ClientId, nth: u32) -> Option<Option<Outcome>>;
+}

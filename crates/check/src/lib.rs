@@ -1,0 +1,53 @@
+//! Checkers: what an observer may know of a run, invariants, and consistency checks of client histories. They look at nodes
+//! between events, never in the middle of a handler.
+
+mod causal;
+mod causal_reverse;
+mod consistency;
+mod convergence;
+mod counter;
+mod facts;
+mod history;
+#[doc(hidden)]
+pub mod invariant;
+mod leaderships;
+mod linearizable;
+#[doc(hidden)]
+pub mod lock_monitors;
+mod locks;
+mod lost_writes;
+mod model;
+mod observed;
+mod registers;
+mod search;
+mod sequential;
+mod sessions;
+mod set_full;
+mod setup;
+mod staleness;
+mod verdict;
+
+pub use causal::{BadPattern, CausalLevel, Causality, causality};
+pub use causal_reverse::causal_reverse;
+pub use consistency::Consistency;
+pub use convergence::convergence;
+pub use counter::{CounterRead, LiveCounters, counter_bounds};
+pub use facts::Facts;
+pub use history::{Dialect, History, HistoryEvent, HistoryKind, HistoryValue, Recorded};
+pub use invariant::{Invariant, InvariantBroken, Monitors};
+pub use leaderships::{Leadership, Leaderships};
+pub use linearizable::{LiveLinearizability, linearizable};
+pub use locks::{fenced, mutex};
+pub use lost_writes::{FinalState, LostWrites, lost_writes};
+pub use model::Model;
+pub use observed::{
+    Access, Answer, Ask, BadEvent, BadLine, Datum, End, EventLine, EventType, LineReader, Observed, ObservedOp,
+    Reading, asked, end_of,
+};
+pub use registers::{Age, LiveRegisters, RegisterLevel, Sight, register};
+pub use sequential::{sequential, sequential_by_search};
+pub use sessions::{Guarantee, session_guarantee};
+pub use set_full::{Fate, Member, SetFull, set_full};
+pub use setup::Setup;
+pub use staleness::{StaleRead, Staleness, staleness};
+pub use verdict::{Undecided, Verdict, Violation};

@@ -1,0 +1,219 @@
+//! One event as written in a file: named fields in any order, in upper or lower case.
+
+use std::fmt;
+
+use serde::de::{Deserialize, Deserializer, Error, IgnoredAny, MapAccess, Visitor};
+use thiserror::Error;
+
+use crate::Datum;
+
+/// One line of a file. Unknown fields are ignored.
+#[derive(Clone, Debug)]
+pub struct EventLine {
+    /// A number or a name. The events of the process `nemesis` are not operations.
+    pub process: Datum,
+    pub kind: EventType,
+    /// The operation's name.
+    pub f: Option<String>,
+    /// The key; `Nil` if there is only one object.
+    pub key: Datum,
+    /// The value that is written or expected, or that was read.
+    pub value: Datum,
+    /// The client, where one client uses several processes.
+    pub client: Datum,
+    /// Whether a read found that the key is absent.
+    pub absent: bool,
+    /// Whether a compare-and-set matched.
+    pub swapped: Option<bool>,
+    /// Why it failed.
+    pub error: Datum,
+    /// In nanoseconds; anything but a whole number is ignored. Also called `timestamp`, `ts`, `time_ns` or `t_ns`.
+    pub time: Datum,
+    /// The event's number in the whole history, if the recorder counted.
+    pub index: Datum,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EventType {
+    /// A client invokes an operation.
+    Invoke,
+    /// It succeeded.
+    Ok,
+    /// It failed. What that means depends on the dialect: see [`super::Reading`].
+    Fail,
+    /// Its outcome is unknown.
+    Info,
+}
+
+/// Why fields do not form an event.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+pub enum BadEvent {
+    /// A required field is missing.
+    #[error("missing field `{0}`")]
+    Missing(&'static str),
+    /// A field occurs twice.
+    #[error("`{0}` stands there twice")]
+    Twice(&'static str),
+    /// The value of a field is invalid.
+    #[error("`{field}` is {value}; it is {needed}")]
+    Value {
+        field: &'static str,
+        value: Datum,
+        /// What the field may be.
+        needed: &'static str,
+    },
+}
+
+/// The fields that events have, and at the end the other names of `time`: an event may have several of these.
+const NAMES: [&str; 15] = [
+    "process",
+    "type",
+    "f",
+    "key",
+    "value",
+    "client",
+    "absent",
+    "swapped",
+    "error",
+    "index",
+    "time",
+    "time_ns",
+    "t_ns",
+    "timestamp",
+    "ts",
+];
+
+/// A field as its index in [`NAMES`]; `None` for an unknown one.
+struct Field(Option<usize>);
+
+/// Strips what Clojure puts before a name: the colon of a keyword, and its namespace.
+fn plain(name: &str) -> &str {
+    let name = name.trim().trim_start_matches(':');
+    name.rsplit_once('/').map_or(name, |(_, name)| if name.is_empty() { "/" } else { name })
+}
+
+impl Field {
+    fn of(name: &str) -> Self {
+        let name = plain(name);
+        Self(NAMES.iter().position(|known| known.eq_ignore_ascii_case(name)))
+    }
+}
+
+/// The fields read so far.
+#[derive(Default)]
+struct Draft([Option<Datum>; NAMES.len()]);
+
+impl Draft {
+    fn set(&mut self, field: usize, value: Datum) -> Result<(), BadEvent> {
+        match self.0[field].replace(value) {
+            None => Ok(()),
+            Some(_) => Err(BadEvent::Twice(NAMES[field])),
+        }
+    }
+
+    fn finish(self) -> Result<EventLine, BadEvent> {
+        let [process, kind, f, key, value, client, absent, swapped, error, index, times @ ..] = self.0;
+        Ok(EventLine {
+            process: process.ok_or(BadEvent::Missing("process"))?,
+            kind: event_type(kind.ok_or(BadEvent::Missing("type"))?)?,
+            f: operation(f),
+            key: key.unwrap_or_default(),
+            value: value.unwrap_or_default(),
+            client: client.unwrap_or_default(),
+            absent: flag("absent", absent)?.unwrap_or(false),
+            swapped: flag("swapped", swapped)?,
+            error: error.unwrap_or_default(),
+            time: times.into_iter().flatten().next().unwrap_or_default(),
+            index: index.unwrap_or_default(),
+        })
+    }
+}
+
+fn event_type(value: Datum) -> Result<EventType, BadEvent> {
+    let word = if let Datum::Text(word) = &value { plain(word) } else { "" };
+    let types =
+        [("invoke", EventType::Invoke), ("ok", EventType::Ok), ("fail", EventType::Fail), ("info", EventType::Info)];
+    let found = types.iter().find(|(name, _)| name.eq_ignore_ascii_case(word));
+    let bad = || BadEvent::Value { field: "type", value: value.clone(), needed: "invoke, ok, fail or info" };
+    found.map(|(_, kind)| *kind).ok_or_else(bad)
+}
+
+/// The operation's name. Anything but a text is no error here: the nemesis needs no operation, and the reader checks the others.
+fn operation(value: Option<Datum>) -> Option<String> {
+    match value {
+        Some(Datum::Text(word)) => Some(plain(&word).to_ascii_lowercase()),
+        _ => None,
+    }
+}
+
+fn flag(field: &'static str, value: Option<Datum>) -> Result<Option<bool>, BadEvent> {
+    match value {
+        None | Some(Datum::Nil) => Ok(None),
+        Some(Datum::Bool(is_so)) => Ok(Some(is_so)),
+        Some(value) => Err(BadEvent::Value { field, value, needed: "true or false" }),
+    }
+}
+
+impl EventLine {
+    /// Builds an event from its fields.
+    ///
+    /// # Errors
+    /// When a field is missing, occurs twice or has the wrong type.
+    pub fn of<'n>(fields: impl IntoIterator<Item = (&'n str, Datum)>) -> Result<Self, BadEvent> {
+        let mut draft = Draft::default();
+        for (name, value) in fields {
+            if let Field(Some(field)) = Field::of(name) {
+                draft.set(field, value)?;
+            }
+        }
+        draft.finish()
+    }
+}
+
+impl<'de> Deserialize<'de> for EventLine {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Fields)
+    }
+}
+
+struct Fields;
+
+impl<'de> Visitor<'de> for Fields {
+    type Value = EventLine;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an event: an object with names and values")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<EventLine, A::Error> {
+        let mut draft = Draft::default();
+        while let Some(Field(field)) = entries.next_key()? {
+            match field {
+                Some(field) => draft.set(field, entries.next_value()?).map_err(A::Error::custom)?,
+                None => drop(entries.next_value::<IgnoredAny>()?),
+            }
+        }
+        draft.finish().map_err(A::Error::custom)
+    }
+}
+
+impl<'de> Deserialize<'de> for Field {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_identifier(Name)
+    }
+}
+
+struct Name;
+
+impl Visitor<'_> for Name {
+    type Value = Field;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the name of a field")
+    }
+
+    fn visit_str<E: Error>(self, name: &str) -> Result<Field, E> {
+        Ok(Field::of(name))
+    }
+}

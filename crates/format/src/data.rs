@@ -1,0 +1,93 @@
+//! `[data]`: what the disks hold before the start, key by key. A range such as `"p000..p999" = 1` gives many keys one value.
+
+use std::collections::BTreeSet;
+
+use netsplit_sim::protocol::{Key, Value};
+
+use super::keys::{Item, Kind};
+use super::kinds::{Literal, Named};
+use super::reader::Reader;
+use super::sketch::{Guide, Sketch};
+
+/// The most keys under `[data]`.
+pub(super) const KEYS_MAX: usize = 10_000;
+/// The longest name of a key, in characters.
+pub(super) const KEY_CHARS: usize = 64;
+
+const NAMED: Named<Literal> = Named { key: "a key", of: Literal, max: KEYS_MAX, key_max: KEY_CHARS };
+
+/// Keys with their values.
+pub(super) struct Data;
+
+impl Kind for Data {
+    type Value = Vec<(Key, Value)>;
+
+    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Self::Value> {
+        let entries = NAMED.read(item, reader)?;
+        let count: u64 = entries.iter().map(|(name, _)| row(name).map_or(1, |row| row.to - row.from + 1)).sum();
+        if count > KEYS_MAX as u64 {
+            reader.problem(item.span(), format!("these are {count} keys; there may be {KEYS_MAX}"));
+            return None;
+        }
+        let mut data = Vec::new();
+        for (name, value) in entries {
+            match row(&name) {
+                Some(row) => data.extend((row.from..=row.to).map(|number| (row.key(number), value.clone()))),
+                None => data.push((Key::from(name.as_str()), value)),
+            }
+        }
+        let names: BTreeSet<&Key> = data.iter().map(|(key, _)| key).collect();
+        if names.len() < data.len() {
+            reader.problem(item.span(), "a key of one row stands here once more");
+            return None;
+        }
+        Some(data)
+    }
+
+    fn sketch(&self, guide: &mut Guide) -> Sketch {
+        NAMED.sketch(guide)
+    }
+}
+
+/// A range of keys that differ only in the number at their end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Row<'a> {
+    stem: &'a str,
+    digits: usize,
+    from: u64,
+    to: u64,
+}
+
+impl Row<'_> {
+    fn key(self, number: u64) -> Key {
+        format!("{}{number:0digits$}", self.stem, digits = self.digits).as_str().into()
+    }
+}
+
+/// Parses a range of keys such as `p00..p99`. Both ends must have the same stem and the same number of digits.
+fn row(name: &str) -> Option<Row<'_>> {
+    let (first, last) = name.split_once("..")?;
+    let stem = first.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let (from, to) = (first.strip_prefix(stem)?, last.strip_prefix(stem)?);
+    // `KEYS_MAX` has five digits: a longer number is a typo.
+    let is_number = |text: &str| (1..=5).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+    if from.len() != to.len() || !is_number(from) || !is_number(to) {
+        return None;
+    }
+    let row = Row { stem, digits: from.len(), from: from.parse().ok()?, to: to.parse().ok()? };
+    (row.from <= row.to).then_some(row)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_row_of_keys_has_one_stem_and_as_many_digits() {
+        let it = row("p08..p11").expect("a row");
+        assert_eq!((it.from, it.to, it.key(9)), (8, 11, "p09".into()));
+        for other in ["p1..q2", "p9..p10", "p2..p1", "..", "a..b", "p1", "1..", "v1.2"] {
+            assert_eq!(row(other), None, "{other} is one key");
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! Primary/backup replication in scenario files. Every setting is a single value, so none needs a format of its own.
+
+use netsplit_protocols::backup::node::BackupConfig;
+
+use crate::system::InFiles;
+
+impl InFiles for BackupConfig {}

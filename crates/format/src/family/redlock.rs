@@ -1,0 +1,3 @@
+//! Redlock in scenario files.
+
+impl crate::system::InFiles for netsplit_protocols::redlock::node::RedlockConfig {}

@@ -1,0 +1,207 @@
+//! The authors' format for databases that people know: TOML, read as strictly as scenarios.
+
+use include_dir::{Dir, include_dir};
+use netsplit_session::lesson::{Fate, Heard, KnownSystem, Published, Remedy, System, UnderCut};
+use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
+
+use super::document::check_id;
+use super::keys::{Item, Kind, Table};
+use super::kinds::{Instant, Length, List, Text, Whole, Words};
+use super::nearest::help;
+use super::reader::Reader;
+use super::sketch::{Guide, Sketch};
+use super::system::SYSTEM;
+use super::{Problems, own_tables, parse_table};
+
+/// Parses a known system. `file` is its name in messages; `stem`, if it is known, is what its id must be.
+///
+/// # Errors
+/// All problems of the file, sorted by position; a syntax error is reported alone.
+pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<KnownSystem, Problems> {
+    parse_table(source, file, "system", stem, &KNOWN, |_, _| Vec::new())
+}
+
+/// The files of the databases that come with the program.
+pub const FILES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../../assets/systems");
+
+/// The settings of a known database, by any of its names.
+#[derive(Clone, Copy)]
+pub(crate) struct KnownSettings;
+
+impl Kind for KnownSettings {
+    type Value = System;
+
+    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<System> {
+        Known.read(item, reader).map(|known| known.system)
+    }
+
+    fn sketch(&self, guide: &mut Guide) -> Sketch {
+        Known.sketch(guide)
+    }
+}
+
+/// A known database, by any of its names.
+#[doc(hidden)]
+pub struct Known;
+
+impl Kind for Known {
+    type Value = KnownSystem;
+
+    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<KnownSystem> {
+        let word = NAME.read(item, reader)?;
+        let all: Vec<KnownSystem> = FILES.files().filter_map(|file| parse(file.contents(), "", None).ok()).collect();
+        if let Some(it) = all.iter().find(|it| it.is_called(&word)) {
+            return Some(it.clone());
+        }
+        let help = help(&word, all.iter().map(|it| it.id.as_str())).unwrap_or_default();
+        reader.problem_with_help(item.span(), format!("there is no database `{}`", Reader::shorten(&word)), help);
+        None
+    }
+
+    fn sketch(&self, guide: &mut Guide) -> Sketch {
+        NAME.sketch(guide)
+    }
+}
+
+/// The tables of `docs/systems.md`: what the format has besides the keys of scenarios.
+#[must_use]
+pub fn tables() -> String {
+    let mut guide = Guide::default();
+    KNOWN.sketch(&mut guide);
+    own_tables(guide, &[])
+}
+
+const NAME: Text = Text { min: 1, max: 60 };
+const SENTENCE: Text = Text { min: 1, max: 300 };
+
+const KNOWN: Table<KnownSystem> = Table {
+    name: "known system",
+    heading: "the system",
+    doc: "The top level of the file.",
+    form: |form| {
+        let id = form.required(
+            "id",
+            NAME,
+            "Its name for `--system`: lower-case words with hyphens. The file is called so too.",
+        );
+        if let Some(id) = &id {
+            check_id(form, id, "toml");
+        }
+        let name = form.required("name", NAME, "Its name for people.");
+        let also = form.optional("also", List { of: NAME, min: 1, max: 12 }, "What else people call it.");
+        let setup = form.required("setup", SENTENCE, "How it is run here, in a sentence.");
+        let doc = "Its place among the buttons below the first story. Others are found by search.";
+        let button = form.optional("button", Whole { min: 1, max: 8 }, doc);
+        let nodes = form.or("nodes", Whole { min: 1, max: NodeId::MAX }, "How many servers it usually has.", 3);
+        if let Some(reader) = form.reader() {
+            reader.names.nodes = nodes;
+        }
+        let system = form.required("system", SYSTEM, "The protocol, with the settings that it has by default.");
+        if let Some((key, problem)) = system.as_ref().and_then(|system| system.problems(nodes).into_iter().next()) {
+            form.problem("system", format!("`{key}` {problem}"));
+        }
+        let published = form.required("published", PUBLISHED, "Its class of PACELC, as others have it.");
+        let cut = form.required("cut", CUT, "What people meet when the cable is cut.");
+        let remedy = form.optional("remedy", REMEDY, "The setting that makes the difference.");
+        let doc = "What the real one has and this one has not, and which of its times are shorter here.";
+        let missing = form.required("missing", List { of: SENTENCE, min: 1, max: 8 }, doc);
+        let sources = form.required("sources", List { of: SENTENCE, min: 1, max: 8 }, "Where the settings are from.");
+        Some(KnownSystem {
+            id: id?,
+            name: name?,
+            also: also.unwrap_or_default(),
+            setup: setup?,
+            button,
+            nodes,
+            system: system?,
+            published: published?,
+            cut: cut?,
+            remedy,
+            missing: missing?,
+            sources: sources?,
+        })
+    },
+};
+
+const PUBLISHED: Table<Published> = Table {
+    name: "published class",
+    heading: "[published]",
+    doc: "A class of PACELC that is not measured.",
+    form: |form| {
+        let class = form.optional("class", CLASS, "The class. A single server has none.");
+        let by = form.required("by", SENTENCE, "Who says so, or what it follows from.");
+        let measured = form.optional("measured", CLASS, "The class that is measured here, if it is another.");
+        let why = form.optional("why", SENTENCE, "Why it is another.");
+        if measured.is_some() != why.is_some() {
+            form.problem("measured", "`measured` and `why` belong together");
+        }
+        Some(Published { class, measured: measured.zip(why), by: by? })
+    },
+};
+
+const CUT: Table<UnderCut> = Table {
+    name: "cut",
+    heading: "[cut]",
+    doc: "What people meet when the cable is cut. Alice is cut off with n1, which leads, and Bob is with more servers. Both set the price.",
+    form: |form| {
+        let at = form.required("at", Instant, "When the cable is cut: by then there is a leader.");
+        let lasts = form.required("lasts", Length::ANY, "How long it stays cut: long enough for Bob to be answered.");
+        let doc = "How long it then takes until all servers have the same.";
+        let settles = form.or("settles", Length::ANY, doc, SimDuration::from_secs(2));
+        let write = form.required("write", FATE, "What comes of Alice's write.");
+        let doc = "Where she is told ok at first and refused later: after how long, with the times of the real one.";
+        let refuses_after = form.optional("refuses_after", NAME, doc);
+        let read = form.required("read", HEARD, "What a read tells her once Bob has written.");
+        let doc = "How long Bob waits until he is answered again, with the times of the real one. If left out, he does not wait.";
+        let others = form.optional("others", NAME, doc);
+        let why = form.required("why", Text { min: 1, max: 160 }, "The reason, in a sentence.");
+        Some(UnderCut {
+            at: at?,
+            lasts: lasts?,
+            settles,
+            write: write?,
+            read: read?,
+            others: others.unwrap_or_default(),
+            why: why?,
+            refuses_after,
+        })
+    },
+};
+
+const REMEDY: Table<Remedy> = Table {
+    name: "remedy",
+    heading: "[remedy]",
+    doc: "The setting that makes the difference under a cut, and the same database with it.",
+    form: |form| {
+        let setting = form.required("setting", NAME, "The setting's name in the real one.");
+        let here = form.required("here", NAME, "Its value here.");
+        let there = form.required("there", NAME, "Its value there.");
+        let system = form.required("system", NAME, "The id of the system with that value.");
+        let saves = form.required("saves", SENTENCE, "What it saves.");
+        let costs = form.required("costs", SENTENCE, "Who now waits, or is refused.");
+        let leaves = form.optional("leaves", SENTENCE, "What it does not save, though people may expect it.");
+        Some(Remedy {
+            setting: setting?,
+            here: here?,
+            there: there?,
+            system: system?,
+            saves: saves?,
+            costs: costs?,
+            leaves,
+        })
+    },
+};
+
+const FATE: Words<Fate> = Words { what: "what comes of a write", words: &Fate::ALL };
+const HEARD: Words<Heard> = Words { what: "what a read tells", words: &Heard::ALL };
+
+const CLASS: Words<Class> = Words {
+    what: "a class of PACELC",
+    words: &[
+        ("PC/EC", Class::new(WhenCut::Refuse, Otherwise::Wait), "Refuses when cut, else waits."),
+        ("PC/EL", Class::new(WhenCut::Refuse, Otherwise::BeFast), "Refuses when cut, else is fast."),
+        ("PA/EC", Class::new(WhenCut::Answer, Otherwise::Wait), "Answers when cut, else waits."),
+        ("PA/EL", Class::new(WhenCut::Answer, Otherwise::BeFast), "Answers when cut, else is fast."),
+    ],
+};

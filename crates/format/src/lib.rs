@@ -1,0 +1,155 @@
+//! The authors' format for scenarios: parses TOML into a [`Scenario`]. Strict: reports unknown keys with their position and the
+//! nearest known name, and all problems at once. The same functions read the keys and describe them, so the JSON Schema and
+//! the documentation always match the parser. Native only: the page reads the compiled form.
+
+mod claim;
+mod client;
+mod cluster;
+mod command;
+#[doc(hidden)]
+pub mod comparison;
+mod data;
+#[doc(hidden)]
+pub mod document;
+mod fact;
+mod family;
+mod faults;
+#[doc(hidden)]
+pub mod gallery;
+mod holder;
+#[doc(hidden)]
+pub mod keys;
+#[doc(hidden)]
+pub mod kinds;
+pub mod known;
+pub mod lesson;
+mod markdown;
+mod nearest;
+#[doc(hidden)]
+pub mod operation;
+mod problem;
+#[doc(hidden)]
+pub mod reader;
+mod schema;
+#[doc(hidden)]
+pub mod sketch;
+mod store;
+mod story;
+#[doc(hidden)]
+pub mod system;
+
+pub use kinds::duration;
+pub use markdown::tables;
+pub use nearest::nearest;
+pub use problem::{Diagnostic, Problems};
+pub use schema::schema;
+
+use std::ops::Range;
+
+use netsplit_session::lesson::{Scenario, ScenarioError};
+use toml::Spanned;
+use toml::de::DeTable;
+
+use self::document::SCENARIO;
+use self::keys::{Kind, Table};
+use self::problem::Problem;
+use self::reader::Reader;
+use self::sketch::Guide;
+
+/// The largest file accepted, in bytes.
+pub const SOURCE_MAX: usize = 256 * 1024;
+
+/// Parses a scenario. `file` is its name in messages; `stem`, if it is known, is what its id must be.
+///
+/// # Errors
+/// All problems of the file, sorted by position; a syntax error is reported alone.
+pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<Scenario, Problems> {
+    parse_table(source, file, "scenario", stem, &SCENARIO, |scenario, document| {
+        let at_place =
+            |error: &ScenarioError| Problem { span: place(document, error), message: error.to_string(), help: None };
+        scenario.problems().iter().map(at_place).collect()
+    })
+}
+
+/// Parses a file that is one table. `rest` checks what the forms do not know, if they found no problem.
+#[doc(hidden)]
+pub fn parse_table<T>(
+    source: &[u8],
+    file: &str,
+    what: &str,
+    stem: Option<&str>,
+    table: &Table<T>,
+    rest: impl Fn(&T, &DeTable<'_>) -> Vec<Problem>,
+) -> Result<T, Problems> {
+    let source = text_of(source, file, what)?;
+    let document = DeTable::parse(source).map_err(|error| Problems::new(file, source, vec![syntax(&error, source)]))?;
+    let mut reader = Reader::new(stem);
+    let value = table.read_table(document.get_ref(), 0..0, &mut reader);
+    let mut problems = reader.problems;
+    if problems.is_empty() {
+        problems = match &value {
+            Some(value) => rest(value, document.get_ref()),
+            None => vec![Problem { span: 0..0, message: format!("this is no {what}"), help: None }],
+        };
+    }
+    match value {
+        Some(value) if problems.is_empty() => Ok(value),
+        _ => Err(Problems::new(file, source, problems)),
+    }
+}
+
+/// The tables of a format that adds to that of scenarios. Those in `alike` have the keys of a table of `docs/scenarios.md`, which
+/// comes second: they are linked there.
+#[doc(hidden)]
+pub fn own_tables(guide: Guide, alike: &[(&str, &str)]) -> String {
+    let mut known = Guide::default();
+    SCENARIO.sketch(&mut known);
+    let known: Vec<&str> = known.into_definitions().iter().map(|definition| definition.name).collect();
+    let is_own = |name: &str| !known.contains(&name) && !alike.iter().any(|(other, _)| *other == name);
+    let mut tables = markdown::parts(guide.into_definitions().iter().filter(|it| is_own(it.name)), &known);
+    for (name, there) in alike {
+        let own = format!("[{name}](#{})", name.replace(' ', "-"));
+        tables = tables.replace(&own, &format!("[{there}](scenarios.md#{there})"));
+    }
+    tables
+}
+
+/// The position of a problem: the setting, or its protocol's table if the file does not name the setting; otherwise the start
+/// of the file.
+fn place(document: &DeTable<'_>, error: &ScenarioError) -> Range<usize> {
+    let ScenarioError::Setting { system, key, .. } = error else { return 0..0 };
+    let stores = document.get("store").and_then(|stores| stores.get_ref().as_array()).into_iter().flatten();
+    let systems = document.get("system").into_iter().chain(stores.filter_map(|store| store.get_ref().get("system")));
+    let table = systems.filter_map(|all| all.get_ref().get(system)).next();
+    let setting = table.and_then(|table| table.get_ref().get(key));
+    setting.or(table).map_or(0..0, Spanned::span)
+}
+
+/// Decodes a file as UTF-8, unless it is too large.
+fn text_of<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Problems> {
+    if source.len() > SOURCE_MAX {
+        let message = format!("the file has {} bytes; a {what} has {SOURCE_MAX} at most", source.len());
+        return Err(Problems::new(file, "", vec![Problem { span: 0..0, message, help: None }]));
+    }
+    str::from_utf8(source).map_err(|error| {
+        let at = error.valid_up_to();
+        let problem = Problem {
+            span: at..at + 1,
+            message: "this is not UTF-8".to_owned(),
+            help: Some("save the file as UTF-8".to_owned()),
+        };
+        Problems::new(file, &String::from_utf8_lossy(source), vec![problem])
+    })
+}
+
+/// Converts a syntax error of the TOML parser.
+fn syntax(error: &toml::de::Error, source: &str) -> Problem {
+    let span = error.span().unwrap_or(0..0);
+    let is_too_deep = error.message().contains("recurs");
+    let message = if is_too_deep { "tables and lists go too deep into each other" } else { error.message() };
+    // Text copied from web pages may contain no-break spaces, which look like ordinary ones.
+    let is_space = |letter: char| letter.is_whitespace() && !letter.is_ascii();
+    let help = source.get(span.start..).filter(|rest| rest.starts_with(is_space));
+    let help = help.map(|_| "here is a no-break space: write a plain one".to_owned());
+    Problem { span, message: message.to_owned(), help }
+}

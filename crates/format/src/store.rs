@@ -1,0 +1,97 @@
+//! `[[store]]`: several stores on the same servers, and which clients, commands and claims belong to each.
+
+use netsplit_session::lesson::{Claim, Store, Stores, System};
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::{Key, Value};
+use netsplit_sim::sim::{ClientConfig, Command};
+
+use super::data::Data;
+use super::keys::{Form, Table};
+use super::kinds::{Each, List, StoreName, Text};
+use super::system::SYSTEM;
+
+/// An entry that belongs to one of several stores.
+pub(super) struct In<T> {
+    /// The store's index.
+    pub(super) store: usize,
+    pub(super) it: T,
+}
+
+/// A store as the file defines it.
+pub(super) struct Named {
+    name: String,
+    system: Option<System>,
+    data: Vec<(Key, Value)>,
+}
+
+const STORE: Table<Named> = Table {
+    name: "store entry",
+    heading: "[[store]]",
+    doc: "One of two stores on the same servers, with the same network, clients and faults.",
+    form: |form| {
+        let name = form.required("name", Text { min: 1, max: Stores::NAME_MAX }, "Its name.");
+        let system = form.required("system", SYSTEM, "Which protocol runs, and its settings.");
+        let data = form.optional("data", Data, "What every disk holds of it before the first start, by key.");
+        if let (Some(reader), Some(name)) = (form.reader(), &name) {
+            reader.names.stores.push((name.clone(), system.clone()));
+        }
+        Some(Named { name: name?, system, data: data.unwrap_or_default() })
+    },
+};
+
+/// Reads which store an entry belongs to. The keys that follow are then checked against the protocol of that store.
+pub(super) fn store_of(form: &mut Form<'_, '_>, doc: &'static str) -> usize {
+    let store = form.optional("store", StoreName, doc).unwrap_or_default();
+    if let Some(reader) = form.reader()
+        && let Some((_, system)) = reader.names.stores.get(store)
+    {
+        reader.names.system.clone_from(system);
+    }
+    store
+}
+
+/// Reads the protocol, or several stores with one protocol each.
+pub(super) fn stores(form: &mut Form<'_, '_>) -> Option<Vec<Named>> {
+    let alone = |system| vec![Named { name: String::new(), system: Some(system), data: Vec::new() }];
+    let list = Each(List { of: STORE, min: 2, max: Stores::MAX });
+    let mut choice = form.choice("a protocol, or stores with one each");
+    choice.case("system", SYSTEM, "Which protocol runs, and its settings.", |system| Some(alone(system)));
+    choice.case("store", list, "Several stores in place of one protocol.", |stores| stores.into_iter().collect());
+    let stores: Vec<Named> = choice.end().flatten()?;
+    let names: Vec<&str> = stores.iter().map(|store| store.name.as_str()).collect();
+    if let Some(at) = (1..names.len()).find(|&at| names[..at].contains(&names[at])) {
+        form.problem_of_entry("store", at, Some("name"), format!("another store is called `{}`", names[at]));
+    }
+    if let Some(reader) = form.reader() {
+        reader.names.system = stores.first().and_then(|store| store.system.clone());
+    }
+    Some(stores)
+}
+
+/// The clients, commands and claims of all stores, in file order.
+pub(super) struct Said {
+    pub(super) clients: Vec<In<ClientConfig>>,
+    pub(super) schedule: Vec<In<(SimTime, Command)>>,
+    pub(super) claims: Vec<In<Claim>>,
+}
+
+impl Said {
+    /// The stores, each with its own part of these.
+    pub(super) fn of_each(&self, stores: Vec<Named>) -> Vec<Store> {
+        stores.into_iter().enumerate().filter_map(|(at, store)| self.of(at, store)).collect()
+    }
+
+    fn of(&self, at: usize, store: Named) -> Option<Store> {
+        let Named { name, system, data } = store;
+        let workload = |client: &In<ClientConfig>| client.it.workload.clone().filter(|_| client.store == at);
+        let is_here = |entry: &&In<(SimTime, Command)>| entry.store == at || !entry.it.1.is_asked();
+        Some(Store {
+            name,
+            system: system?,
+            data,
+            workloads: self.clients.iter().map(workload).collect(),
+            schedule: self.schedule.iter().filter(is_here).map(|entry| entry.it.clone()).collect(),
+            claims: self.claims.iter().filter(|claim| claim.store == at).map(|claim| claim.it.clone()).collect(),
+        })
+    }
+}

@@ -1,0 +1,92 @@
+//! `[story]`: what a run tells people, beside what happens in it.
+
+use netsplit_session::lesson::{Answer, Bet, Next, Opens, Story};
+use netsplit_sim::protocol::Key;
+
+use super::data::KEY_CHARS;
+use super::fact::PREDICATE;
+use super::keys::Table;
+use super::kinds::{Client, Flag, Instant, List, Named, Text};
+use super::store::store_of;
+
+/// A sentence under the stage: more does not fit beside a run.
+const SENTENCE: Text = Text { min: 1, max: 160 };
+const ID: Text = Text { min: 1, max: 60 };
+
+pub(super) const STORY: Table<Story> = Table {
+    name: "story",
+    heading: "[story]",
+    doc: "What the run tells. It changes nothing that happens.",
+    form: |form| {
+        let things = Named { key: "a key", of: Text { min: 1, max: 32 }, max: 32, key_max: KEY_CHARS };
+        let doc = "What keys are to people: with `x = \"price\"` they set the price to 7.";
+        let things = form.optional("things", things, doc).unwrap_or_default();
+        let doc = "What the run is about happens at this time, and the page opens it shortly before. If left out, that is the first \
+                   fault, or else the first wrong or missing answer.";
+        let event = form.optional("event", Instant, doc);
+        let bet = form.optional("bet", BET, "A question that is asked before the run answers it.");
+        let next = form.optional("next", List { of: NEXT, min: 2, max: 2 }, "Two ways on, once it has been told.");
+        let things = things.into_iter().map(|(key, thing)| (Key::from(key.as_str()), thing)).collect();
+        Some(Story { things, event, bet, next: next.unwrap_or_default() })
+    },
+};
+
+const BET: Table<Bet> = Table {
+    name: "bet",
+    heading: "[story.bet]",
+    doc: "A question that is asked before the run answers it.",
+    form: |form| {
+        let at = form.required("at", Instant, "The run waits here for an answer.");
+        let say = form.required("say", SENTENCE, "What is so at that moment, in a sentence.");
+        let ask = form.required("ask", SENTENCE, "The question.");
+        let store =
+            store_of(form, "Which store the answers are about, where there are several; the first if it is left out.");
+        let answers = List { of: ANSWER, min: 2, max: 4 };
+        let answers = form.required("answers", answers, "The answers. The first that holds in the run is right.");
+        let decided = form.required("decided", Instant, "When the run is asked which answer is right.");
+        let doc = "Whether an answer also mends the network. From then on, the clients do nothing new by themselves.";
+        let mends = form.or("mends", Flag, doc, false);
+        let why = form.optional("why", SENTENCE, "The reason for what came of it, whichever answer was right.");
+        if at.zip(decided).is_some_and(|(at, decided)| decided <= at) {
+            form.problem("decided", "the bet is decided before it is made");
+        }
+        Some(Bet {
+            at: at?,
+            say: say?,
+            ask: ask?,
+            answers: answers?,
+            store,
+            decided: decided?,
+            mends,
+            why: why.unwrap_or_default(),
+        })
+    },
+};
+
+const ANSWER: Table<Answer> = Table {
+    name: "answer",
+    heading: "an answer",
+    doc: "An answer to a bet, and when it is right.",
+    form: |form| {
+        let say = form.required("say", Text { min: 1, max: 40 }, "The answer in a word or two.");
+        let client = form.optional("client", Client, "Whose value stands beside it.");
+        let when = form.required("when", PREDICATE, "It is right if this holds when the bet is decided.");
+        let then = form.required("then", SENTENCE, "What has come of the run if it is right, in a sentence.");
+        Some(Answer { say: say?, client, when: when?.into(), then: then? })
+    },
+};
+
+const NEXT: Table<Next> = Table {
+    name: "way on",
+    heading: "a way on",
+    doc: "A scenario, a lesson or a database that goes on from here.",
+    form: |form| {
+        let say = form.required("say", Text { min: 1, max: 60 }, "What it offers, in a few words.");
+        let mut choice = form.choice("where it leads");
+        choice.case("scenario", ID, "The id of a scenario.", Opens::Scenario);
+        choice.case("lesson", ID, "The id of a lesson.", Opens::Lesson);
+        choice.case("system", ID, "The id of a database: its own run, under a cut.", Opens::System);
+        let open = choice.end();
+        Some(Next { say: say?, open: open? })
+    },
+};

@@ -1,0 +1,75 @@
+//! Lessons: each that comes with the program reads, and what it says is so; each rule has a lesson that breaks it, with
+//! what is said of it, word for word; and a walk comes to the same place whichever way it is made.
+//! `UPDATE_GOLDEN=1 cargo test lessons::` writes the expected files anew; whoever commits that has
+//! read them.
+
+use std::fs;
+
+use netsplit_format::lesson::{Library, parse, tables};
+use netsplit_session::lesson::StepWord;
+use netsplit_session::session::proof::prove;
+use netsplit_test_assets::{id_of, load_scenario, read_lesson};
+use netsplit_test_support::{files_in, root, updates_golden};
+
+#[test]
+fn every_kind_of_step_is_documented() {
+    let documented = fs::read_to_string(root().join("docs/lessons.md")).expect("the documentation is there");
+    for (word, _, _) in StepWord::ALL {
+        assert!(documented.contains(&format!("\n| `{word}` | ")), "docs/lessons.md does not say what `{word}` is");
+    }
+}
+
+#[test]
+fn what_is_said_of_every_wrong_lesson_is_as_written() {
+    let mut differing = Vec::new();
+    for path in files_in("crates/format/tests/lessons", "md") {
+        let said = match read_lesson(&path) {
+            Err(problems) => problems,
+            Ok(lesson) => {
+                let proof = prove(&lesson);
+                let line = |finding: &netsplit_session::session::proof::Finding| {
+                    format!("{}: {}\n", finding.step.as_deref().unwrap_or("the scenario"), finding.what)
+                };
+                let refuted: String = proof.refuted.iter().map(line).collect();
+                if refuted.is_empty() { "good\n".to_owned() } else { refuted }
+            }
+        };
+        let beside = path.with_extension("txt");
+        if updates_golden() {
+            fs::write(&beside, &said).expect("an expected message can be written");
+        } else if fs::read_to_string(&beside).unwrap_or_default() != said {
+            differing.push(format!("{}:\n{said}", beside.display()));
+        }
+        assert_eq!(said == "good\n", id_of(&path).starts_with("good"), "{}: {said}", path.display());
+    }
+    assert!(differing.is_empty(), "{}\nUPDATE_GOLDEN=1 rewrites; read what changed.", differing.join("\n"));
+}
+
+#[test]
+fn no_input_makes_the_reader_panic() {
+    let source =
+        fs::read_to_string(root().join("crates/format/tests/lessons/good.md")).expect("the good lesson can be read");
+    let library = Library { scenarios: &[], lessons: &[], load: &load_scenario };
+    let mut refused = 0;
+    for (at, letter) in source.char_indices() {
+        let cut = &source[..at];
+        let without = format!("{cut}{}", &source[at + letter.len_utf8()..]);
+        for text in [cut, without.as_str()] {
+            refused += u32::from(parse(text.as_bytes(), "a.md", None, &library).is_err());
+        }
+    }
+    assert!(refused > 1_000, "only {refused} of the damaged lessons were refused");
+}
+
+#[test]
+fn the_documentation_is_current() {
+    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test lessons:: -->\n";
+    let path = root().join("docs/lessons.md");
+    let text = fs::read_to_string(&path).expect("the documentation can be read");
+    let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
+    let expected = format!("{by_hand}{BEGIN}\n{}", tables());
+    if updates_golden() {
+        fs::write(&path, &expected).expect("the documentation can be written");
+    }
+    assert!(fs::read_to_string(&path).is_ok_and(|text| text == expected), "docs/lessons.md is not current");
+}

@@ -1,0 +1,53 @@
+//! Proves a question: every choice is run, with every follow-up, and the page has something to say of each.
+
+use netsplit_protocols::leaderless::node::settings::CONFLICTS;
+
+use super::{Question, Turn};
+use crate::Proof;
+
+/// Runs everything that a candidate can choose.
+#[must_use]
+pub fn prove(question: &Question) -> Proof {
+    let mut proof = Proof::default();
+    for (at, operation) in question.operations.iter().enumerate() {
+        let own = question.follow_ups.iter().enumerate().filter(|(_, follow_up)| follow_up.operation == at);
+        let follow_ups: Vec<Option<usize>> = std::iter::once(None).chain(own.map(|(at, _)| Some(at))).collect();
+        for follow_up in follow_ups {
+            let ends = question.ends(at, follow_up);
+            let mut said = Vec::new();
+            for (class, rule) in operation.choices() {
+                let turn = Turn { operation: at, class, rule, follow_up };
+                let place = question.place(turn);
+                let play = question.play(turn);
+                proof.runs += 1;
+                for problem in play.scenario.problems() {
+                    proof.refute(place.clone(), problem.to_string());
+                }
+                match ends.iter().position(|end| end.fits(class, &play.counts)) {
+                    Some(end) => said.push(end),
+                    None => proof.refute(place, format!("no `end` fits what happens: {}", play.counts)),
+                }
+            }
+            for end in (0..ends.len()).filter(|end| !said.contains(end)) {
+                let part = follow_up.map_or_else(|| operation.id.clone(), |at| format!("follow-up {}", at + 1));
+                proof.refute(part, format!("no choice comes to `end` {}", end + 1));
+            }
+        }
+    }
+    for (at, claimed) in question.answer.iter().enumerate() {
+        let counts = question.play(claimed.turn).counts;
+        if !counts.fit(&claimed.counts) {
+            proof.refute(format!("answer {}", at + 1), format!("the run shows something else: {counts}"));
+        }
+    }
+    proof
+}
+
+impl Question {
+    /// A run in words: "seat, PA/EL, last_writer_wins, follow-up 2".
+    fn place(&self, turn: Turn) -> String {
+        let rule = turn.rule.map(|rule| format!(", {}", CONFLICTS[rule as usize].key)).unwrap_or_default();
+        let follow_up = turn.follow_up.map(|at| format!(", follow-up {}", at + 1)).unwrap_or_default();
+        format!("{}, {}{rule}{follow_up}", self.operations[turn.operation].id, turn.class)
+    }
+}

@@ -1,0 +1,106 @@
+//! Proves a question: every design is run, with every follow-up, and what the page says of each is so.
+
+use netsplit_session::session::Session;
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
+use netsplit_view::readings::Meter;
+
+use super::{Count, Interview, Played, RunId};
+
+/// What a proof found.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Proof {
+    /// The number of runs.
+    pub runs: usize,
+    pub refuted: Vec<Finding>,
+}
+
+/// Something that is not as the file says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// Which run, or which part of the file.
+    pub place: String,
+    pub what: String,
+}
+
+impl Proof {
+    #[must_use]
+    pub fn is_good(&self) -> bool {
+        self.refuted.is_empty()
+    }
+
+    pub(super) fn refute(&mut self, place: String, what: impl Into<String>) {
+        self.refuted.push(Finding { place, what: what.into() });
+    }
+}
+
+impl Interview {
+    /// Runs everything that a candidate can choose. `each` is shown every run.
+    pub fn prove(&self, mut each: impl FnMut(RunId, &Played)) -> Proof {
+        let mut proof = Proof::default();
+        let mut said = Vec::new();
+        for id in self.runs() {
+            let (task, place) = (&self.tasks[id.task], self.name_of(id));
+            let played = self.play(id);
+            each(id, &played);
+            proof.runs += 1;
+            let counts = played.counts;
+            match task.ending(id.run, &counts) {
+                Some(end) => {
+                    said.push((id.task, end));
+                    for what in self.contradictions(id.task, end, &played) {
+                        proof.refute(place.clone(), format!("`end` {}: {what}", end + 1));
+                    }
+                }
+                None => proof.refute(place, format!("no `end` fits what happens: {counts}")),
+            }
+            let claims = self.answer.iter().enumerate().filter(|(_, it)| it.run == Some(id));
+            for (at, _) in claims.filter(|(_, it)| !counts.fit(&it.counts)) {
+                proof.refute(format!("answer {}", at + 1), format!("the run shows something else: {counts}"));
+            }
+        }
+        for (at, task) in self.tasks.iter().enumerate() {
+            for end in (0..task.ends.len()).filter(|end| !said.contains(&(at, *end))) {
+                proof.refute(task.id.clone(), format!("no choice comes to `end` {}", end + 1));
+            }
+        }
+        proof
+    }
+
+    /// What stands beside a headline and says otherwise. A headline need not name all that went wrong, but it must know of something.
+    fn contradictions(&self, task: usize, end: usize, played: &Played) -> Vec<String> {
+        let (task, counts) = (&self.tasks[task], played.counts);
+        let has_word = |count: &Count| task.words.iter().any(|(it, _)| it == count);
+        let expects = |count: &Count| task.ends[end].counts.iter().any(|(it, bound)| it == count && !bound.holds(0));
+        let happened = || Count::ALL.into_iter().filter(|count| counts.of(*count) > 0);
+        let unworded = happened().filter(|count| !has_word(count));
+        let mut found: Vec<String> = unworded
+            .map(|count| format!("{} = {}, and `words` has none for it", count.word(), counts.of(count)))
+            .collect();
+        let wrong: Vec<Count> = happened().filter(|count| count.is_wrong()).collect();
+        let bad: Vec<Count> = happened().filter(|count| matches!(count, Count::Unclear | Count::Slow)).collect();
+        let worst = if wrong.is_empty() { &bad } else { &wrong };
+        if let Some(count) = worst.first().filter(|_| !worst.iter().any(expects)) {
+            found.push(format!("it would fit a run without `{}` too, and this one has {counts}", count.word()));
+        }
+        let is_free = |count: &&Count| !task.prices.is_empty() && !task.prices.iter().any(|price| price.of == **count);
+        found.extend(
+            worst
+                .iter()
+                .filter(is_free)
+                .map(|count| format!("`prices` has none for `{}`, so it would cost nothing", count.word())),
+        );
+        if wrong.is_empty() && loses_a_write(played) {
+            found.push("the stage shows a confirmed write as lost, and nothing is counted as wrong".to_owned());
+        }
+        found
+    }
+}
+
+fn loses_a_write(played: &Played) -> bool {
+    Session::new(&played.scenario, played.scenario.seed).is_ok_and(|session| {
+        let mut playback = Playback::unwatched(session, Speed::Story { skip_quiet: true });
+        playback.seek(played.shown().1);
+        Meter::default().read(&playback).has_lost()
+    })
+}

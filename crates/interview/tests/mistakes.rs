@@ -1,0 +1,55 @@
+//! What authors get wrong in a question is refused, with its cause.
+
+use std::fs;
+
+use netsplit_interview::file;
+
+use super::root;
+
+/// All that is said against the question on concert seats with one text replaced.
+fn against(from: &str, to: &str) -> String {
+    let source = fs::read_to_string(root().join("assets/interviews/concert-seats.toml")).expect("it can be read");
+    assert!(source.contains(from), "{from}");
+    match file::parse(source.replacen(from, to, 1).as_bytes(), "seats.toml", Some("concert-seats")) {
+        Ok(written) => format!("{:?}", written.to_interview().prove(|_, _| {}).refuted),
+        Err(problems) => problems.to_string(),
+    }
+}
+
+#[test]
+fn a_mistake_in_the_file_is_named_once() {
+    let mistakes = [
+        ("format = 2", "format = 3", "seats.toml:1:"),
+        ("format = 2\n", "", "needs the key `format`"),
+        ("operation = \"take\"", "operation = \"taek\"", "no operation is called `taek`"),
+        ("id = \"map\"", "id = \"take\"", "has the id `take` too"),
+        ("id = \"quorum\"", "id = \"one\"", "two alternatives have the id `one`"),
+        ("keeps = [\"front\"]", "keeps = [\"back\"]", "`take` has no decision `back`"),
+        ("if = [\"direct\"]", "if = [\"drect\"]", "an alternative `drect`"),
+        ("with = [\"strong\", \"cas\", \"direct\"]", "with = [\"strong\"]", "one alternative of each decision"),
+        ("people = \"hot\"", "people = \"cold\"", "there is no figure `cold`"),
+        ("people = \"hot\"", "people = \"fans\"", "a crowd has 1 to 10000 people"),
+        ("is = \"seats / 3600\"", "is = \"chairs / 3600\"", "`chairs` is no whole number"),
+        ("store = \"postgresql\"", "store = \"postgreslq\"", "there is no database `postgreslq`"),
+        ("crowd.at_once = 1", "crowd.at_onec = 1", "unknown key `at_onec`"),
+        ("id = \"same-seat\"", "id = \"lapsed-hold\"", "another card has the id"),
+    ];
+    for (from, to, said) in mistakes {
+        let told = against(from, to);
+        assert_eq!(told.matches(said).count(), 1, "{to}: {told}");
+    }
+}
+
+#[test]
+fn a_question_that_says_something_else_than_its_runs_is_refused() {
+    let mistakes = [
+        ("done = 1\ntwice = 0\n", "done = 2\ntwice = 0\n", "the run shows something else: done = 1"),
+        ("twice = { at_least = 2 }\nheadline", "twice = 77\nheadline", "no choice comes to `end` 3"),
+        ("stuck = 1\nheadline = \"Seat 12 stays", "away = 1\nheadline = \"Seat 12 stays", "a run without `stuck` too"),
+        (", unclear = \"saw no map\"", "", "unclear = 1000, and `words` has none for it"),
+    ];
+    for (from, to, said) in mistakes {
+        let told = against(from, to);
+        assert!(told.contains(said), "{to}: {told}");
+    }
+}

@@ -1,0 +1,268 @@
+//! The settings of primary/backup replication, each described once.
+
+use netsplit_sim::base::{Drift, SimDuration};
+use netsplit_sim::protocol::settings::{Cost, Field, Number, Section, Setting, Settings, Unit, Value, Word};
+use netsplit_sim::protocol::{Class, Otherwise, Role, WhenCut};
+use netsplit_sim::{chosen, field, length, maybe_length, number};
+
+use super::breaks::{Break, RULES};
+use super::config_and_defaults::{BackupConfig, Failover, Reads};
+
+impl Settings for BackupConfig {
+    const NAME: &'static str = "a primary with backups";
+    const ABOUT: &'static str =
+        "One primary takes all writes, and backups follow its log, as with PostgreSQL, MySQL and Redis.";
+    const SECTIONS: &'static [Section<Self>] = &[
+        Section { name: "Copies", settings: &COPIES },
+        Section { name: "Reads", settings: &READS },
+        Section { name: "Failover", settings: &FAILOVER },
+    ];
+    const RULES: &'static [Setting<Self>] = &RULES;
+    const ROLES: &'static [Role] = &[Role::Leader, Role::Candidate, Role::Follower];
+    const HAS_LEVELS: bool = true;
+
+    fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
+        let mut found = Vec::new();
+        let mut must = |holds: bool, key, problem| found.extend((!holds).then_some((key, problem)));
+        must(!self.copy_interval.is_zero(), "copy_interval", "must be longer than 0, or time would stand still");
+        let are_there = self.wait_for_replica_count < nodes.max(1);
+        must(are_there, "wait_for_replica_count", "must be less than the number of nodes: the primary is not a backup");
+        let holders = nodes.saturating_sub(self.arbiters);
+        let hold_data = self.arbiters == 0 || self.wait_for_replica_count < holders && self.least_in_touch < holders;
+        must(hold_data, "arbiters", "hold no data: there are not as many other servers as a write waits for");
+        must(self.arbiters == 0 || self.has_failover(), "arbiters", "have nothing to grant without failover");
+        let is_kept = !self.has_in_sync_set() || self.has_failover();
+        must(is_kept, "in_sync_within", "needs failover: those who grant epochs keep the set");
+        let is_one = !self.has_in_sync_set() || self.semi_sync_timeout.is_none();
+        must(is_one, "semi_sync_timeout", "does not go with `in_sync_within`: a backup that is behind leaves the set");
+        let goes_on = self.keeps_data || !self.has_failover();
+        must(goes_on, "keeps_data", "must be true with failover: an empty server would not become the primary again");
+        let may_write = self.least_in_touch < nodes.max(1);
+        must(may_write, "least_in_touch", "must be less than the number of nodes, or no write is ever taken");
+        let is_patient = self.semi_sync_timeout.is_none_or(|timeout| !timeout.is_zero());
+        must(is_patient, "semi_sync_timeout", "must be longer than 0");
+        if self.has_failover() {
+            let is_there = self.witness.is_none_or(|witness| (1..=nodes).contains(&witness));
+            must(is_there, "witness", "is not a node of this cluster");
+            let is_span = self.failover_timeout.min <= self.failover_timeout.max;
+            must(is_span, "failover_timeout", "the shortest is longer than the longest");
+            must(!self.failover_timeout.min.is_zero(), "failover_timeout", "must be longer than 0");
+            let is_renewed = self.copy_interval.0.saturating_mul(2) <= self.lease_length.0;
+            must(
+                is_renewed,
+                "lease_length",
+                "must be at least twice `copy_interval`, or the lease runs out between two messages",
+            );
+        }
+        found
+    }
+
+    fn has_elections(&self) -> bool {
+        self.has_failover()
+    }
+
+    /// Only the primary takes writes, but another one may take over without the last of them. Only the primary's reads are as if there
+    /// were one copy: of two backups, one may have a write before the other, even if the write waits for both.
+    fn class(&self, nodes: u8) -> Option<Class> {
+        let when_cut = if self.loses_confirmed_when_cut(nodes) { WhenCut::Answer } else { WhenCut::Refuse };
+        let otherwise = if self.reads == Reads::Primary { Otherwise::Wait } else { Otherwise::BeFast };
+        self.break_it.is_empty().then_some(Class::new(when_cut, otherwise))
+    }
+
+    fn cost(rule: &str) -> Cost {
+        match Break::named(rule) {
+            Some(Break::CopyBeforePersisting | Break::AcceptOlderEpochs) => Cost::Apart,
+            _ => Cost::Writes,
+        }
+    }
+}
+
+const COPIES: [Setting<BackupConfig>; 7] = [
+    Setting {
+        key: "copy_interval",
+        name: "Missing copies are sent every",
+        phrase: "The primary sends what backups lack every {}.",
+        sentence: "How often the primary sends its backups what they lack. This is also its heartbeat.",
+        value: Value::Number(Number::TIMER, length!(copy_interval)),
+    },
+    Setting {
+        key: "wait_for_replica_count",
+        name: "A write waits for",
+        phrase: "A write waits for {}.",
+        sentence: "How many backups must have a write on disk before it is confirmed. 0 is asynchronous, all of them \
+                   is synchronous, anything between is semi-synchronous. MySQL: \
+                   `rpl_semi_sync_source_wait_for_replica_count`; PostgreSQL: `ANY k` in `synchronous_standby_names`.",
+        value: Value::Number(Number::count(0, 8, "backups"), number!(wait_for_replica_count)),
+    },
+    Setting {
+        key: "semi_sync_timeout",
+        name: "It gives up waiting after",
+        phrase: "It gives up waiting after {} (empty: never).",
+        sentence: "How long the primary waits for its backups before it confirms writes alone, until enough of them \
+                   have caught up. If left out, it never gives up, like PostgreSQL. MySQL: \
+                   `rpl_semi_sync_source_timeout`.",
+        value: Value::Number(Number::TIMER, maybe_length!(semi_sync_timeout)),
+    },
+    Setting {
+        key: "least_in_touch",
+        name: "It takes writes with",
+        phrase: "The primary takes writes with at least {}.",
+        sentence: "How many backups must have answered lately for the primary to take writes. It does not wait for \
+                   them, so this bounds what a failover loses. Redis: `min-replicas-to-write`.",
+        value: Value::Number(Number::count(0, 8, "backups in touch"), number!(least_in_touch)),
+    },
+    Setting {
+        key: "in_touch_within",
+        name: "In touch means within",
+        phrase: "A backup is in touch if it has answered within {}.",
+        sentence: "How long ago the answer of a backup may be. Redis: `min-replicas-max-lag`.",
+        value: Value::Number(Number::TIMER, length!(in_touch_within)),
+    },
+    Setting {
+        key: "in_sync_within",
+        name: "A backup is in sync within",
+        phrase: "Writes wait for all backups that are at most {} behind (empty: for the number above).",
+        sentence: "How far a backup may be behind until writes no longer wait for it. Then a write waits for all that are \
+                   in sync, only these may take over, and \"A write waits for\" is the least number of them. If left out, a \
+                   write waits for exactly that number. Kafka: `replica.lag.time.max.ms`, and \
+                   `min.insync.replicas` is one more, as it counts the primary.",
+        value: Value::Number(Number::TIMER, maybe_length!(in_sync_within)),
+    },
+    Setting {
+        key: "keeps_data",
+        name: "Data survive a restart",
+        phrase: "Data survive a restart.",
+        sentence: "Whether a server has its data again after a restart. Without, the primary starts empty, and its backups \
+                   copy that. Redis: `appendonly no` and no snapshots.",
+        value: Value::Switch(field!(keeps_data)),
+    },
+];
+
+const READS: [Setting<BackupConfig>; 3] = [
+    Setting {
+        key: "reads",
+        name: "Reads",
+        phrase: "Reads are answered by {}.",
+        sentence: "Who answers reads that do not choose a level themselves.",
+        value: Value::Choice(
+            &[
+                Word {
+                    key: "any_copy",
+                    name: "any copy",
+                    sentence: "Any server answers from its own copy, which may be old.",
+                },
+                Word {
+                    key: "primary",
+                    name: "the primary",
+                    sentence: "Only the primary answers. Backups send the client to it.",
+                },
+                Word {
+                    key: "session_token",
+                    name: "any copy, with a session token",
+                    sentence: "Any copy answers that has everything the client has seen or written. The client carries \
+                               a token that says how much that is.",
+                },
+            ],
+            chosen!(reads: Reads [AnyCopy, Primary, SessionToken]),
+        ),
+    },
+    Setting {
+        key: "session_wait",
+        name: "A copy that is behind waits",
+        phrase: "A copy that is behind a session's token waits {}.",
+        sentence: "How long a copy that lacks something the session token asks for waits for it before it sends the \
+                   client to the primary.",
+        value: Value::Number(WAIT, length!(session_wait)),
+    },
+    Setting {
+        key: "shows_unconfirmed",
+        name: "Unconfirmed writes are seen",
+        phrase: "Readers see writes that are not confirmed yet.",
+        sentence: "Whether readers at the primary see a write before enough backups have it. A failover may take it back. \
+                   MongoDB: read concern `local`.",
+        value: Value::Switch(field!(shows_unconfirmed)),
+    },
+];
+
+/// A wait that may be none.
+const WAIT: Number = Number { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(3_600).0 };
+
+const FAILOVER: [Setting<BackupConfig>; 8] = [
+    Setting {
+        key: "failover",
+        name: "Failover",
+        phrase: "Failover is {}.",
+        sentence: "When a backup takes the primary's place.",
+        value: Value::Choice(
+            &[
+                Word { key: "off", name: "off", sentence: "Never: n1 stays the primary." },
+                Word { key: "manual", name: "by hand", sentence: "When an operator asks for it." },
+                Word {
+                    key: "automatic",
+                    name: "by time",
+                    sentence: "When it has not heard from a primary for the failover timeout, or when an operator asks \
+                               for it.",
+                },
+            ],
+            chosen!(failover: Failover [Off, Manual, Automatic]),
+        ),
+    },
+    Setting {
+        key: "failover_timeout",
+        name: "A backup takes over after",
+        phrase: "A backup stands after {} to {} without a primary.",
+        sentence: "How long a backup must hear nothing from a primary before it asks for the next epoch. Drawn at \
+                   random each time.",
+        value: Value::Span(Number::TIMER, field!(failover_timeout)),
+    },
+    Setting {
+        key: "witness",
+        name: "Witness, by number",
+        phrase: "Server number {} alone grants epochs (empty: a majority does).",
+        sentence: "The one server that grants epochs, for example 3 for n3. It holds a copy like the others. If left \
+                   out, a majority of the servers grants them.",
+        value: Value::Number(
+            Number::count(1, 9, ""),
+            Field { get: |it| it.witness.map(u64::from), set: |it, node| it.witness = node.map(|node| node as u8) },
+        ),
+    },
+    Setting {
+        key: "lease_length",
+        name: "Lease",
+        phrase: "A primary's lease lasts {}.",
+        sentence: "How long a primary may confirm writes after sending a message that those who grant epochs \
+                   acknowledged. Until then they grant no new epoch.",
+        value: Value::Number(Number::TIMER, length!(lease_length)),
+    },
+    Setting {
+        key: "drift_bound",
+        name: "Clock drift, at most",
+        phrase: "It counts on clocks that drift by at most {}.",
+        sentence: "How fast or slow a clock may run for a lease to be safe.",
+        value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
+    },
+    Setting {
+        key: "fencing",
+        name: "An old primary stops",
+        phrase: "A primary stops when its lease ends (fencing).",
+        sentence: "Whether a primary needs a lease to confirm writes and to answer reads that must be the latest. Without, as \
+                   with Redis and its Sentinels, an old primary goes on until it hears of the new one.",
+        value: Value::Switch(field!(fencing)),
+    },
+    Setting {
+        key: "arbiters",
+        name: "Servers that only vote",
+        phrase: "The last {} only vote.",
+        sentence: "How many servers, the last ones, grant epochs and hold no data: a Sentinel, MongoDB's arbiter, or the \
+                   store in which Patroni keeps its lock.",
+        value: Value::Number(Number::count(0, 8, "servers"), number!(arbiters)),
+    },
+    Setting {
+        key: "promotes_any_log",
+        name: "A backup that is behind may take over",
+        phrase: "A backup that is behind may take over.",
+        sentence: "Whether a backup that lacks confirmed writes may take over. They are lost then, and the cluster goes on. \
+                   Kafka: `unclean.leader.election.enable`.",
+        value: Value::Switch(field!(promotes_any_log)),
+    },
+];

@@ -1,0 +1,177 @@
+//! The settings of leader groups with clocks, each described once.
+
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::settings::{Cost, Number, Section, Setting, Settings, Unit, Value, Word};
+use netsplit_sim::protocol::{Class, Otherwise, Role, WhenCut};
+use netsplit_sim::{chosen, field, length, maybe_length, number};
+
+use super::breaks::RULES;
+use super::config_and_defaults::{ClockedConfig, Clocks, MOST_GROUPS, Reads};
+
+impl Settings for ClockedConfig {
+    const NAME: &'static str = "leader groups with clocks";
+    const ABOUT: &'static str = "Each key belongs to a group with a leader, and stamps from clocks with a known error put all \
+                                 writes into one order, as with Spanner and CockroachDB.";
+    const SECTIONS: &'static [Section<Self>] = &[
+        Section { name: "Clocks", settings: &CLOCKS },
+        Section { name: "Reads", settings: &READS },
+        Section { name: "Groups", settings: &GROUPS },
+    ];
+    const RULES: &'static [Setting<Self>] = &RULES;
+    const ROLES: &'static [Role] = &[Role::Leader, Role::Candidate, Role::Follower];
+    const HAS_LEVELS: bool = true;
+
+    fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
+        let mut found = self.raft().problems(nodes);
+        let mut must = |holds: bool, key, problem| found.extend((!holds).then_some((key, problem)));
+        must((1..=MOST_GROUPS).contains(&self.groups), "groups", "must be 1, 2 or 3");
+        must(self.bound.0 <= BOUND.max, "bound", "must be a minute at most");
+        must(u64::from(self.drift_bound_ppm) <= DRIFT.max, "drift_bound", "must be 10 % at most");
+        let is_length = |length: SimDuration| (1..=Number::TIMER.max).contains(&length.0);
+        let lengths = [
+            ("sync_interval", self.sync_interval),
+            ("compare_interval", self.compare_interval),
+            ("read_age", Some(self.read_age)),
+            ("lease_length", Some(self.lease_length)),
+        ];
+        for (key, length) in lengths {
+            must(length.is_none_or(is_length), key, "must be longer than 0, and an hour at most");
+        }
+        let is_renewed = self.heartbeat_interval.0.saturating_mul(2) < self.lease_length.0;
+        must(
+            is_renewed,
+            "lease_length",
+            "must be more than twice `heartbeat_interval`, or it runs out before it is renewed",
+        );
+        found
+    }
+
+    fn class(&self, _: u8) -> Option<Class> {
+        let otherwise = if self.reads == Reads::Now { Otherwise::Wait } else { Otherwise::BeFast };
+        self.break_it.is_empty().then_some(Class::new(WhenCut::Refuse, otherwise))
+    }
+
+    /// No stamp decides what a group stores: it only decides what a read sees.
+    fn cost(_: &str) -> Cost {
+        Cost::Reads
+    }
+}
+
+const BOUND: Number = Number { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(60).0 };
+const DRIFT: Number = Number::share(100_000);
+
+const CLOCKS: [Setting<ClockedConfig>; 5] = [
+    Setting {
+        key: "clocks",
+        name: "Clocks",
+        phrase: "Clocks are {}.",
+        sentence: "Who pays for the error of the clocks.",
+        value: Value::Choice(
+            &[
+                Word {
+                    key: "intervals",
+                    name: "intervals: writes wait",
+                    sentence: "A server knows the time as an interval. A write gets its end as a stamp, and is confirmed \
+                               when the whole interval has passed that, as in Spanner.",
+                },
+                Word {
+                    key: "hybrid",
+                    name: "hybrid: reads start again",
+                    sentence: "A server's clock follows the latest stamp that it has heard. A read that meets a value up \
+                               to the bound after its own stamp starts again, as in CockroachDB.",
+                },
+            ],
+            chosen!(clocks: Clocks [Intervals, Hybrid]),
+        ),
+    },
+    Setting {
+        key: "bound",
+        name: "Clocks are off by at most",
+        phrase: "Servers assume that they are off by at most {}.",
+        sentence: "What servers assume, true or not. With intervals: how far a wall clock is from true time. With hybrid \
+                   clocks: how far two are from each other. CockroachDB: `--max-offset`.",
+        value: Value::Number(BOUND, length!(bound)),
+    },
+    Setting {
+        key: "sync_interval",
+        name: "The time master is asked every",
+        phrase: "A time master is asked every {} (empty: never).",
+        sentence: "With intervals: how often a server asks the last server for the time. Its interval is then that of the \
+                   master, plus the round trip, plus the drift since. If left out, it is the bound around its own wall clock.",
+        value: Value::Number(Number::TIMER, maybe_length!(sync_interval)),
+    },
+    Setting {
+        key: "drift_bound",
+        name: "Clock drift, at most",
+        phrase: "In between, an interval grows by {} on each side.",
+        sentence: "How fast an interval grows on each side between two answers of the time master.",
+        value: Value::Number(DRIFT, number!(drift_bound_ppm)),
+    },
+    Setting {
+        key: "compare_interval",
+        name: "Clocks are compared every",
+        phrase: "Hybrid clocks are compared every {} (empty: never).",
+        sentence: "With hybrid clocks: how often a server asks the others for the time. It stops itself if half of all servers \
+                   are more than 80 % of the bound away. If left out, it never does.",
+        value: Value::Number(Number::TIMER, maybe_length!(compare_interval)),
+    },
+];
+
+const READS: [Setting<ClockedConfig>; 2] = [
+    Setting {
+        key: "reads",
+        name: "Reads",
+        phrase: "A read is about {}.",
+        sentence: "Which moment a read is about, unless it chooses a level itself.",
+        value: Value::Choice(
+            &[
+                Word { key: "now", name: "now", sentence: "The present. The leader of the key's group answers." },
+                Word {
+                    key: "past",
+                    name: "a moment in the past",
+                    sentence: "Any copy answers that has all writes up to that moment; others ask the leader.",
+                },
+            ],
+            chosen!(reads: Reads [Now, Past]),
+        ),
+    },
+    Setting {
+        key: "read_age",
+        name: "The past is",
+        phrase: "The past is {} ago.",
+        sentence: "How far back a read of the past looks.",
+        value: Value::Number(Number::TIMER, length!(read_age)),
+    },
+];
+
+const GROUPS: [Setting<ClockedConfig>; 4] = [
+    Setting {
+        key: "groups",
+        name: "Keys are spread over",
+        phrase: "Keys are spread over {}.",
+        sentence: "Each group has a log and a leader of its own: at first n1, n2 and n3. The keys x, y and z go to the \
+                   groups in turn.",
+        value: Value::Number(Number::count(1, MOST_GROUPS as u64, "groups"), number!(groups)),
+    },
+    Setting {
+        key: "lease_length",
+        name: "Lease",
+        phrase: "A leader's lease lasts {}.",
+        sentence: "How far ahead a leader reserves stamps for itself. The next leader waits until they have passed.",
+        value: Value::Number(Number::TIMER, length!(lease_length)),
+    },
+    Setting {
+        key: "election_timeout",
+        name: "Election timeout",
+        phrase: "An election starts after {} to {} without a leader.",
+        sentence: "How long a member of a group hears no leader before it stands. Drawn at random each time.",
+        value: Value::Span(Number::TIMER, field!(election_timeout)),
+    },
+    Setting {
+        key: "heartbeat_interval",
+        name: "Heartbeat",
+        phrase: "A leader sends a heartbeat every {}.",
+        sentence: "How often a leader tells its group that it lives, and up to which stamp the log is complete.",
+        value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
+    },
+];

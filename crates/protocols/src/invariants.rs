@@ -1,0 +1,69 @@
+//! The monitors of all protocol families behind one type, so that a caller can check a run without knowing its protocol.
+
+use netsplit_check::{Invariant, InvariantBroken, Monitors};
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::World;
+
+use crate::families;
+use crate::leaderless::node::Leaderless;
+use crate::raft::node::Raft;
+
+/// A protocol family with monitors for its invariants.
+pub trait Watched: Protocol {
+    type Monitors: Monitors<Self>;
+
+    /// Selects the family's monitors.
+    fn monitors(all: &mut Invariants) -> &mut Self::Monitors;
+}
+
+macro_rules! monitors {
+    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        /// Monitors the invariants of one run of any protocol. It must see every state in order, from the first.
+        #[derive(Clone, Debug, Default)]
+        pub struct Invariants {
+            $($module: <crate::$module::node::$Family as Watched>::Monitors,)+
+        }
+
+        impl Invariants {
+            /// The violations in the order in which they were seen. A run has one protocol; the other monitors see nothing.
+            #[must_use]
+            pub fn broken(&self) -> &[InvariantBroken] {
+                let all = [$(self.$module.broken(),)+];
+                all.into_iter().find(|broken| !broken.is_empty()).unwrap_or_default()
+            }
+
+            /// Whether an invariant has been violated so far.
+            #[must_use]
+            pub fn is_broken(&self, invariant: Invariant) -> bool {
+                $(self.$module.is_broken(invariant))||+
+            }
+        }
+
+        $(impl Watched for crate::$module::node::$Family {
+            type Monitors = crate::$module::monitors::Monitors;
+
+            fn monitors(all: &mut Invariants) -> &mut Self::Monitors {
+                &mut all.$module
+            }
+        })+
+    };
+}
+
+families!(monitors);
+
+impl Invariants {
+    /// Checks a cluster after an event.
+    pub fn see<P: Watched>(&mut self, world: &World<P>) {
+        P::monitors(self).see(world);
+    }
+
+    /// Checks a Raft cluster after an event.
+    pub fn see_raft(&mut self, world: &World<Raft>) {
+        self.see(world);
+    }
+
+    /// Checks leaderless replicas after an event.
+    pub fn see_leaderless(&mut self, world: &World<Leaderless>) {
+        self.see(world);
+    }
+}

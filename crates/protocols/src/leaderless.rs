@@ -1,0 +1,4 @@
+//! Leaderless replication.
+
+pub mod monitors;
+pub mod node;

@@ -1,0 +1,165 @@
+//! Anti-entropy (the paper, section 4.7): periodically a replica compares its Merkle tree with another's, level by level, and
+//! both send the versions that the other lacks in the leaves that differ. Exchanges are stateless: what is lost or skipped is
+//! found by the next one. One byte budget limits all exchanges of a node together.
+
+use netsplit_sim::base::{Monotonic, NodeId, PPM, SimDuration, TimeSpan};
+use netsplit_sim::data::{Branch, Wire};
+use netsplit_sim::protocol::{Effects, Key};
+
+use super::breaks::Break;
+use super::replica::{Arrival, Then};
+use super::version::Versions;
+use super::{ANTI_ENTROPY_TIMER, AntiEntropy, Leaderless, LeaderlessMessage, LeaderlessNote, Way};
+
+/// The byte budget for comparisons, as a token bucket that holds one interval's worth.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Allowance {
+    /// Bytes, times a million, so that microseconds refill it in whole numbers.
+    spent: u128,
+    at: Monotonic,
+}
+
+impl Allowance {
+    fn spent_at(self, now: Monotonic, comparing: &AntiEntropy) -> u128 {
+        self.spent.saturating_sub(u128::from(comparing.bytes_per_second) * u128::from(now.since(self.at).0))
+    }
+}
+
+impl Leaderless {
+    pub(super) fn start_anti_entropy(&self, out: &mut Effects<Self>) {
+        if let Some(comparing) = &self.config.anti_entropy {
+            // Randomise the first comparison, so that replicas do not stay in step.
+            out.set_timer(ANTI_ENTROPY_TIMER, TimeSpan { min: SimDuration(1), max: comparing.interval });
+        }
+    }
+
+    pub(super) fn on_anti_entropy_due(&mut self, out: &mut Effects<Self>) {
+        let Some(comparing) = &self.config.anti_entropy else { return };
+        out.set_timer_exactly(ANTI_ENTROPY_TIMER, comparing.interval);
+        let others: Vec<NodeId> = self.alive().without(self.id).iter().collect();
+        if others.is_empty() {
+            return;
+        }
+        let with = others[usize::from(self.compare_next) % others.len()];
+        self.compare_next = self.compare_next.wrapping_add(1);
+        self.store.settle(with);
+        if let Some(tree) = self.store.tree(with) {
+            out.send(with, LeaderlessMessage::Compare { hashes: vec![(Branch::ROOT, tree.root())] });
+        }
+    }
+
+    /// Handles a comparison: answers which of these branches differ here.
+    pub(super) fn on_compare(&mut self, from: NodeId, hashes: &[(Branch, u64)], out: &mut Effects<Self>) {
+        self.store.settle(from);
+        if let Some(tree) = self.store.tree(from) {
+            out.send(from, LeaderlessMessage::Differ { branches: tree.differing(hashes) });
+        }
+    }
+
+    /// Handles the answer: compares the children of branches that differ, and sends the versions in leaves that differ.
+    pub(super) fn on_differ(&mut self, from: NodeId, branches: &[Branch], out: &mut Effects<Self>) {
+        self.store.settle(from);
+        let Some(tree) = self.store.tree(from) else { return };
+        let (below, leaves) = tree.descend(branches);
+        if !below.is_empty() {
+            out.send(from, LeaderlessMessage::Compare { hashes: below });
+        }
+        if !leaves.is_empty() {
+            let differing = leaves.len() as u32;
+            let (leaves, cells) = self.fill(from, &leaves, |_| true);
+            let sent = cells.iter().map(|(key, _)| key.clone()).collect();
+            out.note(LeaderlessNote::TreesDiffer { with: from, leaves: differing, sent });
+            if !leaves.is_empty() {
+                out.send_after(
+                    self.must_be_durable(),
+                    from,
+                    LeaderlessMessage::Sync { leaves, cells, is_answer: false },
+                );
+            }
+        }
+    }
+
+    /// The versions in these leaves that pass the filter, as far as the budget goes. Leaves are sent whole, and the first one
+    /// even if it exceeds the budget. Once the budget is used up nothing is sent; the next exchange finds the difference again.
+    fn fill(
+        &mut self,
+        with: NodeId,
+        leaves: &[u32],
+        is_wanted: impl Fn(&(Key, Versions)) -> bool,
+    ) -> (Vec<u32>, Vec<(Key, Versions)>) {
+        let (mut sent, mut cells) = (Vec::new(), Vec::new());
+        let Some(comparing) = &self.config.anti_entropy else { return (sent, cells) };
+        let now = self.now.monotonic;
+        let limit = u128::from(comparing.bytes_per_second) * u128::from(comparing.interval.0);
+        let mut spent = self.allowance.spent_at(now, comparing);
+        for leaf in leaves {
+            let mut held = self.in_leaf(with, *leaf);
+            held.retain(&is_wanted);
+            let after = spent + held.iter().map(|cell| u128::from(cell.wire_size())).sum::<u128>() * u128::from(PPM);
+            if after > limit && (!sent.is_empty() || spent >= limit) {
+                break;
+            }
+            spent = after;
+            sent.push(*leaf);
+            cells.extend(held);
+        }
+        self.allowance = Allowance { spent, at: now };
+        (sent, cells)
+    }
+
+    /// What this node holds of another's keys, for a node whose disk was erased: those after `after`, as far as the byte budget
+    /// goes. Also returns whether that is the end. If anti-entropy is off, the default budget applies.
+    pub(super) fn part_for(&mut self, other: NodeId, after: Option<&Key>) -> (Vec<(Key, Versions)>, bool) {
+        let comparing = self.config.anti_entropy.clone().unwrap_or_default();
+        let now = self.now.monotonic;
+        let limit = u128::from(comparing.bytes_per_second) * u128::from(comparing.interval.0);
+        let mut spent = self.allowance.spent_at(now, &comparing);
+        let (mut cells, mut is_last) = (Vec::new(), true);
+        let is_wanted = |key: &Key| after.is_none_or(|after| key > after) && self.home(key).contains(&other);
+        for (key, versions) in self.store.iter().filter(|(key, _)| is_wanted(key)) {
+            if spent >= limit {
+                is_last = false;
+                break;
+            }
+            let cell = (key.clone(), versions.clone());
+            spent += u128::from(cell.wire_size()) * u128::from(PPM);
+            cells.push(cell);
+        }
+        self.allowance = Allowance { spent, at: now };
+        (cells, is_last)
+    }
+
+    fn in_leaf(&self, with: NodeId, leaf: u32) -> Vec<(Key, Versions)> {
+        let Some(tree) = self.store.tree(with) else { return Vec::new() };
+        let shared = self.store.shared_with(with).filter(|(key, _)| tree.leaf_of(key.as_bytes()) == leaf);
+        shared.map(|(key, versions)| (key.clone(), versions.clone())).collect()
+    }
+
+    /// Handles the versions in some leaves. Unless they are an answer, sends back what the other lacks.
+    pub(super) fn on_sync(
+        &mut self,
+        from: NodeId,
+        leaves: &[u32],
+        cells: Vec<(Key, Versions)>,
+        is_answer: bool,
+        out: &mut Effects<Self>,
+    ) {
+        for (key, versions) in &cells {
+            if self.is_home(key) {
+                let (key, versions) = (key.clone(), versions.clone());
+                self.receive(Arrival { from, key, versions, way: Way::AntiEntropy, then: Then::Nothing }, out);
+            }
+        }
+        if is_answer {
+            return;
+        }
+        let (has_tombstones, now) = (!self.config.breaks(Break::TreeWithoutTombstones), self.now.wall);
+        let is_lacking =
+            |cell: &(Key, Versions)| !cells.contains(cell) && (has_tombstones || cell.1.deleted_for(now).is_none());
+        let (leaves, ours) = self.fill(from, leaves, is_lacking);
+        if !ours.is_empty() {
+            let answer = LeaderlessMessage::Sync { leaves, cells: ours, is_answer: true };
+            out.send_after(self.must_be_durable(), from, answer);
+        }
+    }
+}

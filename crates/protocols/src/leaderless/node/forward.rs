@@ -1,0 +1,33 @@
+//! Forwarding: a request for a key that this node does not replicate goes to one of the key's replicas, and the reply comes back
+//! the same way.
+
+use netsplit_sim::base::{NodeId, NodeSet, RequestId};
+use netsplit_sim::protocol::{Context, Effects, Reply, Request};
+
+use super::coordinate::{Coordination, Phase};
+use super::{FORWARD_WAIT, Leaderless, LeaderlessMessage};
+
+impl Leaderless {
+    pub(super) fn forward(&mut self, home: NodeId, request: Box<Request>, out: &mut Effects<Self>) {
+        let wait = self.begin_wait(FORWARD_WAIT, request.id, (NodeSet::EMPTY.with(home), 1), out);
+        let is_read = request.operation.update.is_read();
+        let phase = Phase::Forwarded { to: home, is_read, request: request.clone() };
+        let key = request.operation.key.clone();
+        let (id, context) = (request.id, Context::default());
+        let coordination = Coordination { request: id, key, asker: None, is_answered: false, phase, context, wait };
+        out.send(home, LeaderlessMessage::Forward(request));
+        self.watch(coordination, out);
+    }
+
+    /// Handles a request that another node has forwarded.
+    pub(super) fn on_forward(&mut self, from: NodeId, request: Box<Request>, out: &mut Effects<Self>) {
+        self.see_to(request, Some(from), out);
+    }
+
+    pub(super) fn on_forwarded(&mut self, request: RequestId, reply: Reply, out: &mut Effects<Self>) {
+        if let Some(coordination) = self.open.remove(&request) {
+            out.settle(coordination.wait);
+            self.tell(request, coordination.asker, reply, out);
+        }
+    }
+}

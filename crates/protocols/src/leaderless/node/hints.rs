@@ -1,0 +1,230 @@
+//! Hinted handoff (the paper, section 4.6): another node keeps a hint for a replica that missed a write, sends it the versions
+//! when it seems alive again, and drops the hint when the replica has them on disk or the hint has expired. A hint holds only
+//! the replica and the key; the versions sent are those that the keeper holds by then.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::{NodeId, NodeSet, Wall};
+use netsplit_sim::protocol::{Effects, Key};
+use serde::{Deserialize, Serialize};
+
+use super::breaks::Break;
+use super::placement::Targets;
+use super::replica::{Arrival, Then};
+use super::version::Versions;
+use super::{HANDOFF_TIMER, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote, Way};
+
+/// How many hints are offered to one replica at a time.
+const BATCH: usize = 16;
+
+/// The state of a hint, which is kept under its replica and key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Hint {
+    /// When it was written, by the keeper's wall clock.
+    pub since: Wall,
+    /// Incremented when the key changes, so that an acknowledgement of older versions does not end the hint.
+    pub generation: u64,
+    /// Whether a note tells of it. An edit of a text leaves a hint for each other replica, usually just until that has
+    /// acknowledged it; such hints are not noted.
+    pub is_told: bool,
+}
+
+/// All hints of a node.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Hints {
+    kept: BTreeMap<(NodeId, Key), Hint>,
+    is_timed: bool,
+}
+
+impl Hints {
+    pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Key, Hint)> {
+        self.kept.iter().map(|((home, key), hint)| (*home, key, *hint))
+    }
+
+    pub(super) fn recover(&mut self, kept: BTreeMap<(NodeId, Key), Hint>) {
+        self.kept = kept;
+    }
+
+    pub(super) fn is_about(&self, key: &Key) -> bool {
+        self.kept.keys().any(|(_, other)| other == key)
+    }
+}
+
+impl Leaderless {
+    /// Writes a hint for a replica that missed a write.
+    pub(super) fn keep_hint(&mut self, home: NodeId, key: &Key, is_told: bool, out: &mut Effects<Self>) {
+        // A tombstone past its grace period was not stored, so there is nothing to hand over.
+        if !self.config.hinted_handoff || home == self.id || self.store.get(key).is_none() {
+            return;
+        }
+        let name = (home, key.clone());
+        let known = self.hints.kept.get(&name).copied();
+        let hint = match known {
+            Some(hint) => Hint { generation: hint.generation + 1, is_told: hint.is_told || is_told, ..hint },
+            None => Hint { since: self.now.wall, generation: 1, is_told },
+        };
+        self.hints.kept.insert(name, hint);
+        if hint.is_told && !known.is_some_and(|known| known.is_told) {
+            out.note(LeaderlessNote::HintKept { home, key: key.clone() });
+        }
+        self.persist_hint(home, key, Some(hint), out);
+        self.start_handoff(out);
+    }
+
+    fn persist_hint(&mut self, home: NodeId, key: &Key, hint: Option<Hint>, out: &mut Effects<Self>) {
+        if !self.config.breaks(Break::HintDroppedOnRestart) {
+            self.persist(LeaderlessChange::Hint { home, key: key.clone(), hint }, out);
+        }
+    }
+
+    /// Writes the hints of a coordinator that has applied a write itself: for the replica that it stands in for, and for each
+    /// replica that neither takes part nor has a stand-in. If a stand-in has assigned the write's dot, it keeps hints for all
+    /// replicas: its next dot will imply this write, so all of them must get it.
+    pub(super) fn keep_hints_of_own(&mut self, key: &Key, targets: &Targets, out: &mut Effects<Self>) {
+        let own = targets.iter().find(|(node, _)| *node == self.id).and_then(|(_, hint_for)| *hint_for);
+        let is_covered = |node: NodeId| targets.iter().any(|(other, hint)| *other == node || *hint == Some(node));
+        let is_stranger_naming = own.is_some() && self.names_writes(key);
+        let misses = |node: &NodeId| own == Some(*node) || is_stranger_naming || !is_covered(*node);
+        let homes: Vec<NodeId> = self.home(key).iter().copied().filter(misses).collect();
+        for node in homes {
+            self.keep_hint(node, key, true, out);
+        }
+    }
+
+    /// Writes hints for the replicas that have not acknowledged a write.
+    pub(super) fn keep_hints_for_absent(
+        &mut self,
+        key: &Key,
+        targets: &Targets,
+        acked: NodeSet,
+        versions: Versions,
+        out: &mut Effects<Self>,
+    ) {
+        let absent = targets.iter().filter(|(node, _)| !acked.contains(*node) && *node != self.id);
+        let homes = absent.map(|(node, hint_for)| hint_for.unwrap_or(*node));
+        // A replica that is away for longer gets the rest by anti-entropy.
+        let is_awaited = |home: &NodeId| self.config.hint_window.is_none_or(|window| self.silence(*home) <= window);
+        let homes: Vec<NodeId> = homes.filter(is_awaited).collect();
+        if homes.is_empty() || !self.config.hinted_handoff {
+            return;
+        }
+        self.take(self.id, key, &versions, Way::Write, out);
+        for home in homes {
+            self.keep_hint(home, key, true, out);
+        }
+    }
+
+    pub(super) fn start_handoff(&mut self, out: &mut Effects<Self>) {
+        if !self.hints.kept.is_empty() && !self.hints.is_timed {
+            self.hints.is_timed = true;
+            out.set_timer_exactly(HANDOFF_TIMER, self.config.handoff_interval);
+        }
+    }
+
+    pub(super) fn on_handoff_due(&mut self, out: &mut Effects<Self>) {
+        self.hints.is_timed = false;
+        self.expire_hints(out);
+        self.tell_late_hints(out);
+        for home in self.alive().without(self.id).iter() {
+            let due: Vec<(Key, u64)> = self
+                .hints
+                .iter()
+                .filter(|(other, ..)| *other == home)
+                .take(BATCH)
+                .map(|(_, key, hint)| (key.clone(), hint.generation))
+                .collect();
+            for (key, generation) in due {
+                self.offer(home, key, generation, out);
+            }
+        }
+        self.start_handoff(out);
+    }
+
+    /// Notes the hints for edits of texts that are still undelivered after two handoff intervals.
+    fn tell_late_hints(&mut self, out: &mut Effects<Self>) {
+        let (now, patience) = (self.now.wall.0, self.config.handoff_interval.0.saturating_mul(2));
+        for ((home, key), hint) in &mut self.hints.kept {
+            let waits = u64::try_from(now.saturating_sub(hint.since.0)).unwrap_or(0);
+            if !hint.is_told && waits >= patience {
+                hint.is_told = true;
+                out.note(LeaderlessNote::HintKept { home: *home, key: key.clone() });
+            }
+        }
+    }
+
+    fn offer(&mut self, home: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
+        let Some(versions) = self.store.get(&key).cloned() else {
+            // The key is gone: its tombstone was purged.
+            return self.drop_hint(home, &key, out);
+        };
+        if matches!(versions, Versions::Text(_)) {
+            self.send_letters(home, &key, out);
+        } else {
+            let offer = LeaderlessMessage::Handoff { key: key.clone(), versions, generation };
+            out.send_after(self.must_be_durable(), self.receiver_of_hint(home), offer);
+        }
+        if self.config.breaks(Break::ForgetHintWhenSent) {
+            out.note(LeaderlessNote::HintForgotten { home, key: key.clone() });
+            self.drop_hint(home, &key, out);
+        }
+    }
+
+    /// The receiver of a hint: the replica that it was written for (the paper, section 4.6), unless that rule is switched off.
+    fn receiver_of_hint(&self, home: NodeId) -> NodeId {
+        let is_other = |node: &NodeId| *node != home && *node != self.id;
+        let other = self.members.iter().find(is_other).filter(|_| self.config.breaks(Break::HintToAnyone));
+        other.unwrap_or(home)
+    }
+
+    fn expire_hints(&mut self, out: &mut Effects<Self>) {
+        let Some(expiry) = self.config.hint_expiry else { return };
+        let now = self.now.wall.0;
+        let is_old = |hint: Hint| now.saturating_sub(hint.since.0) > i64::try_from(expiry.0).unwrap_or(i64::MAX);
+        let old: Vec<(NodeId, Key)> =
+            self.hints.iter().filter(|(.., hint)| is_old(*hint)).map(|(home, key, _)| (home, key.clone())).collect();
+        for (home, key) in old {
+            out.note(LeaderlessNote::HintExpired { home, key: key.clone() });
+            self.drop_hint(home, &key, out);
+        }
+    }
+
+    pub(super) fn on_handoff(
+        &mut self,
+        from: NodeId,
+        key: Key,
+        versions: Versions,
+        generation: u64,
+        out: &mut Effects<Self>,
+    ) {
+        let then = Then::AcknowledgeHint { generation };
+        self.receive(Arrival { from, key, versions, way: Way::Handoff, then }, out);
+    }
+
+    /// Handles the acknowledgement of a hint: ends it, unless the key has changed since.
+    pub(super) fn on_handoff_ack(&mut self, from: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
+        let is_all = self.hints.kept.get(&(from, key.clone())).is_some_and(|hint| hint.generation == generation);
+        if is_all {
+            self.deliver_hint(from, &key, out);
+        }
+    }
+
+    /// Ends a hint: its replica has everything on disk.
+    pub(super) fn deliver_hint(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
+        let Some(hint) = self.hints.kept.get(&(home, key.clone())) else { return };
+        if hint.is_told {
+            out.note(LeaderlessNote::HintDelivered { home, key: key.clone() });
+        }
+        self.drop_hint(home, key, out);
+    }
+
+    /// Removes a hint. With the last hint for a key, a stand-in also drops its copy, unless that contains changes that it has
+    /// counted itself: it must go on counting from there, or its next change would be taken for a known one.
+    fn drop_hint(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
+        self.hints.kept.remove(&(home, key.clone()));
+        self.persist_hint(home, key, None, out);
+        let is_dispensable = |versions: &Versions| !versions.count_by(self.actor());
+        if !self.is_home(key) && !self.hints.is_about(key) && self.store.get(key).is_some_and(is_dispensable) {
+            self.keep(key, None, None, out);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! The protocol families, one folder each, and the only list of them. Code that needs a case for each family is generated from
+//! this list, so a new family is a folder and a line.
+//!
+//! A family has a `node` (the protocol and its settings) and `monitors` (its invariants) here. The crates `format`, `swarm` and
+//! `view` each have a module `family` with the rest.
+
+pub mod backup;
+pub mod clocked;
+mod invariants;
+pub mod leaderless;
+pub mod raft;
+pub mod redlock;
+
+pub use invariants::{Invariants, Watched};
+
+/// Passes the list to a macro: for each family its node type, its name in files, its module and its configuration type.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! families {
+    ($to:ident $($more:tt)*) => {
+        $to! {
+            $($more)*
+            Raft "raft" raft RaftConfig;
+            Leaderless "leaderless" leaderless LeaderlessConfig;
+            Backup "backup" backup BackupConfig;
+            Redlock "redlock" redlock RedlockConfig;
+            Clocked "clocked" clocked ClockedConfig;
+        }
+    };
+}

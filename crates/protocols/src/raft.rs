@@ -1,0 +1,4 @@
+//! Raft.
+
+pub mod monitors;
+pub mod node;

@@ -1,0 +1,68 @@
+//! Forwarding, used where apps run: a client stays with its server, and a follower forwards requests to the leader. The
+//! follower answers once it has applied the entry itself.
+
+use std::sync::Arc;
+
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::{Effects, Reply, Request};
+
+use super::log::{Command, Proposal};
+use super::message::RaftMessage;
+use super::{Raft, RaftRole};
+
+impl Raft {
+    /// Forwards a request to the leader. Returns false if no leader is known, or where no apps run.
+    pub(super) fn forward(&mut self, request: &Request, out: &mut Effects<Self>) -> bool {
+        let Some(leader) = self.leader_hint().filter(|_| self.config.apps.is_some()) else { return false };
+        let Request { id, session, operation, .. } = request.clone();
+        self.forwarded.insert(id);
+        let command = Command::Operation(Arc::new(Proposal { request: id, session, operation }));
+        out.send(leader, RaftMessage::Forward { term: self.term, commands: vec![command] });
+        true
+    }
+
+    /// Appends forwarded commands to the log. A server that is not the leader drops them: the sender retries, or gives up, when
+    /// it learns of another leader.
+    pub(super) fn on_forward(&mut self, commands: Vec<Command>, out: &mut Effects<Self>) {
+        let before = self.log.last_index();
+        for command in commands {
+            self.take_in(command, out);
+        }
+        if self.log.last_index() > before {
+            self.replicate(out);
+        }
+    }
+
+    /// Appends a command unless it was appended before: messages may be duplicated.
+    pub(super) fn take_in(&mut self, command: Command, out: &mut Effects<Self>) {
+        let RaftRole::Leader(leadership) = &mut self.role else { return };
+        if leadership.transfer.is_some() {
+            return;
+        }
+        let request = match &command {
+            Command::Operation(proposal) if leadership.taken.insert(proposal.request, ()).is_none() => {
+                Some(proposal.request)
+            }
+            Command::Letters(letters) if !self.has_letters(letters) => None,
+            Command::Operation(_)
+            | Command::Letters(_)
+            | Command::Noop
+            | Command::Configure(_)
+            | Command::Expire(_) => return,
+        };
+        self.append(command, request, out);
+    }
+
+    /// Gives up on forwarded requests when the leader changes: the new leader may not know of them, so their outcome is
+    /// unknown.
+    pub(super) fn give_up_forwarded(&mut self, out: &mut Effects<Self>) {
+        for request in std::mem::take(&mut self.forwarded) {
+            out.reply(request, Reply::GaveUp, None);
+        }
+    }
+
+    /// The current leader as far as this server knows, which may be itself.
+    pub(super) fn present_leader(&self) -> Option<NodeId> {
+        if matches!(self.role, RaftRole::Leader(_)) { Some(self.id) } else { self.leader_hint() }
+    }
+}

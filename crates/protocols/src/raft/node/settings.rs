@@ -1,0 +1,315 @@
+//! Raft's settings, each described once.
+
+use netsplit_sim::base::{Drift, SimDuration};
+use netsplit_sim::protocol::settings::{Cost, Field, Number, Section, Setting, Settings, Value, Word};
+use netsplit_sim::protocol::{Class, Key, LockTerms, Otherwise, Role, StorageMode, WhenCut};
+use netsplit_sim::{chosen, field, length, maybe_length, number};
+
+use super::breaks::{Break, RULES};
+use super::config_and_defaults::{FollowerReads, LockService, RaftConfig, ReadPath};
+
+impl Settings for RaftConfig {
+    const NAME: &'static str = "Raft";
+    const ABOUT: &'static str = "Raft (D. Ongaro and J. Ousterhout, 2014).";
+    const SECTIONS: &'static [Section<Self>] = &[
+        Section { name: "Elections", settings: &ELECTIONS },
+        Section { name: "Reads", settings: &READS },
+        Section { name: "The log", settings: &LOG },
+        Section { name: "Locks", settings: &LOCKS },
+    ];
+    const RULES: &'static [Setting<Self>] = &RULES;
+    const ROLES: &'static [Role] = &[Role::Leader, Role::Candidate, Role::Follower, Role::Learner];
+    const HAS_SESSIONS: bool = true;
+    const CHANGES_MEMBERS: bool = true;
+
+    fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
+        let mut found = Vec::new();
+        let mut must = |holds: bool, key, problem| found.extend((!holds).then_some((key, problem)));
+        must(
+            !self.heartbeat_interval.is_zero(),
+            "heartbeat_interval",
+            "must be longer than 0, or time would stand still",
+        );
+        must(
+            !self.election_timeout.min.is_zero(),
+            "election_timeout",
+            "must be longer than 0, or time would stand still",
+        );
+        let is_span = self.election_timeout.min <= self.election_timeout.max;
+        must(is_span, "election_timeout", "the shortest is longer than the longest");
+        must(self.max_entries_per_append > 0, "max_entries_per_append", "must be at least 1, or nothing is replicated");
+        must(self.snapshot_after != Some(0), "snapshot_after", "must be at least 1");
+        let is_checked = self.follower_reads != FollowerReads::WithLeader || self.check_quorum;
+        let checked = "\"with_leader\" needs `check_quorum = true`: without it, a leader without a majority stays in office, \
+                       and its followers go on answering";
+        must(is_checked, "follower_reads", checked);
+        if let Some(locks) = self.locks {
+            must(!locks.lease.is_zero(), "lock_lease", "must be longer than 0");
+            must(locks.storage == StorageMode::None || nodes > 1, "storage", "needs a node besides the servers");
+        }
+        if self.reads == ReadPath::Lease {
+            let sticky = "a lease needs `leader_stickiness = true`: without it, nobody promises to wait";
+            must(self.leader_stickiness, "reads", sticky);
+            let longest = self.longest_safe_lease();
+            must(!longest.is_zero(), "drift_bound", "leaves no time for a lease");
+            let safe = "is not safe with this `drift_bound`: it must be shorter than the minimum election timeout by \
+                        as much as two clocks may drift apart";
+            must(self.lease_length.is_none_or(|length| length <= longest), "lease_length", safe);
+        }
+        found
+    }
+
+    fn cost(rule: &str) -> Cost {
+        Break::named(rule).map_or(Cost::Writes, cost)
+    }
+
+    /// A minority commits nothing. Only reads from a follower's own state can miss a committed write.
+    fn class(&self, _: u8) -> Option<Class> {
+        let otherwise = if self.follower_reads.may_be_old() { Otherwise::BeFast } else { Otherwise::Wait };
+        self.break_it.is_empty().then_some(Class::new(WhenCut::Refuse, otherwise))
+    }
+
+    fn locks(&self) -> Option<LockTerms> {
+        let LockService { lease, storage } = self.locks?;
+        Some(LockTerms { lease, drift_bound_ppm: self.drift_bound_ppm, are_independent: false, storage })
+    }
+
+    fn has_text_at(&self, key: &Key) -> bool {
+        self.apps.as_ref().is_some_and(|apps| apps.text.as_ref() == Some(key))
+    }
+}
+
+const ELECTIONS: [Setting<RaftConfig>; 6] = [
+    Setting {
+        key: "election_timeout",
+        name: "Election timeout",
+        phrase: "An election starts after {} to {} without a leader.",
+        sentence: "How long a follower waits for a leader before it starts an election. Drawn at random each time.",
+        value: Value::Span(Number::TIMER, field!(election_timeout)),
+    },
+    Setting {
+        key: "heartbeat_interval",
+        name: "Heartbeat every",
+        phrase: "A leader sends a heartbeat every {}.",
+        sentence: "How often a leader tells its followers that it is alive.",
+        value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
+    },
+    Setting {
+        key: "pre_vote",
+        name: "Pre-vote",
+        phrase: "A server first asks whether it could win (pre-vote).",
+        sentence: "Whether a server asks if it could win before it raises its term. Voters that still hear a leader \
+                   say no only with `leader_stickiness`.",
+        value: Value::Switch(field!(pre_vote)),
+    },
+    Setting {
+        key: "leader_stickiness",
+        name: "Leader stickiness",
+        phrase: "Who still hears a leader ignores candidates (stickiness).",
+        sentence: "Whether a server that has heard a leader within the minimum election timeout ignores candidates. It \
+                   always ignores candidates that are not members.",
+        value: Value::Switch(field!(leader_stickiness)),
+    },
+    Setting {
+        key: "check_quorum",
+        name: "Check quorum",
+        phrase: "A leader that hears no majority steps down (check quorum).",
+        sentence: "Whether a leader steps down when no majority has answered it within the minimum election timeout.",
+        value: Value::Switch(field!(check_quorum)),
+    },
+    Setting {
+        key: "noop_on_election",
+        name: "Empty entry first",
+        phrase: "A new leader begins with an empty entry.",
+        sentence: "Whether a new leader starts its term with an empty entry, so that older entries can be committed.",
+        value: Value::Switch(field!(noop_on_election)),
+    },
+];
+
+const READS: [Setting<RaftConfig>; 4] = [
+    Setting {
+        key: "reads",
+        name: "Reads",
+        phrase: "A leader answers reads: {}.",
+        sentence: "How a leader answers reads.",
+        value: Value::Choice(
+            &[
+                Word { key: "log", name: "through the log", sentence: "Through the log, like a write." },
+                Word {
+                    key: "read_index",
+                    name: "read-index",
+                    sentence: "As soon as a majority has confirmed that it is still the leader.",
+                },
+                Word {
+                    key: "lease",
+                    name: "lease",
+                    sentence: "At once, as long as a majority has promised not to elect anyone else.",
+                },
+            ],
+            chosen!(reads: ReadPath [Log, ReadIndex, Lease]),
+        ),
+    },
+    Setting {
+        key: "follower_reads",
+        name: "Reads at followers",
+        phrase: "Asked to read, a follower will {}.",
+        sentence: "What a follower does with reads.",
+        value: Value::Choice(
+            &[
+                Word { key: "refuse", name: "refuse", sentence: "It sends the client to the leader." },
+                Word {
+                    key: "read_index",
+                    name: "ask the leader",
+                    sentence: "It asks the leader how far its log must be, catches up, and answers.",
+                },
+                Word {
+                    key: "local",
+                    name: "answer at once",
+                    sentence: "It answers at once from its own copy, which may be old.",
+                },
+                Word {
+                    key: "with_leader",
+                    name: "answer while it has a leader",
+                    sentence: "It answers at once from its own copy, but only while it keeps up with a leader: \
+                               without a majority, nobody is answered for long.",
+                },
+            ],
+            chosen!(follower_reads: FollowerReads [Refuse, ReadIndex, Local, WithLeader]),
+        ),
+    },
+    Setting {
+        key: "lease_length",
+        name: "Lease",
+        phrase: "A leader's lease lasts {} (empty: as long as is safe).",
+        sentence: "How long a lease lasts on the leader's clock. If left out, as long as is safe.",
+        value: Value::Number(Number::TIMER, maybe_length!(lease_length)),
+    },
+    Setting {
+        key: "drift_bound",
+        name: "Clock drift, at most",
+        phrase: "It counts on clocks that drift by at most {}.",
+        sentence: "How fast or slow a clock may run for a lease to be safe.",
+        value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
+    },
+];
+
+const LOG: [Setting<RaftConfig>; 5] = [
+    Setting {
+        key: "max_entries_per_append",
+        name: "Entries in a message",
+        phrase: "A message carries at most {}.",
+        sentence: "How many entries one message may carry.",
+        value: Value::Number(Number::count(1, 10_000, "entries"), number!(max_entries_per_append)),
+    },
+    Setting {
+        key: "own_disk_first",
+        name: "Own disk first",
+        phrase: "A leader writes to its own disk before it sends.",
+        sentence: "Whether a leader sends new entries only once they are on its own disk. If its disk hangs, all writes wait; \
+                   otherwise the others can confirm them without it.",
+        value: Value::Switch(field!(own_disk_first)),
+    },
+    Setting {
+        key: "snapshot_after",
+        name: "Snapshot after",
+        phrase: "A snapshot is taken after {} (empty: never).",
+        sentence: "After how many applied entries a server takes a snapshot and drops the log before it. If left out, \
+                   never.",
+        value: Value::Number(
+            Number::count(1, 1_000_000, "entries"),
+            Field {
+                get: |it| it.snapshot_after.map(u64::from),
+                set: |it, count| it.snapshot_after = count.map(|count| count as u32),
+            },
+        ),
+    },
+    Setting {
+        key: "sets",
+        name: "",
+        phrase: "",
+        sentence: "Whether keys may also hold sets, to which clients add elements and from which they remove them.",
+        value: Value::Table,
+    },
+    Setting {
+        key: "text",
+        name: "",
+        phrase: "",
+        sentence: "The key of a text that people edit together. A change counts once a majority has stored it. Turning \
+                   this on also allows sets.",
+        value: Value::Table,
+    },
+];
+
+const STORAGES: [StorageMode; 3] = [StorageMode::None, StorageMode::Trusts, StorageMode::Checks];
+
+const LOCKS: [Setting<RaftConfig>; 2] = [
+    Setting {
+        key: "lock_lease",
+        name: "A lock's lease",
+        phrase: "A lock's lease lasts {} (empty: no locks).",
+        sentence: "How long the servers keep a client's locks after its last renewal. If left out, they hand out no locks.",
+        value: Value::Number(
+            Number::TIMER,
+            Field {
+                get: |it| it.locks.map(|locks| locks.lease.0),
+                set: |it, us| {
+                    it.locks = us.map(|us| LockService { lease: SimDuration(us), ..it.locks.unwrap_or_default() })
+                },
+            },
+        ),
+    },
+    Setting {
+        key: "storage",
+        name: "Storage",
+        phrase: "The last node {}.",
+        sentence: "Whether the last node is a storage for files beside the servers. With one, leases last 10 s unless `lock_lease` \
+                   says otherwise.",
+        value: Value::Choice(
+            &[
+                Word { key: "none", name: "is a server", sentence: "There is no storage." },
+                Word { key: "trusts", name: "stores any save", sentence: "It takes every save." },
+                Word {
+                    key: "checks",
+                    name: "stores and checks tokens",
+                    sentence: "It refuses a save whose token is lower than one that it has seen.",
+                },
+            ],
+            Field {
+                get: |it| it.locks.map_or(0, |locks| locks.storage as usize),
+                set: |it, at| {
+                    let locks = it.locks.or((at > 0).then(LockService::default));
+                    it.locks = locks.map(|locks| LockService { storage: STORAGES[at], ..locks });
+                },
+            },
+        ),
+    },
+];
+
+/// The worst effect of switching a rule off.
+fn cost(rule: Break) -> Cost {
+    match rule {
+        Break::VoteWithoutPersisting
+        | Break::AcknowledgeBeforePersisting
+        | Break::LeaderDropsUncommitted
+        | Break::SkipLogMatching
+        | Break::IgnoreLogUpToDateness
+        | Break::CommitOldTermsByCounting
+        | Break::ApplyBeforeCommit
+        | Break::CountSentAsMatched
+        | Break::AcknowledgeBeforeReplicating
+        | Break::MembershipWithoutCorrection
+        | Break::ManyChangesAtOnce => Cost::Writes,
+        Break::NoSessions | Break::SnapshotWithoutSessions => Cost::Twice,
+        Break::LeaseWithoutMargin
+        | Break::LeaseFromReceipt
+        | Break::TransferKeepsLease
+        | Break::RestartForgetsLeader
+        | Break::ServeReadsLocally
+        | Break::ReadIndexBeforeOwnTerm => Cost::Reads,
+        Break::PreVoteRaisesTerm | Break::CheckQuorumCountsSends => Cost::Calm,
+        Break::TokensStartAgain
+        | Break::StorageForgetsTokens
+        | Break::StorageSkipsCheck
+        | Break::ExpiryIgnoresRenewal => Cost::Locks,
+    }
+}

@@ -1,0 +1,5 @@
+//! Redlock (S. Sanfilippo, "Distributed Locks with Redis"): servers that know nothing of each other, and a client that holds a lock once a
+//! majority of them has granted it. Its tokens are random values, so a storage has nothing to compare.
+
+pub mod monitors;
+pub mod node;

@@ -1,0 +1,82 @@
+//! Redlock's settings, and the rule that can be switched off.
+
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::settings::{Cost, Number, Section, Setting, Settings, Value};
+use netsplit_sim::protocol::{Class, LockTerms, Role, StorageMode};
+use netsplit_sim::{field, length, switches};
+use serde::{Deserialize, Serialize};
+
+switches! {
+    of RedlockConfig;
+    /// A server that has restarted grants locks at once, although it has forgotten those that it granted before.
+    NoDelayedRestart = "no_delayed_restart",
+}
+
+/// Every server has the same settings.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct RedlockConfig {
+    /// The time to live of a lock.
+    pub lock_lease: SimDuration,
+    /// Whether the last node is a storage.
+    pub storage: bool,
+    pub break_it: Breaks,
+}
+
+impl Default for RedlockConfig {
+    fn default() -> Self {
+        Self { lock_lease: SimDuration::from_secs(10), storage: false, break_it: Breaks::NONE }
+    }
+}
+
+/// What Redlock's libraries allow for drift: one per cent.
+const DRIFT_BOUND_PPM: u32 = 10_000;
+
+impl Settings for RedlockConfig {
+    const NAME: &'static str = "Redlock";
+    const ABOUT: &'static str =
+        "Redlock: locks on a majority of servers that know nothing of each other. It keeps no other data.";
+    const SECTIONS: &'static [Section<Self>] = &[Section {
+        name: "Locks",
+        settings: &[
+            Setting {
+                key: "lock_lease",
+                name: "A lock's lease",
+                phrase: "A lock's lease lasts {}.",
+                sentence: "How long a server keeps a lock that is not renewed, by its wall clock.",
+                value: Value::Number(Number::TIMER, length!(lock_lease)),
+            },
+            Setting {
+                key: "storage",
+                name: "The last node is a storage",
+                phrase: "The last node is a storage for files.",
+                sentence: "Whether the last node is a storage for files. It takes every save, since Redlock's tokens have no order.",
+                value: Value::Switch(field!(storage)),
+            },
+        ],
+    }];
+    const RULES: &'static [Setting<Self>] = &RULES;
+    const ROLES: &'static [Role] = &[Role::Replica];
+
+    fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
+        let all = [
+            (self.lock_lease.is_zero(), "lock_lease", "must be longer than 0"),
+            (self.storage && nodes < 2, "storage", "needs a node besides the servers"),
+        ];
+        all.into_iter().filter(|(is_so, ..)| *is_so).map(|(_, key, problem)| (key, problem)).collect()
+    }
+
+    fn cost(_: &str) -> Cost {
+        Cost::Locks
+    }
+
+    /// PACELC is about reads and writes, and it has neither.
+    fn class(&self, _: u8) -> Option<Class> {
+        None
+    }
+
+    fn locks(&self) -> Option<LockTerms> {
+        let storage = if self.storage { StorageMode::Trusts } else { StorageMode::None };
+        Some(LockTerms { lease: self.lock_lease, drift_bound_ppm: DRIFT_BOUND_PPM, are_independent: true, storage })
+    }
+}

@@ -1,0 +1,6 @@
+//! Primary/backup replication: failover, leases and session tokens.
+
+mod copies;
+mod failover;
+mod lease;
+mod tokens;

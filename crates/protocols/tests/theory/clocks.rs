@@ -1,0 +1,99 @@
+//! What the error of clocks costs: a write under commit-wait, and a read with an uncertainty window. Disks take no time here, and a
+//! client is 1 us away.
+
+use netsplit_protocols::clocked::node::{Clocked, ClockedConfig, ClockedNote, Clocks};
+use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{Operation, Update, Value};
+use netsplit_sim::sim::{ClientConfig, Command, Contact, Kind, Mix, Pace, Workload, World};
+
+use super::stage::{assert_share, cluster};
+
+const fn ms(length: u64) -> SimDuration {
+    SimDuration::from_millis(length)
+}
+
+/// How long a client waits for a write, where copying takes 12 ms and the leader's clock is off by `off_us`.
+fn latency(bound: SimDuration, off_us: i64) -> SimDuration {
+    let config = ClockedConfig { groups: 1, bound, ..ClockedConfig::default() };
+    let mut world: World<Clocked> = World::new(&cluster(3, ms(6)), &config, 7);
+    world.apply(&Command::StepWall { node: NodeId(1), by_us: off_us }).expect("the server is there");
+    let asked = SimTime::from_millis(530);
+    world.advance(asked);
+    let operation = Operation { key: "x".into(), update: Update::Write(Value::Int(1)) };
+    world.apply(&Command::Invoke { client: ClientId(0), operation, contact: None }).expect("the client is there");
+    world.advance(SimTime::from_secs(1));
+    assert_eq!(world.clients().map(|(_, client)| client.tally.ok).sum::<u32>(), 1);
+    let ended = world.trace().iter().find(|record| matches!(record.kind, Kind::Ended { .. }));
+    ended.expect("it is answered").moment.time.since(asked)
+}
+
+#[test]
+fn a_commit_takes_the_larger_of_twice_the_bound_and_replication() {
+    for bound in [1, 2, 4, 6, 7, 10, 25, 50, 100].map(ms) {
+        let expected = (2 * bound.0).max(ms(12).0);
+        // Where true time is inside the interval makes no difference.
+        for off_us in [0, bound.0 as i64, -(bound.0 as i64)] {
+            let took = latency(bound, off_us);
+            println!("bound {bound}, off by {off_us} us: {took}");
+            assert!((expected..=expected + 3).contains(&took.0), "bound {bound}: {took}, and not {expected} us");
+        }
+    }
+}
+
+const READS: u32 = 2_500;
+/// The mean time between two writes, in milliseconds.
+const BETWEEN_WRITES: u64 = 25;
+/// One way between two servers, in milliseconds.
+const DELAY: i64 = 10;
+
+/// How many reads at n3 start again, where the clock of the leader is `skew` milliseconds ahead of all others.
+fn restarts(bound: i64, skew: i64) -> usize {
+    let client = |name: &str, node, (read, write), interval, operations| {
+        let (mix, pace) = (Mix { read, write, cas: 0, append: 0, add: 0 }, Pace::Open { interval });
+        let workload = Some(Workload { start: SimTime::from_secs(1), operations, pace, mix, ..Workload::default() });
+        ClientConfig {
+            name: name.to_owned(),
+            contact: Contact::Pinned(NodeId(node)),
+            workload,
+            ..ClientConfig::default()
+        }
+    };
+    let at_random = Distribution::Exponential { min: SimDuration::ZERO, mean: ms(BETWEEN_WRITES) };
+    let mut world = cluster(3, ms(DELAY as u64));
+    // No two windows overlap, so the reads are independent.
+    let reader = client("Bob", 3, (1, 0), Distribution::Constant(ms(30)), Some(READS));
+    world.clients = vec![client("Alice", 1, (0, 1), at_random, None), reader];
+    let config =
+        ClockedConfig { groups: 1, clocks: Clocks::Hybrid, bound: ms(bound as u64), ..ClockedConfig::default() };
+    let mut world: World<Clocked> = World::new(&world, &config, 7);
+    world.apply(&Command::StepWall { node: NodeId(1), by_us: skew * 1_000 }).expect("the server is there");
+    world.advance(SimTime::from_millis(2_000 + 30 * u64::from(READS)));
+    assert_eq!(world.clients().nth(1).map(|(_, client)| client.tally.ok), Some(READS));
+    let is_restart = |kind| matches!(kind, Kind::Note { note: ClockedNote::Restarts { .. }, .. });
+    world.trace().iter().map(|record| is_restart(record.kind)).filter(|is| *is).count()
+}
+
+/// The chance that at least one write falls into so many milliseconds.
+fn chance(window: i64) -> f64 {
+    1.0 - libm::exp(-(window.max(0) as f64) / BETWEEN_WRITES as f64)
+}
+
+fn assert_restarts(bound: i64, skew: i64, window: i64) {
+    let (found, expected) = (restarts(bound, skew), chance(window));
+    assert_share(&format!("bound {bound} ms, skew {skew} ms"), found, READS as usize, expected);
+    assert!((found as f64 / f64::from(READS) - expected).abs() <= 0.1 * expected, "{found} and not {expected}");
+}
+
+/// The window begins at the read's stamp. It ends after the bound, or at the leader's clock when the read arrives.
+#[test]
+fn reads_start_again_if_a_write_falls_into_their_window() {
+    for (bound, skew) in [(500, 0), (500, 8), (12, 8), (500, -3), (500, -20)] {
+        assert_restarts(bound, skew, bound.min(skew + DELAY));
+    }
+}
+
+/// The copy of each write moves the reader's hybrid clock past its stamp, so only those of the last delay can be above it.
+#[test]
+fn a_skew_counts_only_up_to_the_delay() {
+    assert_restarts(500, 100, 2 * DELAY);
+}

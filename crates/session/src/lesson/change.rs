@@ -1,0 +1,84 @@
+//! What a lesson step changes in a scenario and does in its run, in types compiled from the keys of scenario files.
+
+use netsplit_sim::base::{ClientId, SimDuration};
+use netsplit_sim::protocol::{Key, Value};
+use netsplit_sim::sim::{Command, NetworkConfig, Workload};
+use serde::{Deserialize, Serialize};
+
+use super::claim::Predicate;
+use super::scenario::Scenario;
+use super::system::System;
+
+/// Changes to a scenario's settings. They make a new run with the same workload, seed and commands, replayed to the same time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Change {
+    /// The number of nodes. The new run starts over, without the commands so far.
+    pub nodes: Option<u8>,
+    /// The complete settings of the protocol: those that the step does not name are as in the lesson's scenario.
+    pub system: Option<System>,
+    /// The settings of the links.
+    pub network: Option<NetworkConfig>,
+    /// The data on the disks before the start. The new run starts over here too.
+    pub data: Option<Vec<(Key, Value)>>,
+    /// The automatic workload of one client.
+    pub workload: Option<(ClientId, Workload)>,
+}
+
+impl Change {
+    /// Whether nothing changes.
+    #[must_use]
+    pub fn is_nothing(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Whether the new run starts over, because the commands so far would make no sense in it.
+    #[must_use]
+    pub fn starts_over(&self) -> bool {
+        self.nodes.is_some() || self.data.is_some()
+    }
+
+    /// Applies the changes to a scenario.
+    #[must_use]
+    pub fn apply(&self, scenario: &Scenario) -> Scenario {
+        let mut changed = scenario.clone();
+        changed.world.nodes = self.nodes.unwrap_or(changed.world.nodes);
+        if let Some(system) = &self.system {
+            changed.system = system.clone();
+        }
+        if let Some(network) = &self.network {
+            changed.world.network = network.clone();
+        }
+        if let Some(data) = &self.data {
+            changed.world.data.clone_from(data);
+        }
+        if let Some((client, workload)) = &self.workload
+            && let Some(client) = changed.world.clients.get_mut(client.slot())
+        {
+            client.workload = Some(workload.clone());
+        }
+        changed
+    }
+}
+
+/// One act of a script.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Act {
+    /// Carries out a command.
+    Do(Command),
+    /// Lets time pass.
+    Wait(SimDuration),
+    /// Lets time pass until a condition holds, up to a limit.
+    Until(Until),
+}
+
+/// How long to let time pass.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Until {
+    /// The condition; without one, the limit alone decides.
+    pub holds: Option<Predicate>,
+    /// The most time that may pass.
+    pub limit: SimDuration,
+}

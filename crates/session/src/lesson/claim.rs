@@ -1,0 +1,109 @@
+//! Claims: what a run is said to show, as predicates over facts, with a quantifier over a period. Knows neither how facts are
+//! determined (`fact`) nor when claims are evaluated (`watcher`).
+
+mod fact;
+mod names;
+mod seen;
+
+use netsplit_check::{Invariant, Undecided};
+use netsplit_sim::base::SimTime;
+use netsplit_sim::words;
+use serde::{Deserialize, Serialize};
+
+pub use fact::{Comparison, Fact, NodeWord, OutcomeWord, Sight, epoch};
+pub use names::Named;
+pub use seen::Telling;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Claim {
+    /// The claim in words.
+    pub name: String,
+    /// How often the predicate must hold.
+    pub quantifier: Quantifier,
+    pub predicate: Predicate,
+    /// The start of the period in which the predicate is evaluated.
+    pub from: SimTime,
+    /// The end of the period; `None` for the end of the run.
+    pub until: Option<SimTime>,
+}
+
+impl Claim {
+    /// The invariants that it expects to be violated. With this claim, their violation is no failure.
+    pub fn broken(&self) -> impl Iterator<Item = Invariant> {
+        let literals = if self.quantifier == Quantifier::Never { &[] } else { self.predicate.literals() };
+        literals.iter().filter(|literal| literal.holds).filter_map(|literal| match literal.fact {
+            Fact::Broken(invariant) => Some(invariant),
+            _ => None,
+        })
+    }
+}
+
+words! {
+    /// How often a predicate must hold in a claim's period. It is evaluated after every event, and at both ends of the period.
+    Quantifier {
+        Always = "always", "It holds each time.";
+        Sometimes = "sometimes", "It holds at least once.";
+        /// It is evaluated at the end of the period alone.
+        Eventually = "eventually", "From some moment on it holds for good.";
+        Never = "never", "It does not hold once.";
+    }
+}
+
+/// A condition: all or any of some facts. It does not nest, so that no input can nest it without limit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Predicate {
+    All(Vec<Literal>),
+    /// At least one of them.
+    Any(Vec<Literal>),
+}
+
+/// A fact or its negation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Literal {
+    /// Whether the fact must hold; otherwise it must not.
+    pub holds: bool,
+    pub fact: Fact,
+}
+
+impl Predicate {
+    /// Whether it needs a check of the whole history so far.
+    #[must_use]
+    pub fn is_about_history(&self) -> bool {
+        self.literals().iter().any(|literal| literal.fact.is_about_history())
+    }
+
+    /// Whether it certainly holds now.
+    #[must_use]
+    pub fn holds(&self, sight: &Sight<'_>) -> bool {
+        self.judge(sight) == Ok(true)
+    }
+
+    /// Whether it holds now.
+    ///
+    /// # Errors
+    /// When a checker is undecided and the other facts do not settle the result.
+    pub fn judge(&self, sight: &Sight<'_>) -> Result<bool, Undecided> {
+        // One such literal settles the result: a true one for `Any`, a false one for `All`.
+        let deciding = matches!(self, Self::Any(_));
+        let mut undecided = None;
+        for literal in self.literals() {
+            match literal.fact.judge(sight) {
+                Ok(holds) if (holds == literal.holds) == deciding => return Ok(deciding),
+                Ok(_) => {}
+                Err(why) => undecided = undecided.or(Some(why)),
+            }
+        }
+        undecided.map_or(Ok(!deciding), Err)
+    }
+
+    #[must_use]
+    pub fn literals(&self) -> &[Literal] {
+        match self {
+            Self::All(all) => all,
+            Self::Any(any) => any,
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! A lesson in compiled form: the data that the page fetches, together with the scenario in which the lesson runs.
+
+use netsplit_sim::words;
+use serde::{Deserialize, Serialize};
+
+use super::scenario::Scenario;
+use super::step::Step;
+use super::text::{Span, plain};
+use super::topic::Topic;
+
+/// The version of the compiled format. Older versions must stay readable forever.
+pub const LESSON_FORMAT: u32 = 1;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lesson {
+    /// The format version: [`LESSON_FORMAT`].
+    pub format: u32,
+    /// The id in links and file names: lower-case words with hyphens.
+    pub id: String,
+    /// The name to show.
+    pub title: String,
+    /// One or two sentences on its subject.
+    pub summary: String,
+    pub section: Section,
+    /// The time that it takes.
+    pub minutes: u8,
+    pub level: Level,
+    /// What the learner can do afterwards.
+    pub objectives: Vec<Vec<Span>>,
+    /// Common misconceptions that the lesson corrects.
+    pub misconceptions: Vec<Vec<Span>>,
+    /// The ids of the lessons to take before this one.
+    pub prereqs: Vec<String>,
+    /// The terms that it explains.
+    pub glossary: Vec<GlossaryEntry>,
+    /// Its references.
+    pub sources: Vec<Source>,
+    /// The scenario of its run, seed included.
+    pub scenario: Scenario,
+    pub steps: Vec<Step>,
+    /// The lectures that it suits.
+    #[serde(default)]
+    pub topics: Vec<Topic>,
+    /// Further seeds with which it is proven. In homework, a learner's name chooses among these and the scenario's own.
+    #[serde(default)]
+    pub seeds: Vec<u32>,
+}
+
+words! {
+    /// A section of the catalogue.
+    Section {
+        I = "I", "Why CAP matters to the business.";
+        II = "II", "CP: when truth matters more than uptime.";
+        III = "III", "AP: when revenue and engagement rule.";
+        IV = "IV", "PACELC: the everyday trade-off.";
+        V = "V", "Interviews.";
+    }
+}
+
+impl Section {
+    /// The heading in the catalogue.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        self.meaning().trim_end_matches('.')
+    }
+}
+
+words! {
+    /// The audience of a lesson.
+    Level {
+        Beginner = "beginner", "For everybody.";
+        Intermediate = "intermediate", "For people who know what a replica is.";
+        Advanced = "advanced", "For people who run or build such systems.";
+    }
+}
+
+/// A term and its definition.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GlossaryEntry {
+    pub word: String,
+    pub meaning: Vec<Span>,
+}
+
+/// A reference.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Source {
+    /// Authors, title and year.
+    pub title: String,
+    pub url: Option<String>,
+}
+
+impl Lesson {
+    /// The same lesson with another seed as its own.
+    #[must_use]
+    pub fn with_seed(&self, seed: u32) -> Self {
+        Self { scenario: Scenario { seed, ..self.scenario.clone() }, ..self.clone() }
+    }
+
+    /// The index of the step with this id.
+    #[must_use]
+    pub fn step_named(&self, id: &str) -> Option<usize> {
+        self.steps.iter().position(|step| step.id == id)
+    }
+}
+
+/// The format version of the lesson index.
+pub const LESSON_INDEX_FORMAT: u32 = 1;
+
+/// The contents of the catalogue in one file: `index.json` beside the lessons.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LessonIndex {
+    /// The format version: [`LESSON_INDEX_FORMAT`].
+    pub format: u32,
+    /// The lessons, each after all of its prerequisites.
+    pub lessons: Vec<LessonEntry>,
+}
+
+/// A lesson in the catalogue.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LessonEntry {
+    pub id: String,
+    /// The name to show.
+    pub title: String,
+    pub summary: String,
+    pub section: Section,
+    pub minutes: u8,
+    pub level: Level,
+    /// The ids of the lessons to take before this one.
+    pub prereqs: Vec<String>,
+    /// The ids of its steps.
+    pub steps: Vec<String>,
+    pub file: String,
+    #[serde(default)]
+    pub topics: Vec<Topic>,
+    /// What a search finds it by besides its title and summary: its objectives, and the terms that it explains.
+    #[serde(default)]
+    pub keywords: String,
+}
+
+impl LessonEntry {
+    /// The catalogue entry of a lesson.
+    #[must_use]
+    pub fn of(lesson: &Lesson) -> Self {
+        let terms = lesson.glossary.iter().map(|entry| entry.word.clone());
+        let keywords: Vec<String> = lesson.objectives.iter().map(|line| plain(line)).chain(terms).collect();
+        Self {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            summary: lesson.summary.clone(),
+            section: lesson.section,
+            minutes: lesson.minutes,
+            level: lesson.level,
+            prereqs: lesson.prereqs.clone(),
+            steps: lesson.steps.iter().map(|step| step.id.clone()).collect(),
+            file: format!("{}.json", lesson.id),
+            topics: lesson.topics.clone(),
+            keywords: keywords.join(" "),
+        }
+    }
+
+    /// Whether it has every word of a search, in capitals or not, in the plural or not.
+    #[must_use]
+    pub fn has_words(&self, search: &str) -> bool {
+        let topics: String = self.topics.iter().map(|topic| topic.meaning()).collect();
+        let text =
+            [&self.id, &self.title, &self.summary, &self.keywords, &topics].map(|it| it.to_lowercase()).join(" ");
+        let search = search.to_lowercase();
+        search.split(|letter: char| !letter.is_alphanumeric()).all(|word| text.contains(word.trim_end_matches('s')))
+    }
+}

@@ -1,0 +1,125 @@
+//! Regions of the world and the round trips between them: the rows of `assets/regions.tsv`. A scenario that places its nodes and clients
+//! in regions gets its delays from here.
+
+use netsplit_sim::base::{Endpoint, SimDuration};
+use netsplit_sim::sim::{LinkPatch, LinkRule, Site, Wire};
+
+use super::distance;
+
+const TABLE: &str = include_str!("../../../../assets/regions.tsv");
+
+/// A row of the table.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Region {
+    /// Its name in files.
+    pub id: &'static str,
+    /// Its name for people.
+    pub name: &'static str,
+    pub continent: &'static str,
+    /// Degrees of latitude; minus is south.
+    pub north: f32,
+    /// Degrees of longitude; minus is west.
+    pub east: f32,
+    /// The round trips in milliseconds to the regions above, in their order.
+    to_earlier: &'static str,
+}
+
+impl Region {
+    #[must_use]
+    pub fn site(&self) -> Site {
+        let hundredths = |degrees: f32| libm::roundf(degrees * 100.0) as i32;
+        Site { name: self.name.to_owned(), north: hundredths(self.north), east: hundredths(self.east) }
+    }
+
+    /// The region that a place is, if it is one.
+    #[must_use]
+    pub fn at(site: &Site) -> Option<Self> {
+        regions().find(|region| region.name == site.name && region.site() == *site)
+    }
+}
+
+/// The round trip between two zones of one region. Of ten regions, IBM Cloud published averages from 0.63 ms (Madrid) to 2.83 ms (São Paulo)
+/// for 3 February to 3 March 2024.
+pub(super) const WITHIN: SimDuration = SimDuration::from_millis(1);
+
+/// All regions.
+pub fn regions() -> impl Iterator<Item = Region> {
+    TABLE.lines().filter(|line| !line.starts_with('#')).skip(1).filter_map(|line| {
+        let mut cells = line.split('\t');
+        let (id, name, continent) = (cells.next()?, cells.next()?, cells.next()?);
+        let (north, east) = (cells.next()?.parse().ok()?, cells.next()?.parse().ok()?);
+        Some(Region { id, name, continent, north, east, to_earlier: cells.next().unwrap_or_default() })
+    })
+}
+
+/// The region of an id.
+#[must_use]
+pub fn region(id: &str) -> Option<Region> {
+    regions().find(|region| region.id == id)
+}
+
+/// The median round trip between two regions.
+#[must_use]
+pub fn round_trip(one: &str, other: &str) -> Option<SimDuration> {
+    let place = |id: &str| regions().position(|region| region.id == id);
+    let (one, other) = (place(one)?, place(other)?);
+    if one == other {
+        return Some(WITHIN);
+    }
+    let later = regions().nth(one.max(other))?;
+    let ms = later.to_earlier.split(' ').nth(one.min(other))?.parse().ok()?;
+    Some(SimDuration::from_millis(ms))
+}
+
+/// The links between nodes and clients that are in regions: half a round trip each way.
+#[must_use]
+pub fn region_links(places: &[(Endpoint, String)]) -> Vec<LinkRule> {
+    let mut links = Vec::new();
+    for (at, (one, here)) in places.iter().enumerate() {
+        for (other, there) in &places[at + 1..] {
+            let has_node = one.node().is_some() || other.node().is_some();
+            let Some(length) = round_trip(here, there).filter(|_| has_node) else { continue };
+            let patch = LinkPatch { delay: Some(distance::one_way(length)), ..LinkPatch::default() };
+            links.push(LinkRule { wire: Wire::both(*one, *other), patch });
+        }
+    }
+    links
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_is_faster_than_light_in_glass() {
+        let all: Vec<Region> = regions().collect();
+        assert_eq!(all.len(), 13);
+        for (at, &one) in all.iter().enumerate() {
+            assert_eq!(Region::at(&one.site()), Some(one));
+            for &other in &all[..at] {
+                let there = round_trip(one.id, other.id).expect("every pair is in the table");
+                assert_eq!(Some(there), round_trip(other.id, one.id));
+                let least = distance::at_light(&one.site(), &other.site());
+                assert!(there > least, "{} to {}: {there}, light takes {least}", one.id, other.id);
+            }
+        }
+    }
+
+    #[test]
+    fn each_region_says_whose_figures_it_has() {
+        let rows: Vec<Vec<&str>> =
+            TABLE.lines().skip_while(|line| line.starts_with('#')).map(|row| row.split('\t').collect()).collect();
+        assert_eq!(rows[0].last(), Some(&"Azure calls it"));
+        assert!(rows.iter().all(|row| row.len() == rows[0].len() && row.last().is_some_and(|name| !name.is_empty())));
+    }
+
+    #[test]
+    fn the_round_trips_are_those_of_the_table() {
+        let ms = |one, other| round_trip(one, other).map(|length| length.0 / 1_000);
+        assert_eq!(ms("virginia", "tokyo"), Some(172));
+        assert_eq!(ms("sydney", "tokyo"), Some(104));
+        assert_eq!(ms("london", "frankfurt"), Some(17));
+        assert_eq!(ms("pune", "pune"), Some(1));
+        assert_eq!(ms("pune", "atlantis"), None);
+    }
+}

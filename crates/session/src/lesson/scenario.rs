@@ -1,0 +1,116 @@
+//! A scenario: everything that a run needs except its seed and the user's commands. Only the field `system` depends on the
+//! protocol. Authors write TOML; this is the compiled form, which the page fetches.
+
+use netsplit_sim::base::{SimTime, sort_by_key};
+use netsplit_sim::sim::fault_plan::{FaultPlan, Normal};
+use netsplit_sim::sim::{CommandError, WorldConfig};
+use serde::{Deserialize, Serialize};
+
+use super::claim::Claim;
+use super::stores::Stores;
+use super::story::Story;
+use super::system::System;
+
+/// The version of the compiled format. Older versions must stay readable forever.
+pub const SCENARIO_FORMAT: u32 = 1;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Scenario {
+    /// The format version: [`SCENARIO_FORMAT`].
+    pub format: u32,
+    /// The id in links and file names: lower-case words with hyphens.
+    pub id: String,
+    /// The name to show.
+    pub title: String,
+    /// One or two sentences on its subject.
+    pub summary: String,
+    /// The default seed.
+    pub seed: u32,
+    /// When a run ends.
+    pub until: SimTime,
+    /// The protocol that runs, with its settings.
+    pub system: System,
+    /// The cluster, its network, disks, data, clients and timed commands.
+    pub world: WorldConfig,
+    /// Random faults, besides the timed commands.
+    pub faults: Option<FaultPlan>,
+    /// What a run with the scenario's own seed shows.
+    pub claims: Vec<Claim>,
+    /// The stores, if there are several. The fields above then describe the first one.
+    #[serde(default)]
+    pub stores: Option<Stores>,
+    /// What the run tells people; it changes nothing that happens.
+    #[serde(default)]
+    pub story: Story,
+}
+
+/// Why a compiled scenario cannot run.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ScenarioError {
+    /// Written by a newer program.
+    #[error("the scenario has format {found}, and this program reads up to {SCENARIO_FORMAT}")]
+    Format {
+        /// The version of its format.
+        found: u32,
+    },
+    /// There are too few or too many nodes.
+    #[error("a cluster has 1 to {max} nodes, not {found}", max = Scenario::NODES_MAX)]
+    Nodes { found: u8 },
+    /// There are too many clients.
+    #[error("a run has at most {max} clients, not {found}", max = Scenario::CLIENTS_MAX)]
+    Clients { found: usize },
+    /// The run is too long.
+    #[error("a run lasts at most {max}, not {found}", max = Scenario::UNTIL_MAX)]
+    Until { found: SimTime },
+    /// A timed command is invalid: for example, it names a node that does not exist at that time.
+    #[error("the command at {at}: {error}")]
+    Command {
+        at: SimTime,
+        /// Why it is invalid.
+        error: CommandError,
+    },
+    /// An exception for a link is invalid.
+    #[error("an exception for a link: {error}")]
+    LinkRule {
+        /// Why it is invalid.
+        error: CommandError,
+    },
+    /// A setting of the protocol makes no sense, or would make a run stall.
+    #[error("system.{system}.{key}: {problem}")]
+    Setting {
+        /// The protocol's name in files.
+        system: &'static str,
+        key: &'static str,
+        problem: &'static str,
+    },
+    /// A value would make a run stall or overflow.
+    #[error("{field}: {problem}")]
+    Value {
+        /// The path of the value in the file.
+        field: &'static str,
+        problem: &'static str,
+    },
+}
+
+impl Scenario {
+    /// The most nodes that a scenario may start with.
+    pub const NODES_MAX: u8 = 9;
+    /// The most clients.
+    pub const CLIENTS_MAX: usize = 32;
+    /// The longest run.
+    pub const UNTIL_MAX: SimTime = SimTime::from_secs(24 * 3_600);
+
+    /// The world for a run with this seed: timed commands and random faults are merged into one schedule.
+    #[must_use]
+    pub fn world_config(&self, seed: u32) -> WorldConfig {
+        let mut world = self.world.clone();
+        if let Some(plan) = &self.faults {
+            let normal =
+                Normal { nodes: world.nodes, link: world.network.between_nodes.clone(), sync: world.disk.sync };
+            world.schedule.extend(plan.commands(seed, &normal));
+            sort_by_key(&mut world.schedule, |(time, _)| *time);
+        }
+        world
+    }
+}

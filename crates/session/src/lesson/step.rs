@@ -1,0 +1,301 @@
+//! The steps of a lesson as data: their texts, the tools that they allow, what happens in them, and when they are done.
+
+mod kinds;
+
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
+use netsplit_sim::sim::{DropReason, Wire};
+use netsplit_sim::words;
+use serde::{Deserialize, Serialize};
+
+use super::change::{Act, Change, Until};
+use super::claim::{Claim, Predicate};
+use super::text::{Block, Span};
+
+pub use kinds::{Happening, Runs, Way};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Step {
+    /// The id within the lesson, for links.
+    pub id: String,
+    /// Its heading.
+    pub title: String,
+    /// The text that the learner reads: at most 60 words, and as many once the step is done.
+    pub say: Vec<Block>,
+    /// What the page shows besides the stage.
+    pub view: StepView,
+    /// The tools that the learner may use, at most three; in an explore step, all tools.
+    pub allow: Vec<Tool>,
+    /// Three hints for a goal, each one telling more; none for other steps.
+    pub hints: Vec<Vec<Span>>,
+    /// The references for this step, as indexes in the lesson's sources.
+    pub sources: Vec<usize>,
+    /// Notes for teachers.
+    pub notes: Option<Vec<Block>>,
+    /// A text alternative for the picture at the end of the step.
+    pub alt: String,
+    /// Preparations before the step is shown.
+    pub setup: Setup,
+    /// What the learner does.
+    pub kind: StepKind,
+    /// What holds from the beginning of the step to its end, if the learner does what the author intends.
+    pub claims: Vec<Claim>,
+}
+
+/// Preparations before a step is shown.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Setup {
+    /// Whether the lesson's run starts over.
+    pub start_over: bool,
+    /// Changes to the settings from here on; may be empty.
+    pub change: Change,
+    /// What is done, in order, before the learner sees the step.
+    pub acts: Vec<Act>,
+}
+
+/// What a step shows besides the stage.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct StepView {
+    /// Panels, in order.
+    pub panels: Vec<Panel>,
+    /// Readings, at most three.
+    pub readings: Vec<Reading>,
+    /// The node or client whose view is shown; `None` for the observer's.
+    pub see_as: Option<Endpoint>,
+    /// What is highlighted on the stage.
+    pub highlight: Vec<Mark>,
+    /// The tool that is pointed out, once.
+    pub cue: Option<Tool>,
+    /// Simulated time in each second on the screen; `None` for the story's own pace.
+    pub speed: Option<SimDuration>,
+}
+
+/// Something on the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Mark {
+    /// A node or client.
+    End(Endpoint),
+    Link(Wire),
+}
+
+words! {
+    /// A panel beside the stage.
+    Panel {
+        Timeline = "timeline", "The space-time diagram; in a wide window it is always there.";
+        Log = "log", "The list of events, in place of the readings.";
+        Inspector = "inspector", "The whole state of what is chosen, in place of the readings.";
+        Settings = "settings", "The settings of the system, to be read, in place of the readings.";
+        Legend = "legend", "What the shapes and colours on the stage mean; in a wide window it is always there.";
+        Values = "values", "On the stage, each server's value in place of its log or its copies.";
+        Terms = "terms", "Beside the sheet, for Raft: each server's role, term, vote and election timeout.";
+        Logs = "logs", "Beside the sheet, for Raft: each server's log; next and match index when the learner asks.";
+    }
+}
+
+words! {
+    /// A number that is shown live.
+    Reading {
+        Availability = "availability", "The share of operations that were answered well, by side.";
+        Latency = "latency", "How long operations take.";
+        Leaders = "leader_changes", "How often the leader changed.";
+        Short = "uncommitted", "Entries that are short of a quorum.";
+        Messages = "messages", "Messages and bytes a second.";
+        Consistency = "consistency", "The verdict of the checkers.";
+    }
+}
+
+words! {
+    /// A tool that a learner may use. In a step without `Play`, time stands still.
+    Tool {
+        Play = "play", "Play and pause.";
+        Step = "step", "One event on or back.";
+        Timeline = "timeline", "Going to any moment so far.";
+        Links = "links", "Cutting and healing a link by a click.";
+        Knife = "knife", "Cutting links by a stroke across them.";
+        Partition = "partition", "The dialog that splits the nodes into sides.";
+        Heal = "heal", "Healing every link.";
+        Isolate = "isolate", "Cutting a node or client off.";
+        LinkSettings = "link_settings", "Delay and loss of a link.";
+        Crash = "crash", "Stopping a process.";
+        Restart = "restart", "Starting a process again.";
+        Pause = "pause", "Freezing a process, and letting it go on.";
+        Read = "read", "A read by a client.";
+        Write = "write", "A write by a client.";
+        Settings = "settings", "The settings of the system.";
+        Nodes = "nodes", "The number of nodes.";
+    }
+}
+
+words! {
+    /// A kind of step: what the learner does in it.
+    StepWord {
+        Predict = "predict", "The learner says beforehand what the next step will show.";
+        Run = "run", "The learner watches something happen.";
+        Observe = "observe", "The learner says what happened, and sees the deciding moment.";
+        Explain = "explain", "The learner explains it, then reads a model answer.";
+        Goal = "goal", "The learner makes something happen.";
+        Vary = "vary", "The learner changes one setting and compares.";
+        Twin = "twin", "The learner watches two runs with one difference.";
+        Explore = "explore", "The learner does anything, with the same state.";
+    }
+}
+
+/// What the learner does, with the data for it. A new kind goes to the end; the compiler then names what else has to know of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum StepKind {
+    /// Predicts what will happen; the next step shows it.
+    Predict(Question),
+    /// Watches something happen.
+    Run {
+        /// What is done while the learner watches.
+        script: Vec<Act>,
+        /// When the step is over.
+        until: Until,
+    },
+    /// Says what happened, and sees the deciding moment.
+    Observe {
+        /// The question, if there is one.
+        question: Option<Question>,
+        /// How to find the deciding record.
+        deciding: Deciding,
+    },
+    /// Explains it in their own words, then reads a model answer.
+    Explain {
+        question: Vec<Span>,
+        /// A good answer, to compare with.
+        model: Vec<Block>,
+    },
+    /// Makes something happen.
+    Goal {
+        /// The condition that the learner must bring about.
+        reach: Predicate,
+        /// A way to do so.
+        solution: Vec<Act>,
+        /// How long after the solution the condition must hold at the latest.
+        limit: SimDuration,
+    },
+    /// Changes one setting and compares the runs. The lesson's own run then continues without the change.
+    Vary {
+        /// Where the compared runs start.
+        start: Start,
+        /// The settings to choose from.
+        options: Vec<Variant>,
+    },
+    /// Watches two runs with one difference. The lesson's own run then continues unchanged.
+    Twin {
+        /// Where both runs start.
+        start: Start,
+        /// The run on the left.
+        first: Box<Variant>,
+        /// The run on the right.
+        second: Box<Variant>,
+    },
+    /// Does anything with the lesson's run.
+    Explore,
+}
+
+/// A question with choices, of which one is right.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Question {
+    pub text: Vec<Span>,
+    /// Two to four.
+    pub choices: Vec<Choice>,
+}
+
+/// One answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Choice {
+    pub text: Vec<Span>,
+    /// The feedback for a learner who has chosen it.
+    pub why: Vec<Span>,
+    pub is_right: bool,
+    /// Holds at the end of the deciding run exactly if this is the right answer.
+    pub shows: Predicate,
+}
+
+/// Where the runs of a step start.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Start {
+    /// The moment of the lesson's run.
+    pub from: Origin,
+    /// What is done before the learner sees the step.
+    pub before: Vec<Act>,
+}
+
+/// A moment of the lesson's run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Origin {
+    /// The current moment.
+    #[default]
+    Here,
+    /// The start of the run.
+    Start,
+    /// The moment at which the step with this index was entered.
+    Step(usize),
+}
+
+/// One of the runs that a step compares.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Variant {
+    /// The name to show.
+    pub label: String,
+    /// The text that appears when it is over.
+    pub say: Vec<Span>,
+    /// Changes to the settings; may be empty.
+    pub change: Change,
+    /// What is done while the learner watches. If it is empty, everything that the learner did after the start is repeated.
+    pub script: Vec<Act>,
+    /// When it is over.
+    pub until: Until,
+    /// What holds from its beginning to its end.
+    pub claims: Vec<Claim>,
+}
+
+/// How to find a record: the last one of this kind since the step's run began.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Deciding {
+    /// A client's operation ended.
+    Ended(ClientId),
+    /// A node or client waited in vain: the record says which endpoints did not answer, and which messages were dropped.
+    WaitedInVain(Endpoint),
+    /// A message was dropped.
+    Dropped {
+        /// The sender; `None` for any.
+        from: Option<Endpoint>,
+        /// The receiver; `None` for any.
+        to: Option<Endpoint>,
+        /// The reason; `None` for any.
+        why: Option<DropReason>,
+    },
+    /// A process stopped.
+    Stopped(NodeId),
+    /// An intervention was carried out.
+    Command,
+}
+
+impl StepKind {
+    /// The keyword in files.
+    #[must_use]
+    pub fn word(&self) -> StepWord {
+        match self {
+            Self::Predict(_) => StepWord::Predict,
+            Self::Run { .. } => StepWord::Run,
+            Self::Observe { .. } => StepWord::Observe,
+            Self::Explain { .. } => StepWord::Explain,
+            Self::Goal { .. } => StepWord::Goal,
+            Self::Vary { .. } => StepWord::Vary,
+            Self::Twin { .. } => StepWord::Twin,
+            Self::Explore => StepWord::Explore,
+        }
+    }
+}

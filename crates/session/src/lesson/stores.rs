@@ -1,0 +1,101 @@
+//! Several stores in one run: each has its own protocol, data and workloads, and all share the servers, the network and the
+//! faults. They do not communicate with each other, so each is simulated as a world of its own, on a common clock.
+
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::{Key, Value};
+use netsplit_sim::sim::{Command, Workload};
+use serde::{Deserialize, Serialize};
+
+use super::claim::Claim;
+use super::scenario::Scenario;
+use super::system::System;
+
+/// The stores of a scenario that has several.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Stores {
+    /// The name of the first store, whose system, data, operations and claims are those of the scenario itself.
+    pub first: String,
+    pub others: Vec<Store>,
+}
+
+/// A store other than the first, as far as it differs from that.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Store {
+    pub name: String,
+    /// The protocol that runs, with its settings.
+    pub system: System,
+    /// What its disks hold before the start.
+    pub data: Vec<(Key, Value)>,
+    /// The automatic workload of each client in this store, in the order of the clients.
+    pub workloads: Vec<Option<Workload>>,
+    /// The timed commands: the faults, which all stores share, and the requests to this store.
+    pub schedule: Vec<(SimTime, Command)>,
+    /// What a run with the scenario's own seed shows of this store.
+    pub claims: Vec<Claim>,
+}
+
+impl Stores {
+    /// The most stores of a scenario: the page shows two side by side.
+    pub const MAX: usize = 2;
+    /// The longest name, in characters.
+    pub const NAME_MAX: usize = 32;
+
+    /// The names, in order.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.first).chain(self.others.iter().map(|store| &store.name)).map(String::as_str)
+    }
+}
+
+impl Scenario {
+    /// This scenario with the current settings of its stores: the reverse of [`Scenario::of_each_store`].
+    #[must_use]
+    pub fn with_stores(&self, first: &Self, other: &Self) -> Self {
+        let others = self.stores.iter().flat_map(|stores| &stores.others).take(1).map(|store| Store {
+            name: store.name.clone(),
+            system: other.system.clone(),
+            data: other.world.data.clone(),
+            workloads: other.world.clients.iter().map(|client| client.workload.clone()).collect(),
+            schedule: other.world.schedule.clone(),
+            claims: other.claims.clone(),
+        });
+        let stores =
+            self.stores.as_ref().map(|stores| Stores { first: stores.first.clone(), others: others.collect() });
+        Self { id: self.id.clone(), title: self.title.clone(), stores, ..first.clone() }
+    }
+
+    /// This scenario with the nodes, the network and the disks of another, as the stores of one run share them.
+    #[must_use]
+    pub fn on_servers_of(&self, other: &Self) -> Self {
+        let mut moved = self.clone();
+        moved.world.nodes = other.world.nodes;
+        moved.world.network.clone_from(&other.world.network);
+        moved.world.disk.clone_from(&other.world.disk);
+        moved
+    }
+
+    /// One scenario for each store, which can run alone. With one store, that is this scenario.
+    #[must_use]
+    pub fn of_each_store(&self) -> Vec<Self> {
+        let Some(stores) = &self.stores else { return vec![self.clone()] };
+        let named = |name: &str| Self {
+            id: format!("{}/{name}", self.id),
+            title: format!("{}: {name}", self.title),
+            stores: None,
+            ..self.clone()
+        };
+        let other = |store: &Store| {
+            let mut scenario = named(&store.name);
+            scenario.system = store.system.clone();
+            scenario.claims.clone_from(&store.claims);
+            scenario.world.data.clone_from(&store.data);
+            scenario.world.schedule.clone_from(&store.schedule);
+            for (at, client) in scenario.world.clients.iter_mut().enumerate() {
+                client.workload = store.workloads.get(at).cloned().flatten();
+            }
+            scenario
+        };
+        std::iter::once(named(&stores.first)).chain(stores.others.iter().take(Stores::MAX - 1).map(other)).collect()
+    }
+}

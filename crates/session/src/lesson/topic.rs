@@ -1,0 +1,55 @@
+//! The topics of a course on distributed systems, by which teachers find a lesson, and where well-known courses have them.
+
+use netsplit_sim::words;
+
+words! {
+    /// The topic of a lecture.
+    Topic {
+        Failures = "failures", "Failures and partitions.";
+        Replication = "replication", "Replication.";
+        Quorums = "quorums", "Quorums.";
+        Consensus = "consensus", "Consensus and Raft.";
+        Consistency = "consistency", "Consistency models.";
+        Cap = "cap", "CAP and PACELC.";
+        Conflicts = "conflicts", "Conflicts and CRDTs.";
+        Clocks = "clocks", "Time and clocks.";
+        Locks = "locks", "Locks and leases.";
+    }
+}
+
+/// Courses that many others follow.
+pub const COURSES: [&str; 3] = [
+    "Cambridge, Distributed Systems (M. Kleppmann)",
+    "MIT 6.5840, Distributed Systems",
+    "Designing Data-Intensive Applications, first edition",
+];
+
+impl Topic {
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        self.meaning().trim_end_matches('.')
+    }
+
+    /// Where each of [`COURSES`] has it, if it does. MIT numbers its lectures anew each year.
+    #[must_use]
+    pub fn taught_in(self) -> [Option<&'static str>; 3] {
+        const TROUBLE: &str = "chapter 8, The Trouble with Distributed Systems";
+        const REPLICATION: &str = "chapter 5, Replication";
+        const CONSENSUS: &str = "chapter 9, Consistency and Consensus";
+        let (cambridge, mit, book) = match self {
+            Self::Failures => (Some("lecture 2, Models of distributed systems"), None, TROUBLE),
+            Self::Replication | Self::Quorums => (Some("lecture 5, Replication"), None, REPLICATION),
+            Self::Consensus => (Some("lecture 6, Consensus"), Some("the lectures on Raft"), CONSENSUS),
+            Self::Consistency => {
+                (Some("lecture 7, Replica consistency"), Some("the lecture on linearizability"), CONSENSUS)
+            }
+            Self::Cap => (Some("lecture 7, Replica consistency"), None, CONSENSUS),
+            Self::Conflicts => (Some("lecture 8, Case studies"), None, REPLICATION),
+            Self::Clocks => {
+                (Some("lecture 3, Time, clocks, and ordering of events"), Some("the lecture on Spanner"), TROUBLE)
+            }
+            Self::Locks => (None, Some("the lecture on ZooKeeper"), TROUBLE),
+        };
+        [cambridge, mit, Some(book)]
+    }
+}

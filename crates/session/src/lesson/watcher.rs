@@ -1,0 +1,118 @@
+//! Evaluates claims: sees every state of a run in order, and says in the end which claims hold.
+
+use netsplit_check::{Facts, Undecided};
+use netsplit_protocols::Invariants;
+use netsplit_sim::base::SimTime;
+use serde::Serialize;
+
+use super::claim::{Claim, Quantifier, Sight, epoch};
+
+/// Evaluates the claims of one run. It must see every state in order before it is asked for the verdicts.
+#[derive(Clone, Debug)]
+pub struct Watcher {
+    watched: Vec<Watched>,
+    /// When the run ends.
+    end: SimTime,
+}
+
+#[derive(Clone, Debug)]
+struct Watched {
+    claim: Claim,
+    /// The highest term at the start of the claim's period.
+    epoch: Option<u64>,
+    first_hold: Option<SimTime>,
+    first_miss: Option<SimTime>,
+    holds_now: bool,
+    /// Why a checker could not decide whether it holds now.
+    undecided: Option<Undecided>,
+}
+
+/// The verdict on one claim.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ClaimVerdict {
+    /// The claim, in words.
+    pub name: String,
+    /// Whether it certainly holds.
+    pub holds: bool,
+    /// Why this is undecided, if it is.
+    pub undecided: Option<String>,
+    /// When it was decided, if a single moment decided it: the first at which `sometimes` held, or `always` or `never` was
+    /// violated.
+    pub decided_at: Option<SimTime>,
+}
+
+impl Watcher {
+    /// Watches claims from the start of a run to its end.
+    #[must_use]
+    pub fn new(claims: &[Claim], end: SimTime) -> Self {
+        let watch = |claim: &Claim| Watched {
+            claim: claim.clone(),
+            epoch: None,
+            first_hold: None,
+            first_miss: None,
+            holds_now: false,
+            undecided: None,
+        };
+        Self { watched: claims.iter().map(watch).collect(), end }
+    }
+
+    /// Whether there are no claims.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.watched.is_empty()
+    }
+
+    /// The times at which the claims' periods begin or end. The watcher must see the run at these times even without an event.
+    #[must_use]
+    pub fn edges(&self) -> Vec<SimTime> {
+        let mut edges: Vec<SimTime> =
+            self.watched.iter().flat_map(|watched| [Some(watched.claim.from), watched.claim.until]).flatten().collect();
+        netsplit_sim::base::sort(&mut edges);
+        edges.dedup();
+        edges
+    }
+
+    /// Evaluates the claims in the state of the run at time `now`.
+    pub fn see(&mut self, now: SimTime, facts: &dyn Facts, invariants: &Invariants) {
+        for watched in &mut self.watched {
+            if now >= watched.claim.from {
+                watched.epoch.get_or_insert_with(|| epoch(facts));
+            }
+            let until = watched.claim.until.unwrap_or(self.end);
+            let is_early = match watched.claim.quantifier {
+                Quantifier::Eventually => now < until,
+                Quantifier::Always | Quantifier::Sometimes | Quantifier::Never => now < watched.claim.from,
+            };
+            if is_early || now > until {
+                continue;
+            }
+            let sight = Sight { facts, invariants: Some(invariants), epoch: watched.epoch.unwrap_or(0) };
+            let judged = watched.claim.predicate.judge(&sight);
+            (watched.holds_now, watched.undecided) = (judged == Ok(true), judged.err());
+            let first = if watched.holds_now { &mut watched.first_hold } else { &mut watched.first_miss };
+            first.get_or_insert(now);
+        }
+    }
+
+    /// The verdicts, in the order of the claims. A claim whose period was never reached does not hold.
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<ClaimVerdict> {
+        self.watched.iter().map(Watched::verdict).collect()
+    }
+}
+
+impl Watched {
+    fn verdict(&self) -> ClaimVerdict {
+        let was_seen = self.first_hold.is_some() || self.first_miss.is_some();
+        let (holds, decided_at) = match self.claim.quantifier {
+            Quantifier::Always => (was_seen && self.first_miss.is_none(), self.first_miss),
+            Quantifier::Sometimes => (self.first_hold.is_some(), self.first_hold),
+            Quantifier::Eventually => (self.holds_now, None),
+            Quantifier::Never => (was_seen && self.first_hold.is_none(), self.first_hold),
+        };
+        // Only these claims ask a checker, and only at the end of their period.
+        let undecided = self.undecided.filter(|_| self.claim.quantifier == Quantifier::Eventually);
+        let undecided = undecided.map(|why| why.to_string());
+        ClaimVerdict { name: self.claim.name.clone(), holds, undecided, decided_at }
+    }
+}

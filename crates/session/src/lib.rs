@@ -1,0 +1,24 @@
+//! Scenarios and lessons, and the runs that a user steers: checkpoints, seeking, branches, share links and homework.
+
+use netsplit_protocols::families;
+
+macro_rules! matching {
+    ($d:tt $($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        /// Evaluates one expression on a cluster's world, whatever its family.
+        #[doc(hidden)]
+        #[macro_export]
+        macro_rules! with_world {
+            ($d cluster:expr, $d world:ident => $d call:expr) => {
+                match $d cluster {
+                    $($crate::session::Cluster::$Family($d world) => $d call,)+
+                }
+            };
+        }
+    };
+}
+
+families!(matching $);
+
+// Declared last, so that `with_world!` is in scope in them.
+pub mod lesson;
+pub mod session;

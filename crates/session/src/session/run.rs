@@ -1,0 +1,122 @@
+//! A complete run, with the claims of its scenario and the invariants of its protocol checked after every event.
+
+use netsplit_check::{Invariant, InvariantBroken, Leadership, Leaderships};
+use netsplit_protocols::Invariants;
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::{Command, Counters, Halt};
+
+use super::cluster::Cluster;
+use crate::lesson::{Claim, ClaimVerdict, Scenario, Watcher};
+
+/// The result of a run.
+#[derive(Clone, Debug)]
+pub struct RunReport {
+    /// The world at the end, with its trace.
+    pub cluster: Cluster,
+    /// The moment at which the run ended.
+    pub end: Moment,
+    pub trace_hash: u64,
+    /// Running counts at the end.
+    pub counters: Counters,
+    /// The verdicts on the claims, in their order.
+    pub claims: Vec<ClaimVerdict>,
+    /// The first violation of each invariant.
+    pub broken: Vec<InvariantBroken>,
+    /// The invariants that the scenario claims to be violated.
+    pub claimed_broken: Vec<Invariant>,
+    /// The periods of leadership.
+    pub leaderships: Vec<Leadership>,
+    /// Why the run halted before its end, if it did.
+    pub halted: Option<Halt>,
+}
+
+impl RunReport {
+    /// Whether every claim holds and the run is safe.
+    #[must_use]
+    pub fn is_good(&self) -> bool {
+        self.claims.iter().all(|claim| claim.holds) && self.is_safe()
+    }
+
+    /// Whether no invariant was violated, except for those that the scenario claims to be, and the run reached its end.
+    #[must_use]
+    pub fn is_safe(&self) -> bool {
+        self.broken.iter().all(|broken| self.is_claimed(broken)) && self.halted.is_none()
+    }
+
+    /// Whether the scenario claims that this invariant is violated.
+    #[must_use]
+    pub fn is_claimed(&self, broken: &InvariantBroken) -> bool {
+        self.claimed_broken.contains(&broken.invariant)
+    }
+}
+
+/// Runs a scenario with a seed up to a time, and checks claims and invariants after every event. Calls `progress` with the
+/// time every 4,096 events; if it returns `false`, the run ends early.
+pub fn run_scenario(
+    scenario: &Scenario,
+    seed: u32,
+    until: SimTime,
+    progress: impl FnMut(SimTime) -> bool,
+) -> RunReport {
+    run_with(scenario, seed, &[], Moment { time: until, events: u64::MAX }, progress)
+}
+
+/// The same up to a moment, with commands on the way: those of a session, each at its moment there.
+pub fn run_with(
+    scenario: &Scenario,
+    seed: u32,
+    commands: &[(Moment, Command)],
+    end: Moment,
+    mut progress: impl FnMut(SimTime) -> bool,
+) -> RunReport {
+    let mut cluster = Cluster::new(scenario, seed);
+    let mut watcher = Watcher::new(&scenario.claims, end.time);
+    let mut invariants = Invariants::default();
+    let mut leaderships = Leaderships::default();
+    let edge = |time: SimTime| (Moment { time, events: u64::MAX }, None);
+    let mut stops: Vec<(Moment, Option<&Command>)> =
+        commands.iter().map(|(moment, command)| (*moment, Some(command))).collect();
+    stops.extend(watcher.edges().into_iter().filter(|time| *time < end.time).map(edge));
+    // At an edge, everything of that time has happened, commands too.
+    netsplit_sim::base::sort_by_key(&mut stops, |(moment, command)| (moment.time, command.is_none()));
+    stops.push((end, None));
+    // Only now can the monitors see what happened before the first event, and at which time on each node's clock.
+    cluster.show(&mut invariants);
+    let mut goes_on = true;
+    for (stop, command) in stops {
+        while goes_on && cluster.now().events < stop.events && cluster.step_until(stop.time) {
+            watch(&cluster, &mut watcher, &mut invariants);
+            leaderships.see(cluster.now().time, &cluster);
+            if cluster.now().events.is_multiple_of(4_096) {
+                goes_on = progress(cluster.now().time);
+            }
+        }
+        if !goes_on {
+            break;
+        }
+        cluster.advance_to(stop);
+        if let Some(command) = command {
+            // In a run that has halted, nothing can be done any more.
+            let _ = cluster.apply(command);
+        }
+        watch(&cluster, &mut watcher, &mut invariants);
+    }
+    RunReport {
+        end: cluster.now(),
+        trace_hash: cluster.trace_hash(),
+        counters: *cluster.counters(),
+        claims: watcher.verdicts(),
+        broken: invariants.broken().to_vec(),
+        claimed_broken: scenario.claims.iter().flat_map(Claim::broken).collect(),
+        leaderships: leaderships.all().to_vec(),
+        halted: cluster.halted(),
+        cluster,
+    }
+}
+
+fn watch(cluster: &Cluster, watcher: &mut Watcher, invariants: &mut Invariants) {
+    cluster.show(invariants);
+    if !watcher.is_empty() {
+        watcher.see(cluster.now().time, cluster, invariants);
+    }
+}

@@ -1,0 +1,255 @@
+//! A session: a run with a cursor. Commands are carried out at the cursor; going back restores the exact state; a command in
+//! the past opens a branch and keeps the old future.
+
+mod branching;
+mod rehearsal;
+mod seek;
+
+use std::sync::Arc;
+
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::CommandError;
+
+use super::branch::{Branch, BranchId};
+use super::checkpoints::{Checkpoints, Position, Spacing};
+use super::cluster::Cluster;
+use super::record::{RunRecord, ScenarioRef};
+use super::replay::Replay;
+use crate::lesson::{Scenario, ScenarioError};
+
+/// A run that the user steers.
+#[derive(Clone, Debug)]
+pub struct Session {
+    scenario: Arc<Scenario>,
+    seed: u32,
+    cluster: Cluster,
+    at: Position,
+    branches: Vec<Branch>,
+    active: usize,
+    undone: Vec<BranchId>,
+}
+
+/// Why a session cannot do what it is asked.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum SessionError {
+    /// The scenario cannot run.
+    #[error("the scenario cannot run: {}", list(.0))]
+    Scenario(Vec<ScenarioError>),
+    /// The command cannot be carried out.
+    #[error(transparent)]
+    Command(#[from] CommandError),
+    /// There is no command to undo.
+    #[error("there is nothing to undo")]
+    NothingToUndo,
+    /// Nothing was undone, or another command was carried out since then.
+    #[error("there is nothing to redo")]
+    NothingToRedo,
+    /// There is no such branch.
+    #[error("there is no branch {}", .0.0)]
+    NoBranch(BranchId),
+    /// A command of a run record cannot be carried out.
+    #[error("command {number} of the record, at {at}: {error}")]
+    Replay {
+        /// The number of the command, from 1.
+        number: usize,
+        at: Moment,
+        error: CommandError,
+    },
+}
+
+fn list(problems: &[ScenarioError]) -> String {
+    let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    words.join("; ")
+}
+
+impl Session {
+    /// A run of a scenario with a seed, before its first event.
+    ///
+    /// # Errors
+    /// When the scenario cannot run.
+    pub fn new(scenario: &Scenario, seed: u32) -> Result<Self, SessionError> {
+        Self::with_spacing(scenario, seed, Spacing::default())
+    }
+
+    /// The same, with another distance between checkpoints.
+    ///
+    /// # Errors
+    /// When the scenario cannot run.
+    pub fn with_spacing(scenario: &Scenario, seed: u32, spacing: Spacing) -> Result<Self, SessionError> {
+        let problems = scenario.problems();
+        if !problems.is_empty() {
+            return Err(SessionError::Scenario(problems));
+        }
+        let cluster = Cluster::new(scenario, seed);
+        let first = Branch {
+            id: BranchId(0),
+            name: "main".to_owned(),
+            parent: None,
+            commands: Vec::new(),
+            checkpoints: Checkpoints::new(spacing, &cluster),
+            furthest: Position::default(),
+            head: None,
+            left_at: Position::default(),
+        };
+        let scenario = Arc::new(scenario.clone());
+        Ok(Self { scenario, seed, cluster, at: Position::default(), branches: vec![first], active: 0, undone: vec![] })
+    }
+
+    /// Replays a record up to its moment. The caller may compare the hash with that of the record: a record of another version
+    /// can lead to another hash, and runs all the same.
+    ///
+    /// # Errors
+    /// When the scenario cannot run, or a command of the record cannot be carried out at its moment.
+    pub fn replay(scenario: &Scenario, record: &RunRecord) -> Result<Self, SessionError> {
+        Replay::new(scenario, record.clone())?.finish()
+    }
+
+    #[must_use]
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// The scenario, shared.
+    #[must_use]
+    pub fn scenario_shared(&self) -> Arc<Scenario> {
+        self.scenario.clone()
+    }
+
+    #[must_use]
+    pub fn seed(&self) -> u32 {
+        self.seed
+    }
+
+    /// The world at the cursor.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// The world at the furthest position to which the active branch was ever run. The timeline shows its trace.
+    #[must_use]
+    pub fn furthest(&self) -> &Cluster {
+        let branch = &self.branches[self.active];
+        branch.head.as_deref().filter(|_| self.at < branch.furthest).unwrap_or(&self.cluster)
+    }
+
+    /// The moment of the cursor.
+    #[must_use]
+    pub fn now(&self) -> Moment {
+        self.cluster.now()
+    }
+
+    /// When the next event or command of the branch is due, if there is one.
+    #[must_use]
+    pub fn next_at(&mut self) -> Option<SimTime> {
+        let command = self.branches[self.active].commands.get(self.at.applied).map(|(moment, _)| moment.time);
+        self.cluster.next_event_at().into_iter().chain(command).min()
+    }
+
+    /// The trace hash at the cursor.
+    #[must_use]
+    pub fn trace_hash(&self) -> u64 {
+        self.cluster.trace_hash()
+    }
+
+    /// Advances to a time, events at that time included.
+    pub fn advance(&mut self, until: SimTime) {
+        while !self.advance_some(until, u64::MAX) {}
+    }
+
+    /// Advances to a time by at most `events` events, so that the page can keep its frames short. Returns whether it got there or
+    /// the run has halted.
+    pub fn advance_some(&mut self, until: SimTime, events: u64) -> bool {
+        let last = self.cluster.now().events.saturating_add(events);
+        while let Some(moment) = self.next_command_by(until) {
+            if !self.go_to(moment, last) {
+                self.arrived();
+                return self.cluster.halted().is_some();
+            }
+            self.carry_out_next();
+        }
+        let is_there = self.go_until(until, last);
+        if is_there {
+            self.cluster.advance(until);
+        }
+        self.arrived();
+        is_there || self.cluster.halted().is_some()
+    }
+
+    /// Takes one step: the next command of the branch if it comes before the next event, otherwise that event. Returns whether
+    /// there was one.
+    pub fn step(&mut self) -> bool {
+        self.step_until(SimTime(u64::MAX))
+    }
+
+    /// The same, if the step is due by a time.
+    pub fn step_until(&mut self, until: SimTime) -> bool {
+        let next_event = self.cluster.next_event_at();
+        let command = self.branches[self.active].commands.get(self.at.applied).map(|(moment, _)| *moment);
+        let is_command_next = command.is_some_and(|moment| {
+            moment.events <= self.now().events && next_event.is_none_or(|event| moment.time <= event)
+        });
+        let stepped = if is_command_next {
+            let moment = command.unwrap_or_default();
+            if moment.time > until || self.cluster.halted().is_some() {
+                return false;
+            }
+            self.cluster.advance_to(moment);
+            self.carry_out_next();
+            true
+        } else {
+            self.cluster.step_until(until)
+        };
+        self.arrived();
+        stepped
+    }
+
+    /// Goes back by one event. Returns whether there was one.
+    pub fn step_back(&mut self) -> bool {
+        let Some(events) = self.now().events.checked_sub(1) else { return false };
+        self.restore_events(events);
+        true
+    }
+
+    /// Seeks to a time, back or forward; events and commands at that time are included.
+    pub fn seek(&mut self, time: SimTime) {
+        let branch = &self.branches[self.active];
+        let applied = branch.commands.partition_point(|(moment, _)| moment.time <= time);
+        let target = Position { moment: Moment { time, events: u64::MAX }, applied };
+        let (start, _) = branch.checkpoints.before(target);
+        let is_on_the_way = start <= self.at && self.now().time <= time;
+        if !is_on_the_way {
+            self.stash_head();
+            self.restart_before(target);
+        }
+        self.advance(time);
+    }
+
+    /// Seeks to a moment of the active branch, back or forward: before the commands that were given at that moment.
+    pub fn seek_moment(&mut self, moment: Moment) {
+        let commands = &self.branches[self.active].commands;
+        let applied = commands.partition_point(|(at, _)| *at < moment);
+        self.return_to(moment, applied);
+    }
+
+    /// How many checkpoints the active branch keeps.
+    #[must_use]
+    pub fn checkpoints(&self) -> usize {
+        self.branches[self.active].checkpoints.len()
+    }
+
+    /// The record of the active branch, with the cursor's moment and hash.
+    #[must_use]
+    pub fn record(&self, scenario: ScenarioRef) -> RunRecord {
+        RunRecord {
+            engine: env!("CARGO_PKG_VERSION").to_owned(),
+            scenario,
+            seed: self.seed,
+            commands: self.branches[self.active].commands.clone(),
+            at: self.now(),
+            applied: self.at.applied as u32,
+            hash: self.trace_hash(),
+            stores: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! Interventions and branches: a command in the past opens a branch and keeps the old future; undo and redo switch between them.
+
+use netsplit_sim::sim::Command;
+
+use super::super::branch::{Branch, BranchId};
+use super::super::checkpoints::Position;
+use super::{Session, SessionError};
+
+impl Session {
+    /// Carries out a command at the cursor. In the past, this opens a branch; the old one stays in the list.
+    ///
+    /// # Errors
+    /// When the command names something that does not exist. Nothing has changed then.
+    pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
+        let before = Position { moment: self.now(), applied: self.at.applied };
+        let branch = &self.branches[self.active];
+        let has_future = before < branch.furthest || before.applied < branch.commands.len();
+        self.cluster.apply(command)?;
+        if has_future {
+            self.branches[self.active].left_at = before;
+            self.open_branch(before);
+        }
+        let branch = &mut self.branches[self.active];
+        branch.commands.push((before.moment, command.clone()));
+        self.at.applied += 1;
+        self.undone.clear();
+        self.arrived();
+        Ok(())
+    }
+
+    /// Goes back to just before the last command, on a new branch.
+    ///
+    /// # Errors
+    /// When there is no command before the cursor.
+    pub fn undo(&mut self) -> Result<(), SessionError> {
+        let last = self.at.applied.checked_sub(1).ok_or(SessionError::NothingToUndo)?;
+        let (moment, _) = self.branches[self.active].commands[last];
+        let left = self.branches[self.active].id;
+        self.leave();
+        let before = Position { moment, applied: last };
+        self.open_branch(before);
+        self.restore(before);
+        self.undone.push(left);
+        Ok(())
+    }
+
+    /// Returns to the branch that the last undo left, at the moment at which it was left.
+    ///
+    /// # Errors
+    /// When nothing was undone since the last command.
+    pub fn redo(&mut self) -> Result<(), SessionError> {
+        let branch = self.undone.pop().ok_or(SessionError::NothingToRedo)?;
+        self.switch_to(branch)
+    }
+
+    /// The branch to which the next redo would return.
+    #[must_use]
+    pub fn undone(&self) -> Option<BranchId> {
+        self.undone.last().copied()
+    }
+
+    /// All branches, oldest first.
+    #[must_use]
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    /// The branch of the cursor.
+    #[must_use]
+    pub fn active_branch(&self) -> &Branch {
+        &self.branches[self.active]
+    }
+
+    pub fn rename_branch(&mut self, name: &str) {
+        self.branches[self.active].name = name.to_owned();
+    }
+
+    /// Switches to another branch, at the position at which it was left.
+    ///
+    /// # Errors
+    /// When there is no such branch.
+    pub fn switch_to(&mut self, branch: BranchId) -> Result<(), SessionError> {
+        let at = self.branches.iter().position(|other| other.id == branch).ok_or(SessionError::NoBranch(branch))?;
+        self.leave();
+        self.active = at;
+        self.restore(self.branches[at].left_at);
+        Ok(())
+    }
+
+    fn leave(&mut self) {
+        self.stash_head();
+        self.branches[self.active].left_at = self.at;
+    }
+
+    fn open_branch(&mut self, at: Position) {
+        let id = BranchId(self.branches.len() as u32);
+        let name = format!("branch {}", id.0);
+        let fork = self.branches[self.active].fork(id, name, at);
+        self.branches.push(fork);
+        self.active = self.branches.len() - 1;
+    }
+}

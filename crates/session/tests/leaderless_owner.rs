@@ -1,0 +1,105 @@
+//! Keys with an owner: it alone takes their writes, and gives them an order that no clock and no crash can turn round. n3 owns the price.
+
+use netsplit_check::Facts;
+use netsplit_format::parse;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::run_scenario;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::{Key, Value};
+
+const OWNED: &str = "one_owner = true\nr = 1\nw = 1\n";
+
+/// Three replicas, and Alice, who asks n3.
+fn story(settings: &str, events: &str) -> Scenario {
+    let source = format!(
+        r#"
+id = "owner"
+title = "One owner"
+summary = "A test."
+seed = 1
+until = "5s"
+[cluster]
+nodes = 3
+[system.leaderless]
+{settings}
+[[client]]
+name = "Alice"
+contact = "n3"
+{events}
+[[claim]]
+name = "Alice is told ok"
+eventually = {{ last_outcome = {{ client = "Alice", is = "ok" }} }}
+"#
+    );
+    parse(source.as_bytes(), "owner", None).unwrap_or_else(|problems| panic!("{problems}"))
+}
+
+/// What each replica holds in the end.
+fn held(scenario: &Scenario) -> Vec<Vec<Value>> {
+    let report = run_scenario(scenario, scenario.seed, scenario.until, |_| true);
+    assert!(report.claims.iter().all(|claim| claim.holds) && report.broken.is_empty(), "{:?}", report.broken);
+    let price = Key::from("price");
+    (1..=3).map(|node| report.cluster.values(NodeId(node), &price).expect("it runs")).collect()
+}
+
+#[test]
+fn a_clock_that_is_set_back_loses_no_write_of_an_owner() {
+    let events = r#"
+[[at]]
+time = "1s"
+invoke = { client = "Alice", write = { key = "price", value = 7 } }
+[[at]]
+time = "2s"
+step_wall = { node = "n3", by = "-1h" }
+[[at]]
+time = "3s"
+invoke = { client = "Alice", write = { key = "price", value = 8 } }
+"#;
+    assert_eq!(held(&story(OWNED, events)), vec![vec![Value::Int(8)]; 3]);
+    assert_eq!(
+        held(&story("r = 1\nw = 1", events)),
+        vec![vec![Value::Int(7)]; 3],
+        "by the clock alone, the earlier write stays"
+    );
+}
+
+/// n1 is down while the deletion is forgotten. When it is back, it still has it.
+#[test]
+fn an_owner_remembers_the_order_of_what_was_deleted_and_forgotten() {
+    let events = r#"
+[[at]]
+time = "500ms"
+invoke = { client = "Alice", write = { key = "price", value = 7 } }
+[[at]]
+time = "1s"
+invoke = { client = "Alice", delete = "price" }
+[[at]]
+time = "1.05s"
+crash = "n1"
+[[at]]
+time = "3s"
+step_wall = { node = "n3", by = "-1h" }
+[[at]]
+time = "3.1s"
+invoke = { client = "Alice", write = { key = "price", value = 8 } }
+[[at]]
+time = "3.2s"
+restart = "n1"
+"#;
+    let settings = format!("{OWNED}tombstone_grace = \"1s\"\ncompaction_interval = \"100ms\"");
+    assert_eq!(held(&story(&settings, events)), vec![vec![Value::Int(8)]; 3]);
+}
+
+/// Found by the swarm: with slow disks, no write was ever acknowledged by other replicas in time.
+#[test]
+fn others_have_as_long_for_a_write_as_the_owner_s_own_disk_took() {
+    let events = r#"
+[disk]
+sync = "300ms"
+[[at]]
+time = "1s"
+invoke = { client = "Alice", write = { key = "price", value = 7 } }
+"#;
+    let settings = "one_owner = true\nr = 1\nw = 3\nrequest_timeout = \"500ms\"";
+    assert_eq!(held(&story(settings, events)), vec![vec![Value::Int(7)]; 3]);
+}

@@ -1,0 +1,18 @@
+//! Ids, simulated time, keyed random draws, packing and copy-on-write collections, shared by every layer. Depends on no
+//! other layer.
+
+mod distribution;
+mod ids;
+pub mod packing;
+mod rng;
+mod shared;
+mod sort;
+mod time;
+mod words;
+
+pub use distribution::Distribution;
+pub use ids::{ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, RequestId, TimerId, WaitId};
+pub use rng::{Place, Purpose, Stream, chance, range};
+pub use shared::{SharedMap, SharedVec};
+pub use sort::{sort, sort_by, sort_by_key};
+pub use time::{Drift, LocalTime, Moment, Monotonic, PPM, SimDuration, SimTime, TimeSpan, Wall};

@@ -1,0 +1,287 @@
+//! Merkle trees over a replica's data, with which two replicas find their differences without sending all data
+//! (anti-entropy; Merkle, "A Digital Signature Based on a Conventional Encryption Function", 1987; for replicas:
+//! DeCandia et al., "Dynamo", 2007, section 4.7). A tree has a fixed depth over ranges of hashed keys. Owns the hashes
+//! and the comparison; knows versions only by their digests.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh64::xxh64;
+
+/// A node of a tree, which covers a range of hashed keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Branch {
+    /// The distance from the root, which has level 0.
+    pub level: u8,
+    /// The index within the level, from the left.
+    pub index: u32,
+}
+
+impl Branch {
+    pub const ROOT: Self = Self { level: 0, index: 0 };
+
+    #[must_use]
+    pub fn children(self) -> [Self; 2] {
+        [0, 1].map(|side| Self { level: self.level + 1, index: 2 * self.index + side })
+    }
+
+    /// The index in an array of all branches, level by level from the root.
+    fn place(self) -> usize {
+        (1 << self.level) - 1 + self.index as usize
+    }
+}
+
+/// What a comparison found, and what it cost.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Comparison {
+    /// Every branch that was compared, with whether it differs, in the order of the comparison.
+    pub compared: Vec<(Branch, bool)>,
+    /// The leaves that differ, from the left: the ranges whose keys must be exchanged.
+    pub leaves: Vec<u32>,
+}
+
+impl Comparison {
+    /// How many hashes one side sent to the other.
+    #[must_use]
+    pub fn hashes(&self) -> u64 {
+        self.compared.len() as u64
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(try_from = "Row", into = "Row")]
+pub struct MerkleTree {
+    depth: u8,
+    /// All branches, level by level from the root. Leaves are always up to date, the hashes above them are computed
+    /// lazily. Clones share the array until one of them changes.
+    hashes: Arc<Vec<u64>>,
+}
+
+/// The serialized form of a tree, which is checked when it is read.
+#[derive(Serialize, Deserialize)]
+struct Row {
+    depth: u8,
+    hashes: Arc<Vec<u64>>,
+}
+
+impl TryFrom<Row> for MerkleTree {
+    type Error = &'static str;
+
+    fn try_from(Row { depth, hashes }: Row) -> Result<Self, Self::Error> {
+        let is_whole = depth <= Self::MAX_DEPTH && hashes.len() == (2 << depth) - 1;
+        if is_whole { Ok(Self { depth, hashes }) } else { Err("a tree has all its branches, and is not too deep") }
+    }
+}
+
+impl From<MerkleTree> for Row {
+    fn from(mut tree: MerkleTree) -> Self {
+        tree.settle();
+        Self { depth: tree.depth, hashes: tree.hashes }
+    }
+}
+
+impl PartialEq for MerkleTree {
+    /// Compares the leaves only: all other hashes follow from them, whether or not they have been computed.
+    fn eq(&self, other: &Self) -> bool {
+        let first = Branch { level: self.depth, index: 0 }.place();
+        self.depth == other.depth && self.hashes[first..] == other.hashes[first..]
+    }
+}
+
+impl Eq for MerkleTree {}
+
+/// A key's place in every tree: its hash, of which the upper bits select the leaf. Callers keep it to avoid hashing the
+/// key again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TreePlace(u64);
+
+impl TreePlace {
+    #[must_use]
+    pub fn of_key(key: &[u8]) -> Self {
+        Self(xxh64(key, KEYS))
+    }
+}
+
+/// The effect of a key's new version on every tree that contains the key.
+#[derive(Clone, Copy, Debug)]
+pub struct Change {
+    place: TreePlace,
+    /// The old entry XOR the new entry.
+    flips: u64,
+}
+
+/// What a key's version contributes to its leaf. Callers keep it beside the version, to remove it without computing it
+/// again.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TreeEntry(u64);
+
+impl TreeEntry {
+    /// The entry of an absent key.
+    pub const NONE: Self = Self(0);
+
+    /// The entry of a key whose version has this digest.
+    #[must_use]
+    pub fn new(key: &[u8], digest: u64) -> Self {
+        Self(xxh64(key, xxh64(&digest.to_le_bytes(), ENTRIES)))
+    }
+}
+
+impl Change {
+    #[must_use]
+    pub fn new(place: TreePlace, old: TreeEntry, new: TreeEntry) -> Self {
+        Self { place, flips: old.0 ^ new.0 }
+    }
+}
+
+impl MerkleTree {
+    /// The maximum depth of a tree: 65,536 leaves.
+    pub const MAX_DEPTH: u8 = 16;
+
+    /// The tree of an empty store, with `depth` levels below the root. Only trees of the same depth can be compared.
+    ///
+    /// # Panics
+    /// When the depth is more than [`MerkleTree::MAX_DEPTH`].
+    #[must_use]
+    pub fn new(depth: u8) -> Self {
+        assert!(depth <= Self::MAX_DEPTH, "a tree of depth {depth} is deeper than {}", Self::MAX_DEPTH);
+        let mut hashes = vec![0; (2 << depth) - 1];
+        for level in (0..depth).rev() {
+            for index in 0..1 << level {
+                let branch = Branch { level, index };
+                hashes[branch.place()] = fork(branch.children().map(|child| hashes[child.place()]));
+            }
+        }
+        Self { depth, hashes: Arc::new(hashes) }
+    }
+
+    #[must_use]
+    pub fn depth(&self) -> u8 {
+        self.depth
+    }
+
+    #[must_use]
+    pub fn leaf_of(&self, key: &[u8]) -> u32 {
+        self.leaf_at(TreePlace::of_key(key))
+    }
+
+    fn leaf_at(&self, TreePlace(hash): TreePlace) -> u32 {
+        // The upper bits: a leaf is a range of hashed keys, like an arc of a ring. Two shifts, since one by all 64 bits
+        // would overflow.
+        (hash >> 32 >> (32 - u32::from(self.depth))) as u32
+    }
+
+    /// The hash of a branch; `None` if the tree has no such branch.
+    #[must_use]
+    pub fn hash(&self, branch: Branch) -> Option<u64> {
+        let is_here = branch.level <= self.depth && u64::from(branch.index) < 1 << branch.level;
+        is_here.then(|| self.worked_out(branch))
+    }
+
+    #[must_use]
+    pub fn root(&self) -> u64 {
+        self.worked_out(Branch::ROOT)
+    }
+
+    fn worked_out(&self, branch: Branch) -> u64 {
+        match self.hashes[branch.place()] {
+            UNKNOWN if branch.level < self.depth => fork(branch.children().map(|child| self.worked_out(child))),
+            hash => hash,
+        }
+    }
+
+    /// Computes all missing hashes, so that later reads find them.
+    pub fn settle(&mut self) {
+        if self.hashes[0] == UNKNOWN {
+            settle(Arc::make_mut(&mut self.hashes).as_mut_slice(), self.depth, Branch::ROOT);
+        }
+    }
+
+    /// Updates the tree when a key's version changes from one digest to another; `None` stands for an absent key.
+    pub fn update(&mut self, key: &[u8], old: Option<u64>, new: Option<u64>) {
+        let entry = |digest: Option<u64>| digest.map_or(TreeEntry::NONE, |digest| TreeEntry::new(key, digest));
+        self.apply(Change::new(TreePlace::of_key(key), entry(old), entry(new)));
+    }
+
+    /// Updates the leaf of a changed key. The hashes above it are only invalidated, and computed when they are read:
+    /// there are many changes between two comparisons.
+    pub fn apply(&mut self, change: Change) {
+        let (depth, mut index) = (self.depth, self.leaf_at(change.place));
+        let hashes = Arc::make_mut(&mut self.hashes);
+        // A leaf is the XOR of its entries, so entries can be added and removed in any order.
+        hashes[Branch { level: depth, index }.place()] ^= change.flips;
+        for level in (0..depth).rev() {
+            index /= 2;
+            let above = &mut hashes[Branch { level, index }.place()];
+            if *above == UNKNOWN {
+                // Then all hashes above it are unknown too.
+                break;
+            }
+            *above = UNKNOWN;
+        }
+    }
+
+    /// One side's answer in an exchange: which of the other side's branches differ here.
+    #[must_use]
+    pub fn differing(&self, theirs: &[(Branch, u64)]) -> Vec<Branch> {
+        let differs = |(branch, hash): &&(Branch, u64)| self.hash(*branch) != Some(*hash);
+        theirs.iter().filter(differs).map(|(branch, _)| *branch).collect()
+    }
+
+    /// The next message about branches that differ: the hashes of their children, and the leaves among them.
+    #[must_use]
+    pub fn descend(&self, differing: &[Branch]) -> (Vec<(Branch, u64)>, Vec<u32>) {
+        let leaves = differing.iter().filter(|branch| branch.level == self.depth).map(|branch| branch.index).collect();
+        let children = differing.iter().filter(|branch| branch.level < self.depth).flat_map(|branch| branch.children());
+        (children.filter_map(|child| Some((child, self.hash(child)?))).collect(), leaves)
+    }
+
+    /// Compares two trees level by level, as two replicas do: only branches that differ are searched further.
+    ///
+    /// # Panics
+    /// When the trees have different depths.
+    #[must_use]
+    pub fn compare(&self, other: &Self) -> Comparison {
+        assert_eq!(self.depth, other.depth, "trees of different depths have no branches in common");
+        let mut comparison = Comparison { compared: Vec::new(), leaves: Vec::new() };
+        let mut sent = vec![(Branch::ROOT, self.root())];
+        while !sent.is_empty() {
+            let differing = other.differing(&sent);
+            comparison.compared.extend(sent.iter().map(|(branch, _)| (*branch, differing.contains(branch))));
+            let (next, leaves) = self.descend(&differing);
+            comparison.leaves.extend(leaves);
+            sent = next;
+        }
+        comparison
+    }
+}
+
+/// Hash seeds, one for each kind of input, so that no hash can be mistaken for one of another kind.
+const KEYS: u64 = 1;
+const ENTRIES: u64 = 2;
+const FORKS: u64 = 3;
+
+/// Marks a hash that has not been computed. A hash that happens to have this value is computed again at every read.
+const UNKNOWN: u64 = 0;
+
+/// The hash of a branch, from those of its two children.
+fn fork(children: [u64; 2]) -> u64 {
+    let mut bytes = [0; 16];
+    for (half, child) in bytes.chunks_mut(8).zip(children) {
+        half.copy_from_slice(&child.to_le_bytes());
+    }
+    xxh64(&bytes, FORKS)
+}
+
+/// Computes the missing hashes of a branch and of all branches below it.
+fn settle(hashes: &mut [u64], depth: u8, branch: Branch) -> u64 {
+    let hash = hashes[branch.place()];
+    if hash != UNKNOWN || branch.level == depth {
+        return hash;
+    }
+    let hash = fork(branch.children().map(|child| settle(hashes, depth, child)));
+    hashes[branch.place()] = hash;
+    hash
+}
+
+#[cfg(test)]
+mod tests;

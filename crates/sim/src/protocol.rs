@@ -1,0 +1,25 @@
+//! Nodes as deterministic state machines. Owns the interface of a node, the vocabulary of client requests, settings,
+//! and the protocols themselves, whose code is in `family`. Knows nothing of the world: no clock, no seed, no network,
+//! no pixels.
+
+mod effect;
+pub mod locks;
+mod node;
+#[doc(hidden)]
+pub mod operation;
+mod order;
+pub mod pacelc;
+mod register;
+pub mod settings;
+pub mod storage;
+mod switches;
+mod typing;
+
+pub use effect::{Effect, Effects};
+pub use locks::{LockAct, LockTerms, StorageMode};
+pub use node::{Input, Observation, Protocol, Role};
+pub use operation::{Context, Element, Key, Level, Operation, Refusal, Reply, Request, SessionStamp, Update, Value};
+pub use order::Order;
+pub use pacelc::{Class, Otherwise, WhenCut};
+pub use register::Next;
+pub use typing::Typing;

@@ -1,0 +1,139 @@
+//! The interface of a protocol's node: a function of its inputs, one at a time.
+
+use std::fmt::Debug;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::storage::Files;
+use super::{Effects, Key, LockTerms, Order, Request, Typing, Value};
+use crate::base::{LocalTime, NodeId, NodeSet, PersistToken, TimerId};
+use crate::words;
+
+/// One input to a node. It comes with a reading of the node's own clocks, and nothing else from the world.
+#[derive(Clone, Debug)]
+pub enum Input<P: Protocol> {
+    /// The process starts with the content of its disk, for the first time or after a crash.
+    Start(P::Durable),
+    /// A message from another node.
+    Message {
+        /// The sender.
+        from: NodeId,
+        body: P::Message,
+    },
+    /// A timer has expired.
+    Timer(TimerId),
+    /// A client's request.
+    Request(Box<Request>),
+    /// A disk write is durable, and so are all writes before it.
+    Persisted(PersistToken),
+    /// An operator's command.
+    Order(Order),
+    /// A user has edited a text at this node.
+    Typed(Typing),
+}
+
+/// A replication protocol, implemented as the state machine of one node.
+///
+/// Volatile state is in `Self` and is lost in a crash; what survives is in `Durable`. A handler has no clock, no
+/// randomness and no I/O: a test feeds it an input and reads the effects.
+pub trait Protocol: Clone + Debug + 'static {
+    /// The protocol's settings, the same for the whole cluster.
+    type Config: Clone + Debug;
+    /// The content of the disk.
+    type Durable: Clone + Debug + Default;
+    /// One write to the disk.
+    type Change: Clone + Debug;
+    /// A message between nodes.
+    type Message: Clone + Debug + PartialEq + Serialize + DeserializeOwned;
+    /// A log entry for people: a decision, and the reason for it.
+    type Note: Clone + Debug + PartialEq + Serialize + DeserializeOwned;
+
+    /// A process that has not started yet.
+    fn new(id: NodeId, members: NodeSet, config: &Self::Config) -> Self;
+
+    /// Handles one input at a local time.
+    fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>);
+
+    /// Writes initial data to the disk of one of the first members, before any process starts.
+    fn preload(durable: &mut Self::Durable, members: NodeSet, data: &[(Key, Value)]);
+
+    /// Marks the empty disk that a node gets in place of one that was erased: as a new file system has an id that none had
+    /// before, it knows how many disks the node has lost.
+    fn renew(_durable: &mut Self::Durable, _lost_disks: u8) {}
+
+    /// Applies one write to the content of the disk.
+    fn write(durable: &mut Self::Durable, change: Self::Change);
+
+    /// The node's state in terms that all protocols share.
+    fn observe(&self) -> Observation;
+
+    /// The values that this node would return for a key if it answered now, without asking other nodes.
+    fn values(&self, key: &Key) -> Vec<Value>;
+
+    /// How many hints this node stores: writes that it keeps for replicas that it could not reach. Zero without hinted
+    /// handoff.
+    fn hints(&self) -> u64 {
+        0
+    }
+
+    /// Whether this node has an update that writes this value to a key, committed or not.
+    fn holds(&self, key: &Key, value: &Value) -> bool {
+        self.values(key).contains(value)
+    }
+
+    /// Whether the causal context of a reply covers all that its client has seen, and not only the key of the request.
+    fn keeps_pasts(_: &Self::Config) -> bool {
+        false
+    }
+
+    /// The node that gets an operator's order if the order names none. Without one, that is whoever leads.
+    fn takes_order(_: Order) -> Option<NodeId> {
+        None
+    }
+
+    /// The terms on which it hands out locks, if it does.
+    fn locks(_: &Self::Config) -> Option<LockTerms> {
+        None
+    }
+
+    /// The files on a disk, where a storage beside a lock service checks tokens.
+    fn files(_: &Self::Durable) -> Option<&Files> {
+        None
+    }
+
+    /// Whether a message is only a heartbeat, which the views show as a pulse.
+    fn is_heartbeat(message: &Self::Message) -> bool;
+
+    /// Whether a message forwards a client's request. Like the client's own attempt, it is sent over a connection.
+    fn is_request(_: &Self::Message) -> bool {
+        false
+    }
+}
+
+words! {
+    /// A node's role, in terms that all protocols share.
+    Role {
+        Leader = "leader", "Holds authority, or believes that it does.";
+        Candidate = "candidate", "Tries to become leader.";
+        Follower = "follower", "Follows a leader, or waits for one.";
+        Learner = "learner", "Gets the data and has no vote.";
+        Replica = "replica", "One of equals.";
+    }
+}
+
+/// A snapshot of a node for observers. A node that is down has none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Observation {
+    pub role: Role,
+    /// The term, view or epoch; 0 if the protocol has none.
+    pub epoch: u64,
+    /// The node that it believes to be the leader.
+    pub leader: Option<NodeId>,
+    /// The index of the last log entry; 0 if there is none.
+    pub last_index: u64,
+    /// The highest index that the node knows to be committed.
+    pub commit_index: u64,
+    /// The highest index that the node has applied.
+    pub applied_index: u64,
+}

@@ -1,0 +1,165 @@
+//! The classes of PACELC (D. Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", 2012): if the network is
+//! partitioned, a system is available or consistent; else, it has low latency or is consistent.
+//!
+//! Each protocol derives its class from its settings (`Settings::class`). `session::pacelc` measures the class by running a cluster,
+//! and a test compares the two.
+
+use std::fmt;
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+/// What a cluster does for both halves of PACELC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Class {
+    pub when_cut: WhenCut,
+    pub otherwise: Otherwise,
+}
+
+/// What the cluster does while some of its nodes cannot reach the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum WhenCut {
+    /// It refuses what it could not keep, or does not answer (C).
+    Refuse,
+    /// It confirms writes that may conflict with others, or be lost when the network is mended (A).
+    Answer,
+}
+
+/// What clients get while the network is whole.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Otherwise {
+    /// Everything that clients are told is as if there were one copy, and somebody waits for that (C): the history is linearizable.
+    Wait,
+    /// It answers sooner, and answers may be stale or contradict each other (L).
+    BeFast,
+}
+
+impl Class {
+    pub const ALL: [Self; 4] = [
+        Self::new(WhenCut::Refuse, Otherwise::Wait),
+        Self::new(WhenCut::Refuse, Otherwise::BeFast),
+        Self::new(WhenCut::Answer, Otherwise::Wait),
+        Self::new(WhenCut::Answer, Otherwise::BeFast),
+    ];
+
+    #[must_use]
+    pub const fn new(when_cut: WhenCut, otherwise: Otherwise) -> Self {
+        Self { when_cut, otherwise }
+    }
+
+    /// Its name: "PC/EC".
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match (self.when_cut, self.otherwise) {
+            (WhenCut::Refuse, Otherwise::Wait) => "PC/EC",
+            (WhenCut::Refuse, Otherwise::BeFast) => "PC/EL",
+            (WhenCut::Answer, Otherwise::Wait) => "PA/EC",
+            (WhenCut::Answer, Otherwise::BeFast) => "PA/EL",
+        }
+    }
+}
+
+impl WhenCut {
+    /// Its verb: "refuse", "answer".
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Refuse => "refuse",
+            Self::Answer => "answer",
+        }
+    }
+
+    #[must_use]
+    pub fn other(self) -> Self {
+        match self {
+            Self::Refuse => Self::Answer,
+            Self::Answer => Self::Refuse,
+        }
+    }
+
+    /// What it means, in a sentence.
+    #[must_use]
+    pub fn sentence(self) -> &'static str {
+        match self {
+            Self::Refuse => "During a cut, some requests get no answer, so that the copies cannot conflict (C).",
+            Self::Answer => "During a cut, writes are confirmed that may conflict or be lost when it is over (A).",
+        }
+    }
+}
+
+impl Otherwise {
+    /// Its verb: "wait for the copies", "be fast".
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Wait => "wait for the copies",
+            Self::BeFast => "be fast",
+        }
+    }
+
+    #[must_use]
+    pub fn other(self) -> Self {
+        match self {
+            Self::Wait => Self::BeFast,
+            Self::BeFast => Self::Wait,
+        }
+    }
+
+    /// What it means, in a sentence.
+    #[must_use]
+    pub fn sentence(self) -> &'static str {
+        match self {
+            Self::Wait => "All answers are as if there were one copy, and someone waits for that each time (C).",
+            Self::BeFast => "Answers come sooner, but may be old or contradict each other (L).",
+        }
+    }
+}
+
+impl Class {
+    /// The class that differs in both halves.
+    #[must_use]
+    pub fn opposite(self) -> Self {
+        Self::new(self.when_cut.other(), self.otherwise.other())
+    }
+
+    /// What it does, in words: "refuses during a cut, else waits for the copies".
+    #[must_use]
+    pub fn words(self) -> String {
+        let when_cut = if self.when_cut == WhenCut::Refuse { "refuses during a cut" } else { "answers during a cut" };
+        let otherwise = if self.otherwise == Otherwise::Wait { "waits for the copies" } else { "is fast" };
+        format!("{when_cut}, else {otherwise}")
+    }
+
+    /// The name of a run beside another that has a different class: "PC/EC: refuses during a cut, else waits for the copies".
+    #[must_use]
+    pub fn as_twin(self) -> String {
+        format!("{self}: {}", self.words())
+    }
+}
+
+impl fmt::Display for Class {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl<'de> Deserialize<'de> for Class {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        Self::ALL.into_iter().find(|class| class.name() == name).ok_or_else(|| D::Error::custom("no class of PACELC"))
+    }
+}
+
+impl Serialize for Class {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+/// How many nodes a minority has at most. Of two nodes, it is one: neither of them is a majority.
+#[must_use]
+pub fn minority(nodes: u8) -> u8 {
+    if nodes == 2 { 1 } else { nodes.saturating_sub(1) / 2 }
+}

@@ -1,0 +1,247 @@
+//! What a setting is. Each setting of a protocol is described once, in a table next to its configuration. Scenario
+//! files with their schema and documentation, the page, and the comparison of two runs read that table.
+
+use std::fmt::Debug;
+
+use super::{Class, Key, LockTerms, Role};
+use crate::base::{SimDuration, TimeSpan};
+
+/// The configuration of a protocol, with the tables that describe it.
+pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
+    /// The protocol's name within a sentence.
+    const NAME: &'static str;
+    /// What the protocol is, in a sentence for the documentation.
+    const ABOUT: &'static str;
+    const SECTIONS: &'static [Section<Self>];
+    /// The rules that can be switched off, each as a switch that is on while the rule is off.
+    const RULES: &'static [Setting<Self>];
+    /// The roles that its nodes can have.
+    const ROLES: &'static [Role];
+    /// Whether clients can have sessions, in which a retried request is recognized as a duplicate.
+    const HAS_SESSIONS: bool = false;
+
+    /// Whether a read can choose its own consistency level instead of the configured one.
+    const HAS_LEVELS: bool = false;
+
+    /// Whether servers can be added and removed during a run.
+    const CHANGES_MEMBERS: bool = false;
+
+    /// Values that would make a run stall or make no sense: the key of the setting, and what is wrong with it.
+    fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)>;
+
+    /// The worst possible consequence of switching a rule off.
+    fn cost(rule: &str) -> Cost;
+
+    /// Whether its nodes elect leaders.
+    fn has_elections(&self) -> bool {
+        Self::ROLES.contains(&Role::Candidate)
+    }
+
+    /// The class of PACELC of a cluster with this many nodes, several of them. `None` if a rule is switched off: then nothing is
+    /// certain.
+    fn class(&self, nodes: u8) -> Option<Class>;
+
+    /// The terms on which it hands out locks, if it does.
+    fn locks(&self) -> Option<LockTerms> {
+        None
+    }
+
+    /// Whether a key holds a collaborative text: reads of it return values that no client has written.
+    fn has_text_at(&self, _: &Key) -> bool {
+        false
+    }
+}
+
+/// The consequence of a broken rule for the users of the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    /// Acknowledged writes are lost.
+    Writes,
+    /// A request is applied twice.
+    Twice,
+    /// Reads return stale values.
+    Reads,
+    /// Leaders are kept or deposed when they should not be.
+    Calm,
+    /// Deleted data comes back.
+    Deletions,
+    /// Replicas never converge.
+    Apart,
+    /// Two clients work under one lock.
+    Locks,
+}
+
+impl Cost {
+    /// What such a cluster may do, as part of a sentence: "lose writes that it acknowledged".
+    #[must_use]
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Writes => "lose writes that it acknowledged",
+            Self::Twice => "carry out one request twice",
+            Self::Reads => "answer reads with old values",
+            Self::Calm => "keep or depose the wrong leaders",
+            Self::Deletions => "bring back what was deleted",
+            Self::Apart => "never bring its replicas together",
+            Self::Locks => "let two clients work under one lock",
+        }
+    }
+}
+
+/// Settings that belong together.
+#[derive(Debug)]
+pub struct Section<C: 'static> {
+    pub name: &'static str,
+    pub settings: &'static [Setting<C>],
+}
+
+#[derive(Debug)]
+pub struct Setting<C: 'static> {
+    /// The name in files; empty for a setting that only the page has.
+    pub key: &'static str,
+    /// The name on the page; empty for a setting that only files have.
+    pub name: &'static str,
+    /// What the page says, with `{}` where the value and its unit are entered: twice for a span. A switch says what holds while it is on.
+    pub phrase: &'static str,
+    /// What it means.
+    pub sentence: &'static str,
+    pub value: Value<C>,
+}
+
+/// The type of a setting with its limits, and access to its field.
+#[derive(Debug)]
+pub enum Value<C: 'static> {
+    /// On or off.
+    Switch(Field<C, bool>),
+    /// A number; `None` while the setting is not in use.
+    Number(Number, Field<C, Option<u64>>),
+    /// A range of durations.
+    Span(Number, Field<C, TimeSpan>),
+    /// One of several words, stored as its index.
+    Choice(&'static [Word], Field<C, usize>),
+    /// A table or a list, which files write in a format of its own.
+    Table,
+}
+
+/// One option of a choice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Word {
+    /// In files.
+    pub key: &'static str,
+    /// On the page.
+    pub name: &'static str,
+    /// What it means.
+    pub sentence: &'static str,
+}
+
+/// The limits of a number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Number {
+    pub unit: Unit,
+    pub min: u64,
+    pub max: u64,
+}
+
+/// The unit of a number, and how users enter it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// A count of things, with a noun for them, which may be empty.
+    Count(&'static str),
+    /// Microseconds, entered as milliseconds.
+    Milliseconds,
+    /// Microseconds, entered as seconds.
+    Seconds,
+    /// Parts per million, entered as per cent.
+    PerCent,
+}
+
+impl Number {
+    /// The duration of something that repeats: a shorter one would flood the run with events.
+    pub const TIMER: Self = Self { unit: Unit::Milliseconds, min: 1_000, max: SimDuration::from_secs(3_600).0 };
+    /// How long something is retained. The limit is ten years, since real systems keep tombstones for days, however
+    /// short a run is.
+    pub const KEPT: Self = Self { unit: Unit::Seconds, min: 0, max: SimDuration::from_secs(10 * 365 * 86_400).0 };
+
+    /// A count of something, with its limits.
+    #[must_use]
+    pub const fn count(min: u64, max: u64, of: &'static str) -> Self {
+        Self { unit: Unit::Count(of), min, max }
+    }
+
+    /// A fraction of up to `max_ppm` parts per million.
+    #[must_use]
+    pub const fn share(max_ppm: u64) -> Self {
+        Self { unit: Unit::PerCent, min: 0, max: max_ppm }
+    }
+}
+
+/// Reads and writes a value in a configuration.
+#[derive(Debug)]
+pub struct Field<C: 'static, T: 'static> {
+    pub get: fn(&C) -> T,
+    pub set: fn(&mut C, T),
+}
+
+impl<C, T> Clone for Field<C, T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<C, T> Copy for Field<C, T> {}
+
+/// A field that is used as it is.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! field {
+    ($($name:ident).+) => {
+        $crate::protocol::settings::Field { get: |it| it.$($name).+, set: |it, value| it.$($name).+ = value }
+    };
+}
+
+/// An integer field.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! number {
+    ($name:ident) => {
+        $crate::protocol::settings::Field {
+            get: |it| Some(u64::from(it.$name)),
+            set: |it, number| it.$name = number.map_or(it.$name, |number| number as _),
+        }
+    };
+}
+
+/// A duration field.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! length {
+    ($name:ident) => {
+        $crate::protocol::settings::Field {
+            get: |it| Some(it.$name.0),
+            set: |it, length| it.$name = length.map_or(it.$name, $crate::base::SimDuration),
+        }
+    };
+}
+
+/// An optional duration field.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! maybe_length {
+    ($name:ident) => {
+        $crate::protocol::settings::Field {
+            get: |it| it.$name.map(|length| length.0),
+            set: |it, length| it.$name = length.map($crate::base::SimDuration),
+        }
+    };
+}
+
+/// An enum field. The variants are listed in the order of the words that stand for them.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! chosen {
+    ($name:ident: $enum:ident [$($variant:ident),+]) => {
+        $crate::protocol::settings::Field {
+            get: |it| [$($enum::$variant),+].iter().position(|other| *other == it.$name).unwrap_or_default(),
+            set: |it, at| it.$name = [$($enum::$variant),+][at],
+        }
+    };
+}

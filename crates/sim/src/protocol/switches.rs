@@ -1,0 +1,133 @@
+//! The "break it" switches: a name and a sentence for each rule that can be switched off, and sets of them. Each
+//! protocol has its own list.
+
+/// Defines `Break`, the rules of one protocol that can be switched off, and `Breaks`, a set of them.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! switches {
+    (of $config:ty; $($(#[doc = $effect:literal])+ $rule:ident = $name:literal,)+) => {
+        /// Each rule as a setting that is on while the rule is off.
+        pub(super) const RULES: [$crate::protocol::settings::Setting<$config>; [$($name),+].len()] = [$(
+            $crate::protocol::settings::Setting {
+                key: $name,
+                name: $name,
+                phrase: $name,
+                sentence: Break::$rule.effect(),
+                value: $crate::protocol::settings::Value::Switch($crate::protocol::settings::Field {
+                    get: |it| it.break_it.contains(Break::$rule),
+                    set: |it, is_off| it.break_it = it.break_it.switched(Break::$rule, is_off),
+                }),
+            }
+        ),+];
+
+        /// A rule that can be switched off, named after what then goes wrong.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ::serde::Serialize, ::serde::Deserialize)]
+        pub enum Break {
+            $($(#[doc = $effect])+ #[serde(rename = $name)] $rule,)+
+        }
+
+        impl Break {
+            pub const ALL: [Self; [$($name),+].len()] = [$(Self::$rule),+];
+
+            /// The name in scenario files and in all output.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$rule => $name,)+
+                }
+            }
+
+            /// What goes wrong, and which rule prevents it.
+            #[must_use]
+            pub const fn effect(self) -> &'static str {
+                match self {
+                    $(Self::$rule => concat!($($effect),+).trim_ascii(),)+
+                }
+            }
+        }
+
+        impl Break {
+            #[must_use]
+            pub fn named(name: &str) -> Option<Self> {
+                Self::ALL.into_iter().find(|rule| rule.name() == name)
+            }
+
+            fn bit(self) -> u32 {
+                1 << self as u32
+            }
+        }
+
+        impl ::std::fmt::Display for Break {
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                f.write_str(self.name())
+            }
+        }
+
+        /// A set of rules that are switched off.
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        pub struct Breaks(u32);
+
+        impl Breaks {
+            pub const NONE: Self = Self(0);
+
+            /// The same set with one more rule switched off.
+            #[must_use]
+            pub fn with(self, rule: Break) -> Self {
+                Self(self.0 | rule.bit())
+            }
+
+            /// The same set with one rule switched off or on.
+            #[must_use]
+            pub fn switched(self, rule: Break, is_off: bool) -> Self {
+                if is_off { self.with(rule) } else { Self(self.0 & !rule.bit()) }
+            }
+
+            #[must_use]
+            pub fn contains(self, rule: Break) -> bool {
+                self.0 & rule.bit() != 0
+            }
+
+            #[must_use]
+            pub fn is_empty(self) -> bool {
+                self.0 == 0
+            }
+
+            pub fn iter(self) -> impl Iterator<Item = Break> {
+                Break::ALL.into_iter().filter(move |rule| self.contains(*rule))
+            }
+        }
+
+        impl FromIterator<Break> for Breaks {
+            fn from_iter<I: IntoIterator<Item = Break>>(rules: I) -> Self {
+                Self(rules.into_iter().fold(0, |bits, rule| bits | rule.bit()))
+            }
+        }
+
+        impl From<Break> for Breaks {
+            fn from(rule: Break) -> Self {
+                Self(rule.bit())
+            }
+        }
+
+        impl ::std::fmt::Display for Breaks {
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                for (at, rule) in self.iter().enumerate() {
+                    write!(f, "{}{rule}", if at > 0 { ", " } else { "" })?;
+                }
+                Ok(())
+            }
+        }
+
+        impl ::serde::Serialize for Breaks {
+            fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.collect_seq(self.iter().collect::<Vec<_>>())
+            }
+        }
+
+        impl<'de> ::serde::Deserialize<'de> for Breaks {
+            fn deserialize<D: ::serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                <Vec<Break> as ::serde::Deserialize>::deserialize(deserializer).map(|rules| rules.into_iter().collect())
+            }
+        }
+    };
+}

@@ -1,0 +1,328 @@
+//! The operations that a client invokes by itself: which ones, on which keys, and when. The index of each draw is the
+//! operation's own number.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::{ClientId, Distribution, Place, Purpose, SimDuration, SimTime, Stream, range};
+use crate::protocol::{Element, Key, Operation, Update, Value};
+use crate::sim::Outcome;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Workload {
+    /// When it starts.
+    pub start: SimTime,
+    /// When it ends; `None` if never.
+    pub stop: Option<SimTime>,
+    /// How many operations it invokes; `None` if there is no limit.
+    pub operations: Option<u32>,
+    /// When the next operation is invoked.
+    pub pace: Pace,
+    /// Which kinds of operation, by weight.
+    pub mix: Mix,
+    /// How many keys it uses, all equally likely: `k0`, `k1`, ... A single key is called `x`.
+    pub keys: u32,
+    /// What is written.
+    pub values: ValueKind,
+    /// What it does in place of drawn operations: once, one after the other.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub errand: Vec<Deed>,
+    /// The people who each run the errand, if there are several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub crowd: Option<Crowd>,
+}
+
+/// People who each run one errand. In its keys, `#` stands for one of `keys` numbers in turn; in its texts, for the person's own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Crowd {
+    pub people: u32,
+    /// They come at even distances within this time.
+    pub within: SimDuration,
+    /// How many are served at once, while the others wait in a line; `None` if all are.
+    pub at_once: Option<u32>,
+    pub keys: u32,
+}
+
+impl Crowd {
+    pub const PEOPLE_MAX: u32 = 10_000;
+    const ONE: Self = Self { people: 1, within: SimDuration::ZERO, at_once: None, keys: 1 };
+
+    /// How long after the first a person comes, counted from 0.
+    #[must_use]
+    pub fn comes_after(self, person: u32) -> SimDuration {
+        SimDuration((u128::from(self.within.0) * u128::from(person) / u128::from(self.people.max(1))) as u64)
+    }
+}
+
+/// Where a person of a crowd is in the errand.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Step {
+    pub(super) person: u32,
+    pub(super) deed: u8,
+    /// Whether that deed is being taken back.
+    pub(super) is_undo: bool,
+}
+
+/// How many people of a crowd have come, have been let in, and have left again.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Line {
+    pub(super) came: u32,
+    pub(super) let_in: u32,
+    pub(super) left: u32,
+}
+
+/// One operation of an errand. It is only done if the one before it succeeded.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Deed {
+    /// How long after the operation before it.
+    pub after: SimDuration,
+    /// What the operation before it must have read; otherwise the errand ends.
+    pub when: Option<Value>,
+    pub operation: Operation,
+    /// What takes it back if the errand ends with a no. An end without a clear answer takes nothing back.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undo: Option<Operation>,
+}
+
+impl Deed {
+    /// Whether it is done after an operation that ended like this.
+    #[must_use]
+    pub fn follows(&self, before: &Outcome) -> bool {
+        let has_read = |values: &[Value]| self.when.as_ref().is_none_or(|value| *values == [value.clone()]);
+        matches!(before, Outcome::Ok { values, swapped: true } if has_read(values))
+    }
+}
+
+impl Workload {
+    /// Its crowd. Somebody who may have to take steps back is a crowd of one.
+    #[must_use]
+    pub fn as_crowd(&self) -> Option<Crowd> {
+        let undoes = || self.errand.iter().any(|deed| deed.undo.is_some()).then_some(Crowd::ONE);
+        self.crowd.filter(|_| !self.errand.is_empty()).or_else(undoes)
+    }
+
+    /// What a person of the crowd asks in a step.
+    pub(super) fn operation_of(&self, step: Step) -> Option<Operation> {
+        let deed = self.errand.get(usize::from(step.deed))?;
+        let Operation { key, update } = if step.is_undo { deed.undo.as_ref()? } else { &deed.operation };
+        let Some(crowd) = self.crowd else { return Some(Operation { key: key.clone(), update: update.clone() }) };
+        let numbered = |text: &str, number: u32| Arc::<str>::from(text.replace('#', &(number + 1).to_string()));
+        let value = |value: &Value| match value {
+            Value::Text(text) => Value::Text(numbered(text, step.person)),
+            other => other.clone(),
+        };
+        let element = |element: &Element| match element {
+            Element::Text(text) => Element::Text(numbered(text, step.person)),
+            other => other.clone(),
+        };
+        let update = match update {
+            Update::Write(new) => Update::Write(value(new)),
+            Update::CompareAndSet { expect, value: new } => {
+                Update::CompareAndSet { expect: expect.as_ref().map(value), value: value(new) }
+            }
+            Update::Append(it) => Update::Append(element(it)),
+            Update::Include(it) => Update::Include(element(it)),
+            Update::Exclude(it) => Update::Exclude(element(it)),
+            other => other.clone(),
+        };
+        Some(Operation { key: numbered(key.name(), step.person % crowd.keys.max(1)).into(), update })
+    }
+
+    /// The step after one that ended like this; `None` if the person leaves.
+    pub(super) fn step_after(&self, step: Step, outcome: &Outcome) -> Option<Step> {
+        let has_succeeded = matches!(outcome, Outcome::Ok { swapped: true, .. });
+        let undo_below = |deed: u8| {
+            let last = self.errand.iter().take(deed.into()).rposition(|deed| deed.undo.is_some())?;
+            Some(Step { deed: last as u8, is_undo: true, ..step })
+        };
+        if *outcome == Outcome::Unknown || step.is_undo && !has_succeeded {
+            return None;
+        }
+        if step.is_undo || !has_succeeded {
+            return undo_below(step.deed);
+        }
+        let next = step.deed.checked_add(1)?;
+        if self.errand.get(usize::from(next))?.follows(outcome) {
+            Some(Step { deed: next, ..step })
+        } else {
+            undo_below(next)
+        }
+    }
+}
+
+impl Default for Workload {
+    fn default() -> Self {
+        Self {
+            start: SimTime::ZERO,
+            stop: None,
+            operations: None,
+            pace: Pace::Closed { think: Distribution::Constant(SimDuration::from_millis(100)) },
+            mix: Mix::default(),
+            keys: 1,
+            values: ValueKind::Int,
+            errand: Vec::new(),
+            crowd: None,
+        }
+    }
+}
+
+/// When a client invokes its next operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Pace {
+    /// Closed loop: the time from the end of the last operation.
+    Closed { think: Distribution },
+    /// Open loop: the time from the invocation of the last operation, whatever its outcome.
+    Open { interval: Distribution },
+}
+
+/// The weight of each kind of operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Mix {
+    pub read: u32,
+    /// Writes of a new value.
+    pub write: u32,
+    /// Compare-and-sets that expect the value that this client last saw.
+    pub cas: u32,
+    /// Appends of a new element.
+    pub append: u32,
+    /// Additions of 1.
+    pub add: u32,
+}
+
+impl Default for Mix {
+    fn default() -> Self {
+        Self { read: 1, write: 1, cas: 0, append: 0, add: 0 }
+    }
+}
+
+impl Mix {
+    #[must_use]
+    pub fn total(&self) -> u64 {
+        [self.read, self.write, self.cas, self.append, self.add].into_iter().map(u64::from).sum()
+    }
+}
+
+/// The type of the written values. Each value is written only once in a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ValueKind {
+    #[default]
+    Int,
+    /// Raw bytes of this length, but at least eight. The first eight hold a number.
+    Bytes(u32),
+}
+
+/// The state of a workload.
+#[derive(Clone, Debug)]
+pub(super) struct Generator {
+    pub(super) workload: Workload,
+    client: ClientId,
+    clients: u8,
+    /// The first of its keys, created in advance so that all uses of a name share its memory.
+    names: Arc<[Key]>,
+    operation: Stream,
+    key: Stream,
+    arrival: Stream,
+}
+
+/// How many keys are created in advance.
+const NAMES: u32 = 1_000;
+
+impl Generator {
+    pub(super) fn new(seed: u32, client: ClientId, clients: u8, workload: Workload) -> Self {
+        let stream = |purpose| Stream::new(seed, purpose, Place(256 + u32::from(client.0), 0));
+        let (operation, key) = (stream(Purpose::Operation), stream(Purpose::Key));
+        let names = (0..workload.keys.min(NAMES)).map(|number| name(number.into())).collect();
+        Self { workload, client, clients, names, operation, key, arrival: stream(Purpose::Arrival) }
+    }
+
+    /// Whether the workload has an n-th operation (from 0) at this time. `last` is how the one before it ended.
+    pub(super) fn goes_on(&self, n: u32, now: SimTime, last: Option<&Outcome>) -> bool {
+        if !self.workload.errand.is_empty() {
+            let Some(deed) = self.workload.errand.get(n as usize) else { return false };
+            return n == 0 || last.is_some_and(|last| deed.follows(last));
+        }
+        self.workload.operations.is_none_or(|limit| n < limit) && self.workload.stop.is_none_or(|stop| now < stop)
+    }
+
+    /// How long to wait before the n-th operation.
+    pub(super) fn pause_before(&mut self, n: u32) -> SimDuration {
+        if let Some(deed) = self.workload.errand.get(n as usize) {
+            return deed.after;
+        }
+        let (Pace::Closed { think: pause } | Pace::Open { interval: pause }) = self.workload.pace;
+        pause.constant().unwrap_or_else(|| pause.sample(self.arrival.at(u64::from(n))))
+    }
+
+    /// The key of the n-th operation.
+    pub(super) fn key(&mut self, n: u32) -> Key {
+        if let Some(deed) = self.workload.errand.get(n as usize) {
+            return deed.operation.key.clone();
+        }
+        match self.workload.keys {
+            0 | 1 => "x".into(),
+            keys => {
+                let number = range(self.key.at(u64::from(n)), 0, u64::from(keys) - 1);
+                self.names.get(number as usize).cloned().unwrap_or_else(|| name(number))
+            }
+        }
+    }
+
+    /// The n-th operation, given the value that this client last saw for the key.
+    pub(super) fn operation(&mut self, n: u32, key: Key, last_seen: Option<Value>) -> Operation {
+        if let Some(deed) = self.workload.errand.get(n as usize) {
+            return deed.operation.clone();
+        }
+        let Mix { read, write, cas, append, add: _ } = self.workload.mix;
+        let total = self.workload.mix.total();
+        let mut at = if total == 0 { 0 } else { range(self.operation.at(u64::from(n)), 0, total - 1) };
+        let mut falls_within = |weight: u32| {
+            let hit = at < u64::from(weight);
+            at = at.saturating_sub(u64::from(weight));
+            hit
+        };
+        let update = if falls_within(read) {
+            Update::Read
+        } else if falls_within(write) {
+            Update::Write(self.value(n))
+        } else if falls_within(cas) {
+            Update::CompareAndSet { expect: last_seen, value: self.value(n) }
+        } else if falls_within(append) {
+            Update::Append(self.element(n))
+        } else {
+            Update::Add(1)
+        };
+        Operation { key, update }
+    }
+
+    fn value(&self, n: u32) -> Value {
+        match self.element(n) {
+            Element::Int(number) => Value::Int(number),
+            Element::Text(text) => Value::Text(text),
+            Element::Bytes(bytes) => Value::Bytes(bytes),
+        }
+    }
+
+    fn element(&self, n: u32) -> Element {
+        let number = i64::from(n) * i64::from(self.clients) + i64::from(self.client.0) + 1;
+        match self.workload.values {
+            ValueKind::Int => Element::Int(number),
+            ValueKind::Bytes(len) => {
+                // Filled in place: bytes that are collected elsewhere would have to be copied here.
+                let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, (len as usize).max(8)).collect();
+                Arc::make_mut(&mut bytes)[..8].copy_from_slice(&number.to_le_bytes());
+                Element::Bytes(bytes)
+            }
+        }
+    }
+}
+
+fn name(number: u64) -> Key {
+    format!("k{number}").as_str().into()
+}

@@ -1,0 +1,425 @@
+//! The world: owns true time, randomness, network, disks, clocks and clients, and processes one event at a time. Each
+//! concern has a file of its own: `delivery`, `timers`, `inputs` (a node processes an input), `interventions`
+//! (commands), `operations` (clients), `holding` and `sleep` (clients under locks).
+
+mod crowd;
+mod delivery;
+mod holding;
+mod inputs;
+mod interventions;
+mod noted;
+mod operations;
+mod polls;
+mod retries;
+mod sleep;
+mod timers;
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use self::noted::{Noted, Summed};
+use super::client::{Client, ClientView, OpenOperation};
+use super::command::{Command, CommandError};
+use super::config::WorldConfig;
+use super::disk::Disk;
+use super::flight::{Flight, Flights};
+use super::network::{Link, Network};
+use super::node::{NodeSlot, NodeStatus};
+use super::queue::{Event, Queue};
+use super::record::{Kind, Payload};
+use super::site::Site;
+use super::trace::Trace;
+use crate::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, OpId, RecordId, SimTime};
+use crate::protocol::{Effects, Protocol};
+
+/// One run of one protocol, at one moment. A clone is a checkpoint: it continues exactly as the original does.
+#[derive(Clone, Debug)]
+pub struct World<P: Protocol> {
+    seed: u32,
+    config: Arc<WorldConfig>,
+    protocol: P::Config,
+    now: Moment,
+    queue: Queue,
+    nodes: Vec<NodeSlot<P>>,
+    members: NodeSet,
+    network: Network,
+    flights: Flights<P::Message>,
+    clients: Vec<Client>,
+    /// Boxed, since the map moves its values.
+    open: BTreeMap<OpId, Box<OpenOperation>>,
+    next_op: u32,
+    trace: Trace<P>,
+    counters: Counters,
+    halted: Option<Halt>,
+    at_this_instant: u32,
+    /// Where nodes and clients were moved to, the latest last.
+    sites: Vec<(Endpoint, Site)>,
+    buffer: Buffer<P>,
+    noted: Noted,
+    verdict: Noted,
+    summed: Summed,
+}
+
+/// The most events at one instant. No run that makes sense has more.
+const EVENTS_AT_ONCE: u32 = 100_000;
+
+/// The effects buffer. It is kept between events to reuse its memory, and is always empty between them.
+#[derive(Debug)]
+struct Buffer<P: Protocol>(Effects<P>);
+
+impl<P: Protocol> Default for Buffer<P> {
+    fn default() -> Self {
+        Self(Effects::default())
+    }
+}
+
+impl<P: Protocol> Clone for Buffer<P> {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
+/// Running counts, so that readers need not scan the trace.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Counters {
+    /// Messages sent, without duplicates.
+    pub sent: u64,
+    /// Messages processed, with duplicates.
+    pub delivered: u64,
+    pub dropped: u64,
+    pub invoked: u64,
+    /// Operations that succeeded.
+    pub ok: u64,
+    /// Operations that were definitely not applied.
+    pub failed: u64,
+    /// Operations whose outcome the client does not know.
+    pub unknown: u64,
+    pub commands: u64,
+}
+
+/// Why a run was halted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Halt {
+    MessagesInFlight,
+    OpenOperations,
+    TraceBytes,
+    Events,
+    Nodes,
+    /// Too many events at one instant: something repeats without taking any time.
+    Standstill,
+}
+
+impl fmt::Display for Halt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::MessagesInFlight => "too many messages in flight (limits.messages_in_flight)",
+            Self::OpenOperations => "too many open operations (limits.open_operations)",
+            Self::TraceBytes => "the trace is too long (limits.trace_bytes)",
+            Self::Events => "too many events (limits.events)",
+            Self::Nodes => "no room for one more node",
+            Self::Standstill => "time stands still: something is done again and again and takes no time",
+        })
+    }
+}
+
+impl<P: Protocol> World<P> {
+    /// A world at time 0. All processes have been started, and no event has been processed.
+    #[must_use]
+    pub fn new(config: &WorldConfig, protocol: &P::Config, seed: u32) -> Self {
+        let clients = config.clients.len() as u8;
+        let make_client = |(at, client)| Client::new(seed, ClientId(at as u8), clients, config.nodes, client);
+        let storage = P::locks(protocol).and_then(|terms| terms.storage_of(config.nodes));
+        let mut world = Self {
+            seed,
+            config: Arc::new(config.clone()),
+            protocol: protocol.clone(),
+            now: Moment::default(),
+            queue: Queue::default(),
+            nodes: Vec::new(),
+            members: NodeSet::first(config.nodes - u8::from(storage.is_some())),
+            network: Network::new(seed, config.clients.len(), config.nodes, &config.network),
+            flights: Flights::default(),
+            clients: config.clients.iter().enumerate().map(make_client).collect(),
+            open: BTreeMap::new(),
+            next_op: 1,
+            trace: Trace::default(),
+            counters: Counters::default(),
+            halted: None,
+            at_this_instant: 0,
+            sites: Vec::new(),
+            buffer: Buffer::default(),
+            noted: Noted::default(),
+            verdict: Noted::default(),
+            summed: Summed::default(),
+        };
+        for node in NodeSet::first(config.nodes).iter() {
+            let mut disk = Disk::new(config.disk.sync);
+            if Some(node) != storage {
+                disk.preload(world.members, &config.data);
+            }
+            world.nodes.push(NodeSlot::new(seed, node, disk));
+        }
+        for (index, (time, _)) in config.schedule.iter().enumerate() {
+            world.queue.push(*time, Event::Scheduled { index: index as u32 });
+        }
+        for node in NodeSet::first(config.nodes).iter() {
+            world.start_process(node, None);
+        }
+        for client in 0..clients {
+            world.start_workload(ClientId(client));
+        }
+        world
+    }
+
+    /// A number that depends on the clients' operations alone. `work_out` is called only if one has begun or ended since the last
+    /// time; every caller must work out the same number.
+    #[doc(hidden)]
+    pub fn noted(&self, work_out: impl FnOnce() -> u32) -> u32 {
+        let Counters { invoked, ok, failed, unknown, .. } = self.counters;
+        self.noted.get(invoked + ok + failed + unknown, work_out)
+    }
+
+    /// The same for the verdict of a checker, by its number.
+    #[doc(hidden)]
+    pub fn noted_verdict(&self, checker: u8, work_out: impl FnOnce() -> u32) -> u32 {
+        let Counters { invoked, ok, failed, unknown, .. } = self.counters;
+        self.verdict.get((invoked + ok + failed + unknown) << 8 | u64::from(checker), work_out)
+    }
+
+    /// A sum over the trace. `add_up` adds up the records from one on; every caller must add up the same.
+    #[doc(hidden)]
+    pub fn summed(&self, add_up: impl FnOnce(RecordId) -> u64) -> u64 {
+        self.summed.get(self.trace.len(), |first| add_up(RecordId(first)))
+    }
+
+    #[must_use]
+    pub fn now(&self) -> Moment {
+        self.now
+    }
+
+    #[must_use]
+    pub fn seed(&self) -> u32 {
+        self.seed
+    }
+
+    #[must_use]
+    pub fn config(&self) -> &WorldConfig {
+        &self.config
+    }
+
+    #[must_use]
+    pub fn protocol(&self) -> &P::Config {
+        &self.protocol
+    }
+
+    #[must_use]
+    pub fn trace(&self) -> &Trace<P> {
+        &self.trace
+    }
+
+    #[must_use]
+    pub fn counters(&self) -> &Counters {
+        &self.counters
+    }
+
+    /// The servers with which the run began: all its nodes but a storage beside them.
+    #[must_use]
+    pub fn first_members(&self) -> NodeSet {
+        self.members
+    }
+
+    /// The storage beside a lock service.
+    #[must_use]
+    pub fn storage(&self) -> Option<NodeId> {
+        P::locks(&self.protocol)?.storage_of(self.config.nodes)
+    }
+
+    /// Why the run was halted, if it was.
+    #[must_use]
+    pub fn halted(&self) -> Option<Halt> {
+        self.halted
+    }
+
+    /// The nodes in the order of their ids.
+    pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &NodeSlot<P>)> {
+        self.nodes.iter().enumerate().map(|(slot, node)| (NodeId::from_slot(slot), node))
+    }
+
+    #[must_use]
+    pub fn node(&self, node: NodeId) -> Option<&NodeSlot<P>> {
+        self.nodes.get(node.0.checked_sub(1)? as usize)
+    }
+
+    /// The clients in the order of their ids.
+    pub fn clients(&self) -> impl Iterator<Item = (ClientId, ClientView<'_>)> {
+        self.clients.iter().enumerate().map(|(at, client)| (ClientId(at as u8), client.view()))
+    }
+
+    /// The operations that are still pending, oldest first.
+    pub fn open_operations(&self) -> impl Iterator<Item = &OpenOperation> {
+        self.open.values().map(Box::as_ref)
+    }
+
+    /// The messages in flight, in no particular order.
+    pub fn flights(&self) -> impl Iterator<Item = &Flight<P::Message>> {
+        self.flights.iter()
+    }
+
+    /// All directed links, with their ends.
+    pub fn links(&self) -> impl Iterator<Item = (Endpoint, Endpoint, &Link)> {
+        self.network.iter()
+    }
+
+    /// The nodes and clients that were moved, and where each is now. All others are where the configuration puts them.
+    #[must_use]
+    pub fn moved(&self) -> &[(Endpoint, Site)] {
+        &self.sites
+    }
+
+    /// When the next event is due; `None` if there is none, or if the run is halted.
+    pub fn next_event_at(&mut self) -> Option<SimTime> {
+        let (time, _) = self.next_current()?;
+        self.halted.is_none().then_some(time)
+    }
+
+    /// Processes the next event if it is due by `until`. Returns whether it did.
+    pub fn step_until(&mut self, until: SimTime) -> bool {
+        let Some((time, event)) = self.next_current() else { return false };
+        if time > until || self.halted.is_some() {
+            return false;
+        }
+        self.queue.pop();
+        self.at_this_instant = if time > self.now.time { 0 } else { self.at_this_instant + 1 };
+        self.now = Moment { time, events: self.now.events + 1 };
+        self.dispatch(event);
+        self.check_limits();
+        true
+    }
+
+    /// Processes all events up to and including a time, and advances the clock to that time.
+    pub fn advance(&mut self, until: SimTime) {
+        while self.step_until(until) {}
+        if self.halted.is_none() {
+            self.now.time = self.now.time.max(until);
+        }
+    }
+
+    /// Advances to a later moment: first to its number of events, then to its time.
+    pub fn advance_to(&mut self, moment: Moment) {
+        while self.now.events < moment.events && self.step_until(moment.time) {}
+        if self.halted.is_none() {
+            self.now.time = self.now.time.max(moment.time);
+        }
+    }
+
+    /// Applies a command at the current time.
+    ///
+    /// # Errors
+    /// When the command is invalid in this world, or the run is halted. Nothing has changed then.
+    pub fn apply(&mut self, command: &Command) -> Result<(), CommandError> {
+        if let Some(halt) = self.halted {
+            return Err(CommandError::Halted(halt));
+        }
+        command.check(self.node_count(), self.clients.len() as u8)?;
+        self.intervene(command);
+        self.check_limits();
+        Ok(())
+    }
+
+    fn dispatch(&mut self, event: Event) {
+        match event {
+            _ if self.is_slept_through(event) => {}
+            Event::Chore { client, .. } => self.on_chore_due(client),
+            Event::Flight { slot, .. } => self.end_flight(slot),
+            Event::Timer { node, timer, .. } => self.on_timer_due(node, timer),
+            Event::Synced { node, .. } => self.on_synced(node),
+            Event::Flushed { node, .. } => self.nodes[node.slot()].disk.flush_due(self.now.time),
+            Event::Free { node, .. } => self.on_free(node),
+            Event::Invoke { client, .. } => self.on_invoke_due(client),
+            Event::Step { client, step, cause } => self.take_step(client, step, Some(cause)),
+            Event::Timeout { op, .. } => self.on_timeout(op),
+            Event::Retry { op, .. } => self.on_retry_due(op),
+            Event::Scheduled { index } => self.on_scheduled(index),
+            Event::Flap { link, arming } => self.on_flap(link, arming),
+        }
+    }
+
+    /// The next event. Removes stale events before it, which do not count as events of the run.
+    fn next_current(&mut self) -> Option<(SimTime, Event)> {
+        loop {
+            let (time, sequence, event) = self.queue.peek()?;
+            if self.is_current(time, sequence, event) {
+                return Some((time, event));
+            }
+            self.queue.pop();
+            if let Event::Timer { node, timer, arming } = event {
+                self.requeue_timer(node, timer, arming);
+            }
+        }
+    }
+
+    fn is_current(&self, time: SimTime, sequence: u64, event: Event) -> bool {
+        let lives = |node: NodeId, incarnation: u32| {
+            let slot = &self.nodes[node.slot()];
+            slot.incarnation == incarnation && slot.status != NodeStatus::Down
+        };
+        match event {
+            Event::Flight { slot, ticket } => self.flights.is_current(slot, ticket),
+            Event::Timer { node, timer, arming } => self.is_timer_due(node, timer, arming, (time, sequence)),
+            Event::Synced { node, incarnation } | Event::Flushed { node, incarnation } => lives(node, incarnation),
+            Event::Free { node, ticket } => self.nodes[node.slot()].draining == Some(ticket),
+            Event::Invoke { client, run } => {
+                let client = &self.clients[client.slot()];
+                client.is_running && client.run == run
+            }
+            Event::Timeout { op, attempt } => {
+                self.open.get(&op).is_some_and(|open| open.attempt == attempt && open.is_waiting)
+            }
+            Event::Retry { op, attempt } => self.open.get(&op).is_some_and(|open| open.attempt + 1 == attempt),
+            Event::Chore { client, arming } => self.clients[client.slot()].locking.arming == arming,
+            Event::Scheduled { .. } | Event::Step { .. } => true,
+            Event::Flap { link, arming } => {
+                let (from, to) = self.network.ends(link);
+                self.network.link(from, to).is_armed(arming)
+            }
+        }
+    }
+
+    fn check_limits(&mut self) {
+        let limits = &self.config.limits;
+        let reached = [
+            (self.flights.len() as u64 > u64::from(limits.messages_in_flight), Halt::MessagesInFlight),
+            (self.open.len() as u64 > u64::from(limits.open_operations), Halt::OpenOperations),
+            (self.trace.bytes() > limits.trace_bytes, Halt::TraceBytes),
+            (self.now.events >= limits.events, Halt::Events),
+            (self.at_this_instant > EVENTS_AT_ONCE, Halt::Standstill),
+        ];
+        if let Some(&(_, halt)) = reached.iter().find(|(is_reached, _)| *is_reached) {
+            self.halt(halt);
+        }
+    }
+
+    fn halt(&mut self, halt: Halt) {
+        if self.halted.is_none() {
+            self.halted = Some(halt);
+            self.record(None, &Kind::Halted(halt));
+        }
+    }
+
+    fn record(&mut self, cause: Option<RecordId>, kind: &Kind<&Payload<P::Message>, &P::Note>) -> RecordId {
+        self.trace.push(self.now, cause, kind)
+    }
+
+    /// Among how many nodes clients look for a server.
+    fn contact_count(&self) -> u8 {
+        self.node_count() - u8::from(self.storage() == Some(NodeId(self.node_count())))
+    }
+
+    fn node_count(&self) -> u8 {
+        self.nodes.len() as u8
+    }
+}

@@ -1,0 +1,45 @@
+//! Who takes whom for dead, and since when: once all faults are repaired, nobody may do so of a running server for longer than news
+//! of it takes to arrive.
+
+use std::collections::BTreeMap;
+
+use netsplit_protocols::leaderless::node::{Detector, Leaderless, LeaderlessConfig, LeaderlessNote};
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
+use netsplit_sim::sim::{Kind, TraceRecord, World};
+
+/// How long news takes at most: two rounds of gossip, in each of which every node writes to every other, and a second for links
+/// and disks. In the first a node may hear what others have heard of it, and in the second it tells them otherwise.
+pub(super) fn news(config: &LeaderlessConfig, nodes: u8) -> SimDuration {
+    SimDuration(1_000_000 + 2 * u64::from(nodes) * config.gossip_interval.0)
+}
+
+/// Since when each node suspects another.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Suspicions(BTreeMap<(NodeId, NodeId), SimTime>);
+
+impl Suspicions {
+    pub(super) fn see(&mut self, record: &TraceRecord<Leaderless>) {
+        match &record.kind {
+            Kind::Note { node, note: LeaderlessNote::Suspects { node: other } } => {
+                self.0.insert((*node, *other), record.moment.time);
+            }
+            Kind::Note { node, note: LeaderlessNote::Trusts { node: other } } => {
+                self.0.remove(&(*node, *other));
+            }
+            // A new process suspects nobody.
+            Kind::Started { node, .. } => self.0.retain(|(by, _), _| by != node),
+            _ => {}
+        }
+    }
+
+    /// Describes a suspicion of a running node by another that has lasted for too long, if there is one.
+    pub(super) fn lasting(&self, world: &World<Leaderless>, mended_at: SimTime) -> Option<String> {
+        let config = world.protocol();
+        let is_up = |node: NodeId| world.node(node).is_some_and(|slot| slot.process().is_some());
+        let longest = news(config, world.nodes().count() as u8);
+        let lasts = |since: SimTime| since.max(mended_at) + longest < world.now().time;
+        let mut lasting = self.0.iter().filter(|((by, of), since)| is_up(*by) && is_up(*of) && lasts(**since));
+        let ((by, of), since) = lasting.next().filter(|_| config.detector != Detector::Off)?;
+        Some(format!("{by} has taken {of} for dead since {since}, and all was mended at {mended_at}"))
+    }
+}

@@ -1,0 +1,217 @@
+//! Judges a run: invariants, limits, progress, the clients' history, and whether the servers agree. Checks that need an
+//! assumption which the scenario breaks are skipped.
+
+use netsplit_check::{Facts, History};
+use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::RunReport;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::Key;
+use netsplit_sim::sim::{Command, NodeStatus};
+
+use super::coverage::Coverage;
+use super::{patience, together};
+use crate::history::{self, Judgement};
+use crate::mending::{has_time, still_missing};
+use crate::{Failure, FailureKind, probe_of};
+
+/// The assumptions that a scenario may keep or break.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Assumptions {
+    /// No disk reports a write as durable that is not, and no server returns under its old id after its disk was wiped.
+    pub disks: bool,
+    /// No clock runs faster or slower than the drift bound allows.
+    pub clocks: bool,
+}
+
+/// The assumptions that a scenario keeps, judging by its commands.
+#[must_use]
+pub fn assumptions(scenario: &Scenario) -> Assumptions {
+    let raft = scenario.system.as_raft().expect("a swarm of Raft runs Raft");
+    let mut found = Assumptions { disks: true, clocks: true };
+    let mut wiped: Vec<NodeId> = Vec::new();
+    for (_, command) in &scenario.world.schedule {
+        match command {
+            Command::SetLying { flush_after: Some(_), .. } => found.disks = false,
+            Command::Wipe(node) => wiped.push(*node),
+            Command::Restart(node) if wiped.contains(node) => found.disks = false,
+            Command::SetDrift { drift, .. } if drift.0.unsigned_abs() > raft.drift_bound_ppm => found.clocks = false,
+            _ => {}
+        }
+    }
+    found
+}
+
+/// The assumptions that each invariant needs. R2 and R10 need none: R2 concerns a single process and its own log, R10 what a
+/// single process answers and counts.
+const ROWS: [(&str, Assumptions); 13] = [
+    ("R1", Assumptions { disks: true, clocks: false }),
+    ("R2", Assumptions { disks: false, clocks: false }),
+    ("R3", Assumptions { disks: true, clocks: false }),
+    ("R4", Assumptions { disks: true, clocks: false }),
+    ("R5", Assumptions { disks: true, clocks: false }),
+    ("R6", Assumptions { disks: true, clocks: false }),
+    ("R7", Assumptions { disks: true, clocks: false }),
+    ("R8", Assumptions { disks: true, clocks: false }),
+    ("R9", Assumptions { disks: true, clocks: false }),
+    ("R10", Assumptions { disks: false, clocks: false }),
+    ("R11", Assumptions { disks: true, clocks: true }),
+    ("R12", Assumptions { disks: true, clocks: true }),
+    ("R13", Assumptions { disks: true, clocks: false }),
+];
+
+impl Assumptions {
+    /// Whether everything that a check needs is kept.
+    fn allow(self, rests_on: Self) -> bool {
+        (self.disks || !rests_on.disks) && (self.clocks || !rests_on.clocks)
+    }
+}
+
+/// The assumptions that an invariant needs; all of them if the table does not list it.
+fn rests_on(id: &str) -> Assumptions {
+    let row = ROWS.iter().find(|(known, _)| *known == id);
+    row.map_or(Assumptions { disks: true, clocks: true }, |(_, rests_on)| *rests_on)
+}
+
+/// Judges a complete run. The worst failure comes first.
+pub(super) fn judge(
+    scenario: &Scenario,
+    report: &RunReport,
+    history: &History,
+    coverage: &mut Coverage,
+) -> Vec<Failure> {
+    let kept = assumptions(scenario);
+    let mut failures = Vec::new();
+    for broken in &report.broken {
+        let name = broken.invariant.to_string();
+        let id = name.split(' ').next().unwrap_or_default().to_owned();
+        if kept.allow(rests_on(&id)) {
+            let kind = FailureKind::Invariant(id);
+            failures.push(Failure { kind, at: broken.at.time, what: format!("{name}: {}", broken.seen) });
+        }
+    }
+    if kept.disks {
+        failures.extend(judge_agreement(report, history));
+    }
+    failures.extend(judge_history(scenario, kept, (report, history), coverage));
+    if let Some(halt) = report.halted {
+        failures.push(Failure { kind: FailureKind::Halted, at: report.end.time, what: halt.to_string() });
+    }
+    failures.extend(judge_progress(scenario, report));
+    failures
+}
+
+/// Once all is mended, a write must be acknowledged, and all live members must have it and hear each other. Only scenarios of classes
+/// that demand it have a claim.
+fn judge_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
+    probe_of(&scenario.world.clients).filter(|_| has_majority(report) && !report.claims.is_empty())?;
+    if let Some(claim) = report.claims.iter().find(|claim| !claim.holds) {
+        let what = format!("it is not so that {}", claim.name);
+        return Some(Failure { kind: FailureKind::NoProgress, at: report.end.time, what });
+    }
+    // A removed server that does not know of its removal may disturb the others again and again, so one good moment is enough.
+    let step = scenario.system.as_raft()?.heartbeat_interval;
+    let (kind, what) = still_missing(&report.cluster, step, scenario.until, together::missing)?;
+    Some(Failure { kind, at: scenario.until, what })
+}
+
+/// Whether a majority of the current configuration is up. That is the one of the most up-to-date log, except for learners' logs:
+/// a removed server may still have an older configuration. Every drawn seed ends with a majority; a reduced scenario may not.
+fn has_majority(report: &RunReport) -> bool {
+    let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
+    let up: NodeSet = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
+    let processes = up.iter().filter_map(|node| Some((node, world.node(node)?.process()?)));
+    let known = processes.filter(|(node, raft)| !raft.configuration().learners.contains(*node));
+    let acting = known.max_by_key(|(_, raft)| raft.log().end()).map(|(_, raft)| raft.configuration());
+    acting.is_some_and(|acting| acting.quorum().is_reached_by(up))
+}
+
+/// Servers that have applied the same number of entries must hold the same data.
+fn judge_agreement(report: &RunReport, history: &History) -> Option<Failure> {
+    let cluster = &report.cluster;
+    let mut keys: Vec<&Key> = history.operations().iter().map(|recorded| &recorded.operation.key).collect();
+    netsplit_sim::base::sort(&mut keys);
+    keys.dedup();
+    let applied = |node: NodeId| cluster.observation(node).map(|seen| (node, seen.applied_index));
+    let nodes: Vec<(NodeId, u64)> = cluster.nodes().into_iter().filter_map(applied).collect();
+    for (at, &(node, index)) in nodes.iter().enumerate() {
+        for &(other, _) in nodes[at + 1..].iter().filter(|(_, other)| *other == index) {
+            let differs = keys.iter().find(|key| cluster.values(node, key) != cluster.values(other, key));
+            if let Some(key) = differs {
+                let what = format!("{node} and {other} have applied {index} entries, and differ under {key}");
+                return Some(Failure { kind: FailureKind::Diverged, at: report.end.time, what });
+            }
+        }
+    }
+    None
+}
+
+/// Checks the clients' history, but only if the scenario promises linearizability.
+fn judge_history(
+    scenario: &Scenario,
+    kept: Assumptions,
+    (report, history): (&RunReport, &History),
+    coverage: &mut Coverage,
+) -> Option<Failure> {
+    let raft = scenario.system.as_raft().expect("a swarm of Raft runs Raft");
+    if !promises_linearizability(scenario, raft, kept) {
+        return None;
+    }
+    match history::judge(scenario, report, history) {
+        Judgement::Explained => coverage.histories_explained += 1,
+        Judgement::Undecided => coverage.histories_undecided += 1,
+        Judgement::Wrong { at, what } => return Some(Failure { kind: FailureKind::History, at, what }),
+        // The leader that has what was acknowledged may be down before.
+        Judgement::WrongData if !has_time(scenario, patience(raft)) => {}
+        Judgement::WrongData => {
+            let what = "no order of what was acknowledged explains what the cluster holds in the end".to_owned();
+            return Some(Failure { kind: FailureKind::FinalData, at: report.end.time, what });
+        }
+    }
+    None
+}
+
+/// Whether the clients' history must be linearizable: no local reads at followers, no retries after an unknown outcome without a
+/// session, honest disks, and for lease reads clocks within the drift bound.
+fn promises_linearizability(scenario: &Scenario, raft: &RaftConfig, kept: Assumptions) -> bool {
+    let workloads = scenario.world.clients.iter().filter(|client| client.workload.is_some());
+    let is_careful = workloads.clone().all(|client| client.session || !client.retry.after_unknown);
+    let clocks_matter = raft.reads == ReadPath::Lease;
+    is_careful && kept.disks && (kept.clocks || !clocks_matter) && !raft.follower_reads.may_be_old()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Class, draw};
+    use netsplit_protocols::raft::node::Breaks;
+    use netsplit_session::session::run_scenario;
+
+    #[test]
+    fn only_the_hostile_class_breaks_assumptions() {
+        let kept = |class| (0..300).map(move |seed| assumptions(&draw(class, seed, Breaks::NONE)));
+        assert!(kept(Class::Safe).chain(kept(Class::Wipe)).all(|kept| kept.disks && kept.clocks));
+        let hostile: Vec<Assumptions> = kept(Class::Hostile).collect();
+        assert!(hostile.iter().any(|kept| !kept.disks) && hostile.iter().any(|kept| !kept.clocks));
+    }
+
+    /// Progress is checked only if a majority is up, so a seed that ends without one would test nothing.
+    #[test]
+    fn every_seed_ends_with_a_majority() {
+        for class in [Class::Safe, Class::Wipe] {
+            for seed in 0..100 {
+                let scenario = draw(class, seed, Breaks::NONE);
+                let report = run_scenario(&scenario, seed, scenario.until, |_| true);
+                assert!(has_majority(&report), "{class} {seed}");
+            }
+        }
+    }
+
+    #[test]
+    fn what_rests_on_a_broken_assumption_is_not_asked_for() {
+        let lying = Assumptions { disks: false, clocks: true };
+        assert!(!lying.allow(rests_on("R1")) && lying.allow(rests_on("R10")) && !lying.allow(rests_on("R99")));
+        let drifting = Assumptions { disks: true, clocks: false };
+        assert!(drifting.allow(rests_on("R1")) && !drifting.allow(rests_on("R12")));
+    }
+}

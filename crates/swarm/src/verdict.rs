@@ -1,0 +1,63 @@
+//! The kinds of failure of a run.
+
+use std::fmt;
+
+use netsplit_sim::base::SimTime;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub kind: FailureKind,
+    /// When it was detected.
+    pub at: SimTime,
+    /// What was detected.
+    pub what: String,
+}
+
+/// Kinds of failure. A reduced scenario shows the same failure if it shows one of the same kind.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FailureKind {
+    /// An invariant was violated; its id in the list of invariants.
+    Invariant(String),
+    /// The clients' history violates the consistency that the system guarantees.
+    History,
+    /// Servers that must agree by now hold different data.
+    Diverged,
+    /// All faults were repaired, but no write was acknowledged in time.
+    NoProgress,
+    /// The run was halted at a limit.
+    Halted,
+    /// All faults were repaired, but in time some live server was still not heard by the others, or had not caught up.
+    Apart,
+    /// All faults were repaired, but in time a new write was still not on the disks of all live servers.
+    TooFewCopies,
+    /// The data of the cluster at the end contradict what clients were told.
+    FinalData,
+}
+
+impl FailureKind {
+    /// Whether it is about the state that a cluster comes to once all faults are repaired. Before that, it is no failure.
+    #[must_use]
+    pub fn is_about_the_end(&self) -> bool {
+        match self {
+            Self::Diverged | Self::NoProgress | Self::Apart | Self::TooFewCopies | Self::FinalData => true,
+            Self::Invariant(_) | Self::History | Self::Halted => false,
+        }
+    }
+}
+
+impl fmt::Display for FailureKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Invariant(id) => f.write_str(id),
+            Self::History => f.write_str("history"),
+            Self::Diverged => f.write_str("diverged"),
+            Self::NoProgress => f.write_str("no progress"),
+            Self::Halted => f.write_str("halted"),
+            Self::Apart => f.write_str("apart"),
+            Self::TooFewCopies => f.write_str("too few copies"),
+            Self::FinalData => f.write_str("final data"),
+        }
+    }
+}

@@ -1,0 +1,6 @@
+//! Integration tests of random testing, as one program so that they are linked once.
+
+mod clocked;
+mod leaderless;
+mod raft;
+mod reduced;

@@ -1,0 +1,136 @@
+//! Failures that are made smaller, of every kind that swarms know: the small scenario fails for the reason of the whole one. So all that
+//! was mended still is, and with every rule in force nothing fails.
+
+use netsplit_check::Facts;
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::run_scenario;
+use netsplit_sim::base::{ClientId, Endpoint, NodeId};
+use netsplit_sim::sim::{Command, NodeStatus};
+use netsplit_swarm::{Class, Failure, FailureKind, draw_for, reduce, try_scenario};
+
+/// How many runs a reduction may take here.
+const RUNS: u32 = 150;
+
+/// The same scenario with all rules in force.
+fn in_force(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    match &mut scenario.system {
+        System::Raft(config) => config.break_it = Default::default(),
+        System::Leaderless(config) => config.break_it = Default::default(),
+        System::Backup(config) => config.break_it = Default::default(),
+        System::Redlock(config) => config.break_it = Default::default(),
+        System::Clocked(config) => config.break_it = Default::default(),
+    }
+    scenario
+}
+
+/// The first failures that switched-off rules lead to, one of each kind, with their scenarios.
+fn provoked(family: &str, seeds: std::ops::RangeInclusive<u32>) -> Vec<(Scenario, Failure)> {
+    let system = System::named(family).expect("it is listed");
+    let mut found: Vec<(Scenario, Failure)> = Vec::new();
+    for rule in system.rules() {
+        let mut system = system.clone();
+        assert!(system.switch_off(rule), "{rule}");
+        for seed in seeds.clone() {
+            let scenario = draw_for(&system, Class::Safe, seed);
+            for failure in try_scenario(&scenario).failures {
+                let is_known = |(_, known): &(Scenario, Failure)| kind(&known.kind) == kind(&failure.kind);
+                if !found.iter().any(is_known) {
+                    found.push((scenario.clone(), failure));
+                }
+            }
+        }
+    }
+    found
+}
+
+/// Which kind it is; all invariants are one.
+fn kind(kind: &FailureKind) -> String {
+    if matches!(kind, FailureKind::Invariant(_)) { "invariant".to_owned() } else { kind.to_string() }
+}
+
+/// What is broken in the end of a run, in words.
+fn broken_in_the_end(scenario: &Scenario) -> Vec<String> {
+    let cluster = run_scenario(scenario, scenario.seed, scenario.until, |_| true).cluster;
+    let nodes = cluster.nodes();
+    let clients = (0..scenario.world.clients.len()).map(|client| Endpoint::from(ClientId(client as u8)));
+    let ends: Vec<Endpoint> = nodes.iter().map(|&node| Endpoint::from(node)).chain(clients).collect();
+    let mut broken = Vec::new();
+    for &node in &nodes {
+        if cluster.status(node) != Some(NodeStatus::Up) {
+            broken.push(format!("{node} is not up"));
+        }
+        let others = ends.iter().filter(|end| **end != Endpoint::from(node));
+        let cut = others.filter(|end| !cluster.passes(node.into(), **end) || !cluster.passes(**end, node.into()));
+        broken.extend(cut.map(|end| format!("{node} and {end} are cut off from each other")));
+    }
+    broken
+}
+
+fn reduces_for_the_same_reason(family: &str, seeds: std::ops::RangeInclusive<u32>, kinds: &[&str]) {
+    let found = provoked(family, seeds);
+    for (scenario, failure) in &found {
+        let about = format!("{family}, {} of seed {}: {}", failure.kind, scenario.seed, failure.what);
+        let reduced = reduce(scenario, &failure.kind, RUNS).unwrap_or_else(|| panic!("not reduced: {about}"));
+        let (before, after) = (scenario.world.schedule.len(), reduced.scenario.world.schedule.len());
+        println!("{about}; {before} commands to {after}: {}", reduced.failure.what);
+        assert_eq!(reduced.failure.kind, failure.kind, "{about}");
+        assert_eq!(
+            try_scenario(&in_force(&reduced.scenario)).failures,
+            [],
+            "{about}: it fails with every rule in force"
+        );
+        if failure.kind.is_about_the_end() {
+            assert_eq!(reduced.scenario.until, scenario.until, "{about}: there is as much time");
+            let (broken, before) = (broken_in_the_end(&reduced.scenario), broken_in_the_end(scenario));
+            assert!(broken.len() <= before.len(), "{about}: {broken:?}, and in the whole scenario {before:?}");
+        }
+    }
+    let mut seen: Vec<String> = found.iter().map(|(_, failure)| kind(&failure.kind)).collect();
+    seen.sort();
+    assert_eq!(seen, kinds, "{family}");
+}
+
+#[test]
+fn failures_of_raft_stay_what_they_are() {
+    reduces_for_the_same_reason("raft", 1..=12, &["diverged", "history", "invariant"]);
+}
+
+#[test]
+fn failures_of_a_primary_stay_what_they_are() {
+    reduces_for_the_same_reason("backup", 1..=40, &["diverged", "history", "invariant"]);
+}
+
+#[test]
+fn failures_of_leaderless_replicas_stay_what_they_are() {
+    reduces_for_the_same_reason("leaderless", 1..=5, &["invariant"]);
+}
+
+/// Few rules that can be switched off keep a server apart for good, so the promise itself is spoiled: one server is cut off after all was
+/// mended. The small scenario has that cut and no other fault.
+#[test]
+fn a_server_that_is_cut_off_in_the_end_is_found_out() {
+    for family in System::NAMES {
+        let system = System::named(family).expect("it is listed");
+        let (scenario, failure) = (1..=50).find_map(|seed| cut_off(&system, seed)).expect("50 seeds find it out");
+        println!("{family}: {}: {}", failure.kind, failure.what);
+        let mended_at = scenario.claims[0].from;
+        let reduced = reduce(&scenario, &failure.kind, RUNS).expect("it fails").scenario;
+        let before = reduced.world.schedule.iter().filter(|(time, _)| *time < mended_at).count();
+        assert_eq!(before, 0, "{family}: nothing that comes before is needed for that");
+        let cut = (mended_at, Command::Isolate(NodeId(reduced.world.nodes).into()));
+        assert!(reduced.world.schedule.contains(&cut), "{family}: the cut stays");
+    }
+}
+
+/// A seed whose last server is cut off once all is mended, if that makes it fail.
+fn cut_off(system: &System, seed: u32) -> Option<(Scenario, Failure)> {
+    let mut scenario = draw_for(system, Class::Safe, seed);
+    let mended_at = scenario.claims[0].from;
+    let last = NodeId(scenario.world.nodes);
+    let place = scenario.world.schedule.partition_point(|(time, _)| *time <= mended_at);
+    scenario.world.schedule.insert(place, (mended_at, Command::Isolate(last.into())));
+    let failures = try_scenario(&scenario).failures;
+    let failure = failures.into_iter().find(|failure| failure.kind.is_about_the_end());
+    failure.filter(|_| scenario.world.nodes >= 3).map(|failure| (scenario, failure))
+}

@@ -1,0 +1,75 @@
+//! The bundled scenarios and lessons, parsed from their sources in `assets` when a test runs.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, LazyLock};
+
+use netsplit_format::lesson::Library;
+use netsplit_session::lesson::{Entry, INDEX_FORMAT, Index, KnownSystem, Lesson, Scenario};
+use netsplit_test_support::{files_in, root};
+
+/// A file's name without its extension, which is the id of what it holds.
+pub fn id_of(path: &Path) -> String {
+    path.file_stem().and_then(|stem| stem.to_str()).expect("the file's name is text").to_owned()
+}
+
+fn ids_in(folder: impl AsRef<Path>, extension: &str) -> Vec<String> {
+    files_in(folder, extension).iter().map(|file| id_of(file)).collect()
+}
+
+/// Parses a bundled scenario, or says why it can't.
+pub fn load_scenario(id: &str) -> Result<Scenario, String> {
+    let source = fs::read(root().join(format!("assets/scenarios/{id}.toml"))).map_err(|error| error.to_string())?;
+    netsplit_format::parse(&source, id, Some(id)).map_err(|problems| problems.to_string())
+}
+
+/// One bundled scenario.
+pub fn scenario(id: &str) -> Scenario {
+    load_scenario(id).unwrap_or_else(|problems| panic!("{id}: {problems}"))
+}
+
+/// Every bundled scenario, sorted by file name.
+pub fn scenarios() -> Vec<Scenario> {
+    static ALL: LazyLock<Vec<Scenario>> =
+        LazyLock::new(|| ids_in("assets/scenarios", "toml").iter().map(|id| scenario(id)).collect());
+    assert!(ALL.len() >= 200, "only {} scenarios were found", ALL.len());
+    ALL.clone()
+}
+
+/// The index of the bundled scenarios, with the gallery.
+pub fn index() -> Index {
+    let scenarios: Vec<Entry> = scenarios().iter().map(Entry::of).collect();
+    let text = fs::read_to_string(root().join("assets/gallery.toml")).expect("the gallery can be read");
+    let (gallery, questions) = netsplit_format::gallery::parse(&text, &scenarios).expect("the gallery is valid");
+    Index { format: INDEX_FORMAT, scenarios, gallery, questions }
+}
+
+/// Parses a lesson file, which may refer to the bundled scenarios and to the lessons in its folder.
+pub fn read_lesson(path: &Path) -> Result<Arc<Lesson>, String> {
+    let scenarios = ids_in("assets/scenarios", "toml");
+    let lessons = ids_in(path.parent().expect("a lesson is in a folder"), "md");
+    let library = Library { scenarios: &scenarios, lessons: &lessons, load: &load_scenario };
+    let source = fs::read(path).map_err(|error| error.to_string())?;
+    let id = id_of(path);
+    let lesson = netsplit_format::lesson::parse(&source, &format!("{id}.md"), Some(&id), &library);
+    lesson.map(Arc::new).map_err(|problems| problems.to_string())
+}
+
+/// One bundled lesson.
+pub fn lesson(id: &str) -> Arc<Lesson> {
+    read_lesson(&root().join(format!("assets/lessons/{id}.md"))).unwrap_or_else(|problems| panic!("{id}: {problems}"))
+}
+
+/// Every bundled lesson, sorted by file name.
+pub fn lessons() -> Vec<Arc<Lesson>> {
+    ids_in("assets/lessons", "md").iter().map(|id| lesson(id)).collect()
+}
+
+/// Every bundled database, sorted by file name.
+pub fn known_systems() -> Vec<KnownSystem> {
+    let parse = |path: &PathBuf| {
+        let (id, source) = (id_of(path), fs::read(path).expect("a system file can be read"));
+        netsplit_format::known::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"))
+    };
+    files_in("assets/systems", "toml").iter().map(parse).collect()
+}

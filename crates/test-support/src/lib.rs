@@ -1,0 +1,12 @@
+//! Helpers that the tests of several crates share: a world that is easy to set up and inspect, a minimal second protocol, golden
+//! files and external test data. It depends on the simulator alone, so that editing a higher crate rebuilds no lower crate's tests.
+
+pub mod faults;
+mod files;
+pub mod gossip;
+pub mod hand_fed;
+pub mod lab;
+pub mod text_traces;
+
+pub use files::{assert_golden, files_in, oracle, root, updates_golden};
+pub use gossip::{Fact, Gossip, Rounds, Word};

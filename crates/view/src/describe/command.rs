@@ -1,0 +1,135 @@
+//! Words for interventions.
+
+use netsplit_sim::base::{Distribution, Drift, Endpoint, NodeId, SimDuration};
+use netsplit_sim::protocol::{Order, Typing};
+use netsplit_sim::sim::{Command, Direction, LinkPatch, Wire};
+
+use super::names_and_numbers::{Names, lengths, list, per_cent};
+
+/// One intervention as a line.
+#[must_use]
+pub fn command(command: &Command, names: &Names<'_>) -> String {
+    match command {
+        Command::Cut(it) => format!("{} is cut", wire(*it, names)),
+        Command::CutMany(wires) => format!("these links are cut: {}", all_ends(wires, names)),
+        Command::HealMany(wires) => format!("these links are healed: {}", all_ends(wires, names)),
+        Command::Heal(it) => format!("{} is healed", wire(*it, names)),
+        Command::Partition { groups } => partition(groups, names),
+        Command::HealAll => "all links are healed".to_owned(),
+        Command::Isolate(endpoint) => format!("{} is cut off from everybody", names.endpoint(*endpoint)),
+        Command::SetLink { wire: it, patch } => format!("{} changes: {}", wire(*it, names), changes(patch)),
+        Command::Flap { wire: it, up, down } => {
+            let (up, down) = (lengths(up), lengths(down));
+            format!("{} starts flapping: up {up}, down {down}", wire(*it, names))
+        }
+        Command::Crash { node, keep_some: false } => format!("{node} crashes"),
+        Command::Crash { node, keep_some: true } => format!("{node} crashes; some of its unsynced writes may survive"),
+        Command::Restart(node) => format!("{node} is started"),
+        Command::Wipe(node) => format!("{node} is stopped and its disk is erased"),
+        Command::Pause(node) => format!("{node} freezes: it keeps its role, and its messages wait"),
+        Command::Resume(node) => format!("{node} goes on"),
+        Command::SetService { node, service } if is_nothing(service) => format!("{node} runs at full speed again"),
+        Command::SetService { node, service } => {
+            format!("{node} slows down: it needs {} for each message", lengths(service))
+        }
+        Command::SetSync { node, sync } => format!("{node}'s disk now needs {} for a write", lengths(sync)),
+        Command::SetLying { node, flush_after: None } => {
+            format!("{node}'s disk is honest again, and writes out its cache")
+        }
+        Command::SetLying { node, flush_after: Some(length) } => {
+            format!(
+                "{node}'s disk starts lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
+            )
+        }
+        Command::SetDrift { node, drift } => drifts(*node, *drift),
+        Command::StepWall { node, by_us } => {
+            let way = if *by_us < 0 { "back" } else { "forward" };
+            format!("{node}'s wall clock jumps {way} by {}", SimDuration(by_us.unsigned_abs()))
+        }
+        Command::Invoke { client, operation, contact: None } => {
+            format!("{} is asked to {operation}", names.client(*client))
+        }
+        Command::Invoke { client, operation, contact: Some(node) } => {
+            format!("{} is asked to {operation}, at {node}", names.client(*client))
+        }
+        Command::SetWorkload { client, on: true } => format!("{} starts sending requests", names.client(*client)),
+        Command::SetWorkload { client, on: false } => format!("{} stops sending requests", names.client(*client)),
+        Command::Sleep { client, stops_clock: false } => format!("{} falls asleep", names.client(*client)),
+        Command::Sleep { client, stops_clock: true } => {
+            format!("{} closes the lid, and the clock stands still", names.client(*client))
+        }
+        Command::Wake(client) => format!("{} wakes up, and goes on as if nothing had happened", names.client(*client)),
+        Command::AddNode => "a new server starts with an empty disk".to_owned(),
+        Command::Order { node: None, order: Order::Transfer { to } } => format!("the operator wants {to} to lead"),
+        Command::Order { node: None, order } => format!("the operator asks the leader to {order}"),
+        Command::Order { node: Some(node), order } => format!("the operator asks {node} to {order}"),
+        Command::Type { node, typing } => typed(*node, typing),
+        Command::Move { who, to, .. } => format!("{} moves to {}", names.endpoint(*who), to.name),
+    }
+}
+
+fn typed(node: NodeId, typing: &Typing) -> String {
+    let Typing { remove, insert, .. } = typing;
+    match (*remove, insert.is_empty()) {
+        (0, _) => format!("{insert:?} is typed at {node}"),
+        (1, true) => format!("a letter is deleted at {node}"),
+        (gone, true) => format!("{gone} letters are deleted at {node}"),
+        (1, false) => format!("{insert:?} replaces a letter at {node}"),
+        (gone, false) => format!("{insert:?} replaces {gone} letters at {node}"),
+    }
+}
+
+fn wire(wire: Wire, names: &Names<'_>) -> String {
+    let (from, to) = (names.endpoint(wire.from), names.endpoint(wire.to));
+    match wire.direction {
+        Direction::Both => format!("the link {from}-{to}"),
+        Direction::OneWay => format!("the link {from}->{to}, this way only,"),
+    }
+}
+
+/// Links as pairs of endpoints. A one-way link has an arrow.
+fn all_ends(wires: &[Wire], names: &Names<'_>) -> String {
+    let ends = |wire: &Wire| {
+        let way = match wire.direction {
+            Direction::Both => "-",
+            Direction::OneWay => "->",
+        };
+        format!("{}{way}{}", names.endpoint(wire.from), names.endpoint(wire.to))
+    };
+    list(wires.iter().map(ends))
+}
+
+fn partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
+    let side = |group: &Vec<Endpoint>| list(group.iter().map(|&endpoint| names.endpoint(endpoint)));
+    let sides: Vec<String> = groups.iter().map(side).collect();
+    match (groups, &sides[..]) {
+        ([first, _], [one, other]) => {
+            let are = if first.len() == 1 { "is" } else { "are" };
+            format!("{one} {are} cut off from {other}")
+        }
+        _ => format!("the network splits in {}: {}", sides.len(), sides.join("; ")),
+    }
+}
+
+fn changes(patch: &LinkPatch) -> String {
+    let LinkPatch { delay, loss_ppm, duplicate_ppm, reorder } = patch;
+    let mut all = Vec::new();
+    all.extend(delay.as_ref().map(|delay| format!("delay {}", lengths(delay))));
+    all.extend(loss_ppm.map(|ppm| format!("loses {}", per_cent(u64::from(ppm)))));
+    all.extend(duplicate_ppm.map(|ppm| format!("duplicates {}", per_cent(u64::from(ppm)))));
+    all.extend(reorder.map(|reorder| if reorder { "messages may overtake" } else { "keeps order" }.to_owned()));
+    if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
+}
+
+fn drifts(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
+    let by = per_cent(u64::from(ppm.unsigned_abs()));
+    match ppm {
+        0 => format!("{node}'s clock keeps true time"),
+        1.. => format!("{node}'s clock runs {by} fast"),
+        _ => format!("{node}'s clock runs {by} slow"),
+    }
+}
+
+fn is_nothing(lengths: &Distribution) -> bool {
+    lengths.constant().is_some_and(SimDuration::is_zero)
+}

@@ -1,0 +1,221 @@
+//! Clients' requests, answers and outcomes in words.
+
+use netsplit_sim::base::{ClientId, SimDuration};
+use netsplit_sim::protocol::locks::token_in;
+use netsplit_sim::protocol::{Key, Level, Operation, Reply, Request, Update, Value};
+use netsplit_sim::sim::{AttemptEnd, Outcome, Payload};
+
+use super::names_and_numbers::{Names, list};
+use super::{Describe, is_without_answer};
+use crate::locks::wording;
+
+/// What a message carries, as a noun phrase.
+#[must_use]
+pub fn payload<M: Describe>(payload: &Payload<M>, names: &Names<'_>) -> String {
+    match payload {
+        Payload::Node(message) => message.describe(names),
+        Payload::Request(request) => ask(request),
+        Payload::Reply { reply, .. } => answer(reply),
+        Payload::Reset { .. } => "broken connection".to_owned(),
+    }
+}
+
+fn ask(request: &Request) -> String {
+    let Request { id, operation, .. } = request;
+    match id.attempt {
+        1 => format!("request to {operation}"),
+        attempt => format!("request to {operation} (attempt {attempt})"),
+    }
+}
+
+fn answer(reply: &Reply) -> String {
+    match reply {
+        Reply::Done { swapped: false, values, .. } => format!("answer: found {}, not changed", shown(values)),
+        Reply::Done { values, .. } if values.is_empty() => "answer: ok".to_owned(),
+        Reply::Done { values, .. } => format!("answer: {}", shown(values)),
+        Reply::Refused(refusal) => format!("refusal: {refusal}"),
+        Reply::GaveUp => "no result: too few replicas answered".to_owned(),
+    }
+}
+
+/// How an attempt ended for its client. `patience` is the client's timeout.
+#[must_use]
+pub fn attempt_end(end: AttemptEnd, patience: SimDuration) -> String {
+    match end {
+        AttemptEnd::Answered => "answered".to_owned(),
+        AttemptEnd::Refused(refusal) => format!("refused, {refusal}"),
+        AttemptEnd::TimedOut => format!("no answer within {patience}"),
+        AttemptEnd::Reset => "the connection broke".to_owned(),
+        AttemptEnd::GaveUp => "too few replicas answered".to_owned(),
+    }
+}
+
+/// What a person is told, in a word or two: "ok", "7", "refused", "no answer".
+#[must_use]
+pub fn told(operation: &Operation, outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Ok { values, swapped } if let Some(act) = operation.update.lock() => {
+            wording::told(act, token_in(values), *swapped)
+        }
+        Outcome::Ok { values, .. } if operation.update.is_read() => shown(values),
+        Outcome::Ok { swapped: false, values } => format!("found {}", shown(values)),
+        Outcome::Ok { .. } => "ok".to_owned(),
+        Outcome::Failed(_) => "refused".to_owned(),
+        Outcome::Unknown => "no answer".to_owned(),
+    }
+}
+
+/// The same with what explains it: "reads 1", "refused, ...".
+#[must_use]
+pub fn outcome(operation: &Operation, outcome: &Outcome) -> String {
+    let told = told(operation, outcome);
+    match outcome {
+        Outcome::Ok { .. } if operation.update.is_read() => format!("reads {told}"),
+        Outcome::Ok { swapped: false, .. } if operation.update.lock().is_none() => format!("{told}, not changed"),
+        Outcome::Failed(refusal) => format!("{told}, {refusal}"),
+        Outcome::Ok { .. } | Outcome::Unknown => told,
+    }
+}
+
+/// What a person does, as a verb phrase: "sets the price to 7" where keys have names among people, else "writes x = 7".
+#[must_use]
+pub fn deed(operation: &Operation, things: &[(Key, String)]) -> String {
+    let key = &operation.key;
+    let Some((_, thing)) = things.iter().find(|(named, _)| named == key) else { return asked(operation) };
+    match &operation.update {
+        Update::Read => format!("reads the {thing}"),
+        Update::ReadAt(Level::Strong) => format!("reads the latest {thing}"),
+        Update::ReadAt(Level::Fast) => format!("reads the nearest {thing}"),
+        Update::Write(value) => format!("sets the {thing} to {}", plain(value)),
+        Update::CompareAndSet { expect: Some(expect), value } => {
+            format!("changes the {thing} from {} to {}", plain(expect), plain(value))
+        }
+        Update::CompareAndSet { expect: None, value } => format!("sets the free {thing} to {}", plain(value)),
+        Update::Append(value) => format!("adds {} to the {thing}", plain(value)),
+        Update::Add(amount) if *amount < 0 => format!("takes {} from the {thing}", amount.unsigned_abs()),
+        Update::Add(amount) => format!("adds {amount} to the {thing}"),
+        Update::Delete => format!("deletes the {thing}"),
+        Update::Include(value) => format!("puts {} into the {thing}", a(&plain(value))),
+        Update::Exclude(value) => format!("takes the {} out of the {thing}", plain(value)),
+        Update::Lock(_) => asked(operation),
+    }
+}
+
+/// The same in the notation of keys: "writes x = 5", "reads x".
+#[must_use]
+pub fn asked(operation: &Operation) -> String {
+    let key = &operation.key;
+    match &operation.update {
+        Update::Read => format!("reads {key}"),
+        Update::ReadAt(Level::Strong) => format!("reads the latest {key}"),
+        Update::ReadAt(Level::Fast) => format!("reads the nearest {key}"),
+        Update::Write(value) => format!("writes {key} = {value}"),
+        Update::CompareAndSet { value, .. } => format!("swaps {key} to {value}"),
+        Update::Append(value) => format!("appends {value} to {key}"),
+        Update::Add(amount) => format!("adds {amount} to {key}"),
+        Update::Delete => format!("deletes {key}"),
+        Update::Include(value) => format!("adds {value} to {key}"),
+        Update::Exclude(value) => format!("removes {value} from {key}"),
+        Update::Lock(act) => wording::deed(*act, key),
+    }
+}
+
+/// A sentence with what keys are to people in place of the keys.
+pub fn with_things(text: &str, things: &[(Key, String)]) -> String {
+    let mut text = text.to_owned();
+    for (key, thing) in things {
+        text = text.replace(&format!(" {key} = "), &format!(" {thing} "));
+        // A key that is its own name may have its article already.
+        for name in [key.to_string(), format!("\"{key}\"")].into_iter().filter(|name| name != thing) {
+            for end in ['.', ',', ':', ' ', ')'] {
+                text = text.replace(&format!(" {name}{end}"), &format!(" the {thing}{end}"));
+            }
+        }
+    }
+    text
+}
+
+/// A value as people say it: without quotes.
+pub fn plain(value: &impl ToString) -> String {
+    value.to_string().replace('"', "")
+}
+
+/// A thing with its article. Numbers and names have none.
+fn a(thing: &str) -> String {
+    match thing.chars().next() {
+        Some('a' | 'e' | 'i' | 'o' | 'u') => format!("an {thing}"),
+        Some(first) if first.is_lowercase() && thing.chars().count() > 1 => format!("a {thing}"),
+        _ => thing.to_owned(),
+    }
+}
+
+/// The end of an operation as its client sees it. `last` is how the last attempt ended.
+pub(super) fn ended(
+    names: &Names<'_>,
+    client: ClientId,
+    operation: &Operation,
+    outcome: &Outcome,
+    last: Option<AttemptEnd>,
+) -> String {
+    let name = names.client(client);
+    match outcome {
+        Outcome::Ok { .. } if operation.update.lock().is_some() => {
+            format!("{name} {}: {}", asked(operation), told(operation, outcome))
+        }
+        Outcome::Ok { values, .. } if operation.update.is_read() => {
+            format!("{name} reads {} = {}", operation.key, shown(values))
+        }
+        Outcome::Ok { swapped: false, values } => {
+            format!("{name} is told that {} is {}, so nothing was changed ({operation})", operation.key, shown(values))
+        }
+        Outcome::Ok { .. } => format!("{name} is told ok ({operation})"),
+        Outcome::Failed(refusal) if operation.update.is_read() => format!("{name}'s {operation} is refused: {refusal}"),
+        Outcome::Failed(refusal) => format!("{name}'s {operation} is refused and not done: {refusal}"),
+        Outcome::Unknown => {
+            let why = match last.filter(|end| is_without_answer(*end)) {
+                Some(end) => attempt_end(end, names.patience(client)),
+                None => "an earlier attempt got none".to_owned(),
+            };
+            format!("{name} got no clear answer: {why} ({operation})")
+        }
+    }
+}
+
+/// Values that a read found: "nothing", "3", "3 and 4".
+pub fn shown(values: &[Value]) -> String {
+    if values.is_empty() { "nothing".to_owned() } else { list(values) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use netsplit_sim::protocol::{Element, Refusal};
+
+    #[test]
+    fn people_do_things_with_things() {
+        let things = [(Key::from("x"), "price".to_owned()), (Key::from("c"), "cart".to_owned())];
+        let says = |key: &str, update| deed(&Operation { key: key.into(), update }, &things);
+        assert_eq!(says("x", Update::Write(Value::Int(7))), "sets the price to 7");
+        assert_eq!(says("x", Update::Write(Value::Text("Bob".into()))), "sets the price to Bob");
+        assert_eq!(says("x", Update::Add(-2)), "takes 2 from the price");
+        assert_eq!(says("x", Update::Read), "reads the price");
+        assert_eq!(says("c", Update::Include(Element::Text("lamp".into()))), "puts a lamp into the cart");
+        assert_eq!(says("c", Update::Include(Element::Text("apple".into()))), "puts an apple into the cart");
+        assert_eq!(says("c", Update::Exclude(Element::Text("book".into()))), "takes the book out of the cart");
+        assert_eq!(says("y", Update::Write(Value::Int(7))), "writes y = 7", "a key without a name keeps its own");
+    }
+
+    #[test]
+    fn refused_is_not_the_same_as_no_answer() {
+        let write = Operation { key: "x".into(), update: Update::Write(Value::Int(7)) };
+        let read = Operation { key: "x".into(), update: Update::Read };
+        let found = Outcome::Ok { values: vec![Value::Int(6)], swapped: true };
+        let done = Outcome::Ok { values: Vec::new(), swapped: true };
+        let other = Outcome::Ok { values: vec![Value::Int(6)], swapped: false };
+        assert_eq!([told(&write, &done), told(&read, &found), told(&write, &other)], ["ok", "6", "found 6"]);
+        let failed = Outcome::Failed(Refusal::Down);
+        assert_eq!([told(&write, &failed), told(&write, &Outcome::Unknown)], ["refused", "no answer"]);
+        assert_eq!([outcome(&read, &found), outcome(&write, &other)], ["reads 6", "found 6, not changed"]);
+        assert_eq!(outcome(&write, &failed), "refused, the server is not running");
+    }
+}

@@ -1,0 +1,7 @@
+//! How the page and the log show each protocol family.
+
+pub(crate) mod backup;
+pub(crate) mod clocked;
+pub(crate) mod leaderless;
+pub(crate) mod raft;
+pub(crate) mod redlock;

@@ -1,0 +1,166 @@
+//! Texts for primary/backup replication: timers, messages and decisions.
+
+use netsplit_protocols::backup::node::grant::GrantRefusal;
+use netsplit_protocols::backup::node::{
+    Backup, BackupMessage, BackupNote, COPY_TIMER, COPY_WAIT, Content, Copy, Entry, HAND_OVER_TIMER, Position,
+    SESSION_TIMER, STAND_TIMER, SYNC_TIMER,
+};
+use netsplit_sim::base::{TimerId, WaitId};
+
+use crate::describe::{Describe, Names, Vocabulary, count, list};
+use crate::family::raft::words::order_refusal;
+
+impl Vocabulary for Backup {
+    fn timer(timer: TimerId) -> &'static str {
+        match timer {
+            COPY_TIMER => "copy timer",
+            STAND_TIMER => "failover timer",
+            SYNC_TIMER => "semi-sync timer",
+            HAND_OVER_TIMER => "hand-over timer",
+            SESSION_TIMER => "session timer",
+            TimerId(_) => "timer",
+        }
+    }
+
+    fn is_routine(timer: TimerId) -> bool {
+        matches!(timer, COPY_TIMER | SESSION_TIMER)
+    }
+
+    fn wait(wait: WaitId) -> String {
+        match wait.kind {
+            COPY_WAIT => format!("copies of write {}", wait.number),
+            _ => format!("grants of epoch {}", wait.number),
+        }
+    }
+}
+
+impl Describe for BackupMessage {
+    fn describe(&self, _: &Names<'_>) -> String {
+        about(self)
+    }
+}
+
+fn about(message: &BackupMessage) -> String {
+    use BackupMessage as Message;
+    match message {
+        Message::Copy(copy) => copied(copy),
+        Message::Have { through, .. } => format!("answer: it has {}", count(*through, "write", "writes")),
+        Message::Differs { after, .. } => format!("answer: its log differs after write {after}"),
+        Message::Newer { epoch } => format!("refusal: epoch {epoch} has begun"),
+        Message::Stand(ask) => format!("request for epoch {}, {}", ask.epoch, ends(ask.end)),
+        Message::Grant { epoch, is_granted: true, .. } => format!("grant of epoch {epoch}"),
+        Message::Grant { epoch, known, .. } => format!("no grant of epoch {epoch}: it knows epoch {known}"),
+        Message::TakeOver { epoch } => format!("request to take over, from the primary of epoch {epoch}"),
+        Message::HandOver { .. } => "an operator's request to hand over".to_owned(),
+        Message::Knowing { message, .. } => about(message),
+    }
+}
+
+fn copied(copy: &Copy) -> String {
+    match &copy.entries[..] {
+        [] => "question: how much do you have?".to_owned(),
+        [only] => format!("copy of write {}: {}", copy.after + 1, written(only)),
+        all => format!("copies of {} after write {}", count(all.len() as u64, "write", "writes"), copy.after),
+    }
+}
+
+fn written(entry: &Entry) -> String {
+    match &entry.content {
+        Content::Opening => format!("the start of epoch {}", entry.epoch),
+        Content::Data(data) => format!("the first data, {}", count(data.len() as u64, "key", "keys")),
+        Content::Operation(operation) => operation.to_string(),
+    }
+}
+
+fn ends(end: Position) -> String {
+    match end.index {
+        0 => "its log is empty".to_owned(),
+        index => format!("its log ends with write {index} of epoch {}", end.epoch),
+    }
+}
+
+impl Describe for BackupNote {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::Took { index, request, .. } => format!("stores write {index}, from {}", names.client(request.client)),
+            Self::Copied { first, last } => format!("copies {}", writes(*first, *last)),
+            Self::Erased => {
+                "has lost its disk, and with it every write that no other server has. It accepts no more writes"
+                    .to_owned()
+            }
+            Self::Confirmed { index } => format!("knows that enough backups have everything up to write {index}"),
+            Self::GoesOnAlone { index } => {
+                format!(
+                    "has waited too long for backups to copy write {index}. It confirms alone until they have caught \
+                     up"
+                )
+            }
+            Self::WaitsAgain => "sees that backups have caught up. Writes wait for them again".to_owned(),
+            Self::NoLease { request } => {
+                format!("refuses {}: without a lease, another may be the primary", names.client(request.client))
+            }
+            Self::LacksSeen { request, seen } => {
+                let client = names.client(request.client);
+                format!("does not have write {} of epoch {}, which {client} has seen", seen.index, seen.epoch)
+            }
+            Self::Stands { epoch } => format!("asks for epoch {epoch}"),
+            Self::Leads { epoch, by } if by.is_empty() => {
+                format!("becomes the primary of epoch {epoch}, though nobody has granted it")
+            }
+            Self::Leads { epoch, by } => {
+                format!("becomes the primary of epoch {epoch}, granted by {}", list(by.iter()))
+            }
+            Self::Opened { index, epoch } => format!("starts epoch {epoch} with entry {index}"),
+            Self::SteppedDown { epoch, primary: Some(primary) } => {
+                format!("is a backup now: {primary} is the primary of epoch {epoch}")
+            }
+            Self::SteppedDown { epoch, primary: None } => format!("is a backup now: epoch {epoch} has begun"),
+            Self::Follows { epoch, primary } => format!("follows {primary}, the primary of epoch {epoch}"),
+            Self::Granted { candidate, epoch } => format!("grants epoch {epoch} to {candidate}"),
+            Self::GrantRefused { candidate, epoch, why } => {
+                format!("does not grant epoch {epoch} to {candidate}: {}", refusal(*why))
+            }
+            Self::Cut { first, last, confirmed } => cut(*first, *last, *confirmed),
+            Self::HandsOver { to } => format!(
+                "accepts no more writes, and hands over to {to} as soon as {to} has \
+                                               everything"
+            ),
+            Self::HandOverFailed { to } => format!("has waited too long for {to} to take over"),
+            Self::OutOfTouch { request } => {
+                format!("refuses {}: too few backups have answered lately", names.client(request.client))
+            }
+            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", order_refusal(*why)),
+            Self::InSync { nodes } if nodes.len() == 1 => "waits for no backup from now on: none keeps up".to_owned(),
+            Self::InSync { nodes } => format!("waits from now on until all of {} have a write", list(nodes.iter())),
+            Self::StartedEmpty => "starts empty: its data did not outlive the restart".to_owned(),
+        }
+    }
+}
+
+/// "drops writes 4 to 6, which the new primary does not have: 4 and 5 were confirmed, and are lost".
+fn cut(first: u64, last: u64, confirmed: u64) -> String {
+    let dropped = format!("drops {}, which the new primary does not have", writes(first, last));
+    match (first + confirmed).checked_sub(1).filter(|_| confirmed > 0) {
+        None => dropped,
+        Some(only) if only == first && first == last => format!("{dropped}. It was confirmed, and is lost"),
+        Some(only) if only == first => format!("{dropped}. Write {first} was confirmed, and is lost"),
+        Some(end) => format!("{dropped}. The confirmed {} are lost", writes(first, end)),
+    }
+}
+
+fn writes(first: u64, last: u64) -> String {
+    if first == last { format!("write {first}") } else { format!("writes {first} to {last}") }
+}
+
+fn refusal(why: GrantRefusal) -> String {
+    match why {
+        GrantRefusal::OldEpoch { known } => format!("it knows epoch {known}"),
+        GrantRefusal::Lease { of, left } => format!("it takes {of} for the primary for another {left}"),
+        GrantRefusal::LogBehind { theirs, own } => {
+            let place = |at: Position| format!("write {} of epoch {}", at.index, at.epoch);
+            format!("the backup's log ends with {}, its own with {}", place(theirs), place(own))
+        }
+        GrantRefusal::NotInSync => "writes were confirmed without it".to_owned(),
+        GrantRefusal::Erased => "its disk was erased, and it does not know what it has granted".to_owned(),
+    }
+}

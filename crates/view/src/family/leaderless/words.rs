@@ -1,0 +1,202 @@
+//! Texts for leaderless replication: timers, waits, messages and decisions.
+
+use netsplit_protocols::leaderless::node::{
+    ANTI_ENTROPY_TIMER, CATCH_UP_TIMER, COMPACTION_TIMER, Content, DEADLINE_TIMER, FORWARD_WAIT, GOSSIP_TIMER,
+    HANDOFF_TIMER, Leaderless, LeaderlessMessage, LeaderlessNote, PAST_WAIT, READ_WAIT, Versions, WRITE_WAIT, Way,
+};
+use netsplit_sim::base::{NodeId, TimerId, WaitId};
+use netsplit_sim::protocol::Key;
+
+use crate::describe::merge::merge;
+use crate::describe::{Describe, Names, Vocabulary, count, list};
+
+impl Vocabulary for Leaderless {
+    fn timer(timer: TimerId) -> &'static str {
+        match timer {
+            GOSSIP_TIMER => "gossip timer",
+            DEADLINE_TIMER => "request timer",
+            HANDOFF_TIMER => "handoff timer",
+            ANTI_ENTROPY_TIMER => "anti-entropy timer",
+            COMPACTION_TIMER => "compaction timer",
+            CATCH_UP_TIMER => "catch-up timer",
+            TimerId(_) => "timer",
+        }
+    }
+
+    fn is_routine(timer: TimerId) -> bool {
+        timer != DEADLINE_TIMER
+    }
+
+    fn wait(wait: WaitId) -> String {
+        match wait.kind {
+            WRITE_WAIT => "acknowledgements of a write",
+            READ_WAIT => "what replicas hold",
+            PAST_WAIT => "what the client has seen elsewhere",
+            FORWARD_WAIT => "the replica that the request was handed to",
+            _ => "acknowledgements of a write-back",
+        }
+        .to_owned()
+    }
+}
+
+impl Describe for LeaderlessMessage {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::Put { key, versions, hint_for: Some(home), .. } => {
+                format!("write of {key} = {}, to be kept for {home}", shown(versions))
+            }
+            Self::Put { key, versions, way: Way::WriteBack, .. } => {
+                format!("write-back of {key} = {}", shown(versions))
+            }
+            Self::Put { key, versions, .. } => format!("write of {key} = {}", shown(versions)),
+            Self::PutAck { .. } => "acknowledgement: it is on disk".to_owned(),
+            Self::Get { key, .. } => format!("question: what do you have for {key}?"),
+            Self::GetReply { versions: Some(versions), .. } => format!("answer: {}", shown(versions)),
+            Self::GetReply { versions: None, .. } => "answer: nothing".to_owned(),
+            Self::Repair { key, versions } => format!("read repair of {key} = {}", shown(versions)),
+            Self::Handoff { key, versions, .. } => format!("hint: {key} = {}, kept for it", shown(versions)),
+            Self::HandoffAck { key, .. } => format!("acknowledgement of the hint of {key}"),
+            Self::Forward(request) => format!("request of {}, passed on", names.client(request.id.client)),
+            Self::Forwarded { request, .. } => format!("answer for {}", names.client(request.client)),
+            Self::Compare { hashes } => count(hashes.len() as u64, "hash of its tree", "hashes of its tree"),
+            Self::Differ { branches } if branches.is_empty() => "answer: no difference".to_owned(),
+            Self::Differ { branches } => {
+                format!("answer: {}", count(branches.len() as u64, "branch differs", "branches differ"))
+            }
+            Self::Sync { cells, .. } => format!("versions of {}", count(cells.len() as u64, "key", "keys")),
+            Self::Gossip { .. } => "gossip: the latest heartbeats it has heard of".to_owned(),
+            Self::Letters { key, changes } => {
+                format!("{} of {key}, as typed", count(changes.len() as u64, "change", "changes"))
+            }
+            Self::Lacks { keys } => format!("question: what do you have for {}?", list(keys)),
+            Self::Causes { cells } => {
+                let cell = |(key, versions): &(_, _)| format!("{key} = {}", shown(versions));
+                format!("answer: {}", list(cells.iter().map(cell)))
+            }
+            Self::LettersAck { key, .. } => format!("acknowledgement: what was typed in {key} is on disk"),
+            Self::CatchUp { .. } => "question: what do you have? The sender's disk was erased".to_owned(),
+            Self::CatchUpPart { cells, is_whole, .. } => {
+                let own = if *is_whole { "" } else { "; its own disk was erased too" };
+                format!("answer: everything it has, {}{own}", count(cells.len() as u64, "key", "keys"))
+            }
+            Self::NotYet { .. } => "answer: not yet, its disk was erased and it is catching up".to_owned(),
+        }
+    }
+}
+
+/// What is held: "1", "a and b", "the deletion".
+fn shown(versions: &Versions) -> String {
+    let contents = versions.contents();
+    if contents.is_empty() { "nothing".to_owned() } else { list(contents.iter().map(Content::to_string)) }
+}
+
+fn owner_away(who: &str, key: &Key, owner: NodeId) -> String {
+    format!("refuses {who} at once: only {owner} takes writes of {key}, and it cannot now")
+}
+
+impl Describe for LeaderlessNote {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::TooFewAlive { request, key, need, alive } => {
+                let who = names.client(request.client);
+                let seem = if alive.is_empty() {
+                    "none of those that could take it seem alive".to_owned()
+                } else {
+                    format!("only {} seem alive", list(alive.iter()))
+                };
+                format!(
+                    "refuses {who} at once: {key} needs {}, but {seem}",
+                    count(u64::from(*need), "replica", "replicas")
+                )
+            }
+            Self::OwnerAway { request, key, owner } => owner_away(&names.client(request.client), key, *owner),
+            Self::GaveUp { request, need, replied } => {
+                let who = names.client(request.client);
+                let have = replied.len();
+                format!("gives up on the request of {who}: only {have} of the {need} needed replicas have replied")
+            }
+            Self::Wrote { request, key, content, .. } => {
+                let who = names.client(request.client);
+                let what = content.as_ref().map_or_else(|| format!("a change of {key}"), |it| format!("{key} = {it}"));
+                format!("takes {who}'s write, {what}, and sends it to the others")
+            }
+            Self::Enough { request, acked, home } => {
+                let (who, missing) = (names.client(request.client), home.difference(*acked));
+                let open = if missing.is_empty() { String::new() } else { format!("; not {}", list(missing.iter())) };
+                format!("has enough answers for {who}: {} acknowledged the write{open}", have(acked))
+            }
+            Self::Merged { key, from, way, notes, .. } => {
+                format!("merges {key} from {from} ({}): {}", way_word(*way), list_sentences(&merge(notes)))
+            }
+            Self::Repairs { key, behind } => {
+                format!("notices during a read of {key} that {} behind, and sends what is missing", are(behind))
+            }
+            Self::HintKept { home, key } => format!("keeps {key} for {home}, which missed it"),
+            Self::HintDelivered { home, key } => format!("drops its hint: {home} has {key} on disk"),
+            Self::HintExpired { home, key } => format!("drops its hint of {key} for {home}: the hint is too old"),
+            Self::HintForgotten { home, key } => {
+                format!("drops its hint of {key} for {home} as soon as it is sent: that rule is switched off")
+            }
+            Self::TreesDiffer { with, leaves, sent } => {
+                let sends = if sent.is_empty() { String::new() } else { format!(": it sends {}", list(sent)) };
+                format!(
+                    "compares its copy with {with}: {} of the trees differ{sends}",
+                    count(u64::from(*leaves), "leaf", "leaves")
+                )
+            }
+            Self::Purged { key } => format!("forgets that {key} was deleted: the grace period is over"),
+            Self::Suspects { node } => format!("considers {node} dead: no news of it for too long"),
+            Self::Trusts { node } => format!("has news of {node}, and considers it alive again"),
+            Self::Typed { key, typed, struck } => typed_in(key, (*typed, *struck)),
+            Self::HeldBack { key, from, lacks } => {
+                format!("holds back {key} from {from}: it depends on {}, which is not here yet", list(lacks))
+            }
+            Self::Behind { request, lacks } => {
+                let who = names.client(request.client);
+                format!("lets {who} wait: {who} has seen a newer {} than the one here", list(lacks))
+            }
+            Self::Erased => {
+                "has lost its disk. It asks the others for their copies before it answers anyone".to_owned()
+            }
+            Self::CaughtUp { with } => format!("has caught up with {}, and answers again", list(with.iter())),
+            Self::NotYet { key } => {
+                format!("accepts nothing: its disk was erased, and it does not know yet what {key} holds")
+            }
+            Self::NoText { key } => format!("accepts nothing: it is not a replica of {key}, or {key} is not a text"),
+        }
+    }
+}
+
+fn typed_in(key: &Key, (typed, struck): (u64, u64)) -> String {
+    match (typed, struck) {
+        (typed, 0) => format!("stores {} typed in {key}", count(typed, "letter", "letters")),
+        (0, struck) => format!("deletes {} from {key}", count(struck, "letter", "letters")),
+        (typed, struck) => format!("replaces {} of {key} with {typed}", count(struck, "letter", "letters")),
+    }
+}
+
+fn list_sentences(all: &[String]) -> String {
+    all.join("; ")
+}
+
+fn are(nodes: &netsplit_sim::base::NodeSet) -> String {
+    format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "is" } else { "are" })
+}
+
+fn have(nodes: &netsplit_sim::base::NodeSet) -> String {
+    format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "has" } else { "have" })
+}
+
+/// How versions came to a replica.
+pub(crate) fn way_word(way: Way) -> &'static str {
+    match way {
+        Way::Write => "write",
+        Way::WriteBack => "write-back",
+        Way::ReadRepair => "read repair",
+        Way::Handoff => "hint",
+        Way::AntiEntropy => "comparison",
+        Way::Typing => "typing",
+        Way::Causes => "asked for",
+        Way::CatchingUp => "catching up",
+    }
+}

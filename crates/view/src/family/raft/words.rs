@@ -1,0 +1,177 @@
+//! Texts for Raft: timers, waits, entries and messages. Those for notes are in `notes`.
+
+mod notes;
+
+pub(crate) use notes::order_refusal;
+
+use netsplit_protocols::raft::node::{
+    Append, AppendOutcome, Ballot, CHECK_QUORUM_TIMER, Command, Configuration, ELECTION_TIMER, EXPIRY_TIMER, Entry,
+    HEARTBEAT_TIMER, Index, Letters, LogEnd, PRE_VOTES_WAIT, Proposal, Raft, RaftMessage, TRANSFER_TIMER, Term,
+    VOTES_WAIT,
+};
+use netsplit_sim::base::{TimerId, WaitId};
+
+use crate::describe::{Describe, Names, Vocabulary, count, list};
+
+impl Vocabulary for Raft {
+    fn timer(timer: TimerId) -> &'static str {
+        match timer {
+            ELECTION_TIMER => "election timer",
+            HEARTBEAT_TIMER => "heartbeat timer",
+            CHECK_QUORUM_TIMER => "check-quorum timer",
+            TRANSFER_TIMER => "transfer timer",
+            EXPIRY_TIMER => "lease timer",
+            TimerId(_) => "timer",
+        }
+    }
+
+    fn is_routine(timer: TimerId) -> bool {
+        timer == HEARTBEAT_TIMER
+    }
+
+    fn wait(wait: WaitId) -> String {
+        match wait.kind {
+            VOTES_WAIT => format!("votes in term {}", wait.number),
+            PRE_VOTES_WAIT => format!("pre-votes for term {}", wait.number),
+            _ => format!("acknowledgements of entry {}", wait.number),
+        }
+    }
+}
+
+impl Describe for RaftMessage {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::RequestVote { term, last, ballot: Ballot::Pre } => {
+                format!("pre-vote request for term {term}, {}", log_end(*last))
+            }
+            Self::RequestVote { term, last, ballot: Ballot::Real } => {
+                format!("vote request for term {term}, {}", log_end(*last))
+            }
+            Self::RequestVote { term, last, ballot: Ballot::Transfer } => {
+                format!("vote request for term {term}, asked for by the leader itself, {}", log_end(*last))
+            }
+            Self::Vote { term, granted: true, ballot: Ballot::Pre } => format!("pre-vote for term {term}"),
+            Self::Vote { term, granted: false, ballot: Ballot::Pre } => format!("no pre-vote: its term is {term}"),
+            Self::Vote { term, granted: true, .. } => format!("vote for term {term}"),
+            Self::Vote { term, granted: false, .. } => format!("no vote: its term is {term}"),
+            Self::Append(append) => append_words(append, names),
+            Self::AppendReply { term, outcome, .. } => answer(*term, *outcome),
+            Self::InstallSnapshot(install) => {
+                let LogEnd { term, index } = install.snapshot.last;
+                format!(
+                    "snapshot from the leader of term {}, of everything up to index {index} of term {term}",
+                    install.term
+                )
+            }
+            Self::TimeoutNow { term } => {
+                format!("request to start an election at once, from the leader of term {term}")
+            }
+            Self::ReadIndex { request, .. } => {
+                format!("question for {}: how far must my log be to answer a read?", names.client(request.client))
+            }
+            Self::ReadIndexReply { index: Some(index), .. } => {
+                format!("answer: up to index {index}")
+            }
+            Self::ReadIndexReply { index: None, .. } => "refusal: it is not the leader".to_owned(),
+            Self::Forward { commands, .. } => {
+                let each: Vec<String> = commands.iter().take(SPELLED_OUT).map(|it| handed_on(it, names)).collect();
+                let more = if commands.len() > SPELLED_OUT { "; and more" } else { "" };
+                format!("for the leader's log: {}{more}", each.join("; "))
+            }
+        }
+    }
+}
+
+fn append_words(append: &Append, names: &Names<'_>) -> String {
+    let what = match &append.entries[..] {
+        [] => "heartbeat".to_owned(),
+        entries => contents(append.previous.index.next(), entries, names),
+    };
+    let after = match append.previous {
+        LogEnd { index: Index(0), .. } => "from the start of the log".to_owned(),
+        LogEnd { term, index } => format!("after index {index} of term {term}"),
+    };
+    format!("{what} from the leader of term {}, {after}, committed to {}", append.term, append.commit)
+}
+
+/// One entry of the log: "write x = 1, of Alice, term 2".
+#[must_use]
+pub fn entry(entry: &Entry, names: &Names<'_>) -> String {
+    let Entry { term, command } = entry;
+    match command {
+        Command::Noop => format!("empty, opens term {term}"),
+        Command::Operation(proposal) => {
+            let Proposal { request, operation, .. } = proposal.as_ref();
+            format!("{operation}, of {}, term {term}", names.client(request.client))
+        }
+        Command::Configure(next) => format!("membership {}, term {term}", membership(next)),
+        Command::Letters(typed) => format!("{}, term {term}", letters(typed)),
+        Command::Expire(lease) => format!("the end of {}'s lease, term {term}", names.client(lease.client)),
+    }
+}
+
+/// What was typed at a server: "page: 3 letters typed at n1".
+#[must_use]
+pub fn letters(letters: &Letters) -> String {
+    let by = letters.change.dot.actor;
+    format!("{}: {} at {by}", letters.key, typed(letters.counts()))
+}
+
+/// How many letters were typed and deleted: "3 letters typed, 1 deleted".
+fn typed((typed, struck): (u64, u64)) -> String {
+    match (typed, struck) {
+        (typed, 0) => format!("{} typed", count(typed, "letter", "letters")),
+        (0, struck) => format!("{} deleted", count(struck, "letter", "letters")),
+        (typed, struck) => format!("{} typed, {struck} deleted", count(typed, "letter", "letters")),
+    }
+}
+
+/// The members: "n1, n2 and n3, learning: n4".
+#[must_use]
+pub fn membership(configuration: &Configuration) -> String {
+    let Configuration { voters, learners, .. } = configuration;
+    let voters = list(voters.iter());
+    if learners.is_empty() { voters } else { format!("{voters}, learning: {}", list(learners.iter())) }
+}
+
+fn handed_on(command: &Command, names: &Names<'_>) -> String {
+    match command {
+        Command::Operation(proposal) => format!("{}, of {}", proposal.operation, names.client(proposal.request.client)),
+        Command::Letters(typed) => letters(typed),
+        Command::Noop | Command::Configure(_) | Command::Expire(_) => "nothing that is ever passed on".to_owned(),
+    }
+}
+
+fn contents(first: Index, entries: &[Entry], names: &Names<'_>) -> String {
+    let last = Index(first.0 + entries.len() as u64 - 1);
+    let label = self::entries(first, last);
+    if entries.len() > SPELLED_OUT {
+        return label;
+    }
+    let each: Vec<String> = entries.iter().map(|it| entry(it, names)).collect();
+    format!("{label} ({})", each.join("; "))
+}
+
+/// The most entries or forwarded commands of a message that are spelled out.
+const SPELLED_OUT: usize = 3;
+
+fn answer(term: Term, outcome: AppendOutcome) -> String {
+    match outcome {
+        AppendOutcome::Matched(index) => format!("acknowledgement up to index {index}, term {term}"),
+        AppendOutcome::Conflict { previous, retry_from } => {
+            format!("refusal: the logs differ at index {previous}, try from {retry_from}, term {term}")
+        }
+        AppendOutcome::OldTerm => format!("refusal: the term is {term} by now"),
+    }
+}
+
+fn log_end(end: LogEnd) -> String {
+    match end.index {
+        Index(0) => "its log is empty".to_owned(),
+        index => format!("its log ends at index {index} of term {}", end.term),
+    }
+}
+
+fn entries(first: Index, last: Index) -> String {
+    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
+}

@@ -1,0 +1,159 @@
+//! Texts for Raft's notes: the decisions of a server, with their reasons.
+
+use netsplit_protocols::raft::node::{
+    AppendRefusal, Ballot, Index, OrderRefusal, RaftNote, ReadBy, StepDown, Term, VoteRefusal,
+};
+use netsplit_sim::base::RequestId;
+
+use super::{entries, membership};
+use crate::describe::{Describe, Names, list};
+
+impl Describe for RaftNote {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::AppendedExpiry { index, client, .. } => {
+                format!("appends the end of {}'s lease as entry {index}", names.client(*client))
+            }
+            Self::LeaseEnded { client } => format!("frees {}'s locks: the lease is over", names.client(*client)),
+            Self::Storage(note) => note.describe(names),
+            Self::BecamePreCandidate { term } => format!("asks the others if it could win an election in term {term}"),
+            Self::BecameCandidate { term } => format!("starts an election in term {term}"),
+            Self::BecameLeader { term, votes } => {
+                format!("becomes leader of term {term}, elected by {}", list(votes.iter()))
+            }
+            Self::SteppedDown { term, why } => format!("steps down, now in term {term}{}", step_down(*why)),
+            Self::Follows { leader, term } => format!("follows {leader}, the leader of term {term}"),
+            Self::PreVoteGranted { candidate, term } => format!("would vote for {candidate} in term {term}"),
+            Self::VoteGranted { candidate, term } => format!("votes for {candidate} in term {term}"),
+            Self::VoteRefused { candidate, term, ballot, why } => {
+                format!("refuses {candidate} its {} in term {term}: {}", ballot_word(*ballot), vote_refusal(*why))
+            }
+            Self::Appended { index, term, request } => appended(*index, *term, request.as_ref(), names),
+            Self::Accepted { first, last } => format!("adds {} to its log", entries(*first, *last)),
+            Self::Truncated { first, last } => {
+                format!("drops {}: its leader has a different entry at index {first}", entries(*first, *last))
+            }
+            Self::AppendRefused { leader, why } => format!("refuses what {leader} sends: {}", append_refusal(*why)),
+            Self::Committed { index } => format!("learns that the log is committed up to index {index}"),
+            Self::SnapshotTaken { last } => {
+                format!("takes a snapshot up to index {}, and drops the log before it", last.index)
+            }
+            Self::SnapshotInstalled { last } => {
+                format!("installs the leader's snapshot up to index {}", last.index)
+            }
+            Self::AppliedBefore { index, request } => {
+                let whose = whose(request, names);
+                format!("finds that entry {index}, for {whose}, was applied before, and does not apply it again")
+            }
+            Self::ReadServed { request, index, by } => {
+                let client = names.client(request.client);
+                format!("answers {client}'s read from its copy up to index {index}: {}", read_by(*by))
+            }
+            Self::ReadRefused { request } => {
+                format!("refuses a read of {}: its lease has run out", names.client(request.client))
+            }
+            Self::Configured { index, configuration } => configured(*index, &membership(configuration)),
+            Self::CaughtUp { learner } => format!("sees that {learner} has caught up, and gives it a vote"),
+            Self::TransferBegun { to } => format!("begins to hand over to {to}, and accepts no requests meanwhile"),
+            Self::TransferFailed { to } => format!("stays the leader: {to} has not taken over in time"),
+            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", order_refusal(*why)),
+            Self::Typed { key, typed, struck } => {
+                format!("stores {} in {key}, not committed yet", super::typed((*typed, *struck)))
+            }
+            Self::TypingRefused { key } => {
+                format!("accepts nothing typed in {key}: it does not know yet what is committed")
+            }
+            Self::AppendedLetters { index, term, by, typed, struck } => {
+                format!("appends entry {index} in term {term}: {} at {by}", super::typed((*typed, *struck)))
+            }
+        }
+    }
+}
+
+fn ballot_word(ballot: Ballot) -> &'static str {
+    match ballot {
+        Ballot::Pre => "pre-vote",
+        Ballot::Real | Ballot::Transfer => "vote",
+    }
+}
+
+/// A client's request: "Alice (op3)".
+fn whose(request: &RequestId, names: &Names<'_>) -> String {
+    format!("{} ({})", names.client(request.client), request.op)
+}
+
+fn appended(index: Index, term: Term, request: Option<&RequestId>, names: &Names<'_>) -> String {
+    match request {
+        Some(request) => format!("appends entry {index} in term {term}, for {}", whose(request, names)),
+        None => format!("appends entry {index} of its own in term {term}"),
+    }
+}
+
+fn configured(index: Index, membership: &str) -> String {
+    match index {
+        Index(0) => format!("uses the first membership: {membership}"),
+        _ => format!("uses the membership from entry {index}: {membership}"),
+    }
+}
+
+fn step_down(why: StepDown) -> String {
+    match why {
+        StepDown::NewerTerm => String::new(),
+        StepDown::HeardLeader { leader } => format!(": {leader} is its leader"),
+        StepDown::LostQuorum { silent_for } => format!(": it has not heard from a majority for {silent_for}"),
+        StepDown::Removed => ": it has no vote any more".to_owned(),
+    }
+}
+
+fn read_by(by: ReadBy) -> &'static str {
+    match by {
+        ReadBy::ReadIndex => "a majority has answered since the read arrived",
+        ReadBy::Lease => "its lease still runs",
+        ReadBy::Follower => "it is a follower and has asked nobody",
+        ReadBy::Nobody => "it has asked nobody",
+    }
+}
+
+fn vote_refusal(why: VoteRefusal) -> String {
+    match why {
+        VoteRefusal::OldTerm { current } => format!("that term is over, the current one is {current}"),
+        VoteRefusal::AlreadyVoted { candidate } => format!("it has voted for {candidate} in this term"),
+        VoteRefusal::HeardLeader { ago } => format!("it heard from a leader {ago} ago"),
+        VoteRefusal::LogBehind { theirs, own } if theirs.term < own.term => {
+            format!("the candidate's log is behind, last term {} < {}", theirs.term, own.term)
+        }
+        VoteRefusal::LogBehind { theirs, own } => {
+            format!(
+                "the candidate's log is behind, same last term {}, last index {} < {}",
+                own.term, theirs.index, own.index
+            )
+        }
+    }
+}
+
+fn append_refusal(why: AppendRefusal) -> String {
+    match why {
+        AppendRefusal::OldTerm { current } => format!("its term is over, the current one is {current}"),
+        AppendRefusal::Missing { previous, last } => format!("the log ends at index {last}, before index {previous}"),
+        AppendRefusal::Mismatch { previous, term } => {
+            format!("at index {} the log has an entry of term {term}, not {}", previous.index, previous.term)
+        }
+    }
+}
+
+/// Why an order is refused.
+pub(crate) fn order_refusal(why: OrderRefusal) -> String {
+    match why {
+        OrderRefusal::NotLeader { hint: Some(leader) } => format!("{leader} is the leader"),
+        OrderRefusal::NotLeader { hint: None } => "it is not the leader and does not know who is".to_owned(),
+        OrderRefusal::Transferring => "it is handing over leadership".to_owned(),
+        OrderRefusal::ChangeUnderWay { index } => {
+            format!("another change of membership, entry {index}, is not committed yet")
+        }
+        OrderRefusal::NothingCommittedYet { term } => format!("no entry of its own term {term} is committed yet"),
+        OrderRefusal::ChangesNothing => "that would change nothing".to_owned(),
+        OrderRefusal::NobodyLeft => "no server with a vote would be left".to_owned(),
+        OrderRefusal::NoVoter => "it has no vote".to_owned(),
+        OrderRefusal::NoFailover => "failover is off".to_owned(),
+    }
+}

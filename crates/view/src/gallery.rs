@@ -1,0 +1,3 @@
+//! The page "Explore": its chosen runs with a picture each.
+
+pub mod sketch;

@@ -1,0 +1,41 @@
+//! The view model of a run, as plain values: text, layout, playback pace, readings. Knows nothing of signals and the DOM.
+
+pub(crate) use pictured::Pictured;
+
+pub mod apps;
+pub mod caption;
+pub mod changed_run_notice;
+pub mod chronicle;
+pub mod clock_board;
+pub mod compat;
+pub mod databases;
+pub mod decisive;
+pub mod describe;
+mod family;
+pub mod first_screen;
+pub mod gallery;
+pub mod hash_ring;
+pub mod inspector;
+pub mod lanes;
+pub mod layout;
+pub mod lessons;
+pub mod locks;
+pub mod log;
+pub mod log_board;
+pub mod map;
+pub mod merkle_comparison;
+pub mod message_under_pointer;
+pub mod messages_in_flight;
+pub mod pace;
+pub mod partition_preview;
+pub mod people;
+mod pictured;
+pub mod places;
+pub mod playback;
+pub mod readings;
+pub mod settings;
+pub mod sides;
+pub mod stage;
+pub mod story;
+pub mod switched_off;
+pub mod time_cable;

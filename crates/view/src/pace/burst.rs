@@ -1,0 +1,163 @@
+//! Bursts: messages that overlap in time and are played at one rate, which is lowered where one of them would move too fast.
+
+use std::ops::Range;
+
+use netsplit_sim::base::SimTime;
+
+use super::FASTEST;
+use super::curve::{Curve, SCALE};
+
+/// The median time of a foreground message on screen, in microseconds.
+const MEDIAN: u64 = 900_000;
+/// The least time of a foreground message on screen.
+pub(super) const SHORTEST: u64 = 600_000;
+/// A message that takes less time than this on screen is drawn as a streak instead.
+pub(super) const STREAK: u64 = 120_000;
+/// How long playback holds at a key moment.
+pub(super) const HOLD: u64 = 600_000;
+/// The rate of a plan that has seen no message yet: 20 ms per second.
+pub(super) const DEFAULT_RATE: u64 = 20_000_000;
+/// The most rounds in which a burst is laid out. More do not help.
+const ROUNDS: usize = 64;
+
+/// A foreground message.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Flight {
+    pub(super) sent: u64,
+    pub(super) end: u64,
+    pub(super) has_arrived: bool,
+    /// The index of its crossing in the chronicle.
+    pub(super) place: usize,
+    /// The length of its way in pixels, on the stage of the reference desktop.
+    pub(super) way: u64,
+}
+
+/// Messages that overlap in time, and the key moments among them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Burst {
+    pub(super) from: u64,
+    pub(super) until: u64,
+    pub(super) flights: Vec<Flight>,
+    /// The key moments at which playback holds, in order.
+    pub(super) holds: Vec<u64>,
+    /// The times at which a message or a hold begins or ends, in order.
+    edges: Vec<u64>,
+    /// The rate from each edge to the next.
+    rates: Vec<u64>,
+}
+
+impl Burst {
+    /// A burst that begins with messages already in flight.
+    pub(super) fn of(from: u64, flights: Vec<Flight>) -> Self {
+        let until = flights.iter().map(|flight| flight.end).max().unwrap_or(from);
+        Self { from, until, flights, ..Self::default() }
+    }
+
+    /// The rate at which the median message takes 0.9 s. Dropped messages count only if none arrives. `None` if no
+    /// message takes any time.
+    pub(super) fn rate(&self) -> Option<u64> {
+        let lengths = |only_arrived: bool| {
+            let chosen = self.flights.iter().filter(move |flight| flight.has_arrived || !only_arrived);
+            let mut lengths: Vec<u64> = chosen.map(Flight::length).filter(|length| *length > 0).collect();
+            netsplit_sim::base::sort(&mut lengths);
+            lengths
+        };
+        let mut lengths_us = lengths(true);
+        if lengths_us.is_empty() {
+            lengths_us = lengths(false);
+        }
+        let median = *lengths_us.get(lengths_us.len().checked_sub(1)? / 2)?;
+        Some((median.saturating_mul(1_000_000_000) / MEDIAN).max(1))
+    }
+
+    /// Sets the rate of each part of the burst: `rate`, or less where a message would move too fast.
+    pub(super) fn set_pace(&mut self, rate: u64) {
+        let mut edges: Vec<u64> = self.holds.clone();
+        edges.extend(self.flights.iter().flat_map(|flight| [flight.sent, flight.end]));
+        edges.extend([self.from, self.until]);
+        edges.retain(|edge| (self.from..=self.until).contains(edge));
+        netsplit_sim::base::sort(&mut edges);
+        edges.dedup();
+        self.rates = vec![rate; edges.len().saturating_sub(1)];
+        self.edges = edges;
+        // Slowing down for one message may make another last long enough to be followed.
+        while self.slow_down(|burst, flight| burst.moves_for(flight)) {}
+    }
+
+    /// The rate at which it begins; 0 if playback holds there.
+    pub(super) fn first_rate(&self) -> u64 {
+        let is_held = self.holds.first() == Some(&self.from);
+        self.rates.first().copied().filter(|_| !is_held).unwrap_or(0)
+    }
+
+    /// Adds the burst to the plan.
+    pub(super) fn show(&mut self, curve: &mut Curve) {
+        let begin = curve.len();
+        for _ in 0..ROUNDS {
+            curve.truncate(begin);
+            self.lay(curve);
+            // Holds and changes of rate may have made a streak last long enough to be followed.
+            let shown =
+                |flight: &Flight| curve.screen_at(SimTime(flight.end)).0 - curve.screen_at(SimTime(flight.sent)).0;
+            if !self.slow_down(|_, flight| shown(flight)) {
+                break;
+            }
+        }
+    }
+
+    fn lay(&self, curve: &mut Curve) {
+        let is_held = |edge: u64| self.holds.binary_search(&edge).is_ok();
+        for (at, &edge) in self.edges.iter().enumerate() {
+            if is_held(edge) {
+                curve.hold(HOLD);
+            }
+            let (Some(&rate), Some(&next)) = (self.rates.get(at), self.edges.get(at + 1)) else { continue };
+            // The rate changes within the faster of two stretches, so that nothing is played faster than it should be.
+            let after = if is_held(next) { 0 } else { self.rates.get(at + 1).map_or(rate, |after| rate.min(*after)) };
+            curve.go(SimTime(next), rate, after, None);
+        }
+    }
+
+    /// Lowers the rate where a message moves too fast and is on screen too long for a streak. Returns whether it lowered any.
+    fn slow_down(&mut self, on_screen: impl Fn(&Self, &Flight) -> u64) -> bool {
+        let mut lowered = false;
+        for at in 0..self.flights.len() {
+            let flight = self.flights[at];
+            let most = flight.fastest();
+            let span = self.span(&flight);
+            if self.rates[span.clone()].iter().all(|rate| *rate <= most) || on_screen(self, &flight) < STREAK {
+                continue;
+            }
+            self.rates[span].iter_mut().for_each(|rate| *rate = most.min(*rate));
+            lowered = true;
+        }
+        lowered
+    }
+
+    /// How long a message moves on screen within the burst.
+    fn moves_for(&self, flight: &Flight) -> u64 {
+        let parts = self.span(flight).map(|at| {
+            let length = u128::from(self.edges[at + 1] - self.edges[at]);
+            (length * SCALE / u128::from(self.rates[at])) as u64
+        });
+        parts.sum()
+    }
+
+    /// The parts of the burst in which a message is in flight.
+    fn span(&self, flight: &Flight) -> Range<usize> {
+        let place = |time: u64| self.edges.partition_point(|edge| *edge < time).min(self.rates.len());
+        place(flight.sent)..place(flight.end)
+    }
+}
+
+impl Flight {
+    /// The highest rate at which it can be followed.
+    fn fastest(&self) -> u64 {
+        let least = SHORTEST.max(self.way * 1_000_000 / u64::from(FASTEST));
+        (u128::from(self.length()) * SCALE / u128::from(least)).max(1) as u64
+    }
+
+    pub(super) fn length(&self) -> u64 {
+        self.end - self.sent
+    }
+}

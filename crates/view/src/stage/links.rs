@@ -1,0 +1,159 @@
+//! Links between nodes on the stage: the state of each direction, and the delay.
+
+use netsplit_session::lesson::{between, one_way};
+use netsplit_sim::base::{Distribution, Endpoint, SimDuration};
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::{Link, LinkHealth, LinkSettings, World};
+
+use super::SeenBy;
+use crate::describe::per_cent;
+use crate::map::{MapFrame, whole};
+
+/// A link between two endpoints, in both directions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkFrame {
+    /// The end with the lower name.
+    pub from: Endpoint,
+    /// The other end.
+    pub to: Endpoint,
+    /// Whether messages pass from the first endpoint to the second.
+    pub there: bool,
+    /// Whether they pass back.
+    pub back: bool,
+    /// What sets it apart most from the cluster's usual links.
+    pub state: LinkState,
+    /// The delay of a message: "20 ms", "15–25 ms".
+    pub delay: String,
+    /// There and back, on a map: "95 ms".
+    pub round_trip: Option<String>,
+    /// The loss in words: "30 % lost". Empty if no message is lost.
+    pub loss: String,
+    /// Its accessible name, with its state: "Link n1–n2, up".
+    pub name: String,
+    /// Whether its state is hidden from the party that looks.
+    pub is_dim: bool,
+}
+
+/// The state of a link at a glance.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LinkState {
+    /// Messages pass in both directions as usual.
+    Up,
+    /// No messages pass.
+    Cut,
+    /// Messages pass in one direction only.
+    OneWay,
+    /// It goes down and up by itself.
+    Flapping,
+    /// Some messages are lost.
+    Lossy,
+    /// Messages take longer than usual.
+    Slow,
+}
+
+impl LinkState {
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Up => "up",
+            Self::Cut => "cut",
+            Self::OneWay => "one way",
+            Self::Flapping => "flapping",
+            Self::Lossy => "lossy",
+            Self::Slow => "slow",
+        }
+    }
+
+    /// The CSS class of its line.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Up => "link",
+            Self::Cut => "link cut",
+            Self::OneWay => "link one-way",
+            Self::Flapping => "link flapping",
+            Self::Lossy => "link lossy",
+            Self::Slow => "link slow",
+        }
+    }
+}
+
+/// All links between nodes.
+pub(super) fn links<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: Option<&MapFrame>) -> Vec<LinkFrame> {
+    let usual = &world.config().network.between_nodes;
+    let all: Vec<(Endpoint, Endpoint, &Link)> = world.links().collect();
+    let is_pair =
+        |(from, to, _): &&(Endpoint, Endpoint, &Link)| from.node().zip(to.node()).is_some_and(|(from, to)| from < to);
+    let pairs = all.iter().filter(is_pair);
+    let both = pairs.filter_map(|(from, to, there)| {
+        let (_, _, back) = all.iter().find(|(other, one, _)| other == to && one == from)?;
+        // On a map a long way is nothing unusual.
+        let places = map.and_then(|map| map.site(*from).zip(map.site(*to)));
+        let far = places.map(|(from, to)| LinkSettings { delay: one_way(between(from, to)), ..usual.clone() });
+        let mut link = frame((*from, *to), there, back, far.as_ref().unwrap_or(usual), seen_by);
+        if let Some(length) = map.and_then(|map| map.trips.between(*from, *to)) {
+            link.name += &format!(", {} there and back", whole(length));
+            link.round_trip = Some(whole(length));
+        }
+        Some(link)
+    });
+    both.collect()
+}
+
+fn frame(
+    (from, to): (Endpoint, Endpoint),
+    there: &Link,
+    back: &Link,
+    usual: &LinkSettings,
+    seen_by: SeenBy,
+) -> LinkFrame {
+    let is_dim = seen_by != SeenBy::Observer;
+    let passes = |link: &Link| link.health() == LinkHealth::Up || is_dim;
+    let state = if is_dim { LinkState::Up } else { state(there, back, usual) };
+    let delay = delay(&there.settings().delay);
+    let loss = there.settings().loss_ppm.max(back.settings().loss_ppm);
+    let mut name = format!("Link {from}–{to}, {}", state.word());
+    if state == LinkState::OneWay {
+        let (from, to) = if passes(there) { (from, to) } else { (to, from) };
+        name += &format!(", only from {from} to {to}");
+    }
+    let loss = if loss > 0 { format!("{} lost", per_cent(u64::from(loss))) } else { String::new() };
+    if !loss.is_empty() {
+        name += &format!(", {loss}");
+    }
+    LinkFrame { from, to, there: passes(there), back: passes(back), state, delay, round_trip: None, loss, name, is_dim }
+}
+
+fn state(there: &Link, back: &Link, usual: &LinkSettings) -> LinkState {
+    let is_cut = |link: &Link| link.health() == LinkHealth::Cut;
+    let differs = |link: &Link| link.settings().delay.median() > usual.delay.median();
+    let loses = |link: &Link| link.settings().loss_ppm > 0;
+    match (is_cut(there), is_cut(back)) {
+        (true, true) => LinkState::Cut,
+        (true, false) | (false, true) => LinkState::OneWay,
+        (false, false) if there.is_flapping() || back.is_flapping() => LinkState::Flapping,
+        (false, false) if loses(there) || loses(back) => LinkState::Lossy,
+        (false, false) if differs(there) || differs(back) => LinkState::Slow,
+        (false, false) => LinkState::Up,
+    }
+}
+
+/// The delay as a label.
+fn delay(delay: &Distribution) -> String {
+    match delay {
+        Distribution::Constant(length) => length.to_string(),
+        Distribution::Uniform { min, max } => range(*min, *max),
+        Distribution::Exponential { .. } | Distribution::LogNormal { .. } | Distribution::Pareto { .. } => {
+            format!("~{}", delay.median())
+        }
+    }
+}
+
+/// Two durations as a range, in one unit if possible: "15–25 ms".
+fn range(min: SimDuration, max: SimDuration) -> String {
+    let (low, high) = (min.to_string(), max.to_string());
+    match (low.split_once(' '), high.split_once(' ')) {
+        (Some((number, unit)), Some((_, other))) if unit == other => format!("{number}–{high}"),
+        _ => format!("{low} – {high}"),
+    }
+}

@@ -1,0 +1,162 @@
+//! What discs and cards show of whole runs, and in which colours.
+
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Session;
+use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::protocol::Update;
+use netsplit_sim::sim::Command;
+use netsplit_test_assets::scenario;
+
+use super::{Item, NodeFrame, SeenBy, StageFrame};
+use crate::pace::Speed;
+use crate::people::{Person, tallies, why};
+use crate::playback::Playback;
+use crate::readings::Meter;
+
+fn playback(id: &str, ms: u64) -> Playback {
+    played(&scenario(id), ms)
+}
+
+fn played(scenario: &Scenario, ms: u64) -> Playback {
+    let mut session = Session::new(scenario, scenario.seed).expect("it can run");
+    session.advance(SimTime::from_millis(ms));
+    Playback::unwatched(session, Speed::Story { skip_quiet: true })
+}
+
+fn frame(id: &str, ms: u64) -> StageFrame {
+    StageFrame::shown(&playback(id, ms), SeenBy::Observer)
+}
+
+/// What the discs say: "a first", "b second?" if it is not confirmed, "– cup" with a gap.
+fn discs(frame: &StageFrame) -> Vec<String> {
+    let item = |item: &Item| if item.is_gap { "–".to_owned() } else { item.text.clone() };
+    let disc = |node: &NodeFrame| {
+        let items: Vec<String> = node.shown.items.iter().map(item).collect();
+        let doubt = if node.shown.is_confirmed { "" } else { "?" };
+        format!("{} {}{doubt}", items.join(" "), node.shown.hue.class())
+    };
+    frame.nodes.iter().map(disc).collect()
+}
+
+fn cards(frame: &StageFrame) -> Vec<String> {
+    let card = |it: &Person| format!("{} {}: {} ({}, {})", it.name, it.deed, it.told, it.tone.class(), it.hue.class());
+    frame.people.iter().map(card).collect()
+}
+
+#[test]
+fn values_of_two_sides_compete_until_all_servers_agree() {
+    let cut = frame("lww-concurrent", 1_000);
+    assert_eq!(discs(&cut), ["a first", "b second", "b second"]);
+    assert_eq!(cards(&cut), ["Alice sets the text to a: ok (ok, first)", "Bob sets the text to b: ok (ok, second)"]);
+    let after = frame("lww-concurrent", 3_500);
+    assert_eq!(discs(&after), ["b calm", "b calm", "b calm"]);
+    assert_eq!(
+        cards(&after),
+        ["Alice sets the text to a: her a is gone (broken, first)", "Bob sets the text to b: kept (ok, second)"]
+    );
+}
+
+#[test]
+fn a_number_keeps_its_colour_until_it_is_replaced() {
+    let mut scenario = scenario("counter-lww");
+    for (_, command) in &mut scenario.world.schedule {
+        if let Command::Invoke { client: ClientId(1), operation, .. } = command {
+            operation.update = Update::Add(3);
+        }
+    }
+    let mut seen: Vec<String> = Vec::new();
+    for ms in (0..2_500).step_by(10) {
+        let disc = discs(&StageFrame::shown(&played(&scenario, ms), SeenBy::Observer)).swap_remove(0);
+        if seen.last() != Some(&disc) {
+            seen.push(disc);
+        }
+    }
+    assert_eq!(seen, ["5 calm", "6 first", "8 calm"]);
+}
+
+#[test]
+fn what_a_lonely_leader_has_written_is_dashed() {
+    assert_eq!(discs(&frame("zombie-leader", 900)), ["1 calm"; 5]);
+    let old = frame("zombie-leader", 2_300);
+    assert_eq!(discs(&old), ["b first?", "b first?", "1 calm", "1 calm", "1 calm"]);
+    assert_eq!(cards(&old)[0], "Alice sets the note to b: no answer (unknown, first)");
+    assert_eq!(discs(&frame("zombie-leader", 3_500)), ["b first?", "b first?", "c second", "c second", "c second"]);
+    assert_eq!(discs(&frame("zombie-leader", 5_500)), ["c calm"; 5]);
+}
+
+#[test]
+fn a_value_that_is_merely_old_is_pale() {
+    let stale = frame("stale-read", 3_500);
+    assert_eq!(discs(&stale), ["1 old", "1 old", "2 second", "2 second", "2 second"]);
+    assert_eq!(cards(&stale)[0], "Alice reads the price: 1, old (stale, calm)");
+    // The primary has told Alice ok, and is cut off before any copy has heard of it.
+    let alone = frame("failover-loses-write", 3_000);
+    assert_eq!(discs(&alone), ["1 first", "0 old", "0 old"]);
+    assert_eq!(
+        cards(&frame("failover-loses-write", 10_000))[0],
+        "Alice sets the price to 1: her 1 is gone (broken, first)"
+    );
+}
+
+#[test]
+fn each_thing_of_a_cart_has_its_place() {
+    let cut = frame("cart-set", 1_000);
+    assert_eq!(discs(&cut), ["– cup – first", "book cup lamp second", "book cup lamp second"]);
+    let hues: Vec<&str> = cut.nodes[1].shown.items.iter().map(|item| item.hue.class()).collect();
+    assert_eq!(hues, ["first", "calm", "second"], "only what differs has a colour");
+}
+
+#[test]
+fn of_a_long_text_the_difference_is_shown() {
+    let cut = frame("text-two-boxes", 2_400);
+    assert_eq!(discs(&cut), ["…big cat sat. first", "…cat sat here. second", "…cat sat here. second"]);
+}
+
+#[test]
+fn on_the_sheet_only_letters_that_others_lack_have_a_colour() {
+    let lines = |ms| {
+        let run = |(run, hue): &(String, super::Hue)| format!("[{}:{run}]", hue.class());
+        let texts = frame("text-two-boxes", ms).texts;
+        texts.iter().map(|it| (it.nodes.len(), it.runs.iter().map(run).collect())).collect::<Vec<(usize, String)>>()
+    };
+    let apart = [(1, "[calm:The ][first:big ][calm:cat sat.]"), (2, "[calm:The cat sat][second: here][calm:.]")];
+    assert_eq!(lines(2_400), apart.map(|(count, line)| (count, line.to_owned())));
+    assert_eq!(lines(2_501), lines(2_400), "the mending changes no letter's colour");
+    assert_eq!(lines(9_000), [(3, "[calm:The big cat sat here.]".to_owned())]);
+}
+
+#[test]
+fn a_bad_answer_has_its_steps_and_a_good_one_has_none() {
+    let steps = |id, ms| why(&playback(id, ms)).into_iter().map(|step| step.text).collect::<Vec<String>>();
+    assert_eq!(steps("refresh-shows-old", 1_040), [""; 0], "she has not read yet");
+    assert_eq!(
+        steps("refresh-shows-old", 1_200),
+        ["Alice was told ok for 1", "n3 answered without it", "Alice read 0"]
+    );
+    let zombie = steps("zombie-leader", 2_200);
+    assert_eq!([&zombie[0], &zombie[2]], ["The cable was cut", "Alice got no answer"]);
+    assert!(zombie[1].ends_with("messages to or from n1 were lost"), "{zombie:?}");
+    assert_eq!(steps("lww-concurrent", 3_500)[2], "Alice was told ok all the same");
+    assert_eq!(steps("leader-disk-hangs", 4_000), [""; 0], "no cut is to blame");
+}
+
+#[test]
+fn a_party_does_not_know_what_competes() {
+    let of = |seen_by| StageFrame::shown(&playback("lww-concurrent", 1_000), seen_by);
+    let alice = of(SeenBy::Client(ClientId(0)));
+    assert_eq!(cards(&alice), ["Alice sets the text to a: ok (ok, calm)"]);
+    let n1 = of(SeenBy::Node(NodeId(1)));
+    assert_eq!((discs(&n1)[0].as_str(), n1.people.len()), ("a calm", 0));
+}
+
+#[test]
+fn tallies_begin_with_the_first_answer() {
+    let tallies = |ms| {
+        let playback = playback("lww-concurrent", ms);
+        let all = tallies(&playback, &Meter::default().read(&playback));
+        all.iter().map(|it| format!("{} {}", it.count, it.word)).collect::<Vec<_>>()
+    };
+    assert_eq!(tallies(400), Vec::<String>::new());
+    assert_eq!(tallies(1_000), ["2 answers", "0 lost, so far"]);
+    assert_eq!(tallies(3_500), ["3 answers", "0 old", "1 lost"]);
+}

@@ -1,0 +1,103 @@
+//! Where messages died: each falls there, and a link says who broke it.
+
+use netsplit_session::session::Session;
+use netsplit_sim::base::{Endpoint, NodeId, SimTime};
+use netsplit_sim::protocol::{Protocol, Role};
+use netsplit_sim::sim::{Command, DropReason, LinkPatch, Wire};
+use netsplit_view::inspector::{Piece, Target, inspect};
+use netsplit_view::message_under_pointer::message_at;
+use netsplit_view::messages_in_flight::Traffic;
+use netsplit_view::pace::{DESK, Rate, Speed};
+use netsplit_view::places::Who;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::{SeenBy, StageFrame};
+
+use super::runs::{chronicle, scenario};
+
+fn text(pieces: &[Piece]) -> String {
+    let word = |piece: &Piece| match piece {
+        Piece::Text(text) | Piece::Mention(text, _) => text.clone(),
+        Piece::Moment(at) => at.to_string(),
+    };
+    pieces.iter().map(word).collect()
+}
+
+/// Who sends heartbeats, which die wherever something is broken.
+fn leader(session: &Session) -> NodeId {
+    let world = session.cluster().as_raft().expect("it is a run of Raft");
+    let leads = |node: &NodeId| {
+        let process = world.node(*node).and_then(|slot| slot.process());
+        process.is_some_and(|process| process.observe().role == Role::Leader)
+    };
+    (1..=5).map(NodeId).find(leads).expect("somebody leads after a second")
+}
+
+#[test]
+fn what_is_lost_falls_and_can_be_taken_as_it_falls() {
+    let scenario = scenario("five-nodes-writing");
+    let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+    session.advance(SimTime::from_millis(1_000));
+    let leader = leader(&session);
+    let others: Vec<NodeId> = (1..=5).map(NodeId).filter(|node| *node != leader).collect();
+    let lossy = LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() };
+    session
+        .apply(&Command::SetLink { wire: Wire::both(leader, others[0]), patch: lossy })
+        .expect("there is such a link");
+    session.apply(&Command::Cut(Wire::both(leader, others[1]))).expect("there is such a link");
+    session.apply(&Command::Crash { node: others[2], keep_some: false }).expect("there is such a node");
+    let mut playback = Playback::new(session, Speed::Fixed(Rate::REAL));
+    playback.play();
+    let mut seen: Vec<DropReason> = Vec::new();
+    let mut fell = 0;
+    for _ in 0..400 {
+        playback.tick(4_000);
+        let traffic = Traffic::of(&playback, SeenBy::Observer);
+        let frame = StageFrame::of(playback.session().cluster(), SeenBy::Observer);
+        let layout = Who::of(&frame).arranged(DESK, &[]);
+        for mark in &traffic.marks {
+            let fall = |age| layout.fall(mark.from, mark.to, mark.progress, age).expect("both are on the stage");
+            let now = fall(mark.age);
+            let only = Traffic { marks: vec![*mark], ..Traffic::default() };
+            assert_eq!(message_at(&only, &layout, now.point), Some(mark.message), "{mark:?}");
+            assert!(fall(1.0).strength < 0.01 && fall(0.0).strength > 0.99);
+            fell += u32::from(now.point.y > fall(0.0).point.y);
+            seen.push(mark.why);
+        }
+    }
+    seen.sort_unstable();
+    seen.dedup();
+    assert_eq!(seen, [DropReason::Cut, DropReason::Lost, DropReason::Down]);
+    assert!(fell > 100, "{fell}");
+}
+
+#[test]
+fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
+    let scenario = scenario("five-nodes-writing");
+    let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+    session.advance(SimTime::from_millis(1_000));
+    let leader = leader(&session);
+    let other = NodeId(leader.0 % 5 + 1);
+    let ends = (Endpoint::Node(leader.min(other)), Endpoint::Node(leader.max(other)));
+    let target = Target::Link(ends.0, ends.1);
+    let wire = Wire::both(leader, other);
+    let why = |session: &Session| {
+        let knows = chronicle(session.cluster());
+        let sheet = inspect(session.cluster(), &knows, target).expect("there is such a link");
+        sheet.why.first().map(|reason| (reason.at, text(&reason.words)))
+    };
+    assert_eq!(why(&session), None, "nothing was ever done to it");
+    session.apply(&Command::Cut(wire)).expect("there is such a link");
+    session.advance(SimTime::from_millis(1_400));
+    let (at, words) = why(&session).expect("it was cut");
+    assert_eq!(at, SimTime::from_millis(1_000));
+    assert!(words.contains(&leader.to_string()) && words.contains(&other.to_string()), "{words}");
+    let knows = chronicle(session.cluster());
+    let dead = knows.last_death(session.cluster().records(), ends).expect("heartbeats died there");
+    let sheet = inspect(session.cluster(), &knows, target).expect("there is such a link");
+    let named = sheet.groups.iter().flat_map(|group| &group.rows).flat_map(|row| &row.value);
+    let named = named.filter(|piece| matches!(piece, Piece::Mention(_, Target::Message(it)) if *it == dead.message));
+    assert_eq!(named.count(), 1, "the last one can be looked at from here");
+    session.apply(&Command::Heal(wire)).expect("there is such a link");
+    session.advance(SimTime::from_millis(2_000));
+    assert_eq!(why(&session).map(|(at, _)| at), Some(SimTime::from_millis(1_400)), "it was mended then");
+}

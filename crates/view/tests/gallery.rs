@@ -1,0 +1,81 @@
+//! The gallery of chosen scenarios: what it names is there, and its pictures are of real runs, with nothing over anything else.
+
+use std::collections::BTreeSet;
+
+use netsplit_session::lesson::Entry;
+use netsplit_session::session::Session;
+use netsplit_sim::base::SimTime;
+use netsplit_test_assets::index;
+use netsplit_view::gallery::sketch::{HEIGHT, Mark, NODE, Sketch, WIDTH};
+use netsplit_view::layout::Rect;
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
+
+use super::runs::scenario;
+
+fn sketch(id: &str, at_us: u64) -> Sketch {
+    let scenario = scenario(id);
+    let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+    session.advance(SimTime(at_us));
+    Sketch::of(&Playback::unwatched(session, Speed::Story { skip_quiet: true }))
+}
+
+#[test]
+fn every_card_names_a_scenario_and_a_moment_of_it_once() {
+    let index = index();
+    let mut known = BTreeSet::new();
+    for card in index.gallery.iter().flat_map(|group| &group.cards) {
+        let entry = index.scenarios.iter().find(|entry| entry.id == card.scenario);
+        let entry = entry.unwrap_or_else(|| panic!("there is no {}", card.scenario));
+        assert!(card.at_us > 0 && card.at_us <= entry.until_us, "{}", card.scenario);
+        assert!(known.insert(&card.scenario), "{} is there twice", card.scenario);
+    }
+    assert!((28..=36).contains(&known.len()), "{} cards", known.len());
+}
+
+#[test]
+fn pictures_have_room_for_all_that_they_show() {
+    let stage = Rect::new(0.0, 0.0, WIDTH, HEIGHT);
+    let mut marks = Vec::new();
+    for card in index().gallery.iter().flat_map(|group| &group.cards) {
+        let sketch = sketch(&card.scenario, card.at_us);
+        let circles = sketch.nodes.iter().map(|node| Rect::around(node.at, 2.0 * NODE, 2.0 * NODE));
+        let boxes: Vec<Rect> = circles.chain(sketch.people.iter().map(|person| person.card)).collect();
+        for (at, one) in boxes.iter().enumerate() {
+            assert!(one.is_within(stage), "{}: {one:?} sticks out", card.scenario);
+            let meets = boxes[at + 1..].iter().find(|other| one.overlaps(**other));
+            assert!(meets.is_none(), "{}: {one:?} lies over {meets:?}", card.scenario);
+        }
+        assert!(sketch.nodes.iter().any(|node| !node.lines.is_empty()), "{} shows no value", card.scenario);
+        marks.extend(sketch.people.iter().map(|person| person.mark));
+    }
+    for mark in [Mark::Ok, Mark::Unclear, Mark::Wrong] {
+        assert!(marks.iter().filter(|it| **it == mark).count() > 3, "{mark:?}: {marks:?}");
+    }
+}
+
+#[test]
+fn a_picture_shows_the_two_sides_of_a_cut() {
+    let sketch = sketch("lww-concurrent", 1_000_000);
+    let held: Vec<&[String]> = sketch.nodes.iter().map(|node| node.lines.as_slice()).collect();
+    assert_eq!(held, [["a"], ["b"], ["b"]]);
+    assert_eq!(sketch.links.len(), 1, "only n2 and n3 reach each other");
+    let names: Vec<&str> = sketch.people.iter().map(|person| person.name.as_str()).collect();
+    assert_eq!(names, ["Alice", "Bob"], "each below their own side");
+}
+
+#[test]
+fn a_search_finds_all_its_words_in_any_order() {
+    let entry = Entry {
+        id: "lww-skew".to_owned(),
+        title: "A clock that is ahead wins".to_owned(),
+        summary: "The clock of n1 is 100 ms ahead.".to_owned(),
+        seed: 1,
+        until_us: 1,
+        file: String::new(),
+    };
+    for found in ["clock", "N1 CLOCK", " skew  wins ", ""] {
+        assert!(entry.has_words(found), "{found:?}");
+    }
+    assert!(!entry.has_words("clock behind"));
+}

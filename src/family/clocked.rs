@@ -1,9 +1,0 @@
-//! Leader groups whose writes and reads carry stamps from clocks with a known error: intervals and commit-wait (Corbett and others,
-//! "Spanner", OSDI 2012), or hybrid clocks with an uncertainty window (Taft and others, "CockroachDB", SIGMOD 2020).
-
-#[cfg(feature = "cli")]
-mod format;
-pub mod monitors;
-pub mod node;
-pub(crate) mod picture;
-pub(crate) mod swarm;

@@ -1,0 +1,213 @@
+//! The page of all databases: their places on the map of PACELC, and what people meet when the cable is cut. Also the question on the first
+//! screen: which one do you use?
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::{Fate, KnownSystem, Placed};
+use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
+use netsplit_view::databases::found;
+use netsplit_view::describe::length;
+
+use crate::ui::catalogue;
+use crate::ui::fetch::FetchError;
+use crate::ui::header::ListHeader;
+
+type All = Arc<Vec<Placed>>;
+
+/// The list, once it has come.
+fn fetched() -> RwSignal<Option<Result<All, FetchError>>> {
+    let all = RwSignal::new(None);
+    spawn_local(async move {
+        all.try_set(Some(catalogue::systems().await.map(Arc::new)));
+    });
+    all
+}
+
+/// Stands below the first story when that is over.
+#[component]
+pub(crate) fn WhichDatabase() -> impl IntoView {
+    let all = fetched();
+    let buttons = move || {
+        let Some(Ok(all)) = all.get() else { return ().into_any() };
+        let mut first: Vec<(u8, KnownSystem)> =
+            all.iter().filter_map(|it| Some((it.system.button?, it.system.clone()))).collect();
+        netsplit_sim::base::sort_by_key(&mut first, |(place, _)| *place);
+        let button = |(_, it): (u8, KnownSystem)| {
+            // A button has room for the first word of "MySQL, semi-synchronous".
+            let name = it.name.split([',', ' ']).next().unwrap_or_default().to_owned();
+            view! { <a class="go quiet" href=format!("?system={}", it.id)>{name}</a> }
+        };
+        first.into_iter().map(button).collect_view().into_any()
+    };
+    view! {
+        <section class="which" aria-labelledby="which">
+            <h2 id="which">"Which database do you use?"</h2>
+            <p>{buttons} <a class="link-like" href="?page=databases">"Another one"</a></p>
+        </section>
+    }
+}
+
+#[component]
+pub(crate) fn DatabasesPage() -> impl IntoView {
+    let all = fetched();
+    document().set_title("All databases – Netsplit");
+    view! {
+        <div class="catalogue gallery databases">
+            <ListHeader here="?page=explore" />
+            <main class="page">
+                <h1>"All databases, one cut"</h1>
+                <p class="line">"Cut in two, a database answers (PA) or refuses (PC). Otherwise, it waits for the latest value (EC) or is fast (EL). Long timeouts are shortened here."</p>
+                {move || match all.get() {
+                    None => view! { <p role="status">"Loading …"</p> }.into_any(),
+                    Some(Err(error)) => view! {
+                        <p class="trouble" role="alert">"The list did not come: " {error.to_string()} ". " <a href="?page=databases">"Try again"</a></p>
+                    }
+                    .into_any(),
+                    Some(Ok(all)) => view! { <List all /> }.into_any(),
+                }}
+            </main>
+        </div>
+    }
+}
+
+#[component]
+fn List(all: All) -> impl IntoView {
+    let search = RwSignal::new(String::new());
+    let (shown, mapped, cards, pair) = (all.clone(), all.clone(), all.clone(), all);
+    let count = move || found(&shown, &search.read()).len();
+    let rows = {
+        let all = mapped.clone();
+        move || found(&all, &search.read()).into_iter().map(row).collect_view()
+    };
+    view! {
+        <section class="search" role="search">
+            <label for="search">"Find yours"</label>
+            <input
+                id="search"
+                type="search"
+                autocomplete="off"
+                placeholder="pg, mongo, zk …"
+                prop:value=search
+                on:input=move |event| search.set(event_target_value(&event))
+            />
+            <p role="status">{move || if count() == 0 { "Not here yet." } else { "" }}</p>
+        </section>
+        <div class="both">
+            <div class="pacelc" role="group" aria-label="Where each stands when it is measured">
+                {MAP.map(|class| quarter(class, mapped.clone(), search)).into_iter().collect_view()}
+            </div>
+            <table>
+                <thead>
+                    <tr><td></td><th scope="colgroup" colspan="2">"Alice, cut off"</th><th scope="col">"Bob, other side"</th></tr>
+                    <tr><th scope="col">"Database"</th><th scope="col">"writes"</th><th scope="col">"reads"</th><th scope="col">"waits"</th></tr>
+                </thead>
+                <tbody>{rows}</tbody>
+            </table>
+        </div>
+        <Pair all=pair />
+        <section class="cards" aria-labelledby="shown">
+            <h2 id="shown">"What is shown, and what is not"</h2>
+            {move || found(&cards, &search.read()).into_iter().map(card).collect_view()}
+        </section>
+    }
+}
+
+/// The classes as they lie on the map: left those that answer, above those that wait.
+const MAP: [Class; 4] = [
+    Class::new(WhenCut::Answer, Otherwise::Wait),
+    Class::new(WhenCut::Refuse, Otherwise::Wait),
+    Class::new(WhenCut::Answer, Otherwise::BeFast),
+    Class::new(WhenCut::Refuse, Otherwise::BeFast),
+];
+
+/// The systems of one class, as measured; beside each that others rate otherwise stands how.
+fn quarter(class: Class, all: All, search: RwSignal<String>) -> impl IntoView {
+    let side = if class.when_cut == WhenCut::Answer { "first" } else { "second" };
+    let more = if class.otherwise == Otherwise::Wait { "otherwise waits" } else { "otherwise is fast" };
+    let when = if class.when_cut == WhenCut::Answer { "answers when cut" } else { "refuses when cut" };
+    let all = move || {
+        let own = found(&all, &search.read()).into_iter().filter(|it| it.class == Some(class));
+        let item = |it: &Placed| {
+            let published = it.system.published.class.filter(|other| *other != class);
+            let why = it.system.published.measured.as_ref().map_or("", |(_, why)| why);
+            let published = published.map(|other| view! { <small>{format!(" Usually called {other}. {why}")}</small> });
+            view! { <li><a href=format!("?system={}", it.system.id)>{it.system.name.clone()}</a> {published}</li> }
+        };
+        own.map(item).collect_view()
+    };
+    view! {
+        <section class=side>
+            <h2>{class.name()} " " <small>{when} ", " {more}</small></h2>
+            <ul>{all}</ul>
+        </section>
+    }
+}
+
+fn row(it: &Placed) -> impl IntoView + use<> {
+    let KnownSystem { id, name, cut, .. } = it.system.clone();
+    let tone = match cut.write {
+        Fate::Lost => "broken",
+        Fate::Yields => "unknown",
+        Fate::Kept | Fate::Both => "promised",
+        Fate::Refused | Fate::NoAnswer => "",
+    };
+    let others = if cut.others.is_empty() { "no".to_owned() } else { cut.others };
+    view! {
+        <tr>
+            <th scope="row"><a href=format!("?system={id}")>{name}</a></th>
+            <td class=tone>{cut.write.word()} {cut.refuses_after.map(|time| view! { " " <small>"refused after " {time}</small> })}</td>
+            <td>{cut.read.word()}</td>
+            <td>{others}</td>
+        </tr>
+    }
+}
+
+/// Two of them under one cut.
+#[component]
+fn Pair(all: All) -> impl IntoView {
+    let first = |at: usize| all.get(at).map(|it| it.system.id.clone()).unwrap_or_default();
+    let chosen = [RwSignal::new(first(0)), RwSignal::new(first(1))];
+    let choose = |at: usize, label: &'static str| {
+        let options = all.iter().map(|it| {
+            let id = it.system.id.clone();
+            let is_chosen = id == chosen[at].get_untracked();
+            view! { <option value=id selected=is_chosen>{it.system.name.clone()}</option> }
+        });
+        view! {
+            <select aria-label=label on:change=move |event| chosen[at].set(event_target_value(&event))>{options.collect_view()}</select>
+        }
+    };
+    let address = move || format!("?system={}&beside={}", chosen[0].read(), chosen[1].read());
+    view! {
+        <p class="compare">
+            "Two under the same cut: " {choose(0, "One database")} " and " {choose(1, "The other database")}
+            <a class="go" href=address>"Compare"</a>
+        </p>
+    }
+}
+
+fn card(it: &Placed) -> impl IntoView + use<> {
+    let KnownSystem { name, setup, published, missing, sources, .. } = it.system.clone();
+    let items = |all: Vec<String>| all.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();
+    let class = published.class.map(|class| format!("{}: ", class.name()));
+    // Without copies nothing was measured.
+    let lasts = it.class.map(|_| {
+        let (write, read) = (length(it.write), length(it.read));
+        view! { <p>{format!("Here, while nothing is cut, a write takes {write} and a read {read}.")}</p> }
+    });
+    let why = published.measured.map(|(class, why)| format!(" Measured here as {}: {why}", class.name()));
+    view! {
+        <details>
+            <summary>{name}</summary>
+            <p>{setup}</p>
+            <p>{class} {published.by} {why}</p>
+            {lasts}
+            <p>"Not shown:"</p>
+            <ul>{items(missing)}</ul>
+            <p>"Sources:"</p>
+            <ul>{items(sources)}</ul>
+        </details>
+    }
+}

@@ -1,0 +1,45 @@
+//! The clock beside the answer. It starts when it is asked to, stands still while a run plays, and only counts down: nothing ends with
+//! it.
+
+use gloo_timers::callback::Interval;
+use leptos::prelude::*;
+
+use super::use_talk;
+use crate::ui::settings::classes::Half;
+use crate::ui::time_slice::now;
+
+/// 0 is no clock.
+const MINUTES: [u32; 4] = [0, 2, 5, 15];
+
+#[component]
+pub(super) fn Clock() -> impl IntoView {
+    let lab = use_talk().lab;
+    let (minutes, left_ms) = (RwSignal::new(0), RwSignal::new(0.0));
+    let ticks = StoredValue::new_local(None::<Interval>);
+    on_cleanup(move || drop(ticks.try_update_value(Option::take)));
+    let set = move |to: u32| {
+        minutes.set(to);
+        left_ms.set(f64::from(to) * 60_000.0);
+        let mut last = now();
+        let tick = move || {
+            let passed = now() - std::mem::replace(&mut last, now());
+            if lab.clock.try_get_untracked().is_some_and(|clock| !clock.is_playing) {
+                left_ms.try_update(|left| *left -= passed);
+            }
+        };
+        ticks.set_value((to > 0).then(|| Interval::new(250, tick)));
+    };
+    let ways = MINUTES.map(|to| {
+        let word = if to == 0 { "no clock".to_owned() } else { format!("{to} min") };
+        let is_on = Signal::derive(move || minutes.get() == to);
+        view! { <Half is_on on:click=move |_| set(to)>{word}</Half> }
+    });
+    let left = Memo::new(move |_| match (left_ms.get() / 1_000.0).ceil() as u64 {
+        0 => "Time is up".to_owned(),
+        seconds => format!("{}:{:02}", seconds / 60, seconds % 60),
+    });
+    view! {
+        <Show when=move || { minutes.get() > 0 }><p class="clock" role="timer">{left}</p></Show>
+        <div class="either" role="group" aria-label="Clock">{ways}</div>
+    }
+}

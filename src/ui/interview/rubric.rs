@@ -1,0 +1,73 @@
+//! The rubric, with the candidate's own sentence for each point, and the model answer, whose claims are runs.
+
+use leptos::prelude::*;
+use netsplit_interview::{LEVELS, Point, sentence_with, with_most};
+use netsplit_session::lesson::text::{Block, plain};
+
+use super::use_talk;
+use crate::ui::lessons::blocks;
+use crate::ui::settings::classes::Half;
+
+#[component]
+pub(super) fn Rubric() -> impl IntoView {
+    let talk = use_talk();
+    let points = talk.question().points.clone();
+    let all = points.len();
+    let sum = move || {
+        let grades = talk.attempt.read().grades.clone();
+        let made = grades.values().filter(|is_made| **is_made).count();
+        (!grades.is_empty()).then(|| format!("You made {made} of {all} points; {} are not graded.", all - grades.len()))
+    };
+    view! {
+        <p>"For each point, the sentence of yours that may carry it. It is found by its words alone, so you decide. Press a grade again to clear it."</p>
+        <ol class="rubric">{points.into_iter().enumerate().map(|(at, point)| view! { <Graded at point /> }).collect_view()}</ol>
+        <p role="status">{sum}</p>
+    }
+}
+
+#[component]
+fn Graded(at: usize, point: Point) -> impl IntoView {
+    let talk = use_talk();
+    let Point { say, level, words } = point;
+    let question = talk.question();
+    let lines = question.answer.iter().flat_map(|it| &it.say).flat_map(Block::lines);
+    let paragraphs: Vec<String> = lines.map(plain).collect();
+    let model = with_most(paragraphs.iter().map(String::as_str).collect(), &words).map(str::to_owned);
+    let is_missed = move || talk.attempt.read().grades.get(&at) == Some(&false);
+    let sentence = Memo::new(move |_| sentence_with(&talk.words.read(), &words).map(str::to_owned));
+    let ways = [(true, "I said it"), (false, "I missed it")].map(|(to, word)| {
+        let is_on = Signal::derive(move || talk.attempt.read().grades.get(&at) == Some(&to));
+        let set = move |_| {
+            let was_on = is_on.get_untracked();
+            talk.change(|attempt| _ = if was_on { attempt.grades.remove(&at) } else { attempt.grades.insert(at, to) });
+        };
+        view! { <Half is_on on:click=set>{word}</Half> }
+    });
+    view! {
+        <li>
+            <p id=format!("point-{at}")><strong>{say}</strong> " " <span class="quiet">{LEVELS[level.min(2)]} " level"</span></p>
+            {move || match sentence.get() {
+                Some(sentence) => view! { <blockquote class="came">{sentence}</blockquote> }.into_any(),
+                None => view! { <p class="came quiet">"You have not mentioned this, unless in other words."</p> }.into_any(),
+            }}
+            <div class="either" role="group" aria-labelledby=format!("point-{at}")>{ways}</div>
+            {move || model.clone().filter(|_| is_missed()).map(|model| view! { <p class="came"><span class="quiet">"From the model answer: "</span> {model}</p> })}
+        </li>
+    }
+}
+
+#[component]
+pub(super) fn ModelAnswer() -> impl IntoView {
+    let talk = use_talk();
+    let question = talk.question();
+    let passages = question.answer.iter().map(|passage| {
+        let see = passage.run.map(|id| view! { <p><button type="button" class="link" on:click=move |_| talk.play(id)>"See the run"</button></p> });
+        view! { {passage.heading.clone().map(|it| view! { <h2>{it}</h2> })} {blocks(&passage.say)} {see} }
+    });
+    view! {
+        <section class="model">
+            {(!question.is_exercise).then_some(view! { <p class="quiet">"One good answer, to be said aloud."</p> })}
+            {passages.collect_view()}
+        </section>
+    }
+}

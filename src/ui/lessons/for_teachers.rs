@@ -1,0 +1,28 @@
+//! Fetches the lesson of a page for teachers: its pack, or the window that steers the wall.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+use super::fetching::{NoLesson, fetch};
+use super::pack::Pack;
+use super::teacher::Teacher;
+use crate::ui::url_parameters::Query;
+
+#[component]
+pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
+    let fetched = RwSignal::new(None);
+    spawn_local(async move {
+        fetched.set(Some(fetch(query.lesson.as_deref().unwrap_or_default(), query.step.as_deref()).await));
+    });
+    move || match fetched.get() {
+        None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
+        Some(Err(reason)) => view! { <main class="page"><NoLesson reason /></main> }.into_any(),
+        Some(Ok((lesson, _))) if is_pack => view! { <Pack lesson /> }.into_any(),
+        Some(Ok((lesson, step))) => view! { <Teacher lesson step /> }.into_any(),
+    }
+}
+
+/// Whether the page has an address that only this computer can open.
+pub(super) fn is_local() -> bool {
+    ["", "localhost", "127.0.0.1", "[::1]"].contains(&window().location().hostname().unwrap_or_default().as_str())
+}

@@ -1,0 +1,169 @@
+//! A lesson as homework: asks for a name, notes what the learner does, and shows the file before it is saved. Nothing leaves the
+//! browser by itself.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_session::lesson::{Lesson, StepWord};
+use netsplit_session::session::Session;
+use netsplit_session::session::homework::{Actions, HandedIn, Homework, NAME_MAX, Work, seed_for};
+
+use super::state::{Course, use_course};
+use crate::ui::dialogs::file::save;
+use crate::ui::dialogs::to_copy::ToCopy;
+use crate::ui::lab::Dialog;
+use crate::ui::{prefs, time_slice};
+
+/// The prefix in storage of each lesson's file.
+pub(super) const KEY: &str = "homework.";
+
+/// The name under which the way through a lesson is stored while it is homework: what was practised before does not count.
+pub(super) fn progress_name(lesson: &str) -> String {
+    format!("{lesson}+homework")
+}
+
+/// The homework that was begun in this browser, unless the lesson has other seeds by now.
+pub(super) fn stored(lesson: &Lesson) -> Option<Homework> {
+    let homework = HandedIn::read(&prefs::read(&format!("{KEY}{}", lesson.id))?).ok()?.homework;
+    (homework.seed == seed_for(lesson, &homework.name)).then_some(homework)
+}
+
+#[component]
+pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<Homework>>) -> impl IntoView {
+    let (name, is_missing) = (RwSignal::new(String::new()), RwSignal::new(false));
+    let title = format!("Homework: {}", lesson.title);
+    let lesson = StoredValue::new(lesson);
+    let begin = move || {
+        let lesson = lesson.get_value();
+        let Some(homework) = Homework::new(&lesson, &name.get_untracked()) else { return is_missing.set(true) };
+        super::saved_progress::keep(&progress_name(&lesson.id), &super::saved_progress::Done::default());
+        begun.set(Some(homework));
+    };
+    view! {
+        <section class="ask-name">
+            <h1>{title}</h1>
+            <p>"Take the lesson as usual. In the end, you save a small file and give it to your teacher. It has your name, your \
+                answers, what you did to reach each goal, the hints and solutions that you looked at, and your time."</p>
+            <p>"Of each question, the first answer counts. Nothing leaves this browser by itself."</p>
+            <label for="name">"Your name, as your teacher knows it"</label>
+            <input
+                id="name"
+                type="text"
+                autocomplete="name"
+                maxlength=NAME_MAX
+                on:input=move |event| name.set(event_target_value(&event))
+                on:keydown=move |event| if event.key() == "Enter" && !event.is_composing() { begin() }
+            />
+            <p role="alert">{move || is_missing.get().then_some("Write your name first.")}</p>
+            <button type="button" class="go" id="begin" on:click=move |_| begin()>"Begin"</button>
+        </section>
+    }
+}
+
+impl Course {
+    pub(super) fn is_homework(self) -> bool {
+        self.homework.with_value(Option::is_some)
+    }
+
+    /// Changes what the homework says of the current step, counts the time since the last change, and stores it.
+    pub(super) fn note_work(self, change: impl FnOnce(&mut Work)) {
+        let (step, now) = (self.id(self.here.get_untracked()), time_slice::now());
+        self.homework.update_value(|homework| {
+            let Some(homework) = homework else { return };
+            let work = homework.work_mut(&step);
+            work.ms = work.ms.saturating_add((now - self.counted.get_value()) as u32);
+            self.counted.set_value(now);
+            change(work);
+            prefs::write(&format!("{KEY}{}", homework.lesson), &homework.to_file());
+        });
+    }
+
+    /// A prediction counts when its step is left for a later one. Until then it can be changed.
+    pub(super) fn note_leaving(self, to: usize) {
+        let here = self.here.get_untracked();
+        let commits = to > here && self.with_step(here, |step| step.kind.word()) == StepWord::Predict;
+        let answer = untrack(|| self.answer(here)).flatten().map(|choice| choice as u8);
+        self.note_work(|work| {
+            if commits && work.answers.last() != Some(&answer) {
+                work.answers.push(answer);
+            }
+        });
+    }
+
+    /// Notes help with a goal, unless the learner has reached it before.
+    pub(super) fn note_help(self, hints: usize, is_shown: bool) {
+        self.note_work(|work| {
+            if work.actions.is_none() {
+                work.hints = work.hints.max(hints as u8);
+                work.was_shown |= is_shown;
+            }
+        });
+    }
+
+    /// Notes how a goal was first reached. It is replayed here as the teacher will, so that a learner hears at once if it would not count.
+    pub(super) fn note_reached(self, run: &Session) {
+        let here = self.here.get_untracked();
+        let place = self.keep.with_value(|keep| keep.entered[here].clone());
+        let Some(place) = place else { return };
+        self.note_work(|work| {
+            if work.actions.is_some() || work.was_shown {
+                return;
+            }
+            let actions = Actions::since(&place, run);
+            match self.with_step(here, |step| actions.replay(step, &place)) {
+                Ok(()) => work.actions = Some(actions),
+                Err(why) => self.lab.notice.set(Some(format!(
+                    "This way to the goal cannot be handed in: {why}. Restart this step, and try again"
+                ))),
+            }
+        });
+    }
+
+    pub(super) fn hand_in(self) {
+        self.note_work(|_| {});
+        let is_open = |step: &&netsplit_session::lesson::Step, homework: &Homework| {
+            let work = homework.work(&step.id).cloned().unwrap_or_default();
+            match step.kind.word() {
+                StepWord::Goal => work.actions.is_none() && !work.was_shown,
+                _ => step.kind.question().is_some() && work.answers.is_empty(),
+            }
+        };
+        let Some(homework) = self.homework.get_value() else { return };
+        let open = self.lesson().steps.iter().filter(|step| is_open(step, &homework)).count();
+        self.lab.dialog.set(Some(Dialog::HandIn(Box::new(homework), open)));
+    }
+}
+
+#[component]
+pub(super) fn HandInKey() -> impl IntoView {
+    let course = use_course();
+    view! { <button type="button" class="link" id="hand-in" on:click=move |_| course.hand_in()>"Hand in"</button> }
+}
+
+/// The file as it will be saved. `open` is how many questions and goals are not done.
+#[component]
+pub(crate) fn HandIn(homework: Homework, open: usize) -> impl IntoView {
+    let text = homework.to_file();
+    let words = homework.name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    let name = format!("{}-{}.txt", homework.lesson, words.collect::<Vec<_>>().join("-").to_lowercase());
+    let (saved, asks) = (RwSignal::new(String::new()), RwSignal::new(false));
+    let (file, lesson) = (text.clone(), homework.lesson);
+    let start_over = move |_| {
+        if asks.get_untracked() {
+            prefs::write(&format!("{KEY}{lesson}"), "");
+            let _ = window().location().set_search(&format!("?lesson={lesson}&homework=1"));
+        }
+        asks.set(true);
+    };
+    view! {
+        {(open > 0).then(|| view! { <p><strong>"Questions and goals that you have not done yet: " {open} "."</strong></p> })}
+        <p>"This is all that the file holds. Its last line says the same in a code, with your exact actions, so that your teacher can \
+            replay them. Do not change it."</p>
+        <ToCopy label="Text" text id="homework" />
+        <button type="button" class="go" id="save-homework" on:click=move |_| saved.set(save(&file, "text/plain", &name))>"Save the file"</button>
+        <p role="status">{move || saved.get()}</p>
+        <button type="button" class="link" id="other-name" on:click=start_over>
+            {move || if asks.get() { "Press again to delete this homework from the browser" } else { "Start over, or with another name" }}
+        </button>
+    }
+}

@@ -1,0 +1,94 @@
+//! The learner's progress, kept in the browser's storage if there is one: a few hundred bytes of text, with a line for each
+//! lesson.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::ui::prefs;
+
+/// The key in storage.
+const KEY: &str = "lessons";
+
+/// The prefix in storage of what the learner wrote in their own words.
+const WORDS: &str = "words.";
+
+/// The progress in one lesson. Steps are stored by name, since a lesson may change.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Done {
+    /// The step where the learner was last.
+    pub(super) here: String,
+    /// Whether the lesson was completed.
+    pub(super) is_finished: bool,
+    /// The steps that were done.
+    pub(super) steps: BTreeSet<String>,
+    /// The answers by step: the choice's number, or `None` for a skipped question.
+    pub(super) answers: BTreeMap<String, Option<usize>>,
+}
+
+impl Done {
+    fn line(&self, lesson: &str) -> String {
+        let steps: Vec<&str> = self.steps.iter().map(String::as_str).collect();
+        let answers: Vec<String> = self
+            .answers
+            .iter()
+            .map(|(step, answer)| {
+                format!("{step}:{}", answer.map_or_else(|| "-".to_owned(), |answer| answer.to_string()))
+            })
+            .collect();
+        let finished = if self.is_finished { "finished" } else { "open" };
+        format!("{lesson}|{}|{finished}|{}|{}", self.here, steps.join(","), answers.join(","))
+    }
+
+    fn parse(line: &str) -> Option<(String, Done)> {
+        let mut parts = line.split('|');
+        let (lesson, here, finished) = (parts.next()?, parts.next()?, parts.next()?);
+        let words = |part: Option<&str>| -> Vec<String> {
+            part.unwrap_or_default().split(',').filter(|word| !word.is_empty()).map(str::to_owned).collect()
+        };
+        let steps = words(parts.next()).into_iter().collect();
+        let answer = |word: String| {
+            let (step, answer) = word.split_once(':')?;
+            Some((step.to_owned(), answer.parse().ok()))
+        };
+        let answers = words(parts.next()).into_iter().filter_map(answer).collect();
+        Some((lesson.to_owned(), Done { here: here.to_owned(), is_finished: finished == "finished", steps, answers }))
+    }
+}
+
+/// The progress in every lesson. A line that cannot be parsed is ignored.
+pub(super) fn all() -> BTreeMap<String, Done> {
+    prefs::read(KEY).unwrap_or_default().lines().filter_map(Done::parse).collect()
+}
+
+pub(super) fn of(lesson: &str) -> Done {
+    all().remove(lesson).unwrap_or_default()
+}
+
+/// Stores the progress in one lesson. Returns whether that worked.
+pub(super) fn keep(lesson: &str, done: &Done) -> bool {
+    let mut all = all();
+    all.insert(lesson.to_owned(), done.clone());
+    let lines: Vec<String> = all.iter().map(|(lesson, done)| done.line(lesson)).collect();
+    prefs::write(KEY, &lines.join("\n"))
+}
+
+/// Deletes the progress in all lessons, what the learner wrote in them, and their homework.
+pub(super) fn forget() {
+    prefs::write(KEY, "");
+    prefs::delete_all(WORDS);
+    prefs::delete_all(super::homework::KEY);
+}
+
+/// Whether the browser stores anything for this page.
+pub(super) fn is_possible() -> bool {
+    prefs::write("probe", "1")
+}
+
+/// What the learner wrote in their own words. It never leaves the browser.
+pub(super) fn own_words(lesson: &str, step: &str) -> String {
+    prefs::read(&format!("{WORDS}{lesson}.{step}")).unwrap_or_default()
+}
+
+/// Stores that. Returns whether it worked.
+pub(super) fn keep_own_words(lesson: &str, step: &str, words: &str) -> bool {
+    prefs::write(&format!("{WORDS}{lesson}.{step}"), words)
+}

@@ -1,0 +1,105 @@
+//! Draws the board of terms and logs, where a step of a lesson asks for it. It follows the run's clock and not its events, since a
+//! timeout runs while nothing happens.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Panel;
+use netsplit_sim::base::RecordId;
+use netsplit_view::log_board::{Cell, LogBoard, Row};
+
+use crate::ui::lab::{Lab, use_lab};
+
+/// What a message says beside the board; nothing where no step asks for the board.
+pub(crate) fn says(lab: Lab, message: RecordId) -> Option<&'static str> {
+    let has = |panel| lab.guided.panels.read().contains(&panel);
+    (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
+    lab.read(|playback| netsplit_view::log_board::says(playback.chronicle().crossing(message)?, has(Panel::Logs)))?
+}
+
+#[component]
+pub(crate) fn Logs() -> impl IntoView {
+    let lab = use_lab();
+    let has = move |panel| lab.guided.panels.read().contains(&panel);
+    let board = Memo::new(move |_| {
+        (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
+        lab.clock.track();
+        lab.frame.track();
+        let seen_by = lab.seen_by.get();
+        lab.read(|playback| LogBoard::of(playback.session().cluster(), seen_by)).flatten()
+    });
+    let (is_there, has_logs) = (Memo::new(move |_| board.read().is_some()), Memo::new(move |_| has(Panel::Logs)));
+    let has_indexes = RwSignal::new(false);
+    let table = move || {
+        let board = board.get()?;
+        let named = |name: &'static str| view! { <th scope="col">{name}</th> }.into_any();
+        let heading: Vec<AnyView> = if has_logs.get() {
+            let longest = board.rows.iter().map(|row| row.log.len()).max().unwrap_or(0);
+            let numbers = (board.first..).take(longest).map(|index| view! { <span>{index}</span> }).collect_view();
+            let log = view! { <th scope="col"><div>{numbers}<span class="unseen">"log"</span></div></th> }.into_any();
+            let indexes = ["next", "match"].into_iter().filter(|_| has_indexes.get()).map(named);
+            [named("log entry no."), log].into_iter().chain(indexes).collect()
+        } else {
+            ["server", "term", "voted for", "timeout"].map(named).into()
+        };
+        let row = |it: &Row| row(it, board.first, has_logs.get(), has_indexes.get());
+        Some(view! {
+            <table>
+                <thead><tr>{heading}</tr></thead>
+                <tbody>{board.rows.iter().map(row).collect_view()}</tbody>
+            </table>
+        })
+    };
+    view! {
+        <Show when=move || is_there.get()>
+            <div class="logs">
+                {table}
+                <label hidden=move || !has_logs.get()>
+                    <input type="checkbox" prop:checked=has_indexes on:change=move |event| has_indexes.set(event_target_checked(&event)) />
+                    "Next and match index"
+                </label>
+            </div>
+        </Show>
+    }
+}
+
+fn row(row: &Row, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
+    let cell = |text: String| view! { <td>{text}</td> }.into_any();
+    // Votes belong to the board of terms, and copies to that of logs.
+    let counts = row
+        .counts
+        .clone()
+        .filter(|_| has_logs == (row.role == "leader"))
+        .map(|counts| view! { <b class="counts-now">{counts}</b> });
+    let cells = if has_logs {
+        let entries = (first..).zip(&row.log).map(|(index, cell)| entry(index, cell.as_ref()));
+        let (next, matched) =
+            row.progress.map(|(next, matched)| (next.to_string(), matched.to_string())).unwrap_or_default();
+        let indexes = [next, matched].into_iter().filter(|_| has_indexes).map(cell);
+        let counts = counts.filter(|_| !has_indexes);
+        [view! { <td><div>{entries.collect_view()} {counts}</div></td> }.into_any()]
+            .into_iter()
+            .chain(indexes)
+            .collect()
+    } else {
+        let bar = row.patience.map(
+            |left| view! { <i role="img" aria-label=format!("{left} % left") style:width=format!("{left}%")></i> },
+        );
+        let vote = row.voted_for.map(|node| node.to_string()).unwrap_or_default();
+        vec![
+            cell(row.term.to_string()),
+            view! { <td>{vote} " " {counts}</td> }.into_any(),
+            view! { <td class="patience">{bar}</td> }.into_any(),
+        ]
+    };
+    view! { <tr class=row.role><th scope="row"><b>{row.node.to_string()}</b> " " {row.role}</th>{cells}</tr> }
+        .into_any()
+}
+
+fn entry(index: u64, cell: Option<&Cell>) -> AnyView {
+    let Some(Cell { term, text, is_committed }) = cell else {
+        return view! { <span class="entry gone"></span> }.into_any();
+    };
+    let state = if *is_committed { "committed" } else { "not committed" };
+    let said = format!("entry {index} of term {term}: {}, {state}", if text.is_empty() { "empty" } else { text });
+    view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{text.clone()}</span> }
+        .into_any()
+}

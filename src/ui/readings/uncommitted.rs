@@ -1,0 +1,21 @@
+//! Log entries that are on too few disks to be committed.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::{Reading as Asked, System};
+
+use super::Reading;
+use super::parts::figure;
+
+pub(super) const READING: Reading = Reading {
+    title: "Entries without a majority",
+    asked: &[(Asked::Short, System::has_elections)],
+    has: |_| true,
+    view: |shown| shown.words(|_, all| words(all.short)),
+};
+
+fn words(short: u64) -> AnyView {
+    let words =
+        if short == 0 { "Every entry is on the disks of a majority." } else { "On too few disks to be committed." };
+    view! { {figure(if short > 0 { "unknown" } else { "" }, short.to_string())} <p class="detail">{words}</p> }
+        .into_any()
+}

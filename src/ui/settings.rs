@@ -1,0 +1,276 @@
+//! The settings, each a sentence with its value in it, and the rules that can be switched off in a section of their own. A change reruns the
+//! same cluster, seed and commands up to the same time; undo returns to the run before.
+
+pub(crate) mod classes;
+mod place;
+mod presets;
+pub(crate) mod run_again;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::Scenario;
+use netsplit_view::settings::{Entry, Rerun, Setting, differences, rerun, rules, sections};
+
+use crate::ui::lab::{Lab, Twin, use_lab};
+use classes::Lever;
+use place::Placing;
+use presets::Presets;
+use run_again::run_again;
+
+/// So many sections stand before the class, which is then in the third column of a wide window.
+const BEFORE_CLASS: usize = 2;
+
+/// The settings as entered, with their errors.
+#[derive(Clone, Copy)]
+struct Draft {
+    lab: Lab,
+    /// The scenario as entered. It differs from the run's while there are errors.
+    scenario: RwSignal<Option<Scenario>>,
+    /// The errors, each with its setting; `None` if an error concerns the whole scenario.
+    wrong: RwSignal<Vec<(Option<Setting>, String)>>,
+    is_busy: RwSignal<bool>,
+}
+
+#[component]
+pub(crate) fn SettingsPanel() -> impl IntoView {
+    let lab = use_lab();
+    let turn = Memo::new(move |_| lab.clock.get().turn);
+    let scenario = RwSignal::new(None);
+    let draft = Draft { lab, scenario, wrong: RwSignal::new(Vec::new()), is_busy: RwSignal::new(false) };
+    Effect::new(move |before: Option<Option<Scenario>>| {
+        turn.get();
+        let now = lab.read(|playback| playback.session().scenario().clone());
+        if before.flatten() != now {
+            draft.scenario.set(now.clone());
+            draft.wrong.set(Vec::new());
+        }
+        now
+    });
+    // The system determines which settings there are. While the run is being replaced, there is none for a moment, and the
+    // controls stay.
+    let system = Memo::new(move |before: Option<&Option<&'static str>>| {
+        let now = draft.scenario.read().as_ref().map(|scenario| scenario.system.name());
+        now.or(before.copied().flatten())
+    });
+    let of_system = move || {
+        // Read the memo instead of only tracking it: a memo that is never read is never computed.
+        system.get();
+        draft
+            .scenario
+            .read_untracked()
+            .as_ref()
+            .map(|now| (sections(&now.system), rules(&now.system)))
+            .unwrap_or_default()
+    };
+    let sections = move |skip: usize, take: usize| {
+        let section = move |(title, settings)| view! { <Section title settings draft /> };
+        move || of_system().0.into_iter().skip(skip).take(take).map(section).collect_view()
+    };
+    let breaks = move || rows(&of_system().1, draft);
+    let whole = move || {
+        let wrong = draft.wrong.get();
+        let whole: Vec<String> =
+            wrong.into_iter().filter(|(setting, _)| setting.is_none()).map(|(_, words)| words).collect();
+        (!whole.is_empty())
+            .then(|| view! { <p class="wrong" role="alert">"Nothing changed" {whole.join("; ")} "."</p> })
+    };
+    view! {
+        <div class="setting whole">{whole}</div>
+        <div class="sheet">
+            {sections(0, BEFORE_CLASS)}
+            <div>
+                <Placing />
+                <Show when=move || !lab.twin.read().as_ref().is_some_and(Twin::is_store)>
+                    <p><Lever is_whole=true /></p>
+                </Show>
+                <p class="detail">
+                    "A change replays the run up to this moment, with the same seed and everything you did. Undo brings back \
+                     the run before."
+                </p>
+                <p class="detail" role="status">{move || draft.is_busy.get().then_some("Replaying …")}</p>
+            </div>
+            {sections(BEFORE_CLASS, usize::MAX)}
+            <div><h3>"Take over"</h3> <Presets draft /></div>
+        </div>
+        <section class="rules">
+            <h3>"Break a rule on purpose"</h3>
+            <p class="detail">"Each switch turns off one rule that keeps data safe."</p>
+            <div class="sheet">{breaks}</div>
+        </section>
+    }
+}
+
+/// Settings that belong together. What they mean is shown on demand.
+#[component]
+fn Section(title: &'static str, settings: Vec<Setting>, draft: Draft) -> impl IntoView {
+    let explains = RwSignal::new(false);
+    let word = move || if explains.get() { "In short" } else { "In detail" };
+    view! {
+        <div class="settings" class:explained=explains>
+            <h3>{title}</h3>
+            <button
+                type="button"
+                class="link"
+                aria-label=move || format!("{}: {title}", word())
+                aria-expanded=move || explains.get().to_string()
+                on:click=move |_| explains.set(!explains.get())
+            >
+                {word}
+            </button>
+            {rows(&settings, draft)}
+        </div>
+    }
+}
+
+fn rows(settings: &[Setting], draft: Draft) -> impl IntoView + use<> {
+    settings.chunk_by(|_, next| next.goes_on()).map(|all| view! { <Row all=all.to_vec() draft /> }).collect_view()
+}
+
+/// A sentence with its values in it: one, or both ends of a span.
+#[component]
+fn Row(all: Vec<Setting>, draft: Draft) -> impl IntoView {
+    let it = all[0];
+    let help = format!("{}-help", id(it));
+    let parts = all.iter().map(|part| {
+        let (before, after) = part.phrase();
+        view! { {before} {control(*part, draft, help.clone())} {after.replace('_', " ")} }
+    });
+    let parts = parts.collect_view();
+    let wrong = move || {
+        let (part, words) = draft.wrong.get().into_iter().find(|(part, _)| part.is_some_and(|it| all.contains(&it)))?;
+        Some(view! { <p class="wrong" role="alert">{part.map(spoken)} {words} ". Nothing changed."</p> })
+    };
+    let more = move || {
+        let (Entry::Choice(all), value) = (it.entry(), draft.value(it)) else { return None };
+        all.iter().find(|word| word.key == value).map(|word| format!(" {}", word.sentence))
+    };
+    let leads_to = move || draft.scenario.read().as_ref().map(|scenario| it.leads_to(scenario));
+    view! {
+        <div class="setting">
+            <label>{parts}</label>
+            <p class="leads-to">{leads_to}</p>
+            <p class="detail" id=help>{plain(it.sentence())} {more}</p>
+            {wrong}
+        </div>
+    }
+}
+
+fn id(it: Setting) -> String {
+    format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"))
+}
+
+/// The name of a rule, with spaces for underscores.
+fn spoken(it: Setting) -> String {
+    it.name().replace('_', " ")
+}
+
+/// A sentence without code markup.
+fn plain(sentence: &str) -> String {
+    sentence
+        .replace("`leader_stickiness = true`", "leader stickiness")
+        .replace('`', "")
+        .replace("leader_stickiness", "leader stickiness")
+}
+
+fn control(it: Setting, draft: Draft, help: String) -> AnyView {
+    let (id, value) = (id(it), Memo::new(move |_| draft.value(it)));
+    let enter = move |text: String| draft.change(Some(it), |scenario| it.set(scenario, &text));
+    match it.entry() {
+        Entry::Switch => view! {
+            <input
+                type="checkbox"
+                id=id
+                aria-describedby=help
+                prop:checked=move || value.get() == "on"
+                on:change=move |event| enter(if event_target_checked(&event) { "on" } else { "off" }.to_owned())
+            />
+        }
+        .into_any(),
+        Entry::Number(unit) => view! {
+            <input
+                type="text"
+                inputmode="decimal"
+                size="6"
+                id=id
+                aria-label=it.name()
+                aria-describedby=help
+                prop:value=move || value.get()
+                on:change=move |event| enter(event_target_value(&event))
+            />
+            {(!unit.is_empty()).then(|| format!("\u{a0}{unit}"))}
+        }
+        .into_any(),
+        Entry::Choice(all) => {
+            let options = all.iter().map(|word| {
+                view! { <option value=word.key prop:selected=move || value.get() == word.key>{word.name}</option> }
+            });
+            view! {
+                <select id=id aria-label=it.name() aria-describedby=help on:change=move |event| enter(event_target_value(&event))>
+                    {options.collect_view()}
+                </select>
+            }
+            .into_any()
+        }
+    }
+}
+
+impl Draft {
+    fn value(self, of: Setting) -> String {
+        self.scenario.read().as_ref().map(|scenario| of.get(scenario)).unwrap_or_default()
+    }
+
+    /// Applies a change, and reruns the session if the whole scenario is valid.
+    fn change(self, setting: Option<Setting>, change: impl FnOnce(&mut Scenario) -> Result<(), String>) {
+        if self.is_busy.get_untracked() {
+            return;
+        }
+        let Some(mut next) = self.scenario.get_untracked() else { return };
+        if let Err(words) = change(&mut next) {
+            self.wrong.set(vec![(setting, format!(" {words}"))]);
+            return;
+        }
+        self.scenario.set(Some(next.clone()));
+        let next_system = next.system.clone();
+        let prepared = self.lab.read(|playback| {
+            let session = playback.session();
+            let changed = differences(session.scenario(), &next);
+            rerun(session, next).map(|prepared| (prepared, changed))
+        });
+        match prepared {
+            Some(Ok((prepared, changed))) => {
+                self.wrong.set(Vec::new());
+                self.run(prepared, changed);
+            }
+            Some(Err(problems)) => {
+                let all: Vec<Setting> = Setting::all(&next_system).collect();
+                let place = |problem| all.iter().copied().find(|setting| setting.is_about(problem));
+                self.wrong.set(problems.iter().map(|problem| (place(problem), said(problem))).collect());
+            }
+            None => {}
+        }
+    }
+
+    /// Reruns the session in time slices, so that the page stays responsive, and shows the result.
+    fn run(self, prepared: Rerun, changed: Vec<String>) {
+        if changed.is_empty() {
+            return;
+        }
+        self.is_busy.set(true);
+        let lab = self.lab;
+        spawn_local(async move {
+            run_again(lab, prepared, if changed.len() > 1 { &changed } else { &[] }).await;
+            self.is_busy.try_set(false);
+        });
+    }
+}
+
+/// A problem without the name of its setting, which is shown beside it.
+fn said(problem: &netsplit_session::lesson::ScenarioError) -> String {
+    match problem {
+        netsplit_session::lesson::ScenarioError::Value { problem, .. }
+        | netsplit_session::lesson::ScenarioError::Setting { problem, .. } => {
+            plain(&format!(": {problem}")).replace(['`'], "")
+        }
+        other => format!(": {other}"),
+    }
+}

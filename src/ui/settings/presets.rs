@@ -1,0 +1,66 @@
+//! Settings that are applied with one click: those of a known system, or a network with matching timeouts.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::Placed;
+use netsplit_view::settings::{Preset, like, presets};
+
+use super::Draft;
+use crate::ui::catalogue;
+
+#[component]
+pub(super) fn Presets(draft: Draft) -> impl IntoView {
+    view! {
+        <Systems draft />
+        <Networks draft />
+    }
+}
+
+/// The databases that people know.
+#[component]
+fn Systems(draft: Draft) -> impl IntoView {
+    let known = RwSignal::new(Vec::<Placed>::new());
+    spawn_local(async move {
+        // Without the list, there is no system to choose, but every setting can still be changed.
+        known.try_set(catalogue::systems().await.unwrap_or_default());
+    });
+    let chip = move |Placed { system, .. }: Placed| {
+        let (name, setup) = (system.name.clone(), system.setup.clone());
+        let take_over = move |_| {
+            draft.change(None, |scenario| {
+                *scenario = like(scenario, &system.system);
+                Ok(())
+            });
+        };
+        view! { <button type="button" class="chip" title=setup on:click=take_over>{name}</button> }
+    };
+    view! {
+        <Show when=move || !known.read().is_empty()>
+            <p class="detail" id="systems">"Use the default settings of a real system:"</p>
+            <div class="presets" role="group" aria-labelledby="systems">
+                {move || known.get().into_iter().map(chip).collect_view()}
+            </div>
+        </Show>
+    }
+}
+
+#[component]
+fn Networks(draft: Draft) -> impl IntoView {
+    let chips = presets().map(|preset: Preset| {
+        let is_set = Memo::new(move |_| draft.scenario.read().as_ref().is_some_and(|scenario| preset.is_set(scenario)));
+        view! {
+            <button
+                type="button"
+                class="chip"
+                aria-pressed=move || if is_set.get() { "true" } else { "false" }
+                on:click=move |_| draft.change(None, |scenario| { preset.set(scenario); Ok(()) })
+            >
+                {preset.name}
+            </button>
+        }
+    });
+    view! {
+        <p class="detail" id="presets">"Use a kind of network, with timeouts that fit it:"</p>
+        <div class="presets" role="group" aria-labelledby="presets">{chips.collect_view()}</div>
+    }
+}

@@ -1,0 +1,92 @@
+//! The sheet of paper: its pieces in the colours of what their servers hold, and the handle that pushes them together.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Tool;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_view::layout::Layout;
+use netsplit_view::stage::{Hue, LinkState, StageFrame};
+
+use super::gestures::Gestures;
+use super::placing::Placing;
+use crate::ui::lab::use_lab;
+
+#[component]
+pub(super) fn Sheet() -> impl IntoView {
+    let placing = expect_context::<Placing>();
+    // A new piece has its colour at once, and not that of the piece which was there before.
+    let pieces = Memo::new(move |_| placing.layout.read().pieces.iter().map(|piece| piece.nodes).collect::<Vec<_>>());
+    view! {
+        <g class="sheet" aria-hidden="true">
+            <For each=move || pieces.get() key=|nodes| *nodes children=|nodes| view! { <Piece nodes /> } />
+            <path class="span" d=move || {
+                let spans = &placing.layout.read().spans;
+                spans.iter().map(|(from, to)| format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)).collect::<String>()
+            }></path>
+        </g>
+    }
+}
+
+#[component]
+fn Piece(nodes: NodeSet) -> impl IntoView {
+    let (lab, placing) = (use_lab(), expect_context::<Placing>());
+    let hue = Memo::new(move |_| ground(&lab.frame.read(), nodes));
+    let path = move || placing.layout.read().pieces.iter().find(|piece| piece.nodes == nodes).map(|piece| piece.path());
+    view! { <path class=move || hue.get().class() d=path></path> }
+}
+
+/// The colour of the paper under a server.
+pub(super) fn under(layout: &Layout, frame: &StageFrame, node: NodeId) -> Hue {
+    let piece = layout.pieces.iter().find(|piece| piece.nodes.contains(node));
+    piece.map_or(Hue::Calm, |piece| ground(frame, piece.nodes))
+}
+
+/// The colour on which all servers of a piece agree.
+pub(super) fn ground(frame: &StageFrame, nodes: NodeSet) -> Hue {
+    let mut hues = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| node.shown.hue);
+    let first = hues.next().unwrap_or_default();
+    if hues.all(|hue| hue == first) { first } else { Hue::Calm }
+}
+
+/// The round handle on the tear: a press or a push mends the cable.
+#[component]
+pub(super) fn Handle() -> impl IntoView {
+    let (lab, placing, gestures) = (use_lab(), expect_context::<Placing>(), expect_context::<Gestures>());
+    let place = Memo::new(move |_| placing.layout.read().handle.filter(|_| lab.allows(Tool::Heal)));
+    let is_there = Memo::new(move |_| {
+        place.read().is_some() && lab.frame.read().links.iter().any(|link| link.state == LinkState::Cut)
+    });
+    let at = move || {
+        place.get().map(|(at, radius)| format!("translate({:.1} {:.1}) scale({:.3})", at.x, at.y, radius / 22.0))
+    };
+    // Two arrows that meet: across the tear.
+    let turn = move || if placing.layout.read().is_tall { "rotate(90)" } else { "" };
+    view! {
+        <Show when=move || is_there.get()>
+            <g
+                class="handle"
+                id=format!("{}handle", lab.prefix)
+                role="button"
+                tabindex="0"
+                aria-label="Mend the cable"
+                transform=at
+                on:click=move |event| {
+                    event.stop_propagation();
+                    gestures.click_handle();
+                }
+                on:keydown=move |event| {
+                    if matches!(event.key().as_str(), "Enter" | " ") {
+                        event.prevent_default();
+                        event.stop_propagation();
+                        gestures.mend();
+                    }
+                }
+            >
+                <title>"Mend the cable"</title>
+                <circle class="ring" r="28"></circle>
+                <circle class="ring-gap" r="25"></circle>
+                <circle class="knob" r="22"></circle>
+                <path transform=turn d="M-16 0h11m-5-5l5 5-5 5M16 0h-11m5-5l-5 5 5 5"></path>
+            </g>
+        </Show>
+    }
+}

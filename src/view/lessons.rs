@@ -1,9 +1,0 @@
-//! Lessons on the page: what a step asks for, in words, and the panel that leads through it.
-
-pub mod goal;
-pub mod guess;
-pub mod plan;
-pub mod qr_code;
-/// What the page draws of it.
-#[cfg(feature = "ui")]
-pub(crate) mod ui;

@@ -1,0 +1,63 @@
+//! The files that the page loads, compiled from `assets` by the command line once for each run of the tests.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::OnceLock;
+
+use netsplit::interview::{Interviews, file};
+use netsplit::lesson::{Index, Scenario, packed};
+use netsplit_test_assets::{id_of, index, scenarios};
+use netsplit_test_support::{files_in, root};
+
+/// The folder of compiled `scenarios`, `lessons`, `interviews` or `systems`.
+pub(crate) fn folder(kind: &str) -> &'static Path {
+    static FOLDERS: [OnceLock<PathBuf>; 4] = [const { OnceLock::new() }; 4];
+    let (slot, arguments, extension): (usize, &[&str], _) = match kind {
+        "scenarios" => (0, &["scenario", "build", "--gallery", "assets/gallery.toml"], Some("toml")),
+        "lessons" => (1, &["lesson", "build"], Some("md")),
+        "interviews" => (2, &["lesson", "build"], Some("toml")),
+        "systems" => (3, &["systems"], None),
+        _ => panic!("the page loads no {kind}"),
+    };
+    FOLDERS[slot].get_or_init(|| {
+        let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compiled").join(kind);
+        let _ = fs::remove_dir_all(&out);
+        let sources = extension.map(|extension| files_in(format!("assets/{kind}"), extension)).unwrap_or_default();
+        let mut netsplit = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+        netsplit.current_dir(root()).args(arguments).args(sources).arg("--out").arg(&out);
+        let output = netsplit.output().expect("the command line runs");
+        assert!(output.status.success(), "{output:?}");
+        out
+    })
+}
+
+fn read(kind: &str, name: &str) -> Vec<u8> {
+    fs::read(folder(kind).join(name)).unwrap_or_else(|error| panic!("{kind}/{name}: {error}"))
+}
+
+#[test]
+fn compiled_scenarios_equal_their_sources_in_both_forms() {
+    for scenario in scenarios() {
+        let id = &scenario.id;
+        let json: Scenario = serde_json::from_slice(&read("scenarios", &format!("{id}.json"))).expect("it is JSON");
+        let binary: Scenario = packed::unpack(&read("scenarios", &format!("{id}.bin"))).expect("it unpacks");
+        assert!(json == scenario && binary == scenario, "{id}");
+    }
+    let compiled: Index = packed::unpack(&read("scenarios", "index.bin")).expect("it unpacks");
+    let mut expected = index();
+    expected.scenarios.sort_by(|one, other| one.id.cmp(&other.id));
+    assert_eq!(compiled, expected);
+}
+
+#[test]
+fn compiled_interview_questions_equal_their_sources() {
+    let compiled = Interviews::unpack(&read("interviews", "index.bin")).expect("it unpacks").questions;
+    let sources = files_in("assets/interviews", "toml");
+    assert_eq!(compiled.len(), sources.len());
+    for path in sources {
+        let (id, source) = (id_of(&path), fs::read(&path).expect("a question can be read"));
+        let parsed = file::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
+        assert!(compiled.contains(&parsed.to_interview()), "{id}");
+    }
+}
