@@ -2,7 +2,7 @@
 
 use crate::paths;
 use crate::process;
-use crate::report::{Failure, Outcome};
+use crate::report::Outcome;
 use crate::stage::Count;
 use std::process::Command;
 
@@ -23,11 +23,34 @@ pub(crate) fn run(command: &mut Command) -> Outcome {
     process::run(command, &what)
 }
 
-/// Runs `cargo test` and counts the tests by the lines that it prints.
+/// A test with an `ignore` attribute, which a plain `cargo test` leaves out.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Ignored {
+    pub(crate) name: String,
+    pub(crate) reason: String,
+}
+
+/// Runs `cargo test` and counts the tests by the lines that it prints. A test that it ignores counts as skipped.
 pub(crate) fn test(command: &mut Command, count: &mut Count) -> Outcome {
-    let what = describe(command);
-    let status = process::watched(command, |line| count.add(read_result(line).unwrap_or_default()))?;
-    if status.success() { Ok(()) } else { Err(Failure::Step(format!("{what} failed ({status})"))) }
+    let (ignored, outcome) = test_unless_ignored(command, count);
+    count.skipped.extend(ignored.into_iter().map(|test| test.reason));
+    outcome
+}
+
+/// Like [`test`], but leaves the ignored tests to the caller.
+pub(crate) fn test_unless_ignored(command: &mut Command, count: &mut Count) -> (Vec<Ignored>, Outcome) {
+    let (what, mut ignored) = (describe(command), Vec::new());
+    let status = process::watched(command, |line| {
+        count.add(read_result(line).unwrap_or_default());
+        ignored.extend(read_ignored(line));
+    });
+    (ignored, status.and_then(|status| process::check(status, &what)))
+}
+
+/// Parses `test NAME ... ignored, REASON`.
+fn read_ignored(line: &str) -> Option<Ignored> {
+    let (name, rest) = line.strip_prefix("test ")?.split_once(" ... ignored")?;
+    Some(Ignored { name: name.to_owned(), reason: rest.strip_prefix(", ").unwrap_or("no reason given").to_owned() })
 }
 
 fn describe(command: &Command) -> String {
@@ -41,7 +64,7 @@ fn read_result(line: &str) -> Option<Count> {
     let (_, rest) = rest.split_once(". ")?;
     let mut parts = rest.split("; ");
     let mut next = |word: &str| parts.next()?.strip_suffix(word)?.trim().parse().ok();
-    Some(Count { passed: next("passed")?, failed: next("failed")? })
+    Some(Count::of(next("passed")?, next("failed")?))
 }
 
 #[cfg(test)]
@@ -51,9 +74,16 @@ mod tests {
     #[test]
     fn results_of_good_and_bad_runs_are_read() {
         let good = "test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out; finished in 0.02s";
-        assert_eq!(read_result(good), Some(Count { passed: 12, failed: 0 }));
+        assert_eq!(read_result(good), Some(Count::of(12, 0)));
         let bad = "test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out";
-        assert_eq!(read_result(bad), Some(Count { passed: 3, failed: 2 }));
+        assert_eq!(read_result(bad), Some(Count::of(3, 2)));
         assert_eq!(read_result("test results are in"), None);
+    }
+
+    #[test]
+    fn an_ignored_test_is_read_with_its_reason() {
+        let ignored = read_ignored("test data::rga ... ignored, needs NETSPLIT_ORACLES").expect("it is ignored");
+        assert_eq!((ignored.name.as_str(), ignored.reason.as_str()), ("data::rga", "needs NETSPLIT_ORACLES"));
+        assert_eq!(read_ignored("test data::rga ... ok"), None);
     }
 }

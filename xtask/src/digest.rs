@@ -10,14 +10,15 @@ use std::process::Command;
 /// Writes `FILE.gz` and `FILE.br` beside each of the page's files, where they are smaller than the file.
 const COMPRESS: &str = "
 const { readdirSync, readFileSync, writeFileSync } = require('node:fs'), { join } = require('node:path');
-const { gzipSync, brotliCompressSync } = require('node:zlib');
-const [folder] = process.argv.slice(1);
+const { gzipSync, brotliCompressSync, constants } = require('node:zlib');
+const [folder, quality] = process.argv.slice(1);
+const params = { [constants.BROTLI_PARAM_QUALITY]: Number(quality) };
 for (const name of readdirSync(folder, { recursive: true })) {
   if (!/\\.(html|js|css|wasm|svg|json|bin)$/.test(name)) continue;
   const file = join(folder, name), data = readFileSync(file);
   const write = (ending, packed) => packed.length < data.length && writeFileSync(file + ending, packed);
   write('.gz', gzipSync(data, { level: 9 }));
-  write('.br', brotliCompressSync(data));
+  write('.br', brotliCompressSync(data, { params }));
 }";
 
 const SHA256: &str = "
@@ -37,9 +38,16 @@ pub(crate) fn checksums(folder: &Path) -> Outcome<String> {
     node(CHECKSUMS, [folder.as_os_str().to_owned()].into_iter())
 }
 
-/// Compresses the files of a built page as far as gzip and brotli can, for hosts that send precompressed files.
-pub(crate) fn compress(dist: &Path) -> Outcome {
-    node(COMPRESS, [dist.as_os_str().to_owned()].into_iter()).map(|_| ())
+/// How hard brotli tries. The value is its quality setting.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Effort {
+    Quick = 4,
+    Smallest = 11,
+}
+
+/// Compresses the files of a built page with gzip and brotli, for hosts that send precompressed files.
+pub(crate) fn compress(dist: &Path, effort: Effort) -> Outcome {
+    node(COMPRESS, [dist.as_os_str().to_owned(), (effort as u8).to_string().into()].into_iter()).map(|_| ())
 }
 
 /// The path of a file's compressed version.

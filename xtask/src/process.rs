@@ -84,7 +84,8 @@ impl Behind {
     }
 }
 
-fn check(status: ExitStatus, what: &str) -> Outcome {
+/// Turns the exit status of a program into an error that names it.
+pub(crate) fn check(status: ExitStatus, what: &str) -> Outcome {
     if status.success() { Ok(()) } else { Err(Failure::Step(format!("{what} failed ({status})"))) }
 }
 

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_types, reason = "times of builds and tests are wall time, and outside every simulation")]
 
 use crate::report::{self, Failure, Outcome};
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 /// A stopwatch.
@@ -24,19 +25,34 @@ impl Clock {
 }
 
 /// How many tests a stage ran. A stage that is one check counts itself.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Count {
     pub(crate) passed: u32,
     pub(crate) failed: u32,
+    /// The reason for each test that could not run.
+    pub(crate) skipped: Vec<String>,
 }
 
 impl Count {
-    /// One check that passed.
-    pub(crate) const ONE: Count = Count { passed: 1, failed: 0 };
+    pub(crate) fn of(passed: u32, failed: u32) -> Count {
+        Count { passed, failed, skipped: Vec::new() }
+    }
 
     pub(crate) fn add(&mut self, other: Count) {
         self.passed += other.passed;
         self.failed += other.failed;
+        self.skipped.extend(other.skipped);
+    }
+
+    /// The closing line: "10 passed, 0 failed, 3 skipped (3: needs NETSPLIT_ORACLES)".
+    fn summary(&self) -> String {
+        let mut reasons: BTreeMap<&str, u32> = BTreeMap::new();
+        for reason in &self.skipped {
+            *reasons.entry(reason).or_default() += 1;
+        }
+        let reasons: Vec<String> = reasons.iter().map(|(reason, tests)| format!("{tests}: {reason}")).collect();
+        let why = if reasons.is_empty() { String::new() } else { format!(" ({})", reasons.join("; ")) };
+        format!("{} passed, {} failed, {} skipped{why}", self.passed, self.failed, self.skipped.len())
     }
 }
 
@@ -82,21 +98,37 @@ impl Stages {
     pub(crate) fn close(&self) -> Outcome {
         let mut total = Count::default();
         let mut time = Duration::ZERO;
-        println!("\n{:<14} {:>12} {:>8} {:>8}", "stage", "time", "passed", "failed");
+        println!("\n{:<14} {:>12} {:>8} {:>8} {:>8}", "stage", "time", "passed", "failed", "skipped");
         for row in &self.rows {
-            total.add(row.count);
+            total.add(row.count.clone());
             time += row.time;
             println!(
-                "{:<14} {:>12} {:>8} {:>8}",
+                "{:<14} {:>12} {:>8} {:>8} {:>8}",
                 row.name,
                 report::seconds(row.time),
                 row.count.passed,
-                row.count.failed
+                row.count.failed,
+                row.count.skipped.len()
             );
         }
         println!("{:<14} {:>12}\n", "total", report::seconds(time));
-        println!("{} passed, {} failed", total.passed, total.failed);
+        println!("{}", total.summary());
         let failed: Vec<&str> = self.rows.iter().filter(|row| row.failure.is_some()).map(|row| row.name).collect();
         if failed.is_empty() { Ok(()) } else { Err(Failure::Step(format!("failed: {}", failed.join(", ")))) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_closing_line_counts_skipped_tests_by_reason() {
+        assert_eq!(Count::of(3, 1).summary(), "3 passed, 1 failed, 0 skipped");
+        let skipped = ["needs B", "needs A", "needs B"].map(str::to_owned).to_vec();
+        assert_eq!(
+            Count { skipped, ..Count::of(3, 0) }.summary(),
+            "3 passed, 0 failed, 3 skipped (1: needs A; 2: needs B)"
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! Tests the built page in headless Chromium, and with a smoke test in Firefox, through Playwright and under the content security
 //! policy that it ships with.
 
-use super::{build, cli};
+use super::build::Page;
+use super::cli;
 use crate::args::Args;
 use crate::paths;
 use crate::process;
@@ -22,18 +23,18 @@ pub(super) const RARE: &str = "@rare";
 
 /// The task `browser-test`. It builds the page first, so that the current sources are tested.
 pub(super) fn run(args: &Args) -> Outcome {
-    let needs: Vec<Need> = build::NEEDS.into_iter().chain(NEEDS).collect();
-    let tools = tools::ensure(&needs, None)?;
-    build::page(&tools)?;
+    let page = if args.has("--release") { Page::Release } else { Page::Test };
+    page.build(&tools::ensure(&[page.needs(), &NEEDS].concat(), None)?)?;
     let words: Vec<&str> = args.last("--grep").map_or_else(Vec::new, |words| vec!["--grep", words]);
-    check(&words, &mut Count::default())
+    check(page, &words, &mut Count::default())
 }
 
-/// Runs the tests on the page in `dist/`.
-pub(super) fn check(words: &[&str], count: &mut Count) -> Outcome {
+/// Runs the tests on a page that has been built.
+pub(super) fn check(page: Page, words: &[&str], count: &mut Count) -> Outcome {
     let mut command = playwright(words)?;
+    command.env("NETSPLIT_DIST", page.folder());
     let status = process::watched(&mut command, |line| count.add(read_result(line).unwrap_or_default()))?;
-    if status.success() { Ok(()) } else { Err(Failure::Step(format!("playwright failed ({status})"))) }
+    process::check(status, "playwright")
 }
 
 /// Playwright's own runner.
@@ -71,14 +72,16 @@ pub(super) fn script(name: &str) -> Outcome<Command> {
     Ok(command)
 }
 
-/// Parses Playwright's `  12 passed (3.4s)`, `  1 flaky` (it passed in a fresh browser) and `  1 failed`.
+/// Parses Playwright's `  12 passed (3.4s)` and `  1 failed`, and our reporter's `skipped: REASON`.
 fn read_result(line: &str) -> Option<Count> {
+    if let Some(reason) = line.strip_prefix("skipped: ") {
+        return Some(Count { skipped: vec![reason.to_owned()], ..Count::default() });
+    }
     let mut words = line.split_whitespace();
     let number: u32 = words.next()?.parse().ok()?;
     match (words.next()?, words.next()) {
-        ("passed", Some(time)) if time.starts_with('(') => Some(Count { passed: number, failed: 0 }),
-        ("flaky", None) => Some(Count { passed: number, failed: 0 }),
-        ("failed" | "interrupted", None) => Some(Count { passed: 0, failed: number }),
+        ("passed", Some(time)) if time.starts_with('(') => Some(Count::of(number, 0)),
+        ("failed" | "interrupted", None) => Some(Count::of(0, number)),
         _ => None,
     }
 }
@@ -89,9 +92,9 @@ mod tests {
 
     #[test]
     fn the_closing_lines_of_playwright_are_counted_and_nothing_else() {
-        assert_eq!(read_result("  12 passed (3.4s)"), Some(Count { passed: 12, failed: 0 }));
-        assert_eq!(read_result("  1 failed"), Some(Count { passed: 0, failed: 1 }));
-        assert_eq!(read_result("  2 flaky"), Some(Count { passed: 2, failed: 0 }));
+        assert_eq!(read_result("  12 passed (3.4s)"), Some(Count::of(12, 0)));
+        assert_eq!(read_result("  1 failed"), Some(Count::of(0, 1)));
+        assert_eq!(read_result("skipped: no Firefox").map(|count| count.skipped), Some(vec!["no Firefox".to_owned()]));
         assert_eq!(read_result("  3 passed of the seeds that were asked for"), None);
         assert_eq!(read_result("Running 12 tests using 1 worker"), None);
     }

@@ -1,9 +1,10 @@
-//! Formatting, clippy and documentation.
+//! Formatting, linters and documentation.
 
 use crate::args::Args;
 use crate::cargo::{self, cargo};
+use crate::paths;
 use crate::report::Outcome;
-use crate::tools::WASM_TARGET;
+use crate::tools::{self, Need, WASM_TARGET};
 
 const DENY: [&str; 3] = ["--", "-D", "warnings"];
 
@@ -19,17 +20,16 @@ pub(super) fn format_check() -> Outcome {
 
 /// The task `lint`.
 pub(super) fn run(_: &Args) -> Outcome {
+    tools::ensure(&[Need::Node], None)?;
     check()
 }
 
-/// Runs clippy on the product and on this tool. Both always run, so that all warnings appear at once. The page's code is linted
-/// natively too: none of it is for WebAssembly alone, and a second set of dependencies would take minutes.
+/// Lints the Rust and the JavaScript. Both always run, so that all warnings appear at once. The page's code is linted natively:
+/// none of it is for WebAssembly alone, and a second set of dependencies would take minutes.
 pub(super) fn check() -> Outcome {
-    let product = ["clippy", "--all-targets", "--features", "ui"];
-    let own = ["clippy", "--package", "xtask", "--all-targets"];
-    let product = cargo::run(&mut cargo(product.into_iter().chain(DENY)));
-    let own = cargo::run(&mut cargo(own.into_iter().chain(DENY)));
-    product.and(own)
+    let words = ["clippy", "--workspace", "--all-targets", "--features", "ui"];
+    let rust = cargo::run(&mut cargo(words.into_iter().chain(DENY)));
+    rust.and(tools::npm_run(&paths::root().join("tests/browser"), "lint"))
 }
 
 /// Runs clippy on the tests that exist only for WebAssembly.
@@ -40,6 +40,6 @@ pub(super) fn web_tests() -> Outcome {
 
 /// Builds the documentation, where a broken link is an error.
 pub(super) fn docs() -> Outcome {
-    let mut command = cargo(["doc", "--no-deps"]);
+    let mut command = cargo(["doc", "--workspace", "--exclude", "xtask", "--no-deps"]);
     cargo::run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }

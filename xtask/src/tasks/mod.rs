@@ -6,6 +6,7 @@ mod browser_test;
 mod build;
 mod cache;
 mod cli;
+mod compiled;
 mod lint;
 mod release;
 mod screenshots;
@@ -40,15 +41,15 @@ const TASKS: [Task; 16] = [
     Task {
         name: "test",
         usage: "[--all] [--only STAGE] [--skip STAGE]",
-        summary: "Run every check and test; the stages are named below. --all adds long swarms and rarer browsers and sizes",
+        summary: "Run every check and test; the stages are named below. --all adds the release page, sweeps and long swarms",
         accepts: Accepts { flags: &["--all"], options: &["--only", "--skip"] },
         run: test::run,
     },
     Task {
         name: "build",
-        usage: "",
-        summary: "Build the release page into dist/ and print its sizes",
-        accepts: Accepts::NOTHING,
+        usage: "[--test]",
+        summary: "Build the release page into dist/ and print its sizes; with --test, the quicker build that tests use",
+        accepts: Accepts { flags: &["--test"], options: &[] },
         run: build::run,
     },
     Task {
@@ -68,15 +69,15 @@ const TASKS: [Task; 16] = [
     Task {
         name: "scenarios",
         usage: "",
-        summary: "Compile assets/scenarios, assets/lessons and style into the page's data (serve and build do it too)",
+        summary: "Compile the scenarios, lessons, interviews, systems and styles into target/site (serve and build do it too)",
         accepts: Accepts::NOTHING,
-        run: cli::run,
+        run: compiled::run,
     },
     Task { name: "fmt", usage: "", summary: "Format the code", accepts: Accepts::NOTHING, run: lint::format },
     Task {
         name: "lint",
         usage: "",
-        summary: "Clippy on the core, the page and this tool, warnings as errors",
+        summary: "Run clippy on the workspace and the JavaScript linter, with warnings as errors",
         accepts: Accepts::NOTHING,
         run: lint::run,
     },
@@ -89,16 +90,16 @@ const TASKS: [Task; 16] = [
     },
     Task {
         name: "browser-test",
-        usage: "[--grep WORDS]",
-        summary: "Build the release page and test it in headless Chromium, and in Firefox what could differ there",
-        accepts: Accepts { flags: &[], options: &["--grep"] },
+        usage: "[--grep WORDS] [--release]",
+        summary: "Build the test page, or the release page, and run all browser tests on it",
+        accepts: Accepts { flags: &["--release"], options: &["--grep"] },
         run: browser_test::run,
     },
     Task {
         name: "size",
-        usage: "[--accept]",
-        summary: "Hold dist/ against the committed size budget, or write a new one",
-        accepts: Accepts { flags: &["--accept"], options: &[] },
+        usage: "[--test] [--accept]",
+        summary: "Compare dist/, or the test page, with its size budget; --accept writes a new budget for the test page",
+        accepts: Accepts { flags: &["--test", "--accept"], options: &[] },
         run: size::run,
     },
     Task {

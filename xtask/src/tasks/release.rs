@@ -1,6 +1,7 @@
 //! Packs the page for the command line, and makes everything that a release has.
 
-use super::build;
+use super::build::Page;
+use super::size;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
 use crate::environment::variable;
@@ -20,9 +21,10 @@ fn package() -> PathBuf {
 
 /// The task `pack`: builds the page, and writes its npm package to where the command line takes it from.
 pub(super) fn pack(_: &Args) -> Outcome {
-    let tools = tools::ensure(&build::NEEDS, None)?;
+    let tools = tools::ensure(Page::Release.needs(), None)?;
     cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
-    build::page_with(&tools, &without_local_paths())?;
+    Page::Release.build_with(&tools, &without_local_paths())?;
+    size::check(Page::Release)?;
     let mut npm = Command::new("npm");
     npm.args(["pack", "--silent", "--pack-destination"]).arg(paths::target()).current_dir(paths::dist());
     let name = process::output(&mut npm, "npm pack")?;

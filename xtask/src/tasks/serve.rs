@@ -1,6 +1,7 @@
 //! Serves the page during development: installs the tools, then runs Trunk on loopback with live reload.
 
-use super::build;
+use super::build::{self, Page};
+use super::compiled;
 use crate::args::Args;
 use crate::paths;
 use crate::process;
@@ -8,8 +9,14 @@ use crate::report::{self, Failure, Outcome};
 use crate::stage::Clock;
 use crate::tools::{self, Need};
 use std::net::TcpListener;
+use std::thread;
 
 const PORT: u16 = 8080;
+
+const NEEDS: [Need; 3] = [Need::WasmTarget, Need::Trunk, Need::WasmBindgen];
+
+/// The profile in `Cargo.toml` that rebuilds most quickly.
+const PROFILE: &str = "page-dev";
 
 /// The task `serve`. Trunk builds the page, watches the sources and reloads the browser.
 pub(super) fn run(args: &Args) -> Outcome {
@@ -17,8 +24,8 @@ pub(super) fn run(args: &Args) -> Outcome {
     let release = args.has("--release");
     let clock = Clock::start();
     report::heading("set-up");
-    let warm_up: fn() -> Outcome = if release { || build::warm_up("page") } else { || build::warm_up("dev") };
-    let tools = tools::ensure(&[Need::WasmTarget, Need::Trunk, Need::WasmBindgen], Some(warm_up))?;
+    let meanwhile: fn() -> Outcome = if release { || warm_up(Page::Release.profile()) } else { || warm_up(PROFILE) };
+    let tools = tools::ensure(if release { Page::Release.needs() } else { &NEEDS }, Some(meanwhile))?;
     report::note(format!("set-up took {}", clock.read()));
 
     report::heading(format!("building the page; it will be at http://127.0.0.1:{port}/ (Ctrl-C stops)"));
@@ -29,10 +36,17 @@ pub(super) fn run(args: &Args) -> Outcome {
     if args.has("--open") {
         trunk.arg("--open");
     }
-    if release {
-        trunk.arg("--release");
-    }
+    trunk.args(["--cargo-profile", if release { Page::Release.profile() } else { PROFILE }]);
+    trunk.args(release.then_some("--release"));
     process::replace_by(&mut trunk, "trunk serve")
+}
+
+/// Does the work of the first build while the tools are still being installed. Trunk repeats what fails, and shows the error.
+fn warm_up(profile: &str) -> Outcome {
+    thread::scope(|scope| {
+        scope.spawn(compiled::update);
+        build::warm_up(profile)
+    })
 }
 
 /// The port in the arguments, or the first free one from 8080 on, so that two clones can serve at once.

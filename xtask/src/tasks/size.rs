@@ -3,6 +3,7 @@
 //! The first load is the page itself with its script, program, styles and icon. Scenarios and lessons are fetched when they are
 //! opened.
 
+use super::build::Page;
 use crate::args::Args;
 use crate::digest;
 use crate::paths;
@@ -10,29 +11,37 @@ use crate::report::{self, Failure, Outcome};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The committed budget, in bytes after gzip.
+/// The file with the budgets: a line for each page, with its profile and its bytes.
 fn budget_file() -> PathBuf {
     paths::root().join("xtask/size-budget.txt")
 }
 
-/// The task `size`: compares `dist/` with the budget. With `--accept`, it writes a new budget with a margin of 3 %, so that small
-/// changes in the compiler's output do not fail a build.
+/// The task `size`: compares a built page with its budget. With `--accept`, it writes a new budget for the test page, with a margin
+/// of 1 % because incremental builds vary. The budget of the page that ships is only ever lowered, by hand.
 pub(super) fn run(args: &Args) -> Outcome {
-    let sizes = measure(&paths::dist())?;
+    let page = if args.has("--test") || args.has("--accept") { Page::Test } else { Page::Release };
+    let sizes = measure(&page.folder())?;
     if args.has("--accept") {
-        let total = gzip(&sizes);
-        let budget = (total + total * 3 / 100).next_multiple_of(1000);
-        let text =
-            format!("# Bytes of the first load after gzip; `cargo xtask size --accept` writes this file.\n{budget}\n");
+        let (_, total) = gated_size(page, &sizes);
+        let line = |bytes: u64| {
+            format!(
+                "
+{} {bytes}
+",
+                page.profile()
+            )
+        };
+        let text = budgets()?;
+        let text = text.replace(&line(budget(&text, page)?), &line((total + total / 100).next_multiple_of(1000)));
         fs::write(budget_file(), text).map_err(|error| Failure::Step(format!("cannot write the budget: {error}")))?;
     }
     print(&sizes);
-    hold(&sizes)
+    enforce(page, &sizes)
 }
 
-/// Fails when the first load is above the budget.
-pub(super) fn check() -> Outcome {
-    hold(&measure(&paths::dist())?)
+/// Fails when the first load of a built page is above its budget.
+pub(super) fn check(page: Page) -> Outcome {
+    enforce(page, &measure(&page.folder())?)
 }
 
 /// The sizes of a file in bytes.
@@ -78,49 +87,64 @@ pub(super) fn print(sizes: &[Sizes]) {
         line(&size.name, size.raw, size.gzip, size.brotli);
     }
     let sum = |field: fn(&Sizes) -> u64| sizes.iter().map(field).sum::<u64>();
-    line("total", sum(|size| size.raw), gzip(sizes), sum(|size| size.brotli));
+    line("total", sum(|size| size.raw), sum(|size| size.gzip), sum(|size| size.brotli));
 }
 
-fn gzip(sizes: &[Sizes]) -> u64 {
-    sizes.iter().map(|size| size.gzip).sum()
-}
-
-fn hold(sizes: &[Sizes]) -> Outcome {
-    let file = budget_file();
-    let text = fs::read_to_string(&file).map_err(|error| Failure::Missing(format!("{}: {error}", file.display())))?;
-    let budget = read_budget(&text).ok_or_else(|| Failure::Step(format!("{}: no number in it", file.display())))?;
-    let total = gzip(sizes);
-    let told = format!("first load {} bytes after gzip, budget {}", report::bytes(total), report::bytes(budget));
-    if total > budget {
-        let way = "make it smaller, or raise the budget with `cargo xtask size --accept` and say why in the commit";
-        return Err(Failure::Step(format!("{told}: over by {}; {way}", report::bytes(total - budget))));
+/// The compression and the bytes that a page's budget is about. The test page is not compressed with brotli's best setting.
+fn gated_size(page: Page, sizes: &[Sizes]) -> (&'static str, u64) {
+    match page {
+        Page::Release => ("brotli", sizes.iter().map(|size| size.brotli).sum()),
+        Page::Test => ("gzip", sizes.iter().map(|size| size.gzip).sum()),
     }
-    report::note(told);
+}
+
+fn enforce(page: Page, sizes: &[Sizes]) -> Outcome {
+    let budget = budget(&budgets()?, page)?;
+    let (compression, total) = gated_size(page, sizes);
+    let text =
+        format!("first load {} bytes after {compression}, budget {}", report::bytes(total), report::bytes(budget));
+    if total > budget {
+        let remedy = match page {
+            Page::Release => "make it smaller",
+            Page::Test => "if `cargo xtask test --only release-page` passes, run `cargo xtask size --accept`",
+        };
+        return Err(Failure::Step(format!("{text}: over by {}; {remedy}", report::bytes(total - budget))));
+    }
+    report::note(text);
     Ok(())
 }
 
-fn read_budget(text: &str) -> Option<u64> {
-    text.lines().find(|line| !line.starts_with('#'))?.trim().parse().ok()
+fn budgets() -> Outcome<String> {
+    let file = budget_file();
+    fs::read_to_string(&file).map_err(|error| Failure::Missing(format!("{}: {error}", file.display())))
+}
+
+fn budget(budgets: &str, page: Page) -> Outcome<u64> {
+    let bytes = budgets.lines().find_map(|line| line.strip_prefix(page.profile())?.strip_prefix(' ')?.parse().ok());
+    bytes.ok_or_else(|| Failure::Step(format!("{} has no budget for {}", budget_file().display(), page.profile())))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn page(gzip: u64) -> Vec<Sizes> {
-        vec![Sizes { name: "a.wasm".to_owned(), raw: gzip * 3, gzip, brotli: gzip }]
+    fn sizes(gzip: u64, brotli: u64) -> Vec<Sizes> {
+        vec![Sizes { name: "a.wasm".to_owned(), raw: gzip * 3, gzip, brotli }]
     }
 
     #[test]
-    fn the_budget_is_the_first_line_that_is_no_comment() {
-        assert_eq!(read_budget("# why\n123000\n"), Some(123_000));
-        assert_eq!(read_budget("# why\n"), None);
+    fn each_page_has_its_own_budget() {
+        let text = "# why\npage-test 456\npage 123\n";
+        assert_eq!((budget(text, Page::Release).ok(), budget(text, Page::Test).ok()), (Some(123), Some(456)));
+        assert!(budget("# why\npage-test 456\n", Page::Release).is_err());
     }
 
     #[test]
-    fn a_page_over_the_committed_budget_fails() {
-        assert!(hold(&page(1)).is_ok());
-        let error = hold(&page(1_000_000_000)).expect_err("no page may be that large");
-        assert!(error.to_string().contains("over by"));
+    fn the_release_page_is_gated_by_brotli_and_the_test_page_by_gzip() {
+        const HUGE: u64 = 1_000_000_000;
+        assert!(enforce(Page::Release, &sizes(HUGE, 1)).is_ok() && enforce(Page::Test, &sizes(1, HUGE)).is_ok());
+        for (page, sizes) in [(Page::Release, sizes(1, HUGE)), (Page::Test, sizes(HUGE, 1))] {
+            assert!(enforce(page, &sizes).expect_err("no page may be that large").to_string().contains("over by"));
+        }
     }
 }

@@ -1,8 +1,10 @@
 //! Everything that must pass before a change lands, in stages.
 
-use super::{browser_test, build, cli, lint, size, web_test};
+use super::build::Page;
+use super::{browser_test, cli, lint, size, web_test};
 use crate::args::Args;
-use crate::cargo::{self, cargo};
+use crate::cargo::{self, Ignored, cargo};
+use crate::environment::variable;
 use crate::nearest::nearest;
 use crate::paths;
 use crate::process::{self, Behind};
@@ -24,24 +26,30 @@ struct Stage {
 
 /// Quick stages come first, so that a slip is reported soon; the page is built before the stages that test it; stages that take
 /// long and seldom fail alone come last.
-const STAGES: [Stage; 10] = [
+const STAGES: [Stage; 11] = [
     Stage { run: |_, count| one(count, lint::format_check()), ..stage("format") },
-    Stage { run: |_, count| one(count, lint::check()), ..stage("lint") },
+    Stage { needs: &[Need::Node], run: |_, count| one(count, lint::check()), ..stage("lint") },
     Stage { run: |_, count| one(count, lint::docs()), ..stage("docs") },
     Stage { run: |_, count| native(count), ..stage("native") },
-    Stage { needs: &build::NEEDS, run: |tools, count| one(count, build::page(tools)), ..stage("page") },
-    Stage { needs: &[Need::Node], after: Some("page"), run: |_, count| one(count, size::check()), ..stage("size") },
+    Stage { needs: Page::Test.needs(), run: |tools, count| one(count, Page::Test.build(tools)), ..stage("page") },
+    Stage { after: Some("page"), run: |_, count| one(count, size::check(Page::Test)), ..stage("size") },
     Stage {
         needs: &browser_test::CHROMIUM,
         after: Some("page"),
-        run: |_, count| browser_test::check(&["--grep-invert", browser_test::RARE], count),
+        run: |_, count| browser_test::check(Page::Test, &["--grep-invert", browser_test::RARE], count),
         ..stage("browser")
     },
     Stage {
         is_rare: true,
+        needs: Page::Release.needs(),
+        run: |tools, count| one(count, Page::Release.build(tools).and_then(|()| size::check(Page::Release))),
+        ..stage("release-page")
+    },
+    Stage {
+        is_rare: true,
         needs: &browser_test::NEEDS,
-        after: Some("page"),
-        run: |_, count| browser_test::check(&["--grep", browser_test::RARE], count),
+        after: Some("release-page"),
+        run: |_, count| browser_test::check(Page::Release, &["--grep", browser_test::RARE], count),
         ..stage("matrix")
     },
     Stage { is_rare: true, needs: &web_test::NEEDS, run: web_test::check, ..stage("wasm") },
@@ -91,41 +99,53 @@ pub(super) fn run(args: &Args) -> Outcome {
     stages.close()
 }
 
-/// Builds the page in the background while the native stages run: its program takes minutes to compile on a single core, and
-/// these stages do not need it.
+/// Builds the page in the background while the native stages run: they don't need it, and each of them leaves a
+/// core idle for part of the time.
 fn page_behind() -> Outcome<Behind> {
     // Two rustup processes at a time disturb each other.
     tools::ensure(&[Need::WasmTarget], None)?;
     let log = paths::target().join("page.log");
     report::note(format!("building the page in the background, log in {}", log.display()));
     let own = env::current_exe().map_err(|error| Failure::Missing(format!("cannot find this program: {error}")))?;
-    Behind::start(Command::new(own).arg("build"), log)
+    Behind::start(Command::new(own).args(["build", "--test"]), log)
 }
 
 /// Counts a stage that is one check.
 fn one(count: &mut Count, outcome: Outcome) -> Outcome {
     if outcome.is_ok() {
-        count.add(Count::ONE);
+        count.passed += 1;
     }
     outcome
 }
 
-/// Runs the tests of the core and the command line, then this tool's own.
+/// Runs the tests of every crate. A test that needs something from outside the project is ignored with the reason `needs VARIABLE`:
+/// it runs in a second pass if that variable is set, and counts as skipped if it isn't.
 fn native(count: &mut Count) -> Outcome {
-    let mut tests = cargo(["test", "--no-fail-fast"]);
-    if let Some(folder) = tools::anki::ensure() {
-        tests.env("NETSPLIT_ANKI", folder);
+    const ANKI: &str = "NETSPLIT_ANKI";
+    let anki = tools::anki::ensure();
+    let tests = || {
+        let mut command = cargo(["test", "--workspace", "--no-fail-fast"]);
+        command.envs(anki.iter().map(|folder| (ANKI, folder)));
+        command
+    };
+    let (ignored, first_pass) = cargo::test_unless_ignored(&mut tests(), count);
+    let is_set = |name: &str| variable(name).is_some() || (name == ANKI && anki.is_some());
+    let (runnable, skipped): (Vec<Ignored>, Vec<Ignored>) =
+        ignored.into_iter().partition(|test| test.reason.strip_prefix("needs ").is_some_and(is_set));
+    count.skipped.extend(skipped.into_iter().map(|test| test.reason));
+    if runnable.is_empty() {
+        return first_pass;
     }
-    let core = cargo::test(&mut tests, count);
-    let own = cargo::test(&mut cargo(["test", "--package", "xtask"]), count);
-    core.and(own)
+    let mut second_pass = tests();
+    second_pass.args(["--tests", "--", "--ignored", "--exact"]).args(runnable.iter().map(|test| &test.name));
+    first_pass.and(cargo::test(&mut second_pass, count))
 }
 
 /// Runs many more seeds than the tests do, of every protocol family and all classes of faults. A family has the name of its
 /// folder.
 fn swarms(count: &mut Count) -> Outcome {
     let netsplit = cli::build()?;
-    for family in paths::folders_in("src/family")? {
+    for family in paths::folders_in("crates/protocols/src")? {
         let mut command = Command::new(&netsplit);
         command.args(["swarm", "--seeds", "3000", "--system", &family]);
         one(count, process::run(&mut command, &format!("the swarm of {family}")))?;

@@ -1,5 +1,6 @@
 //! Tools that are Rust packages: Trunk and wasm-bindgen.
 
+use super::conda::Manager;
 use super::install;
 use crate::report::{self, Failure, Outcome};
 use crate::stage::Clock;
@@ -17,6 +18,8 @@ pub(crate) struct CargoTool {
     /// The programs that are used. The first one reports the version.
     pub(crate) programs: &'static [&'static str],
     pub(crate) version: String,
+    /// Whether conda-forge has a prebuilt package of this name and version.
+    pub(crate) is_on_conda_forge: bool,
 }
 
 /// Build settings for tools. These run for a second at a time, so what counts is that they are built soon.
@@ -33,19 +36,17 @@ const CHEAP: [(&str, &str); 6] = [
     ("CARGO_PROFILE_RELEASE_INCREMENTAL", "false"),
 ];
 
-/// Finds or installs the tools, and returns the folders of those that are not on `PATH`. Of the missing ones, the first is
-/// installed in the foreground, and the others, followed by `meanwhile`, in the background.
+/// Finds or installs the tools, and returns the folders of those that are not on `PATH`. The first missing one is
+/// installed in the foreground, followed by `meanwhile`, and the others in the background.
 pub(crate) fn ensure_all(tools: &[CargoTool], meanwhile: Option<fn() -> Outcome>) -> Outcome<Vec<PathBuf>> {
     let homes: Vec<PathBuf> = tools.iter().filter(|tool| !tool.on_path()).map(CargoTool::programs_folder).collect();
     let missing: Vec<&CargoTool> = tools.iter().filter(|tool| !tool.on_path() && !tool.in_cache()).collect();
-    let Some((slowest, others)) = missing.split_first() else { return Ok(homes) };
+    let Some((first, others)) = missing.split_first() else { return Ok(homes) };
     thread::scope(|scope| {
-        let behind = scope.spawn(|| {
-            others.iter().try_for_each(|tool| tool.install(Output::Log))?;
-            meanwhile.map_or(Ok(()), |work| work())
-        });
-        slowest.install(Output::Terminal)?;
-        behind.join().unwrap_or_else(|_| Err(Failure::Step("an installation in the background stopped".to_owned())))
+        let installs = scope.spawn(|| others.iter().try_for_each(|tool| tool.install(Output::Log)));
+        first.install(Output::Terminal)?;
+        meanwhile.map_or(Ok(()), |work| work())?;
+        installs.join().unwrap_or_else(|_| Err(Failure::Step("an installation in the background stopped".to_owned())))
     })?;
     Ok(homes)
 }
@@ -91,7 +92,7 @@ impl CargoTool {
         };
         report::note(format!("installing {} {}{where_to}", self.package, self.version));
         install::once(&self.home(), |fresh| {
-            if self.binstall(fresh, output, &log) || self.compile(fresh, output, &log) {
+            if self.download(fresh, output, &log) || self.compile(fresh, output, &log) {
                 return Ok(());
             }
             let hint = if output == Output::Log { format!("; see {}", log.display()) } else { String::new() };
@@ -101,20 +102,29 @@ impl CargoTool {
         Ok(())
     }
 
-    /// Installs a prebuilt program if `cargo binstall` is available and finds one.
-    fn binstall(&self, home: &Path, output: Output, log: &Path) -> bool {
-        if paths::on_path("cargo-binstall").is_none() {
-            return false;
+    /// Installs a prebuilt program, through the first package manager on this machine that has one.
+    fn download(&self, home: &Path, output: Output, log: &Path) -> bool {
+        let run = |command: &mut Command| succeeds(command, output, log);
+        let accept = |manager: &str, is_installed: bool| {
+            let works = |program: &&str| self.is_right_version(&home.join("bin").join(program));
+            let is_usable = is_installed && self.programs.iter().all(works);
+            if !is_usable {
+                report::note(format!("{manager} has no working {} {}", self.package, self.version));
+                // The next attempt needs an empty folder.
+                let _ = fs::remove_dir_all(home).and_then(|()| fs::create_dir(home));
+            }
+            is_usable
+        };
+        if paths::on_path("cargo-binstall").is_some() {
+            let mut command = cargo("binstall", home);
+            command.args(["--no-confirm", "--disable-strategies", "compile"]);
+            if accept("cargo binstall", run(command.arg(format!("{}@{}", self.package, self.version)))) {
+                return true;
+            }
         }
-        let mut command = cargo("binstall", home);
-        command.args(["--no-confirm", "--disable-strategies", "compile"]);
-        command.arg(format!("{}@{}", self.package, self.version));
-        let done = succeeds(&mut command, output, log)
-            && self.programs.iter().all(|program| self.is_right_version(&home.join("bin").join(program)));
-        if !done {
-            report::note(format!("cargo binstall has no {} {}; compiling it", self.package, self.version));
-        }
-        done
+        self.is_on_conda_forge
+            && Manager::present()
+                .any(|manager| accept(manager.program(), manager.install(self.package, &self.version, home, run)))
     }
 
     fn compile(&self, home: &Path, output: Output, log: &Path) -> bool {

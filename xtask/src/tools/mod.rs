@@ -5,6 +5,7 @@ pub(crate) mod anki;
 mod apt;
 pub(crate) mod browser;
 mod cargo_tool;
+mod conda;
 pub(crate) mod fonts;
 mod install;
 mod node;
@@ -12,7 +13,7 @@ mod wasm_opt;
 mod wasm_target;
 
 use cargo_tool::CargoTool;
-pub(crate) use node::npm_ci;
+pub(crate) use node::{npm_ci, npm_run};
 pub(crate) use wasm_target::TARGET as WASM_TARGET;
 
 use crate::environment::variable;
@@ -49,8 +50,8 @@ const TRUNK: &str = "0.21.14";
 
 /// Installs what is missing, and returns where the tools are.
 ///
-/// Building the two Rust tools is most of a first run, and each leaves a core idle for part of the time. So they are built in
-/// parallel, and `meanwhile`, if given, runs after the shorter build.
+/// Compiling a tool leaves a core idle for part of the time, so missing tools are installed in parallel, together with `meanwhile`
+/// if it is given.
 pub(crate) fn ensure(needs: &[Need], meanwhile: Option<fn() -> Outcome>) -> Outcome<Toolbox> {
     let mut folders = Vec::new();
     if needs.contains(&Need::WasmTarget) {
@@ -78,12 +79,17 @@ pub(crate) fn ensure(needs: &[Need], meanwhile: Option<fn() -> Outcome>) -> Outc
 fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
     let mut tools = Vec::new();
     if needs.contains(&Need::Trunk) {
-        tools.push(CargoTool { package: "trunk", programs: &["trunk"], version: TRUNK.to_owned() });
+        tools.push(CargoTool {
+            package: "trunk",
+            programs: &["trunk"],
+            version: TRUNK.to_owned(),
+            is_on_conda_forge: true,
+        });
     }
     if needs.contains(&Need::WasmBindgen) {
         let version = locked::version_of("wasm-bindgen")?;
         let programs = &["wasm-bindgen", "wasm-bindgen-test-runner"];
-        tools.push(CargoTool { package: "wasm-bindgen-cli", programs, version });
+        tools.push(CargoTool { package: "wasm-bindgen-cli", programs, version, is_on_conda_forge: false });
     }
     Ok(tools)
 }

@@ -34,6 +34,12 @@ pub(crate) fn npm_ci(folder: &Path) -> Outcome {
     process::run(npm(&["ci"]).current_dir(folder), "npm ci")
 }
 
+/// Runs a script of a folder's `package.json`, after installing its packages.
+pub(crate) fn npm_run(folder: &Path, script: &str) -> Outcome {
+    npm_ci(folder)?;
+    process::run(npm(&["run", script]).current_dir(folder), &format!("npm run {script}"))
+}
+
 /// Installs npm packages, each with its exact version, into a folder.
 pub(super) fn npm_install(packages: &[(&str, &str)], folder: &Path) -> Outcome {
     let wanted: Vec<String> = packages.iter().map(|(name, version)| format!("\"{name}\": \"{version}\"")).collect();
