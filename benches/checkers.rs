@@ -1,15 +1,16 @@
-//! The checkers' speed: on the recorded histories of others, where they are at hand, and on drawn ones of the same kind.
+//! Benchmarks the consistency checkers on third-party recorded histories, where available, and on generated histories
+//! of the same kind.
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
 use netsplit::check::{
-    Answer, Ask, Datum, End, EventLine, LineReader, LiveLinearizability, Model, Observed, Reading, RegisterLevel,
-    Setup, Verdict, linearizable, register, staleness,
+    Completion, Datum, EventLine, HistoryDialect, LineReader, LiveLinearizability, Model, Observed, OpRequest,
+    OpResponse, RegisterLevel, Setup, Verdict, linearizable, register, staleness,
 };
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The recorded histories of one folder whose names begin so.
-fn recorded(part: &str, name: &str, model: Model, reading: Reading) -> Vec<Observed> {
+/// The recorded histories in one folder whose file names start with `name`.
+fn recorded(part: &str, name: &str, model: Model, reading: HistoryDialect) -> Vec<Observed> {
     #[expect(clippy::disallowed_methods, reason = "a benchmark is told by its caller where the histories are")]
     let root = std::env::var("NETSPLIT_ORACLES");
     let Ok(root) = root else {
@@ -24,17 +25,17 @@ fn recorded(part: &str, name: &str, model: Model, reading: Reading) -> Vec<Obser
     paths.iter().map(|path| load(path, model, reading)).collect()
 }
 
-fn load(path: &Path, model: Model, reading: Reading) -> Observed {
+fn load(path: &Path, model: Model, reading: HistoryDialect) -> Observed {
     let text = fs::read_to_string(path).expect("the history can be read");
     let mut reader = LineReader::new(model, reading);
     for (at, line) in text.lines().enumerate() {
         let line: EventLine = serde_json::from_str(line).expect("each line is an event");
-        reader.take(at + 1, line).expect("the line fits");
+        reader.add_line(at + 1, line).expect("the line fits");
     }
     reader.finish().0
 }
 
-/// A fixed sequence of numbers (a linear congruential generator, Knuth's MMIX).
+/// A deterministic random number generator (Knuth's MMIX linear congruential generator).
 struct Draws(u64);
 
 impl Draws {
@@ -44,15 +45,15 @@ impl Draws {
     }
 }
 
-/// So many clients on ten keys of text, get, append and sometimes put, as Porcupine's logs of a key-value store: each
-/// operation takes effect at a drawn moment while it is open. If not `good`, one get in fifty returns what was there
-/// before.
+/// A history of get, append and occasional put operations on ten text keys, like Porcupine's key-value logs. Each
+/// operation takes effect at a random point while it is pending. Unless `good` is set, one get in fifty returns the
+/// previous value.
 fn key_value(clients: u64, operations: usize, good: bool) -> Observed {
     let mut draws = Draws(clients);
     let mut observed = Observed::new();
     let mut store = vec![(String::new(), String::new()); 10];
-    // Each client's operation, its key, and the answer once it has taken effect.
-    let mut open: Vec<Option<(usize, usize, Option<Answer>)>> = vec![None; clients as usize];
+    // Each client's pending operation, its key, and its response once it has taken effect.
+    let mut open: Vec<Option<(usize, usize, Option<OpResponse>)>> = vec![None; clients as usize];
     let mut begun = 0;
     while begun < operations || open.iter().any(Option::is_some) {
         let client = draws.below(clients) as usize;
@@ -61,9 +62,9 @@ fn key_value(clients: u64, operations: usize, good: bool) -> Observed {
                 let key = draws.below(10) as usize;
                 let text = format!("x {client} {begun} y");
                 let ask = match draws.below(20) {
-                    0 => Ask::Write(text.as_str().into()),
-                    1..=10 => Ask::Append(text.as_str().into()),
-                    _ => Ask::Read,
+                    0 => OpRequest::Write(text.as_str().into()),
+                    1..=10 => OpRequest::Append(text.as_str().into()),
+                    _ => OpRequest::Read,
                 };
                 let op = observed.invoke(client as u64, Some(key.to_string().as_str().into()), ask);
                 open[client] = Some((op, key, None));
@@ -75,33 +76,33 @@ fn key_value(clients: u64, operations: usize, good: bool) -> Observed {
                 let answer = effect(&observed.ops()[op].ask, &mut store[key], is_late);
                 open[client] = Some((op, key, Some(answer)));
             }
-            Some((op, _, Some(answer))) => observed.complete(op, End::Ok(answer)),
+            Some((op, _, Some(answer))) => observed.complete(op, Completion::Ok(answer)),
         }
     }
     observed
 }
 
-/// Does an operation on a value, of which the one before is kept too.
-fn effect(ask: &Ask, (now, before): &mut (String, String), is_late: bool) -> Answer {
+/// Applies an operation to a value and keeps the previous value, which a late read returns.
+fn effect(ask: &OpRequest, (now, before): &mut (String, String), is_late: bool) -> OpResponse {
     match ask {
-        Ask::Write(Datum::Text(text)) => *before = std::mem::replace(now, text.to_string()),
-        Ask::Append(Datum::Text(text)) => {
+        OpRequest::Write(Datum::Text(text)) => *before = std::mem::replace(now, text.to_string()),
+        OpRequest::Append(Datum::Text(text)) => {
             before.clone_from(now);
             now.push_str(text);
         }
         _ => {
             let seen = if is_late { &*before } else { &*now };
-            return Answer::Value(seen.as_str().into());
+            return OpResponse::Value(seen.as_str().into());
         }
     }
-    Answer::Done
+    OpResponse::Done
 }
 
 fn check_all(histories: &[Observed], setup: &Setup) -> Vec<Verdict<Vec<usize>>> {
     histories.iter().map(|history| linearizable(history, setup)).collect()
 }
 
-/// The verdicts in few letters, so that a figure says what it is a figure of.
+/// A short summary of the verdicts, printed so that each timing can be interpreted.
 fn shown(verdicts: &[Verdict<Vec<usize>>]) -> String {
     let count = |is: fn(&Verdict<Vec<usize>>) -> bool| verdicts.iter().filter(|verdict| is(verdict)).count();
     let (yes, no) = (count(Verdict::is_satisfied), count(Verdict::is_violated));
@@ -114,21 +115,21 @@ fn batch(criterion: &mut Criterion) {
     let append = Setup::new(Model::Append);
     let etcd = Setup::new(Model::CasRegister);
     let zero = Setup::new(Model::CasRegister).with_initial(0.into());
-    let kv = |name: &str| recorded("porcupine", name, Model::Append, Reading::Porcupine);
+    let kv = |name: &str| recorded("porcupine", name, Model::Append, HistoryDialect::Porcupine);
     let sets = [
-        ("Porcupine's etcd logs", recorded("porcupine", "etcd", Model::CasRegister, Reading::Porcupine), &etcd),
+        ("Porcupine's etcd logs", recorded("porcupine", "etcd", Model::CasRegister, HistoryDialect::Porcupine), &etcd),
         ("Porcupine's kv c10-ok", kv("kv_c10-ok"), &append),
         ("Porcupine's kv c10-bad", kv("kv_c10-bad"), &append),
         ("Porcupine's kv c50-ok", kv("kv_c50-ok"), &append),
         ("Porcupine's kv c50-bad", kv("kv_c50-bad"), &append),
         (
             "Knossos' memstress",
-            recorded("knossos", "cas-register__good__mem", Model::CasRegister, Reading::Jepsen),
+            recorded("knossos", "cas-register__good__mem", Model::CasRegister, HistoryDialect::Jepsen),
             &zero,
         ),
         (
             "Knossos' mongodb",
-            recorded("knossos", "cas-register__good__mongo", Model::CasRegister, Reading::Jepsen),
+            recorded("knossos", "cas-register__good__mongo", Model::CasRegister, HistoryDialect::Jepsen),
             &zero,
         ),
         ("drawn, 10 clients, good", vec![key_value(10, 400, true)], &append),
@@ -148,7 +149,7 @@ fn batch(criterion: &mut Criterion) {
 fn live(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("live");
     group.sample_size(10);
-    let etcd = recorded("porcupine", "etcd", Model::CasRegister, Reading::Porcupine);
+    let etcd = recorded("porcupine", "etcd", Model::CasRegister, HistoryDialect::Porcupine);
     let sets = [
         ("Porcupine's etcd logs", etcd, Setup::new(Model::CasRegister)),
         ("drawn, 10 clients, good", vec![key_value(10, 10_000, true)], Setup::new(Model::Append)),
@@ -168,7 +169,7 @@ fn live(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// So many operations of a few clients on one register that holds one of five values: each takes effect as it ends.
+/// A history of a single register that holds one of five values. Each operation takes effect when it completes.
 fn few_values(clients: u64, operations: usize) -> Observed {
     let mut draws = Draws(clients);
     let mut observed = Observed::new();
@@ -180,19 +181,19 @@ fn few_values(clients: u64, operations: usize) -> Observed {
         open[client] = match open[client] {
             None => {
                 let number = i64::try_from(draws.below(5)).expect("it is small");
-                let ask = if draws.below(2) == 0 { Ask::Write(number.into()) } else { Ask::Read };
+                let ask = if draws.below(2) == 0 { OpRequest::Write(number.into()) } else { OpRequest::Read };
                 begun += 1;
                 Some(observed.invoke(client as u64, None, ask))
             }
             Some(op) => {
                 let answer = match &observed.ops()[op].ask {
-                    Ask::Write(written) => {
+                    OpRequest::Write(written) => {
                         value = written.clone();
-                        Answer::Done
+                        OpResponse::Done
                     }
-                    _ => Answer::Value(value.clone()),
+                    _ => OpResponse::Value(value.clone()),
                 };
-                observed.complete(op, End::Ok(answer));
+                observed.complete(op, Completion::Ok(answer));
                 None
             }
         };
@@ -200,7 +201,7 @@ fn few_values(clients: u64, operations: usize) -> Observed {
     observed
 }
 
-/// How the time grows with the history where values repeat: compare the three sizes of each check.
+/// Shows how checking time grows with history length when values repeat. Compare the three sizes of each check.
 fn growth(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("five values");
     group.sample_size(10);

@@ -1,5 +1,5 @@
-//! The text's speed: editing traces of real documents, typed by one editor, received by another, written by several at once;
-//! and a page of 10,000 letters on two replicas that heals.
+//! Benchmarks the text CRDT: real editing traces typed locally, received remotely and edited concurrently, and the
+//! merge of two replicas of a 10,000-character page after a partition.
 
 use netsplit_test_support::text_traces;
 
@@ -9,7 +9,7 @@ use netsplit::data::{Merge, Text, TextChange};
 use std::path::{Path, PathBuf};
 use text_traces::Trace;
 
-/// The traces, where they are at hand.
+/// The editing traces, if they are available.
 fn traces() -> Vec<(String, Trace)> {
     #[expect(clippy::disallowed_methods, reason = "a benchmark is told by its caller where the traces are")]
     let root = std::env::var("NETSPLIT_ORACLES");
@@ -52,14 +52,15 @@ fn replay(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Two replicas of a page of 10,000 letters, to each of which 1,000 were typed during a cut: ten at a place, at a hundred places.
+/// Two replicas of a 10,000-character page. During a partition, each got 1,000 more characters: ten at each of a
+/// hundred positions.
 fn parted() -> (Text, Text) {
     let mut here = Text::new();
     here.splice(NodeId(1), 0, 0, &"0123456789".repeat(1_000));
     let mut there = here.clone();
     for (text, replica) in [(&mut here, NodeId(1)), (&mut there, NodeId(2))] {
         for number in 0..1_000 {
-            // Each letter is a change of its own, as keystrokes are.
+            // Each character is a separate change, like a keystroke.
             let at = (number / 10 * 97) % 10_000 + number % 10;
             text.splice(replica, at, 0, "x");
         }

@@ -47,9 +47,11 @@ pub mod sim {
 /// Consistency checkers for client histories, and monitors for the protocols' invariants.
 pub mod check {
     pub use netsplit_check::*;
+    #[doc(hidden)]
+    pub use netsplit_protocols::Watched;
     pub use netsplit_protocols::leaderless::monitors as leaderless;
     pub use netsplit_protocols::raft::monitors as raft;
-    pub use netsplit_protocols::{Invariants, Watched};
+    pub use netsplit_protocols::{Invariants, Monitored};
 }
 
 /// Scenarios and lessons, and the parsers of their files.

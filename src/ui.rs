@@ -1,7 +1,8 @@
-//! The user interface: Leptos components on the core.
+//! The user interface: Leptos components on top of the core library.
 //!
-//! The run lives outside the reactive graph: `lab` holds it, advances it on each animation frame and publishes what is visible as
-//! signals. Components read these signals and send commands. What they show of a protocol comes from `view`.
+//! The run lives outside the reactive graph: `run_state` holds it, advances it on each animation frame and publishes
+//! what is visible as signals. Components read those signals and send commands. Everything they show about a protocol
+//! comes from `view`.
 
 pub(crate) mod animation_loop;
 pub(crate) mod app;
@@ -13,7 +14,6 @@ pub(crate) mod clock_board;
 pub(crate) mod context_menu;
 pub(crate) mod databases;
 pub(crate) mod deferred;
-pub(crate) mod desk;
 pub(crate) mod details;
 pub(crate) mod dialogs;
 pub(crate) mod embed;
@@ -27,7 +27,6 @@ pub(crate) mod icon;
 pub(crate) mod inspector;
 pub(crate) mod interventions;
 pub(crate) mod interview;
-pub(crate) mod lab;
 pub(crate) mod lanes;
 pub(crate) mod lessons;
 pub(crate) mod locks;
@@ -35,12 +34,14 @@ pub(crate) mod log;
 pub(crate) mod log_board;
 pub(crate) mod misclick_guard;
 pub(crate) mod new_window;
+pub(crate) mod page_layout;
 pub(crate) mod panic_screen;
 pub(crate) mod partition_preview;
 pub(crate) mod playback;
 pub(crate) mod popover;
 pub(crate) mod prefs;
 pub(crate) mod readings;
+pub(crate) mod run_state;
 pub(crate) mod runs;
 pub(crate) mod settings;
 pub(crate) mod side_by_side;
@@ -48,9 +49,9 @@ pub(crate) mod stage;
 pub(crate) mod story;
 pub(crate) mod text_size;
 pub(crate) mod text_width;
-pub(crate) mod time_cable;
 pub(crate) mod time_labels;
 pub(crate) mod time_slice;
+pub(crate) mod timeline;
 pub(crate) mod tools;
 pub(crate) mod url_parameters;
 

@@ -1,6 +1,6 @@
-//! Each rule that safety rests on is there for a reason: with it switched off, a committed scenario turns a monitor red,
-//! and the same run with the rule on is green. The same for what is assumed of disks and clocks. `docs/assumptions.md` is
-//! made from these runs: `UPDATE_GOLDEN=1 cargo test assumptions::` writes it anew.
+//! Every safety rule is necessary: with the rule disabled, a committed scenario violates an invariant, and with it
+//! enabled the same run does not. The same goes for the assumptions about disks and clocks. `docs/assumptions.md` is
+//! generated from these runs; `UPDATE_GOLDEN=1 cargo test assumptions::` regenerates it.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeMap;
@@ -16,16 +16,16 @@ use netsplit::session::{RunReport, run_scenario};
 use netsplit::sim::Command;
 use netsplit::view::settings;
 
-/// What is not as it should be in a scenario.
+/// The rule or assumption that a scenario violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fault {
-    /// A rule of a system is switched off: both by their places in the lists.
+    /// A protocol rule is disabled. The fields index the list of systems and that system's list of rules.
     Rule { system: usize, rule: usize },
-    /// A disk says that a write is durable, and it is not.
+    /// A disk reports a write as durable when it isn't.
     LyingDisk,
-    /// A server loses its disk and returns under its old name.
+    /// A node loses its disk and rejoins under its old id.
     WipedReturn,
-    /// A clock runs further from true time than a lease allows for.
+    /// A clock drifts by more than the lease allows for.
     Drift,
 }
 
@@ -44,7 +44,7 @@ impl Fault {
     /// The rule's name and what it does.
     fn rule(system: usize, rule: usize) -> (String, &'static str) {
         let it = settings::rules(&System::named(System::NAMES[system]).expect("it is listed"))[rule];
-        (it.name(), it.sentence())
+        (it.name(), it.help_text())
     }
 
     fn name(self) -> String {
@@ -71,13 +71,13 @@ impl Fault {
     }
 }
 
-/// One scenario, with what is wrong in it and what came of it.
-struct Shown {
+/// A scenario with its fault and the violations that result.
+struct FaultyRun {
     scenario: Scenario,
     fault: Fault,
     broken: Vec<Invariant>,
     not_linearizable: bool,
-    /// What clients of sets and counters see, of which no order of writes can be asked.
+    /// The anomaly that clients of sets and counters see, where linearizability does not apply.
     also_seen: &'static str,
 }
 
@@ -93,14 +93,14 @@ fn is_beyond(bound_ppm: u32) -> impl Fn(&Command) -> bool {
     move |command| matches!(command, Command::SetDrift { drift, .. } if drift.0.unsigned_abs() > bound_ppm)
 }
 
-/// Whether disks are erased that cannot be missed. A leaderless replica that has lost its own catches up: it takes W of them to lose
-/// anything.
+/// Whether more disks are wiped than the system tolerates. A leaderless replica catches up after a wipe, so it takes W
+/// wipes to lose data.
 fn loses_disks(scenario: &Scenario) -> bool {
     let bearable = if let System::Leaderless(replicas) = &scenario.system { usize::from(replicas.w) - 1 } else { 0 };
     scenario.world.schedule.iter().filter(|(_, command)| is_wipe(command)).count() > bearable
 }
 
-/// What is wrong in a scenario. More than one thing at once would show nothing.
+/// The scenario's fault. There may be at most one, or the run would not show which caused the violation.
 fn fault(scenario: &Scenario) -> Option<Fault> {
     let has = |is: &dyn Fn(&Command) -> bool| scenario.world.schedule.iter().any(|(_, command)| is(command));
     let may_drift = |raft: &RaftConfig| raft.reads != ReadPath::Lease || !has(&is_beyond(raft.drift_bound_ppm));
@@ -117,8 +117,8 @@ fn fault(scenario: &Scenario) -> Option<Fault> {
     found.first().copied()
 }
 
-/// The same scenario with nothing wrong.
-fn mended(scenario: &Scenario, fault: Fault) -> Scenario {
+/// The same scenario without its fault.
+fn without_fault(scenario: &Scenario, fault: Fault) -> Scenario {
     let mut mended = scenario.clone();
     for rule in settings::rules(&scenario.system) {
         rule.set(&mut mended, "off").expect("a rule can be switched on again");
@@ -157,8 +157,8 @@ fn scenarios() -> Vec<Scenario> {
     files.iter().map(read).collect()
 }
 
-/// Every committed scenario in which something is wrong.
-fn shown() -> Vec<Shown> {
+/// Runs every committed scenario that has a fault.
+fn faulty_runs() -> Vec<FaultyRun> {
     let with_fault = scenarios().into_iter().filter_map(|scenario| fault(&scenario).map(|fault| (scenario, fault)));
     with_fault
         .map(|(scenario, fault)| {
@@ -173,17 +173,19 @@ fn shown() -> Vec<Shown> {
             } else {
                 ""
             };
-            Shown { scenario, fault, broken, not_linearizable, also_seen }
+            FaultyRun { scenario, fault, broken, not_linearizable, also_seen }
         })
         .collect()
 }
 
 #[test]
 fn every_rule_and_every_assumption_is_needed() {
-    let shown = shown();
-    // What D1 and D2 promise is about answers only: there, clients see what is wrong, and no monitor of replicas does.
-    let is_seen =
-        |shown: &Shown| !shown.broken.is_empty() || shown.scenario.system.as_raft().is_none() && shown.not_linearizable;
+    let shown = faulty_runs();
+    // That overlapping quorums give a regular register, and an atomic one with write-back, is a guarantee about
+    // responses only. Clients see such a violation, but no replica monitor does.
+    let is_seen = |shown: &FaultyRun| {
+        !shown.broken.is_empty() || shown.scenario.system.as_raft().is_none() && shown.not_linearizable
+    };
     let is_red = |fault: Fault| shown.iter().any(|shown| shown.fault == fault && is_seen(shown));
     for fault in all_rules().chain(Fault::HOSTILE) {
         assert!(is_red(fault), "no scenario shows what {} breaks", fault.name());
@@ -194,15 +196,15 @@ fn every_rule_and_every_assumption_is_needed() {
 }
 
 #[test]
-fn with_everything_as_it_should_be_the_same_runs_are_green() {
-    for Shown { scenario, fault, .. } in shown() {
-        let report = run(&mended(&scenario, fault));
+fn without_the_fault_the_same_runs_violate_nothing() {
+    for FaultyRun { scenario, fault, .. } in faulty_runs() {
+        let report = run(&without_fault(&scenario, fault));
         assert!(report.broken.is_empty(), "{} without {}: {:?}", scenario.id, fault.name(), report.broken);
         assert_eq!(report.halted, None, "{}", scenario.id);
         let sees_all = report.cluster.verdict(Consistency::Linearizable);
-        // Without a session, a client that asks again may be served twice, whatever the servers do.
+        // Without a session, a retried request may be applied twice, whatever the nodes do.
         let may_repeat = scenario.world.clients.iter().any(|client| client.retry.after_unknown && !client.session);
-        // Leaderless replicas promise one copy of the data only with strict quorums that overlap, and no siblings.
+        // Leaderless replicas can act like a single copy only with strict, overlapping quorums and no siblings.
         let promises_less = match &scenario.system {
             System::Leaderless(it) => !it.quorums_overlap() || it.conflicts != leaderless::Conflicts::LastWriterWins,
             other => other.as_raft().is_none(),
@@ -228,7 +230,7 @@ fn link(scenario: &Scenario) -> String {
     format!("[{0}](../assets/scenarios/{0}.toml)", scenario.id)
 }
 
-fn invariants_table(shown: &[Shown]) -> String {
+fn invariants_table(shown: &[FaultyRun]) -> String {
     let mut text = "| | says | assumes | broken by, in scenario |\n|---|---|---|---|\n".to_owned();
     for invariant in Invariant::ALL {
         let breaks = shown.iter().filter(|shown| shown.broken.contains(&invariant));
@@ -240,8 +242,8 @@ fn invariants_table(shown: &[Shown]) -> String {
     text
 }
 
-fn faults_table(shown: &[Shown]) -> String {
-    let mut by_fault: BTreeMap<Fault, Vec<&Shown>> = BTreeMap::new();
+fn faults_table(shown: &[FaultyRun]) -> String {
+    let mut by_fault: BTreeMap<Fault, Vec<&FaultyRun>> = BTreeMap::new();
     for it in shown {
         by_fault.entry(it.fault).or_default().push(it);
     }
@@ -259,12 +261,12 @@ fn faults_table(shown: &[Shown]) -> String {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn the_document_says_what_the_runs_show() {
+fn the_assumptions_document_is_current() {
     const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test assumptions:: -->\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/assumptions.md");
     let text = fs::read_to_string(&path).expect("the document can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the document has its generated part");
-    let shown = shown();
+    let shown = faulty_runs();
     let expected = format!(
         "{by_hand}{BEGIN}\n## Invariants\n\n{}\n## What breaks them\n\n{}",
         invariants_table(&shown),

@@ -1,4 +1,4 @@
-//! The command line as a person or a script meets it: the built program, its exit codes and what it prints.
+//! End-to-end tests of the command line: the built program, its exit codes and its output.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 mod authors;
@@ -40,7 +40,7 @@ fn json(arguments: &[&str]) -> Value {
     serde_json::from_slice(&run(arguments).stdout).expect("the output is one JSON object")
 }
 
-/// A folder of its own for each test, empty.
+/// Creates an empty folder for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cli").join(name);
     drop(fs::remove_dir_all(&folder));
@@ -48,7 +48,7 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-/// A small scenario with one claim.
+/// Writes a small scenario with one claim and returns its path.
 fn write(folder: &Path, id: &str, claim: &str) -> String {
     let source = format!(
         "id = \"{id}\"\ntitle = \"A title\"\nsummary = \"A summary.\"\nuntil = \"1s\"\n[cluster]\nnodes = 3\n\
@@ -60,7 +60,7 @@ fn write(folder: &Path, id: &str, claim: &str) -> String {
 }
 
 #[test]
-fn a_good_run_says_what_it_came_to() {
+fn a_good_run_prints_its_summary() {
     let output = run(&["run", "minority-cut"]);
     assert_eq!(output.status.code(), Some(0), "{}", err(&output));
     assert_eq!(err(&output), "");
@@ -98,7 +98,7 @@ fn below_a_hundred_operations_there_is_no_p99() {
 }
 
 #[test]
-fn requests_have_their_costs_by_kind_and_by_person() {
+fn request_costs_are_reported_by_kind_and_by_client() {
     let summary = json(&["run", "like-cassandra", "--until", "30s", "--json"]);
     let costs = summary["costs"].as_array().expect("there is a list");
     let whose: Vec<Option<&str>> = costs.iter().map(|cost| cost["whose"].as_str()).collect();
@@ -141,7 +141,7 @@ fn a_run_that_reaches_a_limit_is_exit_code_1() {
     assert!(out(&output).contains("too many events"), "{}", out(&output));
 }
 
-/// A scenario in which asking for pre-votes raises terms, and a claim about it.
+/// Writes a scenario with a claim and two disabled rules, one of which makes pre-votes raise the term.
 fn write_without_a_rule(folder: &Path, id: &str, claim: &str) -> String {
     let path = write(folder, id, claim);
     let source = fs::read_to_string(&path).expect("it was just written");
@@ -151,7 +151,7 @@ fn write_without_a_rule(folder: &Path, id: &str, claim: &str) -> String {
 }
 
 #[test]
-fn a_run_without_some_rules_says_so_first_and_may_break_what_it_claims_to() {
+fn disabled_rules_are_reported_first_and_claimed_violations_are_allowed() {
     let folder = folder("rules");
     let path = write_without_a_rule(&folder, "claimed", "eventually = { broken = \"R10\" }");
     let output = run(&["run", &path]);
@@ -260,7 +260,7 @@ fn build_writes_what_changed_and_nothing_when_anything_is_wrong() {
 }
 
 #[test]
-fn a_gallery_names_scenarios_and_moments_that_there_are() {
+fn a_gallery_must_name_existing_scenarios_and_times() {
     let folder = folder("gallery");
     let one = write(&folder, "one", "always = { leaders = 0 }");
     let (gallery, to) = (folder.join("gallery.toml"), folder.join("out"));
@@ -284,7 +284,7 @@ fn a_gallery_names_scenarios_and_moments_that_there_are() {
 }
 
 #[test]
-fn a_damaged_compiled_scenario_is_refused() {
+fn a_damaged_compiled_scenario_is_rejected() {
     let folder = folder("damaged");
     let good = write(&folder, "good", "always = { leaders = { at_most = 1 } }");
     run(&["scenario", "build", &good, "--out", folder.to_str().expect("the path is text")]);
@@ -332,7 +332,7 @@ fn the_schema_is_the_committed_one() {
 }
 
 #[test]
-fn of_several_stores_each_is_told_and_one_can_be_chosen() {
+fn each_store_is_reported_and_one_can_be_selected() {
     let both = run(&["run", "cart-and-ledger"]);
     assert_eq!(both.status.code(), Some(0), "{}", err(&both));
     assert_eq!(out(&both).matches("trace_hash  ").count(), 2);

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use netsplit::interview::{Interviews, file};
-use netsplit::lesson::{Index, Scenario, packed};
+use netsplit::lesson::{Scenario, ScenarioIndex, packed};
 use netsplit_test_assets::{id_of, index, scenarios};
 use netsplit_test_support::{files_in, root};
 
@@ -44,7 +44,7 @@ fn compiled_scenarios_equal_their_sources_in_both_forms() {
         let binary: Scenario = packed::unpack(&read("scenarios", &format!("{id}.bin"))).expect("it unpacks");
         assert!(json == scenario && binary == scenario, "{id}");
     }
-    let compiled: Index = packed::unpack(&read("scenarios", "index.bin")).expect("it unpacks");
+    let compiled: ScenarioIndex = packed::unpack(&read("scenarios", "index.bin")).expect("it unpacks");
     let mut expected = index();
     expected.scenarios.sort_by(|one, other| one.id.cmp(&other.id));
     assert_eq!(compiled, expected);

@@ -1,5 +1,5 @@
-//! Locks from end to end: what holders believe, what the storage takes, what the stage says of it, and that random runs find each rule
-//! that is switched off.
+//! Distributed locks end to end: what holders believe, what the storage accepts, what the stage shows, and that random
+//! runs detect each disabled rule.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::path::Path;
@@ -9,11 +9,11 @@ use netsplit::base::{ClientId, NodeId, SimDuration, SimTime};
 use netsplit::check::{Consistency, Facts};
 use netsplit::lesson::{Scenario, System, format};
 use netsplit::protocol::raft::{LockService, RaftConfig};
-use netsplit::protocol::{LockAct, Operation, Refusal, Update, Value};
+use netsplit::protocol::{LockOp, Operation, Refusal, Update, Value};
 use netsplit::session::Session;
 use netsplit::sim::{Command, Outcome};
-use netsplit::swarm::{Class, FailureKind, draw_for, try_scenario};
-use netsplit::view::locks::{LastSave, LockFrame, Service};
+use netsplit::swarm::{FailureKind, FaultClass, draw_for, try_scenario};
+use netsplit::view::locks::{LockFrame, LockServiceState, StaleSave};
 use netsplit::view::pace::Speed;
 use netsplit::view::playback::Playback;
 use netsplit::view::stage::SeenBy;
@@ -34,7 +34,7 @@ fn at(scenario: &Scenario, ms: u64) -> Session {
 
 fn board(id: &str, ms: u64, seen_by: SeenBy) -> LockFrame {
     let playback = Playback::new(at(&scenario(id), ms), Speed::Story { skip_quiet: true });
-    LockFrame::of(&playback, seen_by).expect("it has a lock")
+    LockFrame::at_cursor(&playback, seen_by).expect("it has a lock")
 }
 
 fn apply(session: &mut Session, command: &Command) {
@@ -42,7 +42,7 @@ fn apply(session: &mut Session, command: &Command) {
 }
 
 #[test]
-fn a_new_leader_counts_a_lease_from_the_beginning() {
+fn a_new_leader_restarts_the_lease_countdown() {
     let mut session = at(&scenario("lock-sleeper"), 12_000);
     let leads = |node: &NodeId| session.cluster().observation(*node).is_some_and(|it| it.leader == Some(*node));
     let node = session.cluster().nodes().into_iter().find(leads).expect("somebody leads");
@@ -52,7 +52,7 @@ fn a_new_leader_counts_a_lease_from_the_beginning() {
 }
 
 #[test]
-fn a_look_at_a_clock_that_has_run_stops_a_sleeper() {
+fn checking_a_running_clock_stops_a_holder_that_slept_past_its_lease() {
     let mut looks = scenario("lock-sleeper");
     looks.world.clients[0].holder.as_mut().expect("Alice is a holder").looks_first = true;
     let session = at(&looks, 18_300);
@@ -61,7 +61,7 @@ fn a_look_at_a_clock_that_has_run_stops_a_sleeper() {
 }
 
 #[test]
-fn the_storage_takes_an_old_token_until_it_has_seen_the_new_one() {
+fn the_storage_accepts_a_stale_token_until_it_has_seen_the_new_one() {
     let mut session = at(&scenario("lock-fenced"), 15_000);
     assert_eq!(session.cluster().believers(), [ALICE, BOB]);
     apply(&mut session, &Command::Wake(ALICE));
@@ -71,7 +71,7 @@ fn the_storage_takes_an_old_token_until_it_has_seen_the_new_one() {
 }
 
 #[test]
-fn what_a_sleeper_is_asked_to_do_waits_until_it_wakes() {
+fn a_sleeping_clients_operations_wait_until_it_wakes() {
     let mut session = at(&scenario("three-nodes-quiet"), 2_500);
     let before = session.cluster().tally(Some(ALICE));
     let operation = Operation { key: "x".into(), update: Update::Read };
@@ -88,7 +88,7 @@ fn what_a_sleeper_is_asked_to_do_waits_until_it_wakes() {
 fn a_system_without_locks_says_so() {
     for id in ["three-nodes-quiet", "lww-concurrent", "backups-behind"] {
         let mut session = at(&scenario(id), 400);
-        let operation = Operation { key: "lock".into(), update: Update::Lock(LockAct::Acquire) };
+        let operation = Operation { key: "lock".into(), update: Update::Lock(LockOp::Acquire) };
         apply(&mut session, &Command::Invoke { client: ALICE, operation, contact: Some(NodeId(1)) });
         session.advance(SimTime::from_millis(900));
         let history = session.cluster().history();
@@ -104,21 +104,24 @@ fn a_system_without_locks_says_so() {
 }
 
 #[test]
-fn the_board_shows_two_who_believe_and_whom_the_service_means() {
+fn the_board_shows_both_believed_holders_and_the_actual_one() {
     let both = board("lock-sleeper", 17_000, SeenBy::Observer);
-    assert_eq!(both.rivalry().as_deref(), Some("Alice and Bob both believe that they hold the lock."));
-    assert!(matches!(both.service, Some(Service::Held { holder: BOB, token: 34, .. })));
-    assert_eq!(both.holders.iter().map(|it| it.is_mistaken).collect::<Vec<_>>(), [true, false]);
+    assert_eq!(both.double_holder_warning().as_deref(), Some("Alice and Bob both believe that they hold the lock."));
+    assert!(matches!(both.service, Some(LockServiceState::Held { holder: BOB, token: 34, .. })));
+    assert_eq!(both.contenders.iter().map(|it| it.is_mistaken).collect::<Vec<_>>(), [true, false]);
     let hers = board("lock-sleeper", 17_000, SeenBy::Client(ALICE));
-    assert_eq!((hers.holders.len(), hers.holders[0].is_mistaken, hers.service, hers.storage), (1, false, None, None));
+    assert_eq!(
+        (hers.contenders.len(), hers.contenders[0].is_mistaken, hers.service, hers.storage),
+        (1, false, None, None)
+    );
 }
 
 #[test]
-fn a_holder_s_lease_ends_before_the_service_s_unless_its_clock_stands() {
+fn a_holders_lease_ends_before_the_services_unless_its_clock_stops() {
     let left = |id, ms| {
         let (it, now) = (board(id, ms, SeenBy::Observer), SimTime::from_millis(ms));
-        let Some(Service::Held { lease: Some(lease), .. }) = it.service else { panic!("{id}: it is held") };
-        (it.holders[0].believes.expect("Alice believes").1.left(now), lease.left(now))
+        let Some(LockServiceState::Held { lease: Some(lease), .. }) = it.service else { panic!("{id}: it is held") };
+        (it.contenders[0].believed_lease.expect("Alice believes").1.remaining(now), lease.remaining(now))
     };
     let (own, service) = left("lock-sleeper", 10_000);
     assert!(own < service && service < own + SimDuration::from_millis(250), "{own}, {service}");
@@ -128,11 +131,11 @@ fn a_holder_s_lease_ends_before_the_service_s_unless_its_clock_stands() {
 
 #[test]
 fn the_board_says_what_became_of_a_late_save() {
-    let last = |id, ms| board(id, ms, SeenBy::Observer).storage.and_then(|it| it.last);
+    let last = |id, ms| board(id, ms, SeenBy::Observer).storage.and_then(|it| it.stale_save);
     assert_eq!(last("lock-sleeper", 17_000), None);
-    assert!(matches!(last("lock-fenced", 18_000), Some(LastSave::Refused(save)) if save.by.client == ALICE));
+    assert!(matches!(last("lock-fenced", 18_000), Some(StaleSave::Rejected(save)) if save.by.client == ALICE));
     for id in ["lock-sleeper", "redlock-sleeper"] {
-        assert!(matches!(last(id, 18_000), Some(LastSave::Overwrote(lost)) if lost.by.client == BOB), "{id}");
+        assert!(matches!(last(id, 18_000), Some(StaleSave::Overwrote(lost)) if lost.by.client == BOB), "{id}");
     }
 }
 
@@ -159,7 +162,7 @@ fn redlock() -> System {
 #[test]
 fn random_runs_keep_every_promise() {
     for system in [on_raft(), redlock()] {
-        for (class, seed) in Class::ALL.into_iter().flat_map(|class| (1..=30).map(move |seed| (class, seed))) {
+        for (class, seed) in FaultClass::ALL.into_iter().flat_map(|class| (1..=30).map(move |seed| (class, seed))) {
             let scenario = draw_for(&system, class, seed);
             assert_eq!(scenario.problems(), [], "{} {class} {seed}", system.name());
             assert_eq!(try_scenario(&scenario).failures, [], "{} {class} {seed}", system.name());
@@ -171,7 +174,7 @@ fn random_runs_keep_every_promise() {
 #[test]
 fn a_pre_vote_does_not_put_the_end_of_a_lease_into_the_log() {
     for seed in [34_022_036, 34_056_681] {
-        assert_eq!(try_scenario(&draw_for(&on_raft(), Class::Safe, seed)).failures, [], "{seed}");
+        assert_eq!(try_scenario(&draw_for(&on_raft(), FaultClass::Safe, seed)).failures, [], "{seed}");
     }
 }
 
@@ -186,7 +189,8 @@ fn random_runs_find_each_rule_that_is_switched_off() {
     ];
     for (mut system, rule, id) in rules {
         assert!(system.switch_off(rule));
-        let mut failures = (1..=2_000).flat_map(|seed| try_scenario(&draw_for(&system, Class::Safe, seed)).failures);
+        let mut failures =
+            (1..=2_000).flat_map(|seed| try_scenario(&draw_for(&system, FaultClass::Safe, seed)).failures);
         assert!(failures.any(|it| it.kind == FailureKind::Invariant(id.to_owned())), "{rule}");
     }
 }

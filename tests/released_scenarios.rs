@@ -11,7 +11,7 @@ use netsplit::session::Cluster;
 fn hashes() -> BTreeMap<String, String> {
     let mut hashes = BTreeMap::new();
     for scenario in netsplit_test_assets::scenarios() {
-        for (number, store) in scenario.of_each_store().iter().enumerate() {
+        for (number, store) in scenario.per_store().iter().enumerate() {
             let mut cluster = Cluster::new(store, store.seed);
             cluster.advance(store.until);
             hashes.insert(format!("{}\t{number}", scenario.id), format!("{:016x}", cluster.trace_hash()));

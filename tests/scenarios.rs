@@ -1,6 +1,5 @@
-//! The scenarios that come with the program: each reads, each claim of each holds with its own seed, and what is
-//! generated from the format is what is committed. `UPDATE_GOLDEN=1 cargo test scenarios::` writes
-//! the generated files anew.
+//! The built-in scenarios: each one parses, its claims hold with its own seed, and the generated files are current.
+//! `UPDATE_GOLDEN=1 cargo test scenarios::` regenerates those files.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeSet;
@@ -15,7 +14,7 @@ use netsplit_test_support::{assert_golden, root};
 
 /// The same, with a scenario for each store where there are several.
 fn stores() -> Vec<Scenario> {
-    scenarios().iter().flat_map(Scenario::of_each_store).collect()
+    scenarios().iter().flat_map(Scenario::per_store).collect()
 }
 
 #[test]
@@ -33,7 +32,7 @@ fn every_claim_holds() {
 }
 
 #[test]
-fn the_page_is_measured_with_as_many_messages_as_is_said() {
+fn page_benchmarks_have_the_advertised_number_of_messages_in_flight() {
     for count in [300, 3000] {
         let id = format!("bench-flights-{count}");
         let source = fs::read(root().join(format!("benches/page/{id}.toml"))).expect("the page's bench has it");
@@ -47,7 +46,7 @@ fn the_page_is_measured_with_as_many_messages_as_is_said() {
 }
 
 #[test]
-fn no_scenario_is_without_claims_and_no_claim_is_idle() {
+fn every_scenario_claims_that_something_happens() {
     let all = stores();
     assert!(all.len() >= 8, "only {} scenarios", all.len());
     let mut used = Vec::new();
@@ -63,7 +62,7 @@ fn no_scenario_is_without_claims_and_no_claim_is_idle() {
 }
 
 #[test]
-fn a_claim_that_is_turned_round_fails() {
+fn every_negated_claim_fails() {
     for mut scenario in stores() {
         for claim in &mut scenario.claims {
             claim.quantifier = match claim.quantifier {
@@ -92,7 +91,7 @@ fn opposite(predicate: &Predicate) -> Predicate {
 }
 
 #[test]
-fn titles_and_ids_are_unlike_each_other() {
+fn titles_are_unique_and_summaries_are_sentences() {
     let all = scenarios();
     let titles: BTreeSet<&str> = all.iter().map(|scenario| scenario.title.as_str()).collect();
     assert_eq!(titles.len(), all.len());
@@ -101,9 +100,10 @@ fn titles_and_ids_are_unlike_each_other() {
     }
 }
 
-/// Whoever is refused knows that nothing was done; whoever gets no answer knows nothing. A summary says which of them it was.
+/// A rejected request had no effect, while one that timed out has an unknown outcome. A summary must name the right
+/// one.
 #[test]
-fn a_summary_says_what_people_were_told() {
+fn summaries_match_the_outcomes_that_clients_get() {
     let mut looked_at = 0;
     for scenario in scenarios() {
         let names =

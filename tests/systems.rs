@@ -1,21 +1,21 @@
-//! The databases that people know: what their files say, and what they do when they run.
+//! The presets for real-world databases: their files must match how they behave when run.
 
 use std::fs;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
 use netsplit::lesson::format::known::tables;
-use netsplit::lesson::{Asked, KnownSystem, Opens, Placed};
-use netsplit::protocol::{Class, Otherwise, WhenCut};
-use netsplit::session::pacelc::place;
-use netsplit::session::under_cut::under_cut;
-use netsplit::view::databases::{as_in, named, remedy};
-use netsplit::view::settings::like;
+use netsplit::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
+use netsplit::protocol::{Class, OnPartition, Otherwise};
+use netsplit::session::pacelc::measure_pacelc;
+use netsplit::session::under_cut::measure_partition;
+use netsplit::view::databases::{examples_of_class, find_by_name, remedy};
+use netsplit::view::settings::with_system;
 use netsplit_test_assets::{known_systems as systems, scenario};
 use netsplit_test_support::root;
 
 #[test]
-fn each_is_found_by_what_people_call_it() {
+fn each_system_is_found_by_its_aliases() {
     let all = systems();
     for (word, id) in [
         ("postgres", "postgresql"),
@@ -36,11 +36,11 @@ fn each_is_found_by_what_people_call_it() {
 }
 
 #[test]
-fn each_is_where_it_is_published() {
+fn each_system_measures_as_its_published_pacelc_class() {
     for it in systems() {
         let Some(class) = it.published.class else { continue };
         let scenario = it.scenario();
-        let found = match pin!(place(&scenario, async || true)).poll(&mut Context::from_waker(Waker::noop())) {
+        let found = match pin!(measure_pacelc(&scenario, async || true)).poll(&mut Context::from_waker(Waker::noop())) {
             Poll::Ready(found) => found.expect("it has a class"),
             Poll::Pending => unreachable!("nothing waits"),
         };
@@ -55,22 +55,22 @@ fn each_is_where_it_is_published() {
 fn the_page_has_what_the_files_say() {
     let file = crate::compiled::folder("systems").join("systems.json");
     let compiled = fs::read(file).expect("the file is there");
-    let compiled: Vec<Placed> = serde_json::from_slice(&compiled).expect("it holds systems");
+    let compiled: Vec<MeasuredSystem> = serde_json::from_slice(&compiled).expect("it holds systems");
     let files = systems();
     assert_eq!(compiled.len(), files.len(), "one entry for each file");
     for it in &files {
         assert!(compiled.iter().any(|other| other.system == *it), "{}", it.id);
     }
-    for Placed { system, class, .. } in &compiled {
+    for MeasuredSystem { system, class, .. } in &compiled {
         let measured = system.published.measured.as_ref().map(|(class, _)| *class);
         assert_eq!(*class, measured.or(system.published.class), "{}", system.id);
     }
-    let alike = |when_cut, otherwise| as_in(&compiled, Class::new(when_cut, otherwise), None);
-    let own = as_in(&compiled, Class::new(WhenCut::Refuse, Otherwise::Wait), Some("pg"));
+    let alike = |when_cut, otherwise| examples_of_class(&compiled, Class::new(when_cut, otherwise), None);
+    let own = examples_of_class(&compiled, Class::new(OnPartition::Refuse, Otherwise::Wait), Some("pg"));
     assert_eq!(own.as_deref(), Some("As in PostgreSQL with one synchronous standby, MongoDB or Kafka"));
-    assert_eq!(alike(WhenCut::Refuse, Otherwise::Wait).as_deref(), Some("As in MongoDB, Kafka or etcd"));
+    assert_eq!(alike(OnPartition::Refuse, Otherwise::Wait).as_deref(), Some("As in MongoDB, Kafka or etcd"));
     assert_eq!(
-        alike(WhenCut::Answer, Otherwise::BeFast).as_deref(),
+        alike(OnPartition::Answer, Otherwise::BeFast).as_deref(),
         Some("As in PostgreSQL with Patroni, Redis or Cassandra at ONE")
     );
 }
@@ -80,29 +80,29 @@ fn each_question_is_found_and_leads_somewhere() {
     let index = netsplit_test_assets::index();
     let all = systems();
     let is_there = |file: String| root().join("assets").join(file).is_file();
-    for Asked { ask, open } in &index.questions {
+    for CommonQuestion { ask, open } in &index.questions {
         let leads = match open {
-            Opens::Scenario(id) => is_there(format!("scenarios/{id}.toml")),
-            Opens::Lesson(id) => is_there(format!("lessons/{id}.md")),
-            Opens::System(id) => all.iter().any(|it| it.id == *id),
-            Opens::Systems(_) | Opens::Databases => true,
+            LinkTarget::Scenario(id) => is_there(format!("scenarios/{id}.toml")),
+            LinkTarget::Lesson(id) => is_there(format!("lessons/{id}.md")),
+            LinkTarget::System(id) => all.iter().any(|it| it.id == *id),
+            LinkTarget::Systems(_) | LinkTarget::Databases => true,
         };
         assert!(leads, "{ask} leads to {open:?}");
-        let own = index.questions.iter().max_by_key(|it| it.likeness(ask)).map(|it| it.likeness(ask));
-        let found = index.questions.iter().find(|it| it.ask == *ask).map(|it| it.likeness(ask));
+        let own = index.questions.iter().max_by_key(|it| it.match_score(ask)).map(|it| it.match_score(ask));
+        let found = index.questions.iter().find(|it| it.ask == *ask).map(|it| it.match_score(ask));
         assert!(own > Some(0) && found == own, "{ask}");
     }
 }
 
 #[test]
-fn each_does_to_people_what_its_file_says() {
+fn each_system_behaves_in_a_partition_as_its_file_says() {
     let all = systems();
     for it in &all {
-        let met = under_cut(it);
+        let met = measure_partition(it);
         assert_eq!((met.write, met.read), (it.cut.write, it.cut.read), "{}: {met:?}", it.id);
         assert_eq!(met.refuses_later, it.cut.refuses_after.is_some(), "{}: {met:?}", it.id);
         assert!(met.others.is_some(), "{}: Bob is answered while the cable is cut", it.id);
-        let scenario = it.cut_in_two();
+        let scenario = it.partition_scenario();
         assert_eq!(scenario.problems(), [], "{}", it.id);
         if let Some(remedy) = &it.remedy {
             let other = all.iter().find(|other| other.id == remedy.system);
@@ -112,12 +112,12 @@ fn each_does_to_people_what_its_file_says() {
 }
 
 #[test]
-fn each_setting_changes_what_people_meet_and_has_its_measured_price() {
+fn each_key_setting_changes_the_outcome_and_has_a_measured_cost() {
     let compiled = fs::read(crate::compiled::folder("systems").join("systems.json")).expect("the file is there");
-    let all: Vec<Placed> = serde_json::from_slice(&compiled).expect("it holds systems");
-    let of = |word: &str| named(&all, word).expect("it is known");
+    let all: Vec<MeasuredSystem> = serde_json::from_slice(&compiled).expect("it holds systems");
+    let of = |word: &str| find_by_name(&all, word).expect("it is known");
     let met = |it: &KnownSystem| (it.cut.write, it.cut.read, it.cut.refuses_after.is_some());
-    for Placed { system: it, .. } in &all {
+    for MeasuredSystem { system: it, .. } in &all {
         assert!(it.button.is_none() || it.remedy.is_some(), "{} has a button, and no setting that matters", it.id);
         let Some(there) = &it.remedy else { continue };
         let other = &of(&there.system).system;
@@ -132,19 +132,19 @@ fn each_setting_changes_what_people_meet_and_has_its_measured_price() {
 }
 
 #[test]
-fn two_side_by_side_get_the_cut_of_the_slower_one() {
+fn two_systems_side_by_side_share_the_slower_ones_partition() {
     let all = systems();
     let [redis, zookeeper] = ["redis", "zk"].map(|word| all.iter().find(|it| it.is_called(word)).expect("it is known"));
-    for it in [redis.cut_beside(zookeeper), zookeeper.cut_beside(redis)] {
-        assert_eq!((it.story.event, it.until), (Some(zookeeper.cut.at), zookeeper.cut_in_two().until));
+    for it in [redis.partition_scenario_beside(zookeeper), zookeeper.partition_scenario_beside(redis)] {
+        assert_eq!((it.story.event, it.until), (Some(zookeeper.cut.at), zookeeper.partition_scenario().until));
     }
 }
 
 #[test]
-fn each_takes_the_place_of_any_other() {
+fn each_system_can_replace_any_other_in_a_scenario() {
     for id in ["minority-cut", "cart-set", "backups-behind", "text-two-boxes"] {
         for it in systems() {
-            assert_eq!(like(&scenario(id), &it.system).problems(), [], "{id} on {}", it.id);
+            assert_eq!(with_system(&scenario(id), &it.system).problems(), [], "{id} on {}", it.id);
         }
     }
 }
@@ -164,7 +164,7 @@ fn the_documentation_is_current() {
 }
 
 #[test]
-fn files_take_the_settings_of_one_by_any_of_its_names() {
+fn a_scenario_file_can_select_a_system_by_any_alias() {
     let parsed = |word: &str| {
         let source = format!(
             "id = \"own\"\ntitle = \"Own\"\nsummary = \"One of my own.\"\nuntil = \"1s\"\ncluster.nodes = 3\nsystem.known = \"{word}\"\n"
@@ -177,15 +177,16 @@ fn files_take_the_settings_of_one_by_any_of_its_names() {
     assert!(problems.contains("there is no database `reddis`") && problems.contains("redis"), "{problems}");
 }
 
-/// Backups whose answers took nearly as long as they may be silent were never in touch; and a failover at the very end had no time.
+/// Edge cases that these seeds reach: backups whose replies take almost as long as the silence limit must still count
+/// as in contact, and a failover at the very end of a run needs time to finish.
 #[test]
-fn seeds_that_once_failed_hold() {
-    use netsplit::swarm::{Class, draw_like, try_scenario};
+fn regression_seeds_pass() {
+    use netsplit::swarm::{FaultClass, draw_like, try_scenario};
     let all = systems();
     for (id, seed) in [("redis-min-replicas", 52_537_183), ("redis-min-replicas", 52_591_725), ("mongodb", 52_605_385)]
     {
         let known = all.iter().find(|it| it.id == id).expect("it is known");
-        let failures = try_scenario(&draw_like(&known.system, Class::Safe, seed)).failures;
+        let failures = try_scenario(&draw_like(&known.system, FaultClass::Safe, seed)).failures;
         assert!(failures.is_empty(), "{id} {seed}: {failures:?}");
     }
 }

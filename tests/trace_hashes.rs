@@ -1,6 +1,6 @@
-//! Same seed, same trace, everywhere: these runs have the hashes that are committed, and `tests/web.rs` asks the same of
-//! a browser. `UPDATE_GOLDEN=1 cargo test trace_hashes::` writes the hashes anew, which is right only when what a
-//! run means was changed on purpose.
+//! The same seed gives the same trace on every platform: these runs must have the committed hashes, and `tests/gap_filler_path.rs`
+//! checks the same in a browser. `UPDATE_GOLDEN=1 cargo test trace_hashes::` regenerates the hashes, which is right
+//! only after a deliberate change to the simulation's behaviour.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "support/trace_hashes.rs"]

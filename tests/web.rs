@@ -1,5 +1,5 @@
-//! The core as WebAssembly, in a browser: it must do there what it does natively. `tests/trace_hashes.rs` is the native
-//! twin and says where the expected hashes come from.
+//! The core compiled to WebAssembly must behave in a browser exactly as it does natively. `tests/trace_hashes.rs` is
+//! the native counterpart and explains where the expected hashes come from.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "support/trace_hashes.rs"]

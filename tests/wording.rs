@@ -1,12 +1,12 @@
-//! The texts that people read are plain English. Each rule finds one turn of phrase that gives a translated sentence away, and is itself
-//! tested with sentences that break it.
+//! User-facing texts must be plain English. Each rule detects one phrase that is typical of translated text, and is
+//! itself tested on sentences that violate it.
 #![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 struct Rule {
-    /// What to write in place of it.
+    /// An example of what to write instead.
     plainly: &'static str,
     finds: fn(&[&str]) -> bool,
     /// Sentences that it finds.
@@ -101,7 +101,7 @@ fn rust(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// The texts between quotes in a source file, its comments left out.
+/// The string literals in a source file, ignoring comments.
 fn quoted(source: &str) -> Vec<String> {
     let code = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
     let code = code.replace("'\"'", "").replace("\\\"", "'").replace("\\\n", " ");
@@ -119,7 +119,7 @@ fn sentences(text: &str) -> Vec<String> {
     all
 }
 
-fn broken(sentence: &str) -> Option<&'static str> {
+fn suggested_rewording(sentence: &str) -> Option<&'static str> {
     let words: Vec<&str> = sentence.split_whitespace().collect();
     RULES.iter().find(|rule| (rule.finds)(&words)).map(|rule| rule.plainly)
 }
@@ -144,7 +144,7 @@ fn texts_are_plain_english() {
     }
     assert!(texts.len() > 10_000, "only {} texts were found", texts.len());
     let found = texts.iter().flat_map(|(path, text)| {
-        let bad = sentences(text).into_iter().filter_map(|sentence| Some((broken(&sentence)?, sentence)));
+        let bad = sentences(text).into_iter().filter_map(|sentence| Some((suggested_rewording(&sentence)?, sentence)));
         bad.map(|(plainly, sentence)| format!("{}: {sentence}\n    rather: {plainly}", path.display()))
             .collect::<Vec<_>>()
     });

@@ -1,7 +1,7 @@
-//! What is measured, natively and in a browser: the same clusters, the same loads, the same seeks. Owns no clock: each
-//! side brings its own.
+//! The clusters, loads and seeks that are benchmarked both natively and in a browser. Each platform supplies its own
+//! clock.
 
-use netsplit::base::{Distribution, Place, Purpose, SimDuration, SimTime, Stream, range};
+use netsplit::base::{Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
 use netsplit::lesson::{SCENARIO_FORMAT, Scenario, System};
 use netsplit::protocol::Value;
 use netsplit::protocol::leaderless::LeaderlessConfig;
@@ -9,15 +9,15 @@ use netsplit::protocol::raft::RaftConfig;
 use netsplit::session::{Cluster, Session};
 use netsplit::sim::{ClientConfig, Mix, Pace, ValueKind, Workload, WorldConfig};
 
-/// The sizes of cluster that are measured.
+/// The cluster sizes that are measured.
 pub(crate) const NODES: [u8; 3] = [3, 5, 9];
 
-/// What the cluster has to do.
+/// The load on the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Load {
     /// Heartbeats every 50 ms, and nothing else.
     Idle,
-    /// 100 writes a second of 64 bytes over 100 keys, on top.
+    /// Heartbeats plus 100 writes a second of 64 bytes over 100 keys.
     Writes,
     /// Leaderless replicas, N=3, R=W=2: 1,000 operations a second, half of them reads, of 64 bytes over 100 keys.
     Leaderless,
@@ -36,7 +36,7 @@ impl Load {
         }
     }
 
-    /// How much model time is run to measure the rate: about as much work for each.
+    /// The simulated time over which throughput is measured, chosen so that each load does about the same work.
     pub(crate) const fn rate_span(self) -> SimTime {
         match self {
             Self::Idle => SimTime::from_secs(1_200),
@@ -49,7 +49,7 @@ impl Load {
 /// The length of the run in which seeks are measured.
 pub(crate) const SEEK_SPAN: SimTime = SimTime::from_secs(600);
 
-/// A cluster of so many nodes under a load.
+/// A cluster of `nodes` nodes under a load.
 pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
     let is_leaderless = load == Load::Leaderless;
     let interval = SimDuration::from_millis(if is_leaderless { 1 } else { 10 });
@@ -86,14 +86,14 @@ pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
     }
 }
 
-/// Five idle nodes whose disks hold so many keys.
+/// Five idle nodes preloaded with `keys` keys.
 pub(crate) fn stocked(keys: u32) -> Scenario {
     let mut scenario = scenario(5, Load::Idle);
     scenario.world.data = (0..keys).map(|n| (format!("k{n}").as_str().into(), Value::Int(i64::from(n)))).collect();
     scenario
 }
 
-/// Runs a cluster, with its trace and hash, to a time.
+/// Runs a cluster up to `until`, recording its trace and hash.
 pub(crate) fn run(scenario: &Scenario, until: SimTime) -> Cluster {
     let mut cluster = Cluster::new(scenario, 1);
     cluster.advance(until);
@@ -109,6 +109,6 @@ pub(crate) fn long_session(scenario: &Scenario) -> Session {
 
 /// The n-th random point of the long run.
 pub(crate) fn random_point(n: u64) -> SimTime {
-    let mut points = Stream::new(99, Purpose::FaultTime, Place(0, 0));
+    let mut points = Stream::new(99, Purpose::FaultTime, StreamId(0, 0));
     SimTime(range(points.at(n), 0, SEEK_SPAN.0))
 }

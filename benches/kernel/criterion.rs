@@ -1,4 +1,5 @@
-//! The kernel's speed, natively: events a second by size of cluster and load, and seeks in a run of ten minutes.
+//! Native benchmarks of the simulation kernel: events a second by cluster size and load, checkpoints, and seeks in a
+//! ten-minute run.
 
 mod cases;
 

@@ -1,5 +1,5 @@
-//! The figures of one machine as JSON lines, for the table that sets native and browser side by side. Times are plain
-//! wall times of one thread; `criterion.rs` has the careful native ones.
+//! Prints native measurements as JSON lines, for the table that compares native and browser performance. These are
+//! simple single-threaded wall times; `criterion.rs` has the statistically careful ones.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark stands outside of every run and takes real time")]
 

@@ -1,4 +1,4 @@
-//! The same figures in a browser: run as a WASM test, printed on its console.
+//! The same measurements in a browser, run as a WASM test and printed to the console.
 #![cfg(target_arch = "wasm32")]
 
 mod cases;

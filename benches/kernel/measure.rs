@@ -1,4 +1,4 @@
-//! Takes the figures, with whatever clock it is given, in milliseconds.
+//! Takes the measurements, using a millisecond clock supplied by the caller.
 
 use super::cases::{self, Load};
 use super::memory;
@@ -7,13 +7,13 @@ use netsplit::base::SimTime;
 /// How many seeks are timed.
 const SEEKS: u64 = 200;
 
-/// How many copies of a world are made to time one.
+/// How many clones of a world are averaged to time one.
 const COPIES: u32 = 1_000;
 
-/// How often a rate is measured; the best counts, since everything else on the machine only slows it down.
+/// How many times throughput is measured. The best run counts, because other load on the machine can only slow it down.
 const RUNS: u32 = 20;
 
-/// Measures everything, and says each figure as one line of JSON.
+/// Runs every measurement and reports each as one line of JSON.
 pub(crate) fn all(side: &str, clock: &dyn Fn() -> f64, say: &mut dyn FnMut(String)) {
     for load in Load::RAFT {
         for nodes in cases::NODES {
@@ -46,7 +46,7 @@ fn rates(side: &str, nodes: u8, load: Load, clock: &dyn Fn() -> f64, say: &mut d
     ));
 }
 
-/// What a copy of the world costs, which is what a checkpoint costs and more than a frame does.
+/// Measures cloning a world. That is the cost of a checkpoint, and more than the cost of a frame.
 fn checkpoints(side: &str, keys: u32, clock: &dyn Fn() -> f64, say: &mut dyn FnMut(String)) {
     let cluster = cases::run(&cases::stocked(keys), SimTime::from_secs(2));
     let start = clock();

@@ -1,23 +1,24 @@
-//! An allocator that counts the bytes in use, so that "bytes kept" is measured and not estimated.
+//! An allocator that counts the bytes in use, so that retained memory is measured rather than estimated.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicBool, AtomicIsize, Ordering::Relaxed};
 
-/// The system's allocator, with a count.
+/// The system allocator with a byte counter.
 pub(crate) struct Counting;
 
-/// Counts only while memory is measured: rates are those of the system's allocator alone.
+/// Counting is on only while memory is measured, so that it doesn't affect the throughput results.
 static IS_COUNTING: AtomicBool = AtomicBool::new(false);
 static TAKEN: AtomicIsize = AtomicIsize::new(0);
 
-/// Adds without a lock, which would cost more than many an allocation: what is measured runs on one thread.
+/// Adds with a plain load and store. An atomic add would cost more than many allocations do, and the measured code is
+/// single-threaded.
 fn add(bytes: isize) {
     if IS_COUNTING.load(Relaxed) {
         TAKEN.store(TAKEN.load(Relaxed).wrapping_add(bytes), Relaxed);
     }
 }
 
-/// What a piece of work gives, and how many more bytes are in use after it than before.
+/// Runs `work` and returns its result and the net number of bytes that it allocated.
 pub(crate) fn kept_by<T>(work: impl FnOnce() -> T) -> (T, isize) {
     TAKEN.store(0, Relaxed);
     IS_COUNTING.store(true, Relaxed);
@@ -26,7 +27,7 @@ pub(crate) fn kept_by<T>(work: impl FnOnce() -> T) -> (T, isize) {
     (made, TAKEN.load(Relaxed))
 }
 
-// SAFETY: every call goes to the system's allocator as it came; only numbers are kept beside it.
+// SAFETY: every call is forwarded unchanged to the system allocator; this type only keeps a count.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         add(layout.size() as isize);

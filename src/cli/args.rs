@@ -1,4 +1,4 @@
-//! What may stand on the command line. The comments here are the help texts.
+//! Command-line arguments. The doc comments here are the `--help` text.
 
 mod swarm;
 mod teaching;
@@ -7,10 +7,10 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
 use netsplit::base::{SimDuration, SimTime};
-use netsplit::check::{Dialect, Reading, Setup};
+use netsplit::check::{Dialect, HistoryDialect, Setup};
 use netsplit::lesson::{Scenario, format};
 
-use crate::check::ModelWord;
+use crate::check::ModelArg;
 
 pub(super) use swarm::{Shard, SwarmArguments};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
@@ -25,11 +25,11 @@ pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
 )]
 pub(super) struct Arguments {
     #[command(subcommand)]
-    pub(super) task: Task,
+    pub(super) task: CliCommand,
 }
 
 #[derive(Debug, Subcommand)]
-pub(super) enum Task {
+pub(super) enum CliCommand {
     /// Run a scenario and print what it came to
     ///
     /// The summary shows who led and when, how the operations ended and how long they took, the commands, the claims,
@@ -73,12 +73,12 @@ pub(super) enum Task {
     /// Check and compile scenario files
     Scenario {
         #[command(subcommand)]
-        task: ScenarioTask,
+        task: ScenarioCommand,
     },
     /// Check, prove and compile lessons
     Lesson {
         #[command(subcommand)]
-        task: LessonTask,
+        task: LessonCommand,
     },
     /// Serve the page with all lessons, and with your own as you save them
     ///
@@ -138,22 +138,22 @@ pub(super) struct RunArguments {
     pub(super) history: Option<PathBuf>,
     /// How the history says that a compare-and-set found another value
     #[arg(long, value_enum, value_name = "DIALECT", default_value = "jepsen")]
-    pub(super) dialect: DialectWord,
+    pub(super) dialect: OutputDialectArg,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum DialectWord {
+pub(super) enum OutputDialectArg {
     /// As a `fail` with the error `mismatch`, as Jepsen's register workloads do
     Jepsen,
     /// As an `ok` with `swapped: false`, as the simulator itself says it
     Plain,
 }
 
-impl From<DialectWord> for Dialect {
-    fn from(word: DialectWord) -> Self {
+impl From<OutputDialectArg> for Dialect {
+    fn from(word: OutputDialectArg) -> Self {
         match word {
-            DialectWord::Jepsen => Self::Jepsen,
-            DialectWord::Plain => Self::Plain,
+            OutputDialectArg::Jepsen => Self::Jepsen,
+            OutputDialectArg::Plain => Self::Plain,
         }
     }
 }
@@ -167,13 +167,13 @@ pub(super) struct CheckArguments {
     pub(super) files: Vec<PathBuf>,
     /// What the histories should be
     #[arg(long, value_enum, value_name = "MODEL")]
-    pub(super) model: ModelWord,
+    pub(super) model: ModelArg,
     /// How the histories are written, where their first letters mislead
     #[arg(long, value_enum, value_name = "FORMAT")]
-    pub(super) format: Option<FormatWord>,
+    pub(super) format: Option<HistoryFormat>,
     /// What orders the events of a file; without it, `check` asks where the lines contradict the times and that matters
     #[arg(long, value_enum, value_name = "ORDER")]
-    pub(super) order: Option<OrderWord>,
+    pub(super) order: Option<EventOrder>,
     /// Take all files as logs of one test, and put their events in the order of their times
     #[arg(long)]
     pub(super) merge: bool,
@@ -182,13 +182,13 @@ pub(super) struct CheckArguments {
     pub(super) clock_error: Option<SimDuration>,
     /// The unit of times that are numbers; nanoseconds, or seconds where some have a fraction
     #[arg(long, value_enum, value_name = "UNIT")]
-    pub(super) time_unit: Option<UnitWord>,
+    pub(super) time_unit: Option<TimeUnitArg>,
     /// Take every value `[a, b]` as it is, and not as a key and its value as in Jepsen's independent tests
     #[arg(long)]
     pub(super) keep_pairs: bool,
     /// How to read what writers mean differently; porcupine for `etcd-cas-register` and `kv-append`, or else jepsen
     #[arg(long, value_enum, value_name = "DIALECT")]
-    pub(super) dialect: Option<ReadingWord>,
+    pub(super) dialect: Option<InputDialectArg>,
     /// What every key holds at the start, as JSON or a plain word; `nil` is nothing
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     pub(super) init: Option<String>,
@@ -207,7 +207,7 @@ pub(super) struct CheckArguments {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum FormatWord {
+pub(super) enum HistoryFormat {
     /// Objects: one a line, over several lines, or in a list
     Json,
     /// Maps in the same ways, as in Jepsen's history.edn
@@ -217,7 +217,7 @@ pub(super) enum FormatWord {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum OrderWord {
+pub(super) enum EventOrder {
     /// As they stand in the file
     Lines,
     /// By `index`, the number that one recorder gave every event
@@ -227,14 +227,14 @@ pub(super) enum OrderWord {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum UnitWord {
+pub(super) enum TimeUnitArg {
     Ns,
     Us,
     Ms,
     S,
 }
 
-impl UnitWord {
+impl TimeUnitArg {
     pub(super) const fn nanoseconds(self) -> i128 {
         match self {
             Self::Ns => 1,
@@ -246,7 +246,7 @@ impl UnitWord {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum ReadingWord {
+pub(super) enum InputDialectArg {
     /// `fail` did not happen; a read of `null` may have found anything, unless the line says `absent`
     Jepsen,
     /// A `fail` of a cas found another value; `null` is an absent key
@@ -255,18 +255,18 @@ pub(super) enum ReadingWord {
     Plain,
 }
 
-impl From<ReadingWord> for Reading {
-    fn from(word: ReadingWord) -> Self {
+impl From<InputDialectArg> for HistoryDialect {
+    fn from(word: InputDialectArg) -> Self {
         match word {
-            ReadingWord::Jepsen => Self::Jepsen,
-            ReadingWord::Porcupine => Self::Porcupine,
-            ReadingWord::Plain => Self::Plain,
+            InputDialectArg::Jepsen => Self::Jepsen,
+            InputDialectArg::Porcupine => Self::Porcupine,
+            InputDialectArg::Plain => Self::Plain,
         }
     }
 }
 
 #[derive(Debug, Subcommand)]
-pub(super) enum ScenarioTask {
+pub(super) enum ScenarioCommand {
     /// Read scenario files and report everything that is wrong with them
     Check {
         /// The files, or names that `netsplit list` gives
@@ -293,7 +293,7 @@ pub(super) enum ScenarioTask {
 }
 
 #[derive(Debug, Subcommand)]
-pub(super) enum LessonTask {
+pub(super) enum LessonCommand {
     /// Write a short lesson to begin with
     ///
     /// It is complete, and docs/lessons.md explains it. No file that is there already is touched.
@@ -373,26 +373,27 @@ pub(super) struct HashesArguments {
     pub(super) scenarios: Vec<PathBuf>,
     /// The seeds, from the first to the last: 1-200
     #[arg(long, value_name = "A-B", value_parser = seeds)]
-    pub(super) seeds: Seeds,
+    pub(super) seeds: SeedRange,
     /// Print one JSON object
     #[arg(long)]
     pub(super) json: bool,
 }
 
-/// Seeds from the first to the last.
+/// An inclusive range of seeds.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Seeds {
+pub(super) struct SeedRange {
     pub(super) first: u32,
     pub(super) last: u32,
 }
 
-/// More runs than this at once are a mistake.
+/// The largest seed range accepted. Anything larger is assumed to be a mistake.
 const SEEDS_MAX: u32 = 1_000_000;
 
-fn seeds(text: &str) -> Result<Seeds, String> {
+/// Parses a seed range such as `1-200`.
+fn seeds(text: &str) -> Result<SeedRange, String> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     let number = |digits: &str| digits.trim().parse::<u32>().map_err(|_| format!("`{digits}` is no seed: write 1-200"));
-    let seeds = Seeds { first: number(first)?, last: number(last)? };
+    let seeds = SeedRange { first: number(first)?, last: number(last)? };
     match seeds.last.checked_sub(seeds.first) {
         None => Err("the last seed is before the first".to_owned()),
         Some(SEEDS_MAX..) => Err(format!("these are more than {SEEDS_MAX} seeds")),
@@ -400,6 +401,7 @@ fn seeds(text: &str) -> Result<Seeds, String> {
     }
 }
 
+/// Parses the end time of a run, such as `90s`.
 fn time(text: &str) -> Result<SimTime, String> {
     let time = format::duration(text).map(|SimDuration(us)| SimTime(us))?;
     if time == SimTime::ZERO || time > Scenario::UNTIL_MAX {

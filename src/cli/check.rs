@@ -2,6 +2,7 @@
 
 mod clock;
 mod history;
+mod initial_values;
 mod judge;
 mod keys;
 mod model;
@@ -10,43 +11,42 @@ mod order;
 mod read;
 mod remedies;
 mod report;
-mod start;
 mod verdict_sentences;
 
 use std::io::Write;
 
-use netsplit::check::{Reading, Setup};
+use netsplit::check::{HistoryDialect, Setup};
 
-use crate::args::{CheckArguments, OrderWord, ReadingWord};
+use crate::args::{CheckArguments, EventOrder, InputDialectArg};
 use crate::{Failure, interrupt, output};
-use history::{Builder, HistoryFile};
-use judge::Judged;
-pub(super) use model::ModelWord;
-use read::Source;
-use report::{FileReport, Report};
+use history::{HistoryBuilder, HistoryFile};
+use judge::CheckerResult;
+pub(super) use model::ModelArg;
+use read::EventFile;
+use report::{CheckReport, FileReport};
 
 /// Returns the exit code of the worst verdict.
 pub(super) fn check(arguments: &CheckArguments) -> Result<u8, Failure> {
     let checker = Checker::new(arguments)?;
-    let mut report = Report::new(arguments.model.name(), checker.dialect, arguments.budget, arguments.merge);
+    let mut report = CheckReport::new(arguments.model.name(), checker.dialect, arguments.budget, arguments.merge);
     let mut sources = Vec::new();
     for path in &arguments.files {
         interrupt::check()?;
-        let source = Source::read(path, arguments.format, arguments.time_unit);
+        let source = EventFile::read(path, arguments.format, arguments.time_unit);
         let found = match source {
             Ok(source) if arguments.merge => {
                 sources.push(source);
                 continue;
             }
-            Ok(source) => checker.file(source),
+            Ok(source) => checker.check_file(source),
             Err(failure) => Err(failure),
         };
-        report.add(reported(path.display().to_string(), found)?);
+        report.add(report_bad_input(path.display().to_string(), found)?);
     }
-    // Without one of its logs, a test would be judged wrong.
+    // Checking a merged history with one of its logs missing would give a wrong verdict.
     if arguments.merge && sources.len() == arguments.files.len() {
         let names: Vec<&str> = sources.iter().map(|source| &*source.name).collect();
-        report.add(reported(names.join(" + "), checker.merged(&sources))?);
+        report.add(report_bad_input(names.join(" + "), checker.check_merged(&sources))?);
     }
     let mut out = output::stdout();
     if arguments.json {
@@ -59,32 +59,32 @@ pub(super) fn check(arguments: &CheckArguments) -> Result<u8, Failure> {
     Ok(report.exit_code)
 }
 
-/// Bad input is a verdict too: the other files are checked all the same.
-fn reported(name: String, found: Result<FileReport, Failure>) -> Result<FileReport, Failure> {
+/// Turns bad input into a per-file verdict, so that the remaining files are still checked.
+fn report_bad_input(name: String, found: Result<FileReport, Failure>) -> Result<FileReport, Failure> {
     match found {
         Err(Failure::Input(message)) => {
-            output::complain(&message);
-            Ok(FileReport::bad(name, message))
+            output::print_error(&message);
+            Ok(FileReport::bad_input(name, message))
         }
         other => other,
     }
 }
 
-/// How to check every file.
+/// The options with which every history file is checked.
 struct Checker {
-    model: ModelWord,
-    dialect: ReadingWord,
+    model: ModelArg,
+    dialect: InputDialectArg,
     setup: Setup,
-    builder: Builder,
-    order: Option<OrderWord>,
+    builder: HistoryBuilder,
+    order: Option<EventOrder>,
 }
 
 impl Checker {
     fn new(arguments: &CheckArguments) -> Result<Self, Failure> {
-        let setup = start::setup(arguments)?;
+        let setup = initial_values::setup(arguments)?;
         let dialect = arguments.dialect.unwrap_or(arguments.model.dialect());
-        let order = if arguments.merge { arguments.order.or(Some(OrderWord::Time)) } else { arguments.order };
-        if arguments.merge && order != Some(OrderWord::Time) {
+        let order = if arguments.merge { arguments.order.or(Some(EventOrder::Time)) } else { arguments.order };
+        if arguments.merge && order != Some(EventOrder::Time) {
             let message = "error: --merge puts the lines of all files in the order of their times: leave --order out";
             return Err(Failure::Input(message.to_owned()));
         }
@@ -95,39 +95,39 @@ impl Checker {
             let path = path.display();
             return Err(Failure::Input(format!("error: {path} is given twice, and --merge would count it twice")));
         }
-        if arguments.clock_error.is_some() && order != Some(OrderWord::Time) {
+        if arguments.clock_error.is_some() && order != Some(EventOrder::Time) {
             let message = "error: --clock-error is about the order of times: say --merge or --order time too";
             return Err(Failure::Input(message.to_owned()));
         }
-        let builder = Builder {
+        let builder = HistoryBuilder {
             model: setup.model,
-            reading: Reading::from(dialect),
+            dialect: HistoryDialect::from(dialect),
             splits_pairs: !arguments.keep_pairs,
             clock_error: arguments.clock_error.map_or(0, |error| i128::from(error.0) * 1_000),
         };
         Ok(Self { model: arguments.model, dialect, setup, builder, order })
     }
 
-    fn file(&self, source: Source) -> Result<FileReport, Failure> {
+    fn check_file(&self, source: EventFile) -> Result<FileReport, Failure> {
         let sources = [source];
         if let Some(order) = self.order {
             let history = self.builder.history(&sources, order)?;
-            return self.judged(&history).map(|judged| self.report(&history, &judged, Vec::new()));
+            return self.check_history(&history).map(|judged| self.report(&history, &judged, Vec::new()));
         }
-        let history = match self.builder.history(&sources, OrderWord::Lines) {
+        let history = match self.builder.history(&sources, EventOrder::Lines) {
             Ok(history) => history,
-            Err(failure) => return Err(self.with_way_out(&sources, failure)),
+            Err(failure) => return Err(self.with_order_hint(&sources, failure)),
         };
-        let judged = self.judged(&history)?;
+        let judged = self.check_history(&history)?;
         let Some(contradiction) = history.contradiction() else {
             return Ok(self.report(&history, &judged, Vec::new()));
         };
         let by = contradiction.by.name();
-        let why = contradiction.told(|event| history.line(event).unwrap_or_default());
-        let lines = judged.word();
+        let why = contradiction.describe(|event| history.line(event).unwrap_or_default());
+        let lines = judged.verdict_name();
         let asked = |other: &str| {
             let [source] = &sources;
-            let line = history.line(contradiction.then.0).unwrap_or_default();
+            let line = history.line(contradiction.second.0).unwrap_or_default();
             Failure::Input(format!(
                 "{}:{line}: the lines contradict `{by}`: {why}. In the order of the lines the history is {lines}, {other}. Say \
                  which holds: --order {by} if logs were joined or lines sorted, --order lines if they stand as things happened",
@@ -135,7 +135,7 @@ impl Checker {
             ))
         };
         let other = match self.builder.history(&sources, contradiction.by) {
-            Ok(other) => self.judged(&other)?.word(),
+            Ok(other) => self.check_history(&other)?.verdict_name(),
             Err(Failure::Input(why)) => {
                 return Err(asked(&format!("and there is no other to compare it with ({why})")));
             }
@@ -150,10 +150,10 @@ impl Checker {
         Ok(self.report(&history, &judged, vec![note]))
     }
 
-    /// Adds to an error that the lines make sense in another order, if they do.
-    fn with_way_out(&self, sources: &[Source], failure: Failure) -> Failure {
-        let fits = |order: &&OrderWord| self.builder.history(sources, **order).is_ok();
-        match (failure, [OrderWord::Index, OrderWord::Time].iter().find(fits)) {
+    /// If the events would be valid in another order, adds that suggestion to the error.
+    fn with_order_hint(&self, sources: &[EventFile], failure: Failure) -> Failure {
+        let fits = |order: &&EventOrder| self.builder.history(sources, **order).is_ok();
+        match (failure, [EventOrder::Index, EventOrder::Time].iter().find(fits)) {
             (Failure::Input(message), Some(order)) => {
                 let by = order.name();
                 Failure::Input(format!("{message}. In the order of `{by}` the lines fit together: say --order {by}"))
@@ -162,21 +162,22 @@ impl Checker {
         }
     }
 
-    fn merged(&self, sources: &[Source]) -> Result<FileReport, Failure> {
-        let history = self.builder.history(sources, OrderWord::Time)?;
-        let judged = self.judged(&history)?;
-        Ok(self.report(&history, &judged, notes::merged(&history, self.builder.clock_error)))
+    /// Checks several logs as one history, ordered by time.
+    fn check_merged(&self, sources: &[EventFile]) -> Result<FileReport, Failure> {
+        let history = self.builder.history(sources, EventOrder::Time)?;
+        let judged = self.check_history(&history)?;
+        Ok(self.report(&history, &judged, notes::merge_notes(&history, self.builder.clock_error)))
     }
 
-    fn judged(&self, history: &HistoryFile) -> Result<Judged, Failure> {
-        start::look_for_mistakes(history, &self.setup)?;
-        let judged = judge::judge(self.model, &history.observed, &self.setup);
+    fn check_history(&self, history: &HistoryFile) -> Result<CheckerResult, Failure> {
+        initial_values::check_data_applies(history, &self.setup)?;
+        let judged = judge::run_checker(self.model, &history.observed, &self.setup);
         interrupt::check()?;
         Ok(judged)
     }
 
-    fn report(&self, history: &HistoryFile, judged: &Judged, mut notes: Vec<String>) -> FileReport {
+    fn report(&self, history: &HistoryFile, judged: &CheckerResult, mut notes: Vec<String>) -> FileReport {
         notes.extend(notes::notes(self.model, self.dialect, history, judged, &self.setup));
-        FileReport::checked(history, judged, self.model).with_notes(notes, self.dialect)
+        FileReport::from_result(history, judged, self.model).with_notes(notes, self.dialect)
     }
 }

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::{Asked, Entry, Group, INDEX_FORMAT, Index, Scenario, format};
+use netsplit::lesson::{CommonQuestion, GalleryGroup, INDEX_FORMAT, Scenario, ScenarioEntry, ScenarioIndex, format};
 
 use crate::folder::{self, write_if_changed};
 use crate::library::SCENARIOS;
@@ -36,7 +36,7 @@ pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
     let scenarios = load_all(files)?;
     let mut out = output::stdout();
     for (id, scenario) in &scenarios {
-        let claims: usize = scenario.of_each_store().iter().map(|store| store.claims.len()).sum();
+        let claims: usize = scenario.per_store().iter().map(|store| store.claims.len()).sum();
         writeln!(out, "{id}: good ({claims} {})", if claims == 1 { "claim" } else { "claims" })?;
     }
     out.flush()?;
@@ -51,21 +51,22 @@ pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) ->
             "error: a scenario cannot have the id `index`: that file lists them all".to_owned(),
         ));
     }
-    let new: Vec<Entry> = scenarios.values().map(Entry::of).collect();
-    let Index { scenarios: mut entries, gallery: mut groups, mut questions, .. } = listed(folder, &new)?;
-    folder::put(&mut entries, new, |entry| &entry.id);
+    let new: Vec<ScenarioEntry> = scenarios.values().map(ScenarioEntry::of).collect();
+    let ScenarioIndex { scenarios: mut entries, gallery: mut groups, mut questions, .. } =
+        load_existing_index(folder, &new)?;
+    folder::upsert(&mut entries, new, |entry| &entry.id);
     entries.sort_by(|one, other| one.id.cmp(&other.id));
     if let Some(file) = gallery {
         (groups, questions) = read_gallery(file, &entries)?;
     }
-    folder::make(folder)?;
+    folder::create(folder)?;
     let mut written = 0;
     for scenario in scenarios.values() {
         interrupt::check()?;
         written += u32::from(write_if_changed(&folder.join(format!("{}.json", scenario.id)), scenario)?);
     }
     let count = entries.len();
-    let index = Index { format: INDEX_FORMAT, scenarios: entries, gallery: groups, questions };
+    let index = ScenarioIndex { format: INDEX_FORMAT, scenarios: entries, gallery: groups, questions };
     written += u32::from(write_if_changed(&folder.join("index.json"), &index)?);
     let mut out = output::stdout();
     writeln!(out, "{}: {count} scenarios and their index, {written} files written", folder.display())?;
@@ -73,25 +74,25 @@ pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) ->
     Ok(true)
 }
 
-/// What a folder lists besides new scenarios.
-fn listed(folder: &Path, new: &[Entry]) -> Result<Index, Failure> {
-    let mut index: Index = folder::list(folder)?.unwrap_or(Index {
+/// Loads a folder's existing index, and checks that the new scenarios can be added to it.
+fn load_existing_index(folder: &Path, new: &[ScenarioEntry]) -> Result<ScenarioIndex, Failure> {
+    let mut index: ScenarioIndex = folder::read_index(folder)?.unwrap_or(ScenarioIndex {
         format: INDEX_FORMAT,
         scenarios: Vec::new(),
         gallery: Vec::new(),
         questions: Vec::new(),
     });
     folder::check_format(folder, index.format, INDEX_FORMAT)?;
-    index.scenarios.retain(|entry| folder::has(folder, &entry.file));
-    let titled = |entry: &Entry| (entry.id.clone(), entry.title.clone());
-    let all = |entries: &[Entry]| entries.iter().map(titled).collect::<Vec<_>>();
-    folder::refuse_shipped(folder, &SCENARIOS, &all(&index.scenarios), &all(new), &all(&library::scenarios()))?;
+    index.scenarios.retain(|entry| folder::has_file(folder, &entry.file));
+    let titled = |entry: &ScenarioEntry| (entry.id.clone(), entry.title.clone());
+    let all = |entries: &[ScenarioEntry]| entries.iter().map(titled).collect::<Vec<_>>();
+    folder::reject_builtin_clashes(folder, &SCENARIOS, &all(&index.scenarios), &all(new), &all(&library::scenarios()))?;
     let is_there = |id: &String| index.scenarios.iter().chain(new).any(|entry| entry.id == *id);
     index.gallery.iter_mut().for_each(|group| group.cards.retain(|card| is_there(&card.scenario)));
     Ok(index)
 }
 
-fn read_gallery(file: &Path, scenarios: &[Entry]) -> Result<(Vec<Group>, Vec<Asked>), Failure> {
+fn read_gallery(file: &Path, scenarios: &[ScenarioEntry]) -> Result<(Vec<GalleryGroup>, Vec<CommonQuestion>), Failure> {
     let text = fs::read_to_string(file).map_err(|error| error.to_string());
     let gallery = text.and_then(|text| format::gallery::parse(&text, scenarios));
     gallery.map_err(|problem| Failure::Input(format!("error: {}: {problem}", file.display())))

@@ -1,24 +1,24 @@
 //! Converts the bytes of a text file to UTF-8, from the encodings in which editors save it.
 
 /// What is wrong with a text file, and in which line.
-pub(super) struct Damaged {
+pub(super) struct EncodingError {
     pub(super) line: usize,
     pub(super) what: &'static str,
 }
 
-/// Returns UTF-8 without a byte order mark. Windows also saves UTF-16, with a mark or without one. Bytes in no such encoding are
-/// returned as they are: the parser reports where they are wrong.
-pub(super) fn utf8(bytes: Vec<u8>) -> Result<Vec<u8>, Damaged> {
+/// Converts to UTF-8 without a byte order mark. Windows editors also save UTF-16, with or without a mark. Bytes in any
+/// other encoding are returned unchanged, and the parser reports the error.
+pub(super) fn to_utf8(bytes: Vec<u8>) -> Result<Vec<u8>, EncodingError> {
     let mut text = match &*bytes {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
-            return Err(Damaged { line: 1, what: "this is UTF-32: save it as UTF-8" });
+            return Err(EncodingError { line: 1, what: "this is UTF-32: save it as UTF-8" });
         }
         [0xef, 0xbb, 0xbf, rest @ ..] => rest.to_vec(),
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes)?,
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes)?,
+        [0xff, 0xfe, rest @ ..] => decode_utf16(rest, u16::from_le_bytes)?,
+        [0xfe, 0xff, rest @ ..] => decode_utf16(rest, u16::from_be_bytes)?,
         // Without a byte order mark, the zero bytes beside the first letters reveal UTF-16.
-        [1..=0xff, 0, 1..=0xff, 0, ..] => utf16(&bytes, u16::from_le_bytes)?,
-        [0, 1..=0xff, 0, 1..=0xff, ..] => utf16(&bytes, u16::from_be_bytes)?,
+        [1..=0xff, 0, 1..=0xff, 0, ..] => decode_utf16(&bytes, u16::from_le_bytes)?,
+        [0, 1..=0xff, 0, 1..=0xff, ..] => decode_utf16(&bytes, u16::from_be_bytes)?,
         _ => bytes,
     };
     // Line ends of the classic Mac OS.
@@ -28,10 +28,10 @@ pub(super) fn utf8(bytes: Vec<u8>) -> Result<Vec<u8>, Damaged> {
     Ok(text)
 }
 
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Vec<u8>, Damaged> {
+fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Vec<u8>, EncodingError> {
     let (pairs, rest) = bytes.as_chunks();
     let mut text = String::with_capacity(pairs.len());
-    let after = |text: &str, what| Damaged { line: text.matches('\n').count() + 1, what };
+    let after = |text: &str, what| EncodingError { line: text.matches('\n').count() + 1, what };
     for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
         match letter {
             Ok(letter) => text.push(letter),

@@ -1,5 +1,5 @@
-//! The folders of compiled files from which the page reads: each has a list, `index`, and the files that it names. Owns how new
-//! entries come into a list that is there already; knows nothing of what is listed.
+//! The folders of compiled files that the page reads. Each has an `index` and the files it lists. This module merges
+//! new entries into an existing index, whatever their type.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -11,19 +11,19 @@ use netsplit::lesson::packed;
 
 use crate::Failure;
 use crate::library::Library;
-use crate::output::NewFile;
+use crate::output::AtomicFile;
 
-/// Many hosts send these copies in place of the file itself.
-const COMPRESSED: [&str; 2] = ["gz", "br"];
+/// Extensions of precompressed copies, which many web hosts serve instead of the file itself.
+const COMPRESSED_EXTENSIONS: [&str; 2] = ["gz", "br"];
 
-/// Makes the folder if it is not there.
-pub(super) fn make(folder: &Path) -> Result<(), Failure> {
+/// Creates the folder if it doesn't exist.
+pub(super) fn create(folder: &Path) -> Result<(), Failure> {
     fs::create_dir_all(folder)
         .map_err(|error| Failure::Input(format!("error: cannot make the folder {}: {error}", folder.display())))
 }
 
-/// The list in a folder, read as the page reads it; `None` if there is none yet.
-pub(super) fn list<T: DeserializeOwned>(folder: &Path) -> Result<Option<T>, Failure> {
+/// Reads a folder's index the way the page does. Returns `None` if there is none yet.
+pub(super) fn read_index<T: DeserializeOwned>(folder: &Path) -> Result<Option<T>, Failure> {
     let cannot = |path: &Path, why: String| {
         let advice = "build into another folder, or mend this file first: it lists what the page has";
         Failure::Input(format!("error: cannot add to {}: {why}\n  = {advice}", path.display()))
@@ -40,14 +40,14 @@ pub(super) fn list<T: DeserializeOwned>(folder: &Path) -> Result<Option<T>, Fail
     Ok(None)
 }
 
-/// Whether the page can read the file that a list names. Whoever deletes the file takes it off the list.
-pub(super) fn has(folder: &Path, file: &str) -> bool {
+/// Whether a file listed in the index exists. Deleting a file removes it from the index at the next build.
+pub(super) fn has_file(folder: &Path, file: &str) -> bool {
     let file = folder.join(file);
     file.is_file() || file.with_extension("bin").is_file()
 }
 
-/// Puts new entries into a list. One whose id is there already takes the place of that one.
-pub(super) fn put<T>(list: &mut Vec<T>, new: impl IntoIterator<Item = T>, id: impl Fn(&T) -> &str) {
+/// Adds entries to an index, replacing those with the same id.
+pub(super) fn upsert<T>(list: &mut Vec<T>, new: impl IntoIterator<Item = T>, id: impl Fn(&T) -> &str) {
     for entry in new {
         match list.iter().position(|old| id(old) == id(&entry)) {
             Some(at) => list[at] = entry,
@@ -56,7 +56,7 @@ pub(super) fn put<T>(list: &mut Vec<T>, new: impl IntoIterator<Item = T>, id: im
     }
 }
 
-/// Refuses a list of a newer format, which this program would write as its own.
+/// Rejects an index in a newer format, which this program would overwrite with its own.
 pub(super) fn check_format(folder: &Path, format: u32, own: u32) -> Result<(), Failure> {
     if format <= own {
         return Ok(());
@@ -66,23 +66,23 @@ pub(super) fn check_format(folder: &Path, format: u32, own: u32) -> Result<(), F
 }
 
 /// An id with its title.
-pub(super) type Titled = (String, String);
+pub(super) type IdAndTitle = (String, String);
 
-/// Refuses new entries that would take the place of one that came with the page: links and other lessons lead there. One with the
-/// same title is taken for a newer version of it.
-pub(super) fn refuse_shipped(
+/// Rejects new entries that would replace a built-in one, since links and other lessons point to it. An entry with the
+/// same title counts as a newer version and is allowed.
+pub(super) fn reject_builtin_clashes(
     folder: &Path,
     library: &Library,
-    listed: &[Titled],
-    new: &[Titled],
-    shipped: &[Titled],
+    listed: &[IdAndTitle],
+    new: &[IdAndTitle],
+    shipped: &[IdAndTitle],
 ) -> Result<(), Failure> {
-    let is_taken = |entry: &&Titled| {
-        let is_other = |new: &Titled| new.0 == entry.0 && new.1 != entry.1;
+    let is_taken = |entry: &&IdAndTitle| {
+        let is_other = |new: &IdAndTitle| new.0 == entry.0 && new.1 != entry.1;
         shipped.contains(entry) && new.iter().any(is_other)
     };
-    let refused = |(id, title): &Titled| {
-        let (what, there) = (library.word, folder.display());
+    let refused = |(id, title): &IdAndTitle| {
+        let (what, there) = (library.noun, folder.display());
         format!(
             "error: `{id}` in {there} is a {what} that comes with Netsplit, \u{201c}{title}\u{201d}, and yours would take its \
              place\n  = give yours another `id`"
@@ -92,8 +92,7 @@ pub(super) fn refuse_shipped(
     if problems.is_empty() { Ok(()) } else { Err(Failure::Input(problems.join("\n"))) }
 }
 
-/// Writes JSON for people and other programs, and beside it the packed form that the page reads. Returns whether either has
-/// changed.
+/// Writes readable JSON, and next to it the packed form that the page reads. Returns whether either changed.
 pub(super) fn write_if_changed(path: &Path, value: &impl Serialize) -> Result<bool, Failure> {
     let mut json = serde_json::to_vec(value).expect("what is compiled is plain data");
     json.push(b'\n');
@@ -104,20 +103,20 @@ pub(super) fn write_if_changed(path: &Path, value: &impl Serialize) -> Result<bo
 /// Writes a file unless it has these bytes already. Returns whether it has changed.
 pub(super) fn write_bytes(path: &Path, bytes: &[u8]) -> Result<bool, Failure> {
     if fs::read(path).is_ok_and(|old| old == bytes) {
-        remove_copies(path, is_older)?;
+        remove_stale_compressed(path, is_older)?;
         return Ok(false);
     }
-    // Before the file changes: a host must not send an old copy of a new file.
-    remove_copies(path, |_, _| true)?;
-    let mut file = NewFile::create(path)?;
+    // Remove these first, so that a host never serves a stale compressed copy of a new file.
+    remove_stale_compressed(path, |_, _| true)?;
+    let mut file = AtomicFile::create(path)?;
     file.write_all(bytes)?;
     file.finish()?;
     Ok(true)
 }
 
-/// Removes the compressed copies of a file that hold something else than the file.
-fn remove_copies(path: &Path, is_stale: impl Fn(&Path, &Path) -> bool) -> Result<(), Failure> {
-    let copies = COMPRESSED.map(|extension| path.with_added_extension(extension));
+/// Removes the stale compressed copies of a file.
+fn remove_stale_compressed(path: &Path, is_stale: impl Fn(&Path, &Path) -> bool) -> Result<(), Failure> {
+    let copies = COMPRESSED_EXTENSIONS.map(|extension| path.with_added_extension(extension));
     let stale = copies.iter().filter(|copy| copy.is_file() && is_stale(copy, path));
     stale.into_iter().try_for_each(|copy: &PathBuf| {
         let refuse = |error| Failure::Input(format!("error: cannot remove {}: {error}", copy.display()));

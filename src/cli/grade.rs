@@ -1,4 +1,4 @@
-//! `netsplit grade`: replays the homework of a class, and holds the files against each other.
+//! `netsplit grade`: replays a class's homework, and compares the files to detect copying.
 
 mod table;
 
@@ -9,50 +9,50 @@ use std::sync::Arc;
 use std::{fs, slice};
 
 use netsplit::lesson::Lesson;
-use netsplit::session::homework::{HandedIn, Homework, Mark, Marks, Work, edition, seed_for};
+use netsplit::session::homework::{GoalGrade, Homework, HomeworkGrades, StepWork, Submission, lesson_hash, seed_for};
 
 use crate::args::GradeArguments;
 use crate::library::LESSONS;
 use crate::{Failure, interrupt, lesson, load, output};
 
-/// Up to so many others are named in a flag.
-const NAMED: usize = 3;
+/// The maximum number of other files that a flag lists by name.
+const LISTED_FILES_MAX: usize = 3;
 
-/// One file.
+/// The grading result for one submitted file.
 #[derive(Default)]
-struct Row {
+struct GradedFile {
     file: String,
     /// `None` if it cannot be read.
     homework: Option<Homework>,
-    /// The name that it was handed in under, if it was made for another.
+    /// The name it was submitted under, if that differs from the name it was made for.
     other_name: Option<String>,
-    marks: Option<Marks>,
-    /// What is wrong with it.
+    marks: Option<HomeworkGrades>,
+    /// Problems that invalidate the submission or indicate cheating.
     flags: Vec<String>,
-    /// What may be chance.
+    /// Observations that may be coincidence.
     remarks: Vec<String>,
 }
 
 pub(super) fn run(arguments: &GradeArguments) -> Result<bool, Failure> {
-    let own = lesson::proven(&arguments.lesson)?;
+    let own = lesson::load_and_prove(&arguments.lesson)?;
     let mut lessons: BTreeMap<String, Option<Arc<Lesson>>> =
         own.into_iter().map(|it| (it.id.clone(), Some(it))).collect();
     let mut rows = Vec::new();
-    for file in files(&arguments.files)? {
+    for file in collect_files(&arguments.files)? {
         interrupt::check()?;
-        let mut row = read(&file);
-        // Somebody else's work gets no marks.
+        let mut row = read_submission(&file);
+        // Work submitted under another name is not graded.
         if let Some(homework) = row.homework.as_ref().filter(|_| row.other_name.is_none()) {
             if !lessons.contains_key(&homework.lesson) {
-                lessons.insert(homework.lesson.clone(), find(&homework.lesson)?);
+                lessons.insert(homework.lesson.clone(), find_lesson(&homework.lesson)?);
             }
             let lesson = lessons[&homework.lesson].clone();
-            mark(&mut row, lesson.as_deref());
+            grade_submission(&mut row, lesson.as_deref());
         }
         rows.push(row);
     }
     for at in 0..rows.len() {
-        let (flags, remarks) = compared(at, &rows);
+        let (flags, remarks) = find_similarities(at, &rows);
         rows[at].flags.extend(flags);
         rows[at].remarks.extend(remarks);
     }
@@ -61,13 +61,14 @@ pub(super) fn run(arguments: &GradeArguments) -> Result<bool, Failure> {
         (lesson.is_empty(), lesson.to_owned(), name.to_lowercase())
     });
     let mut out = output::stdout();
-    if arguments.csv { table::csv(&rows, &mut out) } else { table::text(&rows, &mut out) }?;
+    if arguments.csv { table::write_csv(&rows, &mut out) } else { table::write_text(&rows, &mut out) }?;
     out.flush()?;
     Ok(rows.iter().all(|row| row.flags.is_empty()))
 }
 
-/// The files that arguments name, each once. Course systems hand out a folder, with a folder for each learner or without.
-fn files(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+/// Expands the arguments to files, without duplicates. Course management systems export a folder, with or without a
+/// subfolder per learner.
+fn collect_files(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     let mut files = Vec::new();
     for path in arguments {
         if !path.exists() {
@@ -85,8 +86,8 @@ fn files(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     Ok(files)
 }
 
-fn read(file: &Path) -> Row {
-    let mut row = Row { file: file.display().to_string(), ..Row::default() };
+fn read_submission(file: &Path) -> GradedFile {
+    let mut row = GradedFile { file: file.display().to_string(), ..GradedFile::default() };
     let text = match load::source(file, &LESSONS) {
         Ok(source) => Ok(String::from_utf8_lossy(&source.text).into_owned()),
         Err(Failure::Input(why)) => {
@@ -94,8 +95,8 @@ fn read(file: &Path) -> Row {
         }
         Err(_) => Err("it cannot be read".to_owned()),
     };
-    match text.and_then(|text| HandedIn::read(&text).map_err(|error| error.to_string())) {
-        Ok(HandedIn { homework, other_name, is_edited }) => {
+    match text.and_then(|text| Submission::read(&text).map_err(|error| error.to_string())) {
+        Ok(Submission { homework, other_name, is_edited }) => {
             row.other_name = other_name.map(|name| name.split_whitespace().take(8).collect::<Vec<_>>().join(" "));
             row.flags.extend(
                 row.other_name.is_some().then(|| format!("for another name: it was made for {}", homework.name)),
@@ -109,20 +110,20 @@ fn read(file: &Path) -> Row {
 }
 
 /// A lesson by its id: a file of that name in the current folder, or one that comes with the program.
-fn find(id: &str) -> Result<Option<Arc<Lesson>>, Failure> {
-    // The id is a learner's text: it is compared with names, and never made a path.
+fn find_lesson(id: &str) -> Result<Option<Arc<Lesson>>, Failure> {
+    // The id is untrusted input, so it is only compared with file names and never turned into a path.
     let beside = load::files(Path::new("."), "md").into_iter().find(|file| file.file_stem().is_some_and(|it| it == id));
-    let known = || load::known(&LESSONS).into_iter().find(|known| known == id).map(PathBuf::from);
+    let known = || load::known_ids(&LESSONS).into_iter().find(|known| known == id).map(PathBuf::from);
     let Some(path) = beside.or_else(known) else { return Ok(None) };
-    Ok(lesson::proven(slice::from_ref(&path))?.pop().filter(|lesson| lesson.id == id))
+    Ok(lesson::load_and_prove(slice::from_ref(&path))?.pop().filter(|lesson| lesson.id == id))
 }
 
-fn mark(row: &mut Row, lesson: Option<&Lesson>) {
+fn grade_submission(row: &mut GradedFile, lesson: Option<&Lesson>) {
     let Some(homework) = &row.homework else { return };
     let Some(lesson) = lesson else {
         return row.flags.push("not graded: name the file of its lesson with --lesson".to_owned());
     };
-    if homework.edition != edition(lesson) {
+    if homework.edition != lesson_hash(lesson) {
         row.remarks.push("made with another version of the lesson".to_owned());
     }
     let own = seed_for(lesson, &homework.name);
@@ -132,9 +133,9 @@ fn mark(row: &mut Row, lesson: Option<&Lesson>) {
     if homework.seed != lesson.scenario.seed && !lesson.seeds.contains(&homework.seed) {
         return row.flags.push("not graded: the lesson is not proven with that seed".to_owned());
     }
-    let marks = Marks::of(homework, lesson);
+    let marks = HomeworkGrades::of(homework, lesson);
     for (step, mark) in &marks.goals {
-        if let Mark::Refuted(why) = mark {
+        if let GoalGrade::Refuted(why) = mark {
             row.flags.push(format!("`{step}` does not replay: {why}"));
         }
     }
@@ -142,15 +143,15 @@ fn mark(row: &mut Row, lesson: Option<&Lesson>) {
 }
 
 /// The goals that a learner has reached by actions of their own.
-fn reached(homework: &Homework) -> Vec<&Work> {
-    let mut all: Vec<&Work> = homework.steps.iter().filter(|work| work.actions.is_some()).collect();
+fn solved_goals(homework: &Homework) -> Vec<&StepWork> {
+    let mut all: Vec<&StepWork> = homework.steps.iter().filter(|work| work.actions.is_some()).collect();
     all.sort_by_key(|work| &work.step);
     all
 }
 
-/// What a file has in common with the others, as flags and remarks. Where one way to a goal is obvious, many take it; but no two
-/// people take the same milliseconds for it.
-fn compared(at: usize, rows: &[Row]) -> (Vec<String>, Vec<String>) {
+/// Compares a file with the others, and returns flags and remarks. Where a goal has an obvious solution, many learners
+/// take the same actions, but no two take the same number of milliseconds.
+fn find_similarities(at: usize, rows: &[GradedFile]) -> (Vec<String>, Vec<String>) {
     let Some(own) = rows[at].homework.as_ref().filter(|_| rows[at].other_name.is_none()) else {
         return Default::default();
     };
@@ -158,7 +159,7 @@ fn compared(at: usize, rows: &[Row]) -> (Vec<String>, Vec<String>) {
     let (mut twice, mut copies, mut alike) = (Vec::new(), Vec::new(), Vec::new());
     for (_, row) in rows.iter().enumerate().filter(|(other, _)| *other != at) {
         let Some(other) = row.homework.as_ref().filter(|other| other.lesson == own.lesson) else { continue };
-        let (ours, theirs) = (reached(own), reached(other));
+        let (ours, theirs) = (solved_goals(own), solved_goals(other));
         let is_alike = !ours.is_empty() && ours.iter().map(|it| &it.actions).eq(theirs.iter().map(|it| &it.actions));
         let is_same_name = other.name.to_lowercase() == own.name.to_lowercase();
         if row.other_name.is_some() {
@@ -173,7 +174,7 @@ fn compared(at: usize, rows: &[Row]) -> (Vec<String>, Vec<String>) {
     }
     let said = |lead: &str, files: Vec<&str>| match files.len() {
         0 => None,
-        1..=NAMED => Some(format!("{lead} {}", files.join(", "))),
+        1..=LISTED_FILES_MAX => Some(format!("{lead} {}", files.join(", "))),
         many => Some(format!("{lead} {many} other files")),
     };
     let flags = [said("handed in twice: also in", twice), said("a copy: the same actions and times as in", copies)];

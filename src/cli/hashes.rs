@@ -10,17 +10,17 @@ use netsplit::session::Cluster;
 use netsplit::sim::TRACE_HASH_NAME;
 
 use crate::args::HashesArguments;
-use crate::progress::Progress;
+use crate::progress::ProgressReporter;
 use crate::{Failure, interrupt, load, output};
 
 #[derive(Serialize)]
 struct Hashes {
     hash: &'static str,
-    runs: Vec<Run>,
+    runs: Vec<RunHash>,
 }
 
 #[derive(Serialize)]
-struct Run {
+struct RunHash {
     scenario: String,
     seed: u32,
     trace_hash: String,
@@ -29,11 +29,11 @@ struct Run {
 }
 
 pub(super) fn run(arguments: &HashesArguments) -> Result<bool, Failure> {
-    let stores = |name: &PathBuf| load::scenario(name).map(|scenario| scenario.of_each_store());
+    let stores = |name: &PathBuf| load::scenario(name).map(|scenario| scenario.per_store());
     let scenarios: Vec<Vec<Scenario>> = arguments.scenarios.iter().map(stores).collect::<Result<_, _>>()?;
     let scenarios = scenarios.concat();
     let seeds = arguments.seeds.first..=arguments.seeds.last;
-    let mut progress = Progress::new(scenarios.len() as u64 * seeds.clone().count() as u64, "hashing");
+    let mut progress = ProgressReporter::new(scenarios.len() as u64 * seeds.clone().count() as u64, "hashing");
     let mut out = output::stdout();
     let mut runs = Vec::new();
     let mut done = 0;
@@ -59,7 +59,7 @@ pub(super) fn run(arguments: &HashesArguments) -> Result<bool, Failure> {
 }
 
 /// Runs in slices, so that Ctrl-C takes effect before the end. The slices do not change the hash.
-fn hash(scenario: &Scenario, seed: u32) -> Result<Run, Failure> {
+fn hash(scenario: &Scenario, seed: u32) -> Result<RunHash, Failure> {
     const SLICES: u64 = 64;
     let mut cluster = Cluster::new(scenario, seed);
     for slice in 1..=SLICES {
@@ -67,7 +67,7 @@ fn hash(scenario: &Scenario, seed: u32) -> Result<Run, Failure> {
         let until = u128::from(scenario.until.0) * u128::from(slice) / u128::from(SLICES);
         cluster.advance(SimTime(until as u64));
     }
-    Ok(Run {
+    Ok(RunHash {
         scenario: scenario.id.clone(),
         seed,
         trace_hash: format!("{:016x}", cluster.trace_hash()),

@@ -8,8 +8,9 @@ use crate::{Failure, INTERRUPTED};
 
 static INTERRUPT: AtomicBool = AtomicBool::new(false);
 
-/// How long the program may go on after Ctrl-C. While it waits for input, or is deep in a search, it does not check for it.
-const PATIENCE: Duration = Duration::from_millis(600);
+/// How long the program may keep running after Ctrl-C. It does not check for an interrupt while it waits for input or
+/// is deep in a search.
+const GRACE_PERIOD: Duration = Duration::from_millis(600);
 
 /// Installs the handler. If that fails, Ctrl-C ends the program as usual.
 pub(super) fn install() {
@@ -17,25 +18,25 @@ pub(super) fn install() {
         if INTERRUPT.swap(true, Ordering::Relaxed) {
             process::exit(INTERRUPTED.into());
         }
-        end_soon();
+        exit_after_grace_period();
     }));
 }
 
-/// Ends the program after `PATIENCE`, whatever it is doing.
+/// Ends the program after `GRACE_PERIOD`, whatever it is doing.
 #[expect(clippy::disallowed_methods, reason = "a person waits at the keyboard, not in a run")]
-fn end_soon() {
+fn exit_after_grace_period() {
     thread::spawn(|| {
-        thread::sleep(PATIENCE);
+        thread::sleep(GRACE_PERIOD);
         process::exit(INTERRUPTED.into());
     });
 }
 
 /// Whether the user has pressed Ctrl-C.
-pub(super) fn is_wanted() -> bool {
+pub(super) fn is_requested() -> bool {
     INTERRUPT.load(Ordering::Relaxed)
 }
 
 /// Returns an error if the user has pressed Ctrl-C.
 pub(super) fn check() -> Result<(), Failure> {
-    if is_wanted() { Err(Failure::Interrupted) } else { Ok(()) }
+    if is_requested() { Err(Failure::Interrupted) } else { Ok(()) }
 }

@@ -9,32 +9,32 @@ use std::sync::Arc;
 
 use netsplit::lesson::format::lesson::{Library, heading_lines, id_in, parse};
 use netsplit::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
-use netsplit::session::proof::{Seeds, prove};
+use netsplit::session::proof::{SeedProver, prove};
 
 use crate::folder::{self, write_if_changed};
 use crate::library::{LESSONS, SCENARIOS};
-use crate::load::Source;
+use crate::load::SourceFile;
 use crate::{Failure, interrupt, library, load, output, question};
 
 pub(super) use new::new;
 
 /// Lessons by id, each with its source.
-type Lessons = BTreeMap<String, (Source, Arc<Lesson>)>;
+type Lessons = BTreeMap<String, (SourceFile, Arc<Lesson>)>;
 
 /// `netsplit lesson check`.
 pub(super) fn check(files: &[PathBuf], each: bool) -> Result<bool, Failure> {
     let (questions, files): (Vec<PathBuf>, Vec<PathBuf>) =
-        files.iter().cloned().partition(|file| question::is_one(file));
+        files.iter().cloned().partition(|file| question::is_question(file));
     let lessons = load_all(&files)?;
     let mut out = output::stdout();
-    let is_good = prove_all(&lessons, &mut out)? & question::proven(&questions, each, &mut out)?.is_some();
+    let is_good = prove_all(&lessons, &mut out)? & question::load_and_prove(&questions, each, &mut out)?.is_some();
     out.flush()?;
     Ok(is_good)
 }
 
 /// `netsplit lesson build`.
 pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
-    let questions = files.iter().filter(|file| question::is_one(file)).count();
+    let questions = files.iter().filter(|file| question::is_question(file)).count();
     if questions == files.len() {
         return question::build(files, folder);
     }
@@ -52,15 +52,15 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
         return Err(Failure::Input("error: a lesson cannot have the id `index`: that file lists them all".to_owned()));
     }
     let new: Vec<LessonEntry> = lessons.values().map(|(_, lesson)| LessonEntry::of(lesson)).collect();
-    let mut all = listed(folder, &new)?;
-    folder::put(&mut all, new, |entry| &entry.id);
-    folder::make(folder)?;
+    let mut all = load_existing_index(folder, &new)?;
+    folder::upsert(&mut all, new, |entry| &entry.id);
+    folder::create(folder)?;
     let mut written = 0;
     for (id, (_, lesson)) in &lessons {
         written += u32::from(write_if_changed(&folder.join(format!("{id}.json")), lesson.as_ref())?);
     }
     let count = all.len();
-    let index = LessonIndex { format: LESSON_INDEX_FORMAT, lessons: in_order(all) };
+    let index = LessonIndex { format: LESSON_INDEX_FORMAT, lessons: sort_by_prerequisites(all) };
     written += u32::from(write_if_changed(&folder.join("index.json"), &index)?);
     writeln!(out, "{}: {count} lessons and their index, {written} files written", folder.display())?;
     out.flush()?;
@@ -70,17 +70,17 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
 /// `netsplit lesson seeds`.
 pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failure> {
     let mut lessons = load_all(std::slice::from_ref(file))?;
-    // Those that it has may be why new ones are looked for.
+    // The existing seeds may no longer pass, which may be why the user wants new ones.
     lessons.values_mut().for_each(|(_, lesson)| Arc::make_mut(lesson).seeds.clear());
     let mut out = output::stdout();
     let mut found = Vec::new();
     for (_, lesson) in lessons.values() {
-        let seeds = Seeds::of(lesson);
+        let seeds = SeedProver::of(lesson);
         if !seeds.proof.is_good() {
             prove_all(&lessons, &mut out)?;
             break;
         }
-        let good = (1..=tries).take_while(|_| !interrupt::is_wanted());
+        let good = (1..=tries).take_while(|_| !interrupt::is_requested());
         let good = good.filter(|seed| *seed != lesson.scenario.seed && seeds.prove(*seed).is_ok());
         found = good.take(count.into()).collect();
         interrupt::check()?;
@@ -95,13 +95,13 @@ pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failu
     Ok(!found.is_empty())
 }
 
-/// Reads lessons, and does not prove them.
+/// Reads lessons without proving them.
 pub(super) fn read_all(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
     Ok(load_all(files)?.into_values().map(|(_, lesson)| lesson).collect())
 }
 
-/// Reads and proves lessons. What is not so in one is an error.
-pub(super) fn proven(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
+/// Reads lessons and proves them by simulation. Any refuted statement is an error.
+pub(super) fn load_and_prove(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
     let (lessons, mut said) = (load_all(files)?, Vec::new());
     if !prove_all(&lessons, &mut said)? {
         return Err(Failure::Input(String::from_utf8_lossy(&said).into_owned()));
@@ -109,21 +109,21 @@ pub(super) fn proven(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
     Ok(lessons.into_values().map(|(_, lesson)| lesson).collect())
 }
 
-/// What a folder lists besides new lessons.
-fn listed(folder: &Path, new: &[LessonEntry]) -> Result<Vec<LessonEntry>, Failure> {
-    let Some(LessonIndex { format, mut lessons }) = folder::list(folder)? else { return Ok(Vec::new()) };
+/// Loads a folder's existing index, and checks that the new lessons can be added to it.
+fn load_existing_index(folder: &Path, new: &[LessonEntry]) -> Result<Vec<LessonEntry>, Failure> {
+    let Some(LessonIndex { format, mut lessons }) = folder::read_index(folder)? else { return Ok(Vec::new()) };
     folder::check_format(folder, format, LESSON_INDEX_FORMAT)?;
-    lessons.retain(|entry| folder::has(folder, &entry.file));
-    let titled = |all: &[LessonEntry]| -> Vec<folder::Titled> {
+    lessons.retain(|entry| folder::has_file(folder, &entry.file));
+    let titled = |all: &[LessonEntry]| -> Vec<folder::IdAndTitle> {
         all.iter().map(|entry| (entry.id.clone(), entry.title.clone())).collect()
     };
-    folder::refuse_shipped(folder, &LESSONS, &titled(&lessons), &titled(new), &titled(&library::lessons()))?;
+    folder::reject_builtin_clashes(folder, &LESSONS, &titled(&lessons), &titled(new), &titled(&library::lessons()))?;
     Ok(lessons)
 }
 
 /// The order in which to take the lessons: each comes after all its prerequisites. Of those that could come next, the easiest
 /// comes first, then by section and id.
-pub(super) fn in_order(mut left: Vec<LessonEntry>) -> Vec<LessonEntry> {
+pub(super) fn sort_by_prerequisites(mut left: Vec<LessonEntry>) -> Vec<LessonEntry> {
     left.sort_by_key(|lesson| (lesson.level, lesson.section, lesson.id.clone()));
     let mut entries = Vec::new();
     while !left.is_empty() {
@@ -139,7 +139,7 @@ pub(super) fn in_order(mut left: Vec<LessonEntry>) -> Vec<LessonEntry> {
 fn load_all(files: &[PathBuf]) -> Result<Lessons, Failure> {
     let mut lessons = Lessons::new();
     let mut problems = Vec::new();
-    let ids = known(files);
+    let ids = known_ids(files);
     for path in files {
         interrupt::check()?;
         match read(path, &ids) {
@@ -158,7 +158,7 @@ fn load_all(files: &[PathBuf]) -> Result<Lessons, Failure> {
 
 /// The ids that a lesson may refer to: of the lessons that are read with it, of those in the same folders, and of those in the
 /// program.
-fn known(files: &[PathBuf]) -> Vec<String> {
+fn known_ids(files: &[PathBuf]) -> Vec<String> {
     let beside = files.iter().filter_map(|file| file.parent()).flat_map(|folder| load::files(folder, "md"));
     let all: BTreeSet<PathBuf> = beside.chain(files.iter().cloned()).collect();
     let id = |path: &PathBuf| {
@@ -166,13 +166,13 @@ fn known(files: &[PathBuf]) -> Vec<String> {
         // A lesson that is still being written goes by the name of its file.
         id_in(&source.text).or_else(|| Some(path.file_stem()?.to_str()?.to_owned()))
     };
-    all.iter().filter_map(id).chain(load::known(&LESSONS)).collect()
+    all.iter().filter_map(id).chain(load::known_ids(&LESSONS)).collect()
 }
 
 /// Reads a lesson.
-fn read(path: &Path, lessons: &[String]) -> Result<(Source, Lesson), Failure> {
+fn read(path: &Path, lessons: &[String]) -> Result<(SourceFile, Lesson), Failure> {
     let source = load::source(path, &LESSONS)?;
-    let scenarios = load::known(&SCENARIOS);
+    let scenarios = load::known_ids(&SCENARIOS);
     let read = |id: &str| match load::scenario(Path::new(id)) {
         Ok(scenario) => Ok(scenario),
         Err(Failure::Input(message)) => Err(message),

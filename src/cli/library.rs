@@ -1,15 +1,16 @@
-//! The scenarios and lessons that come with the program. They are compiled into it, so that it needs no folder beside it.
+//! The built-in scenarios and lessons. They are embedded in the binary, so it needs no data folder.
 
 use std::path::Path;
 
 use include_dir::{Dir, include_dir};
-use netsplit::lesson::{Entry, LessonEntry, Scenario, format};
+use netsplit::lesson::{LessonEntry, Scenario, ScenarioEntry, format};
 
-use crate::lesson::in_order;
+use crate::lesson::sort_by_prerequisites;
 
-/// Either the scenarios or the lessons.
+/// The built-in source files of one kind: scenarios, lessons, interview questions or systems.
 pub(super) struct Library {
-    pub(super) word: &'static str,
+    /// What messages call one of them, such as "scenario".
+    pub(super) noun: &'static str,
     /// The folder of their sources in a project, below `assets`.
     pub(super) folder: &'static str,
     pub(super) extension: &'static str,
@@ -17,38 +18,38 @@ pub(super) struct Library {
 }
 
 pub(super) static SCENARIOS: Library = Library {
-    word: "scenario",
+    noun: "scenario",
     folder: "scenarios",
     extension: "toml",
     sources: include_dir!("$CARGO_MANIFEST_DIR/assets/scenarios"),
 };
 
 pub(super) static LESSONS: Library = Library {
-    word: "lesson",
+    noun: "lesson",
     folder: "lessons",
     extension: "md",
     sources: include_dir!("$CARGO_MANIFEST_DIR/assets/lessons"),
 };
 
 pub(super) static INTERVIEWS: Library = Library {
-    word: "question",
+    noun: "question",
     folder: "interviews",
     extension: "toml",
     sources: include_dir!("$CARGO_MANIFEST_DIR/assets/interviews"),
 };
 
 pub(super) static SYSTEMS: Library =
-    Library { word: "system", folder: "systems", extension: "toml", sources: format::known::FILES };
+    Library { noun: "system", folder: "systems", extension: "toml", sources: format::known::FILES };
 
 impl Library {
     /// The file name of an id.
-    pub(super) fn file(&self, id: &str) -> String {
+    pub(super) fn file_name(&self, id: &str) -> String {
         format!("{id}.{}", self.extension)
     }
 
     /// The source text of an id.
     pub(super) fn text(&self, id: &str) -> Option<&'static [u8]> {
-        self.sources.get_file(self.file(id)).map(|file| file.contents())
+        self.sources.get_file(self.file_name(id)).map(|file| file.contents())
     }
 
     pub(super) fn ids(&self) -> impl Iterator<Item = &str> {
@@ -62,8 +63,9 @@ fn scenario(id: &str) -> Result<Scenario, String> {
 }
 
 /// The bundled scenarios, sorted by id. One that doesn't parse is left out, so that `netsplit scenario build` can report it.
-pub(super) fn scenarios() -> Vec<Entry> {
-    let mut entries: Vec<Entry> = SCENARIOS.ids().filter_map(|id| Some(Entry::of(&scenario(id).ok()?))).collect();
+pub(super) fn scenarios() -> Vec<ScenarioEntry> {
+    let mut entries: Vec<ScenarioEntry> =
+        SCENARIOS.ids().filter_map(|id| Some(ScenarioEntry::of(&scenario(id).ok()?))).collect();
     entries.sort_by(|one, other| one.id.cmp(&other.id));
     entries
 }
@@ -74,5 +76,5 @@ pub(super) fn lessons() -> Vec<LessonEntry> {
     let (scenarios, lessons) = (ids(&SCENARIOS), ids(&LESSONS));
     let library = format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
     let parsed = LESSONS.ids().filter_map(|id| format::lesson::parse(LESSONS.text(id)?, id, Some(id), &library).ok());
-    in_order(parsed.map(|lesson| LessonEntry::of(&lesson)).collect())
+    sort_by_prerequisites(parsed.map(|lesson| LessonEntry::of(&lesson)).collect())
 }

@@ -7,12 +7,12 @@ use crate::{Failure, library, output};
 
 #[derive(Serialize)]
 struct List {
-    scenarios: Vec<Entry>,
-    lessons: Vec<Entry>,
+    scenarios: Vec<ListEntry>,
+    lessons: Vec<ListEntry>,
 }
 
 #[derive(Serialize)]
-struct Entry {
+struct ListEntry {
     id: String,
     title: String,
     summary: String,
@@ -22,24 +22,24 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     let scenarios = library::scenarios().into_iter();
     let lessons = library::lessons().into_iter();
     let list = List {
-        scenarios: scenarios.map(|it| Entry { id: it.id, title: it.title, summary: it.summary }).collect(),
-        lessons: lessons.map(|it| Entry { id: it.id, title: it.title, summary: it.summary }).collect(),
+        scenarios: scenarios.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
+        lessons: lessons.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
     };
     let mut out = output::stdout();
     if is_json {
         serde_json::to_writer(&mut out, &list).map_err(std::io::Error::from)?;
         writeln!(out)?;
     } else {
-        write_part(&mut out, "scenarios, for `netsplit run NAME`", &list.scenarios)?;
+        write_section(&mut out, "scenarios, for `netsplit run NAME`", &list.scenarios)?;
         writeln!(out)?;
-        write_part(&mut out, "lessons, for `netsplit lesson check NAME`, in the order to take them", &list.lessons)?;
+        write_section(&mut out, "lessons, for `netsplit lesson check NAME`, in the order to take them", &list.lessons)?;
     }
     out.flush()?;
     Ok(true)
 }
 
-fn write_part(out: &mut impl Write, heading: &str, entries: &[Entry]) -> std::io::Result<()> {
+fn write_section(out: &mut impl Write, heading: &str, entries: &[ListEntry]) -> std::io::Result<()> {
     writeln!(out, "{heading}")?;
     let width = entries.iter().map(|entry| entry.id.len()).max().unwrap_or(0);
-    entries.iter().try_for_each(|Entry { id, title, .. }| writeln!(out, "  {id:width$}  {title}"))
+    entries.iter().try_for_each(|ListEntry { id, title, .. }| writeln!(out, "  {id:width$}  {title}"))
 }

@@ -6,15 +6,15 @@ use std::path::{Path, PathBuf};
 
 use netsplit::lesson::{Scenario, format};
 
-use crate::encoding::{Damaged, utf8};
+use crate::encoding::{EncodingError, to_utf8};
 use crate::library::{LESSONS, Library, SCENARIOS};
 use crate::{Failure, saved};
 
-/// No more than this is read of a file: no compiled scenario is larger.
+/// The maximum number of bytes read from a file. No compiled scenario is larger.
 const BYTES_MAX: usize = 16 << 20;
 
 /// A source text.
-pub(super) struct Source {
+pub(super) struct SourceFile {
     /// Its name in messages.
     pub(super) file: String,
     /// The name by which it was requested; `None` for a file, which may have any name.
@@ -24,45 +24,47 @@ pub(super) struct Source {
 
 /// The scenario in a file, as source or compiled, or the one with a name.
 pub(super) fn scenario(argument: &Path) -> Result<Scenario, Failure> {
-    let Source { file, id, text } = source(argument, &SCENARIOS)?;
-    if saved::is_one(&text) {
+    let SourceFile { file, id, text } = source(argument, &SCENARIOS)?;
+    if saved::is_saved_run(&text) {
         let message = format!("error: {file} is a saved run, and no scenario\n  = `netsplit run` repeats it");
         return Err(Failure::Input(message));
     }
     let is_json = Path::new(&file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"));
     if is_json || text.trim_ascii_start().starts_with(b"{") {
-        return compiled(&text, &file);
+        return parse_compiled(&text, &file);
     }
     format::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
 /// The text of a file, or the one with a name: from the project around the current folder, else from those that come with the
 /// program.
-pub(super) fn source(argument: &Path, library: &Library) -> Result<Source, Failure> {
+pub(super) fn source(argument: &Path, library: &Library) -> Result<SourceFile, Failure> {
     let is_file = argument.components().count() > 1 || argument.extension().is_some() || argument.is_file();
     let id = argument.to_string_lossy();
     if is_file {
         return read(argument, None).map_err(|failure| match failure {
-            Failure::Input(message) => Failure::Input(message + &nearest(argument, library)),
+            Failure::Input(message) => Failure::Input(message + &suggest_name(argument, library)),
             other => other,
         });
     }
-    if let Some(path) = folder(library).map(|folder| folder.join(library.file(&id))).filter(|path| path.is_file()) {
+    if let Some(path) =
+        project_folder(library).map(|folder| folder.join(library.file_name(&id))).filter(|path| path.is_file())
+    {
         return read(&path, Some(id.into_owned()));
     }
     match library.text(&id) {
-        Some(text) => Ok(Source { file: library.file(&id), id: Some(id.into_owned()), text: text.to_vec() }),
+        Some(text) => Ok(SourceFile { file: library.file_name(&id), id: Some(id.into_owned()), text: text.to_vec() }),
         None => {
-            let what = library.word;
+            let what = library.noun;
             let message = format!("error: there is no {what} `{id}`, and no file of that name");
-            Err(Failure::Input(message + &nearest(argument, library)))
+            Err(Failure::Input(message + &suggest_name(argument, library)))
         }
     }
 }
 
-/// All names that can be used.
-pub(super) fn known(library: &Library) -> Vec<String> {
-    let own = folder(library).map(|folder| files(&folder, library.extension)).unwrap_or_default();
+/// All ids that can be used: the surrounding project's and the built-in ones.
+pub(super) fn known_ids(library: &Library) -> Vec<String> {
+    let own = project_folder(library).map(|folder| files(&folder, library.extension)).unwrap_or_default();
     let own = own.iter().filter_map(|path| path.file_stem()?.to_str().map(str::to_owned));
     let mut ids: Vec<String> = own.chain(library.ids().map(str::to_owned)).collect();
     ids.sort();
@@ -81,17 +83,17 @@ pub(super) fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
 }
 
 /// Reads a file, but no more than is needed to see that it is too large.
-fn read(path: &Path, id: Option<String>) -> Result<Source, Failure> {
+fn read(path: &Path, id: Option<String>) -> Result<SourceFile, Failure> {
     let file = path.display().to_string();
     let mut bytes = Vec::new();
     let opened = fs::File::open(path).and_then(|file| file.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes));
     opened.map_err(|error| Failure::Input(format!("error: cannot read {file}: {error}")))?;
-    let damaged = |Damaged { line, what }| Failure::Input(format!("{file}:{line}: {what}"));
-    let text = utf8(bytes).map_err(damaged)?;
-    Ok(Source { file, id, text })
+    let damaged = |EncodingError { line, what }| Failure::Input(format!("{file}:{line}: {what}"));
+    let text = to_utf8(bytes).map_err(damaged)?;
+    Ok(SourceFile { file, id, text })
 }
 
-fn compiled(bytes: &[u8], name: &str) -> Result<Scenario, Failure> {
+fn parse_compiled(bytes: &[u8], name: &str) -> Result<Scenario, Failure> {
     if bytes.len() > BYTES_MAX {
         return Err(Failure::Input(format!("{name}: a compiled scenario has {BYTES_MAX} bytes at most")));
     }
@@ -102,20 +104,21 @@ fn compiled(bytes: &[u8], name: &str) -> Result<Scenario, Failure> {
 }
 
 /// A suggestion for a name that does not exist, as a line of its own.
-fn nearest(argument: &Path, library: &Library) -> String {
+fn suggest_name(argument: &Path, library: &Library) -> String {
     let word = argument.file_stem().unwrap_or_default().to_string_lossy();
-    let others = [&SCENARIOS, &LESSONS].into_iter().filter(|other| other.word != library.word);
+    let others = [&SCENARIOS, &LESSONS].into_iter().filter(|other| other.noun != library.noun);
     if let Some(other) = others.into_iter().find(|other| other.text(&word).is_some()) {
-        return format!("\n  = `{word}` is a {}", other.word);
+        return format!("\n  = `{word}` is a {}", other.noun);
     }
-    match format::nearest(&word, known(library).iter().map(String::as_str)) {
+    match format::nearest(&word, known_ids(library).iter().map(String::as_str)) {
         Some(nearest) => format!("\n  = did you mean `{nearest}`?"),
         None => "\n  = `netsplit list` names what comes with the program".to_owned(),
     }
 }
 
-/// The sources of the project around the current folder, if there is one: an author's own can then be used by name too.
-fn folder(library: &Library) -> Option<PathBuf> {
+/// The source folder of the project that contains the current directory, if any. This lets authors refer to their own
+/// files by id too.
+fn project_folder(library: &Library) -> Option<PathBuf> {
     let here = std::env::current_dir().ok()?;
     here.ancestors().map(|root| root.join("assets").join(library.folder)).find(|folder| folder.is_dir())
 }

@@ -1,5 +1,5 @@
-//! The command line: runs scenarios, compiles them and lessons, checks histories, and prints the results. Owns arguments, files
-//! and exit codes; the runs are the library's.
+//! The command line: runs scenarios, compiles scenarios and lessons, checks histories and prints the results. It
+//! handles arguments, files and exit codes, and leaves the simulation to the library.
 
 mod args;
 mod check;
@@ -29,8 +29,8 @@ use clap::Parser;
 use std::io;
 use std::process::ExitCode;
 
-use args::{Arguments, LessonTask, ScenarioTask, Task};
-use exit_codes::{BAD_INPUT, FALSE, INTERRUPTED, UNDECIDED};
+use args::{Arguments, CliCommand, LessonCommand, ScenarioCommand};
+use exit_codes::{BAD_INPUT, CHECK_FAILED, INTERRUPTED, UNDECIDED};
 
 /// Why a command failed.
 #[derive(Debug)]
@@ -52,34 +52,34 @@ impl From<io::Error> for Failure {
 fn main() -> ExitCode {
     interrupt::install();
     let arguments = Arguments::parse();
-    let code = |is_good: bool| if is_good { 0 } else { FALSE };
+    let code = |is_good: bool| if is_good { 0 } else { CHECK_FAILED };
     let result = match &arguments.task {
-        Task::Run(run) => run::run(run),
-        Task::Place(place) => place::run(place).map(code),
-        Task::List { json } => list::run(*json).map(code),
-        Task::Systems { json, out } => match out {
+        CliCommand::Run(run) => run::run(run),
+        CliCommand::Place(place) => place::run(place).map(code),
+        CliCommand::List { json } => list::run(*json).map(code),
+        CliCommand::Systems { json, out } => match out {
             Some(folder) => systems::build(folder),
             None => systems::run(*json),
         }
         .map(code),
-        Task::Check(check) => check::check(check),
-        Task::Scenario { task: ScenarioTask::Check { files } } => compile::check(files).map(code),
-        Task::Scenario { task: ScenarioTask::Build { files, gallery, out } } => {
+        CliCommand::Check(check) => check::check(check),
+        CliCommand::Scenario { task: ScenarioCommand::Check { files } } => compile::check(files).map(code),
+        CliCommand::Scenario { task: ScenarioCommand::Build { files, gallery, out } } => {
             compile::build(files, gallery.as_deref(), out).map(code)
         }
-        Task::Scenario { task: ScenarioTask::Schema } => compile::schema().map(code),
-        Task::Lesson { task: LessonTask::New { file } } => lesson::new(file.as_deref()).map(code),
-        Task::Lesson { task: LessonTask::Check { files, each } } => lesson::check(files, *each).map(code),
-        Task::Lesson { task: LessonTask::Build { files, out } } => lesson::build(files, out).map(code),
-        Task::Lesson { task: LessonTask::Cards { files } } => question::cards(files).map(code),
-        Task::Lesson { task: LessonTask::Seeds { file, count, tries } } => {
+        CliCommand::Scenario { task: ScenarioCommand::Schema } => compile::schema().map(code),
+        CliCommand::Lesson { task: LessonCommand::New { file } } => lesson::new(file.as_deref()).map(code),
+        CliCommand::Lesson { task: LessonCommand::Check { files, each } } => lesson::check(files, *each).map(code),
+        CliCommand::Lesson { task: LessonCommand::Build { files, out } } => lesson::build(files, out).map(code),
+        CliCommand::Lesson { task: LessonCommand::Cards { files } } => question::cards(files).map(code),
+        CliCommand::Lesson { task: LessonCommand::Seeds { file, count, tries } } => {
             lesson::seeds(file, *count, *tries).map(code)
         }
-        Task::Serve(serve) => site::serve(serve).map(code),
-        Task::Page(page) => site::write(page).map(code),
-        Task::Grade(grade) => grade::run(grade).map(code),
-        Task::Hashes(hashes) => hashes::run(hashes).map(code),
-        Task::Swarm(swarm) => swarm::run(swarm).map(code),
+        CliCommand::Serve(serve) => site::serve(serve).map(code),
+        CliCommand::Page(page) => site::write(page).map(code),
+        CliCommand::Grade(grade) => grade::run(grade).map(code),
+        CliCommand::Hashes(hashes) => hashes::run(hashes).map(code),
+        CliCommand::Swarm(swarm) => swarm::run(swarm).map(code),
     };
-    exit_codes::of(result)
+    exit_codes::from_result(result)
 }

@@ -8,7 +8,7 @@ use std::process;
 use crate::Failure;
 
 /// Prints an error to stderr. If that fails, there is nothing left to do.
-pub(super) fn complain(message: &str) {
+pub(super) fn print_error(message: &str) {
     drop(writeln!(io::stderr(), "{}", message.trim_end()));
 }
 
@@ -17,13 +17,13 @@ pub(super) fn stdout() -> BufWriter<StdoutLock<'static>> {
 }
 
 /// A file that is being written. It has a temporary name until it is complete, and is removed if that never happens.
-pub(super) struct NewFile {
+pub(super) struct AtomicFile {
     writer: BufWriter<File>,
     /// The temporary name and the final one; `None` for a pipe or a device.
     rename: Option<(PathBuf, PathBuf)>,
 }
 
-impl NewFile {
+impl AtomicFile {
     /// Creates the temporary file. Pipes and devices are written to directly.
     pub(super) fn create(path: &Path) -> Result<Self, Failure> {
         let refuse = |error| Failure::Input(format!("error: cannot write {}: {error}", path.display()));
@@ -36,18 +36,18 @@ impl NewFile {
             return Err(refuse(io::ErrorKind::IsADirectory.into()));
         }
         let name = path.file_name().ok_or_else(|| refuse(io::ErrorKind::InvalidInput.into()))?;
-        let meanwhile = path.with_file_name(format!(".{}.{}.part", name.to_string_lossy(), process::id()));
-        let file = File::create(&meanwhile).map_err(refuse)?;
-        Ok(Self { writer: BufWriter::new(file), rename: Some((meanwhile, path.to_owned())) })
+        let temp_path = path.with_file_name(format!(".{}.{}.part", name.to_string_lossy(), process::id()));
+        let file = File::create(&temp_path).map_err(refuse)?;
+        Ok(Self { writer: BufWriter::new(file), rename: Some((temp_path, path.to_owned())) })
     }
 
     /// Completes the file, and gives it its final name.
     pub(super) fn finish(mut self) -> io::Result<()> {
         self.writer.flush()?;
-        if let Some((meanwhile, path)) = self.rename.take() {
-            let renamed = fs::rename(&meanwhile, path);
+        if let Some((temp_path, path)) = self.rename.take() {
+            let renamed = fs::rename(&temp_path, path);
             if renamed.is_err() {
-                drop(fs::remove_file(meanwhile));
+                drop(fs::remove_file(temp_path));
             }
             return renamed;
         }
@@ -55,7 +55,7 @@ impl NewFile {
     }
 }
 
-impl Write for NewFile {
+impl Write for AtomicFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.writer.write(bytes)
     }
@@ -65,10 +65,10 @@ impl Write for NewFile {
     }
 }
 
-impl Drop for NewFile {
+impl Drop for AtomicFile {
     fn drop(&mut self) {
-        if let Some((meanwhile, _)) = self.rename.take() {
-            drop(fs::remove_file(meanwhile));
+        if let Some((temp_path, _)) = self.rename.take() {
+            drop(fs::remove_file(temp_path));
         }
     }
 }
@@ -80,7 +80,7 @@ pub(super) fn write_to(path: &Path, write: impl FnOnce(&mut dyn Write) -> Result
         write(&mut out)?;
         return Ok(out.flush()?);
     }
-    let mut file = NewFile::create(path)?;
+    let mut file = AtomicFile::create(path)?;
     write(&mut file)?;
     file.finish().map_err(|error| Failure::Input(format!("error: cannot write {}: {error}", path.display())))
 }

@@ -1,4 +1,4 @@
-//! `netsplit place`: measures where a scenario's system stands in PACELC, and prints it.
+//! `netsplit place`: measures the PACELC class of a scenario's system, and prints it.
 
 use serde::Serialize;
 use std::io::Write;
@@ -7,14 +7,14 @@ use std::task::{Context, Poll, Waker};
 
 use netsplit::base::SimDuration;
 use netsplit::lesson::{Scenario, Stores, System};
-use netsplit::protocol::{Class, Otherwise, WhenCut};
-use netsplit::session::pacelc::{Anomaly, Place, PlaceError, place};
+use netsplit::protocol::{Class, OnPartition, Otherwise};
+use netsplit::session::pacelc::{Anomaly, PacelcError, PacelcMeasurement, measure_pacelc};
 
 use crate::args::PlaceArguments;
 use crate::{Failure, interrupt, load, output, systems};
 
 #[derive(Serialize)]
-struct Placed<'s> {
+struct PacelcReport<'s> {
     scenario: &'s str,
     /// The name of the store, if the scenario has several.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -24,24 +24,30 @@ struct Placed<'s> {
     read_ms: f64,
     reads: u32,
     stale_reads: u32,
+    /// How many requests were made during partitions.
     asked_when_cut: u32,
+    /// How many of the requests made during partitions were rejected or timed out.
     refused_when_cut: u32,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     rules_switched_off: Vec<&'static str>,
-    /// Whether a single copy could have given all answers while the network was whole.
+    /// Whether the history was linearizable while there was no partition.
     linearizable: bool,
-    /// What shows that it could not.
+    /// The anomaly that shows it was not.
     #[serde(skip_serializing_if = "Option::is_none")]
     anomaly: Option<&'static str>,
+    /// How many keys were changed on both sides of a partition.
     conflicts_when_cut: u32,
+    /// How many acknowledged writes were lost because of a partition.
     lost_when_cut: u32,
+    /// The class before a semi-synchronous primary falls back to asynchronous replication, if that differs.
     #[serde(skip_serializing_if = "Option::is_none")]
-    at_first: Option<AtFirst>,
+    at_first: Option<ClassBeforeFallback>,
 }
 
-/// The class of a primary for as long as it waits for its backups, if it has another once it gives up.
+/// The class of a semi-synchronous primary while it still waits for its backups, if its class changes once it times
+/// out.
 #[derive(Serialize)]
-struct AtFirst {
+struct ClassBeforeFallback {
     class: Class,
     for_ms: f64,
 }
@@ -49,17 +55,17 @@ struct AtFirst {
 pub(super) fn run(arguments: &PlaceArguments) -> Result<bool, Failure> {
     let system = arguments.system.as_deref();
     let scenario = match (&arguments.scenario, system) {
-        (Some(scenario), _) => systems::on(load::scenario(scenario)?, system)?,
-        (None, Some(word)) => match systems::named(word)? {
-            known if known.nodes == 1 => return without_class(&known.id, arguments.json),
+        (Some(scenario), _) => systems::with_system(load::scenario(scenario)?, system)?,
+        (None, Some(word)) => match systems::find_by_name(word)? {
+            known if known.nodes == 1 => return print_no_class(&known.id, arguments.json),
             known => known.scenario(),
         },
         (None, None) => unreachable!("one of them is required"),
     };
     let mut names = scenario.stores.iter().flat_map(Stores::names).map(str::to_owned);
-    let stores = scenario.of_each_store();
-    let all: Vec<Placed<'_>> =
-        stores.iter().map(|store| placed(&scenario.id, store, names.next())).collect::<Result<_, _>>()?;
+    let stores = scenario.per_store();
+    let all: Vec<PacelcReport<'_>> =
+        stores.iter().map(|store| build_report(&scenario.id, store, names.next())).collect::<Result<_, _>>()?;
     let mut out = output::stdout();
     if arguments.json {
         let written = match &all[..] {
@@ -75,9 +81,9 @@ pub(super) fn run(arguments: &PlaceArguments) -> Result<bool, Failure> {
     Ok(true)
 }
 
-fn placed<'s>(id: &'s str, scenario: &Scenario, store: Option<String>) -> Result<Placed<'s>, Failure> {
-    let it = measured(scenario)?;
-    Ok(Placed {
+fn build_report<'s>(id: &'s str, scenario: &Scenario, store: Option<String>) -> Result<PacelcReport<'s>, Failure> {
+    let it = measure(scenario)?;
+    Ok(PacelcReport {
         scenario: id,
         store,
         class: it.class,
@@ -92,25 +98,25 @@ fn placed<'s>(id: &'s str, scenario: &Scenario, store: Option<String>) -> Result
         anomaly: it.anomaly.map(Anomaly::sentence),
         conflicts_when_cut: it.conflicts_when_cut,
         lost_when_cut: it.lost_when_cut,
-        at_first: while_waiting(scenario)?.filter(|first| first.class != it.class),
+        at_first: class_before_fallback(scenario)?.filter(|first| first.class != it.class),
     })
 }
 
-/// Measures a semi-synchronous primary as if it never gave up.
-fn while_waiting(scenario: &Scenario) -> Result<Option<AtFirst>, Failure> {
+/// Measures a semi-synchronous primary as if it never fell back to asynchronous replication.
+fn class_before_fallback(scenario: &Scenario) -> Result<Option<ClassBeforeFallback>, Failure> {
     let mut patient = scenario.clone();
     let System::Backup(config) = &mut patient.system else { return Ok(None) };
     let Some(timeout) = config.semi_sync_timeout.take() else { return Ok(None) };
-    match measured(&patient) {
-        // Its backups are so slow that it answers nobody without giving up.
+    match measure(&patient) {
+        // Its backups are so slow that it can't respond to any client without falling back.
         Err(Failure::Input(_)) => Ok(None),
-        found => Ok(Some(AtFirst { class: found?.class, for_ms: ms(timeout) })),
+        found => Ok(Some(ClassBeforeFallback { class: found?.class, for_ms: ms(timeout) })),
     }
 }
 
-/// That a database of one server has no class is the answer, and no mistake of whoever asks.
-fn without_class(id: &str, is_json: bool) -> Result<bool, Failure> {
-    let (mut out, why) = (output::stdout(), PlaceError::OneNode.to_string());
+/// Prints that a single-node database has no class. That is a valid result, not a user error.
+fn print_no_class(id: &str, is_json: bool) -> Result<bool, Failure> {
+    let (mut out, why) = (output::stdout(), PacelcError::OneNode.to_string());
     if is_json {
         writeln!(out, "{}", serde_json::json!({ "scenario": id, "class": null, "no_class": why }))?;
     } else {
@@ -124,31 +130,31 @@ pub(super) fn ms(length: SimDuration) -> f64 {
     length.0 as f64 / 1_000.0
 }
 
-/// Nothing here waits for anything but the measurement itself, so one poll finishes it.
-pub(super) fn measured(scenario: &Scenario) -> Result<Place, Failure> {
-    let measuring = pin!(place(scenario, async || !interrupt::is_wanted()));
+/// Runs the PACELC measurement synchronously. The future never actually waits, so one poll completes it.
+pub(super) fn measure(scenario: &Scenario) -> Result<PacelcMeasurement, Failure> {
+    let measuring = pin!(measure_pacelc(scenario, async || !interrupt::is_requested()));
     let found = match measuring.poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(found) => found,
         Poll::Pending => unreachable!("it never waits"),
     };
     found.map_err(|error| match error {
-        PlaceError::Stopped => Failure::Interrupted,
+        PacelcError::Stopped => Failure::Interrupted,
         other => Failure::Input(format!("error: {} has no class: {other}", scenario.id)),
     })
 }
 
-fn write(out: &mut impl Write, it: &Placed<'_>) -> std::io::Result<()> {
+fn write(out: &mut impl Write, it: &PacelcReport<'_>) -> std::io::Result<()> {
     let store = it.store.as_ref().map_or(String::new(), |store| format!(", store {store}"));
     writeln!(out, "{}{store}: {}", it.scenario, it.class)?;
     if !it.rules_switched_off.is_empty() {
         writeln!(out, "  RULES SWITCHED OFF: {}", it.rules_switched_off.join(", "))?;
     }
-    if let Some(AtFirst { class, for_ms }) = it.at_first {
+    if let Some(ClassBeforeFallback { class, for_ms }) = it.at_first {
         writeln!(out, "  at first   {class}: a write waits {for_ms} ms for its copies, and then goes on without them")?;
     }
     let verb = match it.class.when_cut {
-        WhenCut::Refuse => "refuses",
-        WhenCut::Answer => "answers",
+        OnPartition::Refuse => "refuses",
+        OnPartition::Answer => "answers",
     };
     let (refused, asked) = (it.refused_when_cut, it.asked_when_cut);
     writeln!(

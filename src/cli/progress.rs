@@ -5,38 +5,44 @@ use std::io::{self, IsTerminal};
 use std::time::Duration;
 
 #[expect(clippy::disallowed_types, reason = "how long a person has waited is no part of any run")]
-type Clock = std::time::Instant;
+type WallClock = std::time::Instant;
 
 /// Shorter runs show no bar.
-const PATIENCE: Duration = Duration::from_millis(700);
+const SHOW_AFTER: Duration = Duration::from_millis(700);
 
-pub(super) struct Progress {
+pub(super) struct ProgressReporter {
     bar: Option<ProgressBar>,
-    whole: u64,
-    what: &'static str,
-    shape: &'static str,
-    begun: Clock,
+    total: u64,
+    label: &'static str,
+    template: &'static str,
+    started_at: WallClock,
 }
 
-impl Progress {
+impl ProgressReporter {
     pub(super) fn new(whole: u64, what: &'static str) -> Self {
-        Self { bar: None, whole, what, shape: "{msg} {wide_bar} {percent}% {eta}", begun: Clock::now() }
+        Self {
+            bar: None,
+            total: whole,
+            label: what,
+            template: "{msg} {wide_bar} {percent}% {eta}",
+            started_at: WallClock::now(),
+        }
     }
 
-    /// The same for things that are counted: it also shows how many are done per second.
+    /// Like `new`, but also shows the item count and the rate per second.
     pub(super) fn counting(whole: u64, what: &'static str) -> Self {
         let mut progress = Self::new(whole, what);
-        progress.shape = "{msg} {wide_bar} {human_pos}/{human_len} {per_sec} {eta}";
+        progress.template = "{msg} {wide_bar} {human_pos}/{human_len} {per_sec} {eta}";
         progress
     }
 
     /// How long it has taken so far.
     pub(super) fn elapsed(&self) -> Duration {
-        self.begun.elapsed()
+        self.started_at.elapsed()
     }
 
     /// Prints a line above the bar, if there is one.
-    pub(super) fn say(&self, what: &str) {
+    pub(super) fn println(&self, what: &str) {
         if let Some(bar) = &self.bar {
             bar.println(what);
         }
@@ -46,18 +52,18 @@ impl Progress {
     pub(super) fn set(&mut self, done: u64) {
         if let Some(bar) = &self.bar {
             bar.set_position(done);
-        } else if self.begun.elapsed() > PATIENCE && io::stderr().is_terminal() {
-            let style = ProgressStyle::with_template(self.shape);
-            let bar = ProgressBar::with_draw_target(Some(self.whole), ProgressDrawTarget::stderr());
+        } else if self.started_at.elapsed() > SHOW_AFTER && io::stderr().is_terminal() {
+            let style = ProgressStyle::with_template(self.template);
+            let bar = ProgressBar::with_draw_target(Some(self.total), ProgressDrawTarget::stderr());
             bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
-            bar.set_message(self.what);
+            bar.set_message(self.label);
             bar.set_position(done);
             self.bar = Some(bar);
         }
     }
 }
 
-impl Drop for Progress {
+impl Drop for ProgressReporter {
     fn drop(&mut self) {
         if let Some(bar) = &self.bar {
             bar.finish_and_clear();

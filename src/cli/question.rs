@@ -3,33 +3,43 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::interview::file::{self, Written};
-use netsplit::interview::{INTERVIEW_FORMAT, Interview, Interviews, Played, Questions, RunId, anki, prove};
+use netsplit::interview::file::{self, ParsedQuestion};
+use netsplit::interview::{CountedRun, INTERVIEW_FORMAT, Interview, Interviews, QuestionsV1, RunId, anki, prove};
 
 use crate::folder::{self, write_if_changed};
 use crate::library::INTERVIEWS;
-use crate::load::Source;
+use crate::load::SourceFile;
 use crate::{Failure, interrupt, load, output};
 
-/// Whether an argument is a question: a TOML file, or the name of one that comes with the program.
-pub(super) fn is_one(argument: &Path) -> bool {
+/// Whether an argument names an interview question: a TOML file, or the id of a built-in one.
+pub(super) fn is_question(argument: &Path) -> bool {
     let is_toml = argument.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("toml"));
-    is_toml || (argument.extension().is_none() && load::known(&INTERVIEWS).iter().any(|id| Path::new(id) == argument))
+    is_toml
+        || (argument.extension().is_none() && load::known_ids(&INTERVIEWS).iter().any(|id| Path::new(id) == argument))
 }
 
-/// Reads and proves questions, and prints the result of each; with `each`, every run too. `None` if one is not good.
-pub(super) fn proven(files: &[PathBuf], each: bool, out: &mut dyn Write) -> Result<Option<Vec<Interview>>, Failure> {
+/// Reads and proves questions, and prints the result of each. With `each`, prints every run too. Returns `None` if any
+/// fails.
+pub(super) fn load_and_prove(
+    files: &[PathBuf],
+    each: bool,
+    out: &mut dyn Write,
+) -> Result<Option<Vec<Interview>>, Failure> {
     let mut is_good = true;
     let questions = load_all(files)?;
     for (source, written, question) in &questions {
         interrupt::check()?;
         let mut lines = Vec::new();
         let proof = match written {
-            Written::First(first) => {
-                lines.extend(question.runs().filter(|_| each).map(|id| line(question, id, &question.play(id))));
+            ParsedQuestion::First(first) => {
+                lines.extend(
+                    question.runs().filter(|_| each).map(|id| run_summary_line(question, id, &question.play(id))),
+                );
                 prove(first)
             }
-            Written::Second(_) => question.prove(|id, played| lines.extend(each.then(|| line(question, id, played)))),
+            ParsedQuestion::Second(_) => {
+                question.prove(|id, played| lines.extend(each.then(|| run_summary_line(question, id, played))))
+            }
         };
         lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         if proof.is_good() {
@@ -46,21 +56,21 @@ pub(super) fn proven(files: &[PathBuf], each: bool, out: &mut dyn Write) -> Resu
 }
 
 /// A run with its headline and its counts.
-fn line(question: &Interview, id: RunId, played: &Played) -> String {
-    let (headline, _) = question.tasks[id.task].told(id.run, &played.counts).unwrap_or_default();
+fn run_summary_line(question: &Interview, id: RunId, played: &CountedRun) -> String {
+    let (headline, _) = question.tasks[id.task].outcome_text(id.run, &played.counts).unwrap_or_default();
     format!("{}: \u{201c}{headline}\u{201d} {}", question.name_of(id), played.counts)
 }
 
 /// Compiles questions into one file.
 pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     let mut out = output::stdout();
-    let Some(questions) = proven(files, false, &mut out)? else {
+    let Some(questions) = load_and_prove(files, false, &mut out)? else {
         out.flush()?;
         return Ok(false);
     };
-    let mut all = listed(folder, &questions)?;
-    folder::put(&mut all, questions, |question| &question.id);
-    folder::make(folder)?;
+    let mut all = load_existing_index(folder, &questions)?;
+    folder::upsert(&mut all, questions, |question| &question.id);
+    folder::create(folder)?;
     let count = all.len();
     write_if_changed(&folder.join("index.json"), &Interviews { format: INTERVIEW_FORMAT, questions: all })?;
     writeln!(out, "{}: {count} questions", folder.display())?;
@@ -68,19 +78,19 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// What a folder lists besides new questions.
-fn listed(folder: &Path, new: &[Interview]) -> Result<Vec<Interview>, Failure> {
-    let list = match folder::list::<Questions>(folder) {
+/// Loads a folder's existing questions, and checks that the new ones can be added.
+fn load_existing_index(folder: &Path, new: &[Interview]) -> Result<Vec<Interview>, Failure> {
+    let list = match folder::read_index::<QuestionsV1>(folder) {
         Ok(Some(first)) if first.format == 1 => Some(Interviews::from(&first)),
-        _ => folder::list(folder)?,
+        _ => folder::read_index(folder)?,
     };
     let Some(Interviews { format, questions }) = list else { return Ok(Vec::new()) };
     folder::check_format(folder, format, INTERVIEW_FORMAT)?;
     let titled = |question: &Interview| (question.id.clone(), question.title.clone());
     let shipped = INTERVIEWS.ids().filter_map(|id| file::parse(INTERVIEWS.text(id)?, id, Some(id)).ok());
-    let shipped: Vec<folder::Titled> = shipped.map(|written| titled(&written.to_interview())).collect();
+    let shipped: Vec<folder::IdAndTitle> = shipped.map(|written| titled(&written.to_interview())).collect();
     let all = |questions: &[Interview]| questions.iter().map(titled).collect::<Vec<_>>();
-    folder::refuse_shipped(folder, &INTERVIEWS, &all(&questions), &all(new), &shipped)?;
+    folder::reject_builtin_clashes(folder, &INTERVIEWS, &all(&questions), &all(new), &shipped)?;
     Ok(questions)
 }
 
@@ -94,8 +104,8 @@ pub(super) fn cards(files: &[PathBuf]) -> Result<bool, Failure> {
 }
 
 /// Reads every file. The error lists all problems of all files.
-fn load_all(files: &[PathBuf]) -> Result<Vec<(Source, Written, Interview)>, Failure> {
-    let (mut questions, mut problems) = (Vec::<(Source, Written, Interview)>::new(), Vec::new());
+fn load_all(files: &[PathBuf]) -> Result<Vec<(SourceFile, ParsedQuestion, Interview)>, Failure> {
+    let (mut questions, mut problems) = (Vec::<(SourceFile, ParsedQuestion, Interview)>::new(), Vec::new());
     for path in files {
         interrupt::check()?;
         let source = load::source(path, &INTERVIEWS)?;

@@ -1,4 +1,4 @@
-//! `netsplit run`: runs a scenario, or repeats a saved run, while monitors watch it, and prints the results.
+//! `netsplit run`: runs a scenario, or replays a saved run, under the monitors, and prints the results.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -13,15 +13,15 @@ use netsplit::session::{Cluster, RunRecord, RunReport, Visit, run_with};
 use netsplit::sim::{Command, Kind, World};
 
 use crate::args::RunArguments;
-use crate::progress::Progress;
-use crate::saved::Course;
+use crate::progress::ProgressReporter;
+use crate::saved::RunPlan;
 use crate::summary::Summary;
-use crate::{FALSE, Failure, UNDECIDED, interrupt, load, output, saved, systems};
+use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, saved, systems};
 
 /// How many lines are written between two checks for Ctrl-C.
-const LINES_AT_ONCE: usize = 4_096;
+const LINES_PER_INTERRUPT_CHECK: usize = 4_096;
 
-/// Returns the exit code, which says whether the run was good in every store.
+/// Returns the exit code, which says whether the run passed in every store.
 pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
     let saved = saved::read(&arguments.scenario)?;
     if saved.is_some() && arguments.seed.is_some() {
@@ -31,28 +31,28 @@ pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
         return Err(Failure::Input("error: a saved run has its own system: leave --system out".to_owned()));
     }
     let scenario = saved.as_ref().map_or_else(|| load::scenario(&arguments.scenario), saved::scenario)?;
-    let scenario = systems::on(scenario, arguments.system.as_deref())?;
-    let stores = chosen(&scenario, arguments)?;
+    let scenario = systems::with_system(scenario, arguments.system.as_deref())?;
+    let stores = selected_stores(&scenario, arguments)?;
     let run = |(at, store): &(usize, Scenario)| {
         let own = saved.as_ref().map(|record| record.of_store_at(*at));
         run_store(store, own, arguments)
     };
     let summaries: Vec<Summary> = stores.iter().map(run).collect::<Result<_, _>>()?;
     // A trace or a history on stdout must stay clean for the next program, so leave the summary out.
-    let is_taken = streams(arguments).any(|path| path == Path::new("-"));
+    let is_taken = output_paths(arguments).any(|path| path == Path::new("-"));
     if !is_taken {
         print(&scenario, &summaries, arguments.json)?;
     }
     let codes: Vec<u8> = summaries.iter().map(Summary::exit_code).collect();
-    Ok([FALSE, UNDECIDED].into_iter().find(|code| codes.contains(code)).unwrap_or_default())
+    Ok([CHECK_FAILED, UNDECIDED].into_iter().find(|code| codes.contains(code)).unwrap_or_default())
 }
 
-/// The store in the arguments, or all of them, each with its position.
-fn chosen(scenario: &Scenario, arguments: &RunArguments) -> Result<Vec<(usize, Scenario)>, Failure> {
+/// The store selected by `--store`, or all of them, each with its index.
+fn selected_stores(scenario: &Scenario, arguments: &RunArguments) -> Result<Vec<(usize, Scenario)>, Failure> {
     let names: Vec<&str> = scenario.stores.iter().flat_map(Stores::names).collect();
-    let all: Vec<(usize, Scenario)> = scenario.of_each_store().into_iter().enumerate().collect();
+    let all: Vec<(usize, Scenario)> = scenario.per_store().into_iter().enumerate().collect();
     let Some(asked) = &arguments.store else {
-        if all.len() > 1 && streams(arguments).next().is_some() {
+        if all.len() > 1 && output_paths(arguments).next().is_some() {
             let names = names.join("` or `");
             let message = format!("error: each store has a trace and a history: choose one with --store, `{names}`");
             return Err(Failure::Input(message));
@@ -71,7 +71,7 @@ fn chosen(scenario: &Scenario, arguments: &RunArguments) -> Result<Vec<(usize, S
     }
 }
 
-fn streams(arguments: &RunArguments) -> impl Iterator<Item = &PathBuf> {
+fn output_paths(arguments: &RunArguments) -> impl Iterator<Item = &PathBuf> {
     [&arguments.trace, &arguments.history].into_iter().flatten()
 }
 
@@ -79,15 +79,15 @@ fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArgum
     let seed = arguments.seed.or(saved.as_ref().map(|record| record.seed)).unwrap_or(scenario.seed);
     let is_saved = saved.is_some();
     let course = match saved {
-        Some(record) => saved::course(scenario, record, arguments.until)?,
-        None => Course::of_scenario(arguments.until.unwrap_or(scenario.until)),
+        Some(record) => saved::plan_replay(scenario, record, arguments.until)?,
+        None => RunPlan::of_scenario(arguments.until.unwrap_or(scenario.until)),
     };
     let until = course.end.time;
     let report = {
-        let mut progress = Progress::new(until.0, "running");
+        let mut progress = ProgressReporter::new(until.0, "running");
         run_with(scenario, seed, &course.commands, course.end, |now: SimTime| {
             progress.set(now.0);
-            !interrupt::is_wanted()
+            !interrupt::is_requested()
         })
     };
     interrupt::check()?;
@@ -116,14 +116,14 @@ fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArgum
     }
     let commands = report.cluster.visit(ReadCommands);
     let summary = Summary::new(scenario, seed, until, &report, &history, &commands);
-    let summary = if is_saved { summary.of_saved(course.otherwise) } else { summary };
+    let summary = if is_saved { summary.for_saved_run(course.divergence) } else { summary };
     drop_quickly(report);
     Ok(summary)
 }
 
 /// The results of a run with several stores.
 #[derive(Serialize)]
-struct Several<'s> {
+struct MultiStoreSummary<'s> {
     scenario: &'s str,
     stores: &'s [Summary],
 }
@@ -133,7 +133,7 @@ fn print(scenario: &Scenario, summaries: &[Summary], is_json: bool) -> Result<()
     match summaries {
         [only] if is_json => serde_json::to_writer(&mut out, only).map_err(std::io::Error::from)?,
         all if is_json => {
-            let several = Several { scenario: &scenario.id, stores: all };
+            let several = MultiStoreSummary { scenario: &scenario.id, stores: all };
             serde_json::to_writer(&mut out, &several).map_err(std::io::Error::from)?;
         }
         all => {
@@ -148,7 +148,8 @@ fn print(scenario: &Scenario, summaries: &[Summary], is_json: bool) -> Result<()
     Ok(())
 }
 
-/// Leaks the world instead of dropping it: that of a long run has millions of parts, and the program is about to end.
+/// Leaks the world instead of dropping it: after a long run it has millions of allocations, and the program is about to
+/// exit.
 fn drop_quickly(report: RunReport) {
     std::mem::forget::<Cluster>(report.cluster);
 }
@@ -205,7 +206,7 @@ impl Visit for WriteTrace<'_> {
 
     fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
         for (at, record) in world.trace().iter().enumerate() {
-            if at.is_multiple_of(LINES_AT_ONCE) {
+            if at.is_multiple_of(LINES_PER_INTERRUPT_CHECK) {
                 interrupt::check()?;
             }
             let (kind, data) = kind_and_data(&record.kind)?;
@@ -225,7 +226,7 @@ impl Visit for WriteTrace<'_> {
 
 fn write_history(history: &History, dialect: Dialect, clients: u8, out: &mut dyn Write) -> Result<(), Failure> {
     for (at, event) in history.events(dialect, clients).enumerate() {
-        if at.is_multiple_of(LINES_AT_ONCE) {
+        if at.is_multiple_of(LINES_PER_INTERRUPT_CHECK) {
             interrupt::check()?;
         }
         write_line(out, &event)?;

@@ -1,4 +1,4 @@
-//! Runs that the page has saved, and links to runs: recognises them, and finds their scenario. The page writes the same text into both.
+//! Recognizes runs saved by the page and share links, and finds their scenario. Both use the same text encoding.
 
 use std::path::Path;
 
@@ -7,21 +7,21 @@ use netsplit::lesson::{Scenario, format};
 use netsplit::session::link::{self, LinkError};
 use netsplit::session::{RecordError, Replay, RunRecord, ScenarioRef};
 use netsplit::sim::Command;
-use netsplit::view::changed_run_notice::goes_otherwise;
+use netsplit::view::changed_run_notice::divergence_notice;
 
 use crate::library::SCENARIOS;
 use crate::{Failure, interrupt, load};
 
-/// How such a text begins: as a file, as a link that has lost its key, or as an address.
-const BEGINS: [&str; 7] = ["s=", "S=", "#s=", "1.AQ", "1.Ag", "http://", "https://"];
+/// The prefixes of an encoded run: in a file, in a link that has lost its `s=` key, or in a full URL.
+const PREFIXES: [&str; 7] = ["s=", "S=", "#s=", "1.AQ", "1.Ag", "http://", "https://"];
 
-/// How many events are repeated between two checks for Ctrl-C.
-const EVENTS_AT_ONCE: u64 = 100_000;
+/// How many events are replayed between two checks for Ctrl-C.
+const EVENTS_PER_INTERRUPT_CHECK: u64 = 100_000;
 
-/// Whether a text is a saved run or a link, and no scenario.
-pub(super) fn is_one(text: &[u8]) -> bool {
+/// Whether a text is a saved run or a link rather than a scenario.
+pub(super) fn is_saved_run(text: &[u8]) -> bool {
     let text = text.trim_ascii_start();
-    BEGINS.iter().any(|begin| text.starts_with(begin.as_bytes()))
+    PREFIXES.iter().any(|begin| text.starts_with(begin.as_bytes()))
 }
 
 /// The saved run in a file, or that of a link; `None` if the argument is neither.
@@ -33,15 +33,15 @@ pub(super) fn read(argument: &Path) -> Result<Option<RunRecord>, Failure> {
     } else {
         ("this link".to_owned(), written.into_owned().into_bytes())
     };
-    if !is_one(&text) {
+    if !is_saved_run(&text) {
         return Ok(None);
     }
-    let refuse = |error: LinkError| Failure::Input(format!("error: {name}: {}", why(&error)));
+    let refuse = |error: LinkError| Failure::Input(format!("error: {name}: {}", describe_link_error(&error)));
     link::decode(&String::from_utf8_lossy(&text)).map(Some).map_err(refuse)
 }
 
-/// Why a run cannot be read. The page's words advise to load the page again.
-fn why(error: &LinkError) -> String {
+/// Explains why a run can't be decoded. The error's own text is meant for the page, and advises reloading it.
+fn describe_link_error(error: &LinkError) -> String {
     match error {
         LinkError::NoRun => "this address holds no run".to_owned(),
         LinkError::Damaged => "the run is damaged or cut short: save or copy it again, whole".to_owned(),
@@ -52,7 +52,7 @@ fn why(error: &LinkError) -> String {
     }
 }
 
-/// The scenario of a saved run. One that is only named came with the page.
+/// The scenario of a saved run. If the record only has its id, it is a built-in one.
 pub(super) fn scenario(record: &RunRecord) -> Result<Scenario, Failure> {
     let id = match &record.scenario {
         ScenarioRef::Inline(scenario) => return Ok((**scenario).clone()),
@@ -67,37 +67,37 @@ pub(super) fn scenario(record: &RunRecord) -> Result<Scenario, Failure> {
     }
 }
 
-/// What happens in a run besides its scenario, and when it ends.
-pub(super) struct Course {
+/// The user's commands to apply on top of a scenario, and when the run ends.
+pub(super) struct RunPlan {
     pub(super) commands: Vec<(Moment, Command)>,
     pub(super) end: Moment,
-    /// What is said if it takes another course than it did when it was saved.
-    pub(super) otherwise: Option<String>,
+    /// The message to print if the replay diverges from the saved run.
+    pub(super) divergence: Option<String>,
 }
 
-impl Course {
-    /// That of a scenario: nobody intervenes.
+impl RunPlan {
+    /// The plan for a plain scenario, without user commands.
     pub(super) fn of_scenario(until: SimTime) -> Self {
-        Self { commands: Vec::new(), end: Moment { time: until, events: u64::MAX }, otherwise: None }
+        Self { commands: Vec::new(), end: Moment { time: until, events: u64::MAX }, divergence: None }
     }
 }
 
-/// Finds the course of a saved run: to where it was saved, or up to another time.
-pub(super) fn course(scenario: &Scenario, record: RunRecord, until: Option<SimTime>) -> Result<Course, Failure> {
+/// Replays a saved run to recover its commands, up to the point where it was saved or up to `until`.
+pub(super) fn plan_replay(scenario: &Scenario, record: RunRecord, until: Option<SimTime>) -> Result<RunPlan, Failure> {
     let refuse = |error: &dyn ToString| {
         Failure::Input(format!("error: the saved run cannot be repeated: {}", error.to_string()))
     };
     let mut replay = Replay::new(scenario, record.clone()).map_err(|error| refuse(&error))?;
-    while !replay.advance_anyway(EVENTS_AT_ONCE) {
+    while !replay.advance_lenient(EVENTS_PER_INTERRUPT_CHECK) {
         interrupt::check()?;
     }
-    let left_out = replay.left_out();
+    let left_out = replay.skipped_count();
     let session = replay.finish().map_err(|error| refuse(&error))?;
-    let otherwise = (session.trace_hash() != record.hash).then(|| goes_otherwise(scenario, &record, left_out));
+    let otherwise = (session.trace_hash() != record.hash).then(|| divergence_notice(scenario, &record, left_out));
     let all = session.active_branch().commands();
     let (count, end) = match until {
         None => (session.applied(), session.now()),
         Some(time) => (all.partition_point(|(at, _)| at.time <= time), Moment { time, events: u64::MAX }),
     };
-    Ok(Course { commands: all[..count].to_vec(), end, otherwise })
+    Ok(RunPlan { commands: all[..count].to_vec(), end, divergence: otherwise })
 }

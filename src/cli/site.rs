@@ -25,15 +25,15 @@ pub(super) use serve::serve;
 
 const PACKAGE: &[u8] = include_bytes!("../../assets/page.tgz");
 
-/// Every version of the page has this in its `index.html`.
-const OURS: &str = "netsplit.start(";
+/// A marker that every version of the page has in its `index.html`.
+const PAGE_MARKER: &str = "netsplit.start(";
 
-/// The files by their addresses.
+/// The page's files, by URL path.
 #[derive(Clone)]
 struct Site(BTreeMap<String, Arc<[u8]>>);
 
 impl Site {
-    /// The page in a folder, or the one that comes with the program; with the program's lessons.
+    /// Loads the page from a folder, or the built-in one, and adds the built-in lessons.
     fn open(folder: Option<&Path>) -> Result<Self, Failure> {
         let mut site = Self(BTreeMap::new());
         match folder {
@@ -42,13 +42,13 @@ impl Site {
                 let refuse =
                     |why: String| Failure::Input(format!("error: {} is no built page: {why}", folder.display()));
                 site.read(folder, "").map_err(|error| refuse(error.to_string()))?;
-                if !site.html().contains(OURS) || site.index().is_none() {
+                if !site.html().contains(PAGE_MARKER) || site.index().is_none() {
                     return Err(refuse("`cargo xtask build` makes one in `dist`".to_owned()));
                 }
             }
         }
         let shipped: Vec<PathBuf> = LESSONS.ids().map(PathBuf::from).collect();
-        site.put(&lesson::read_all(&shipped)?);
+        site.add_lessons(&lesson::read_all(&shipped)?);
         Ok(site)
     }
 
@@ -88,10 +88,10 @@ impl Site {
         packed::unpack(self.0.get("lessons/index.bin")?).ok()
     }
 
-    fn put(&mut self, lessons: &[Arc<Lesson>]) {
+    fn add_lessons(&mut self, lessons: &[Arc<Lesson>]) {
         let mut index = self.index().expect("that was looked at when the page was opened");
-        folder::put(&mut index.lessons, lessons.iter().map(|it| LessonEntry::of(it)), |entry| &entry.id);
-        index.lessons = lesson::in_order(index.lessons);
+        folder::upsert(&mut index.lessons, lessons.iter().map(|it| LessonEntry::of(it)), |entry| &entry.id);
+        index.lessons = lesson::sort_by_prerequisites(index.lessons);
         self.compile("index", &index);
         lessons.iter().for_each(|lesson| self.compile(&lesson.id, lesson.as_ref()));
     }
@@ -103,9 +103,9 @@ impl Site {
     }
 }
 
-/// An author's lesson, proven, unless it would take the place of one that comes with the program.
-fn own(file: &PathBuf) -> Result<Arc<Lesson>, Failure> {
-    let lesson = lesson::proven(slice::from_ref(file))?.remove(0);
+/// Loads and proves an author's lesson. Rejects it if it would replace a built-in one.
+fn load_author_lesson(file: &PathBuf) -> Result<Arc<Lesson>, Failure> {
+    let lesson = lesson::load_and_prove(slice::from_ref(file))?.remove(0);
     let is_taken = |it: &LessonEntry| it.id == lesson.id && it.title != lesson.title;
     if lesson.id == "index" || library::lessons().iter().any(is_taken) {
         let (file, id) = (file.display(), &lesson.id);
@@ -114,7 +114,7 @@ fn own(file: &PathBuf) -> Result<Arc<Lesson>, Failure> {
     Ok(lesson)
 }
 
-/// The lessons that arguments name: files, and of folders the Markdown files that begin as lessons do.
+/// The lesson files that the arguments name. From folders, takes the Markdown files that start with `+++` front matter.
 fn lessons_in(arguments: &[PathBuf]) -> Vec<PathBuf> {
     let is_lesson =
         |file: &PathBuf| load::source(file, &LESSONS).is_ok_and(|it| it.text.trim_ascii_start().starts_with(b"+++"));
@@ -133,17 +133,18 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 /// `netsplit page`.
 pub(super) fn write(arguments: &PageArguments) -> Result<bool, Failure> {
     let (mut site, to) = (Site::open(arguments.page.as_deref())?, &arguments.out);
-    let own: Vec<Arc<Lesson>> = lessons_in(&arguments.lessons).iter().map(own).collect::<Result<_, _>>()?;
+    let own: Vec<Arc<Lesson>> =
+        lessons_in(&arguments.lessons).iter().map(load_author_lesson).collect::<Result<_, _>>()?;
     if let Some(twice) = own.iter().find(|one| own.iter().filter(|other| other.id == one.id).count() > 1) {
         return Err(Failure::Input(format!("error: two files have the id `{}`", twice.id)));
     }
-    site.put(&own);
+    site.add_lessons(&own);
     let is_one_file =
         to.extension().is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"));
     let page = if is_one_file { to.clone() } else { to.join("index.html") };
-    // The page has names that others have too, such as `package.json`.
+    // The page has common file names, such as `package.json`, so take care not to overwrite another project.
     let is_taken = to.is_file() || fs::read_dir(to).is_ok_and(|mut entries| entries.next().is_some());
-    if is_taken && !fs::read(&page).is_ok_and(|old| String::from_utf8_lossy(&old).contains(OURS)) {
+    if is_taken && !fs::read(&page).is_ok_and(|old| String::from_utf8_lossy(&old).contains(PAGE_MARKER)) {
         let to = to.display();
         return Err(Failure::Input(format!(
             "error: {to} holds something else, and stays as it is: choose another name"
@@ -154,7 +155,7 @@ pub(super) fn write(arguments: &PageArguments) -> Result<bool, Failure> {
     } else {
         for (name, bytes) in &site.0 {
             let file = to.join(name);
-            folder::make(file.parent().unwrap_or(to))?;
+            folder::create(file.parent().unwrap_or(to))?;
             folder::write_bytes(&file, bytes)?;
         }
     }

@@ -6,14 +6,14 @@ mod text;
 use serde::Serialize;
 
 use netsplit::base::{SimDuration, SimTime};
-use netsplit::check::{History, Leadership};
+use netsplit::check::{History, LeadershipPeriod};
 use netsplit::lesson::Scenario;
 use netsplit::session::RunReport;
 use netsplit::sim::{Command, Counters, TRACE_HASH_NAME, WorldConfig};
 use netsplit::view::describe;
-use netsplit::view::readings::Costs;
+use netsplit::view::readings::CostReport;
 
-use crate::{FALSE, UNDECIDED};
+use crate::{CHECK_FAILED, UNDECIDED};
 
 #[derive(Debug, Serialize)]
 pub(super) struct Summary {
@@ -22,7 +22,7 @@ pub(super) struct Summary {
     seed: u32,
     /// Whether the claims apply: they are about the scenario's own seed and length.
     is_claimed: bool,
-    /// The rules of the system that are switched off.
+    /// The protocol rules that are switched off.
     break_it: Vec<&'static str>,
     until_us: u64,
     /// When the run ended: earlier than `until_us` if it hit a limit.
@@ -32,38 +32,39 @@ pub(super) struct Summary {
     records: u64,
     trace_hash: String,
     hash: &'static str,
-    leaders: Vec<Led>,
-    operations: Operations,
+    leaders: Vec<LeadershipSummary>,
+    operations: OperationCounts,
     latency: Latency,
-    /// The same by kind of request, with stale and refused ones: of all, then of each region or client.
-    costs: Vec<costs::Cost>,
-    messages: Messages,
-    commands: Vec<Commanded>,
-    claims: Vec<Claimed>,
-    invariants: Vec<Broken>,
+    /// Latency by type of request, plus stale and rejected counts: overall, then per region or client.
+    costs: Vec<costs::RequestStats>,
+    messages: MessageCounts,
+    commands: Vec<CommandSummary>,
+    claims: Vec<ClaimSummary>,
+    invariants: Vec<ViolationSummary>,
     good: bool,
-    /// Of a saved run: whether it takes the course that it took when it was saved.
+    /// For a saved run, whether the replay matches the original.
     #[serde(skip_serializing_if = "Option::is_none")]
     as_saved: Option<bool>,
-    /// What is said if it does not.
+    /// The message to print if the replay diverges.
     #[serde(skip)]
     otherwise: Option<String>,
-    /// Whether the run would be good if every undecided claim held.
+    /// Whether the run would pass if every undecided claim held.
     #[serde(skip)]
     is_open: bool,
+    /// The scenario's default seed and end time.
     #[serde(skip)]
-    own: Own,
+    own: ScenarioDefaults,
 }
 
 /// The scenario's own seed and end, which a run may override.
 #[derive(Debug)]
-struct Own {
+struct ScenarioDefaults {
     seed: u32,
     until: SimTime,
 }
 
 #[derive(Debug, Serialize)]
-struct Led {
+struct LeadershipSummary {
     node: String,
     term: u64,
     from_us: u64,
@@ -71,7 +72,7 @@ struct Led {
 }
 
 #[derive(Debug, Serialize)]
-struct Operations {
+struct OperationCounts {
     invoked: u64,
     ok: u64,
     failed: u64,
@@ -83,27 +84,27 @@ struct Operations {
 #[derive(Debug, Serialize)]
 struct Latency {
     p50_us: Option<u64>,
-    /// Only from a hundred operations on.
+    /// Only present with at least 100 operations.
     p99_us: Option<u64>,
     max_us: Option<u64>,
 }
 
 #[derive(Debug, Serialize)]
-struct Messages {
+struct MessageCounts {
     sent: u64,
     delivered: u64,
     dropped: u64,
 }
 
 #[derive(Debug, Serialize)]
-struct Commanded {
+struct CommandSummary {
     time_us: u64,
     text: String,
     command: Command,
 }
 
 #[derive(Debug, Serialize)]
-struct Claimed {
+struct ClaimSummary {
     name: String,
     holds: bool,
     /// Why a checker cannot decide whether it holds.
@@ -112,13 +113,14 @@ struct Claimed {
 }
 
 #[derive(Debug, Serialize)]
-struct Broken {
-    /// For example `R4`.
+struct ViolationSummary {
+    /// The invariant's short id.
     id: &'static str,
     name: String,
-    /// Whether the scenario claims that the invariant is broken. Then the run is not a bad one for that.
+    /// Whether the scenario claims that the invariant is violated. If so, the violation doesn't fail the run.
     is_claimed: bool,
     time_us: u64,
+    /// What the monitor observed.
     seen: String,
 }
 
@@ -135,8 +137,9 @@ impl Summary {
         commands: &[(SimTime, Command)],
     ) -> Self {
         let is_claimed = seed == scenario.seed && until == scenario.until;
-        let claims: Vec<Claimed> = report.claims.iter().map(claimed).collect();
-        let is_good = |may_hold: fn(&Claimed) -> bool| report.is_safe() && (!is_claimed || claims.iter().all(may_hold));
+        let claims: Vec<ClaimSummary> = report.claims.iter().map(summarize_claim).collect();
+        let is_good =
+            |may_hold: fn(&ClaimSummary) -> bool| report.is_safe() && (!is_claimed || claims.iter().all(may_hold));
         Self {
             scenario: scenario.id.clone(),
             title: scenario.title.clone(),
@@ -150,24 +153,24 @@ impl Summary {
             records: report.cluster.records(),
             trace_hash: format!("{:016x}", report.trace_hash),
             hash: TRACE_HASH_NAME,
-            leaders: report.leaderships.iter().map(led).collect(),
+            leaders: report.leaderships.iter().map(summarize_leadership).collect(),
             operations: operations(&report.counters),
             latency: latency(history, report.end.time),
-            costs: costs::costs(&Costs::of_history(scenario, history, report.end.time)),
+            costs: costs::costs(&CostReport::from_history(scenario, history, report.end.time)),
             messages: messages(&report.counters),
-            commands: commanded(&scenario.world, commands),
+            commands: summarize_commands(&scenario.world, commands),
             good: is_good(|claim| claim.holds),
             is_open: is_good(|claim| claim.holds || claim.undecided.is_some()),
             as_saved: None,
             otherwise: None,
             claims,
-            invariants: report.broken.iter().map(|broken| shown(broken, report)).collect(),
-            own: Own { seed: scenario.seed, until: scenario.until },
+            invariants: report.broken.iter().map(|broken| summarize_violation(broken, report)).collect(),
+            own: ScenarioDefaults { seed: scenario.seed, until: scenario.until },
         }
     }
 
-    /// The results of a saved run. Somebody has intervened in it, so the scenario's claims are not about it.
-    pub(super) fn of_saved(self, otherwise: Option<String>) -> Self {
+    /// Adapts the summary to a saved run. A user has intervened in it, so the scenario's claims don't apply.
+    pub(super) fn for_saved_run(self, otherwise: Option<String>) -> Self {
         let is_safe = self.halted.is_none() && self.invariants.iter().all(|broken| broken.is_claimed);
         Self {
             is_claimed: false,
@@ -184,19 +187,19 @@ impl Summary {
         match (self.good, self.is_open) {
             (true, _) => 0,
             (false, true) => UNDECIDED,
-            (false, false) => FALSE,
+            (false, false) => CHECK_FAILED,
         }
     }
 }
 
-fn claimed(verdict: &netsplit::lesson::ClaimVerdict) -> Claimed {
+fn summarize_claim(verdict: &netsplit::lesson::ClaimVerdict) -> ClaimSummary {
     let decided_at_us = verdict.decided_at.map(|SimTime(us)| us);
     let (name, undecided) = (verdict.name.clone(), verdict.undecided.clone());
-    Claimed { name, holds: verdict.holds, undecided, decided_at_us }
+    ClaimSummary { name, holds: verdict.holds, undecided, decided_at_us }
 }
 
-fn shown(broken: &netsplit::check::InvariantBroken, report: &RunReport) -> Broken {
-    Broken {
+fn summarize_violation(broken: &netsplit::check::InvariantBroken, report: &RunReport) -> ViolationSummary {
+    ViolationSummary {
         id: broken.invariant.id(),
         name: broken.invariant.to_string(),
         is_claimed: report.is_claimed(broken),
@@ -205,18 +208,18 @@ fn shown(broken: &netsplit::check::InvariantBroken, report: &RunReport) -> Broke
     }
 }
 
-fn led(leadership: &Leadership) -> Led {
-    let Leadership { node, term, from, until } = *leadership;
-    Led { node: node.to_string(), term, from_us: from.0, until_us: until.map(|SimTime(us)| us) }
+fn summarize_leadership(leadership: &LeadershipPeriod) -> LeadershipSummary {
+    let LeadershipPeriod { node, term, from, until } = *leadership;
+    LeadershipSummary { node: node.to_string(), term, from_us: from.0, until_us: until.map(|SimTime(us)| us) }
 }
 
-fn operations(counters: &Counters) -> Operations {
+fn operations(counters: &Counters) -> OperationCounts {
     let Counters { invoked, ok, failed, unknown, .. } = *counters;
-    Operations { invoked, ok, failed, unknown, open: invoked.saturating_sub(ok + failed + unknown) }
+    OperationCounts { invoked, ok, failed, unknown, open: invoked.saturating_sub(ok + failed + unknown) }
 }
 
-fn messages(counters: &Counters) -> Messages {
-    Messages { sent: counters.sent, delivered: counters.delivered, dropped: counters.dropped }
+fn messages(counters: &Counters) -> MessageCounts {
+    MessageCounts { sent: counters.sent, delivered: counters.delivered, dropped: counters.dropped }
 }
 
 fn latency(history: &History, end: SimTime) -> Latency {
@@ -233,11 +236,11 @@ fn latency(history: &History, end: SimTime) -> Latency {
     }
 }
 
-fn commanded(world: &WorldConfig, commands: &[(SimTime, Command)]) -> Vec<Commanded> {
+fn summarize_commands(world: &WorldConfig, commands: &[(SimTime, Command)]) -> Vec<CommandSummary> {
     let names = describe::Names::new(world);
-    let shown = |(time, command): &(SimTime, Command)| Commanded {
+    let shown = |(time, command): &(SimTime, Command)| CommandSummary {
         time_us: time.0,
-        text: describe::command(command, &names),
+        text: describe::describe_command(command, &names),
         command: command.clone(),
     };
     commands.iter().map(shown).collect()

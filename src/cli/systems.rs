@@ -6,38 +6,40 @@ use std::path::Path;
 
 use netsplit::base::SimDuration;
 use netsplit::lesson::format::{self, known};
-use netsplit::lesson::{KnownSystem, Placed, Remedy, Scenario};
+use netsplit::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario};
 use netsplit::protocol::Class;
-use netsplit::session::pacelc::Place;
-use netsplit::session::under_cut::under_cut;
+use netsplit::session::pacelc::PacelcMeasurement;
+use netsplit::session::under_cut::measure_partition;
 use netsplit::view::databases;
 
 use crate::library::SYSTEMS;
 use crate::{Failure, folder, load, output, place};
 
 #[derive(Serialize)]
-struct Entry<'s> {
+struct SystemReport<'s> {
     id: &'s str,
     name: &'s str,
+    /// Other names for the system.
     also: &'s [String],
     setup: &'s str,
     protocol: &'static str,
     nodes: u8,
     published: Option<Class>,
     published_by: &'s str,
-    /// None for a single server, as `published`.
+    /// The measured PACELC class. Like `published`, it is `None` for a single node.
     measured: Option<Class>,
     /// Why the measured class is not the published one.
     #[serde(skip_serializing_if = "Option::is_none")]
     differs: Option<&'s str>,
     write_ms: Option<f64>,
     read_ms: Option<f64>,
-    /// Alice is cut off with the server that leads: what comes of her write, and what a read tells her.
+    /// Alice is partitioned off with the leader. These are the outcomes of her write and of her read.
     write_when_cut_off: &'static str,
     read_when_cut_off: &'static str,
-    /// Whether her writes are confirmed at first, and refused later.
+    /// Whether her writes are acknowledged at first and rejected later.
     refuses_later: bool,
-    /// How long a write took on the other side; none if it got no answer until the network was mended.
+    /// How long a write took on the other side of the partition. `None` if it got no response until the partition
+    /// healed.
     others_wait_ms: Option<f64>,
     why: &'s str,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -47,10 +49,10 @@ struct Entry<'s> {
 }
 
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
-    let all = all()?;
+    let all = load_all()?;
     let mut out = output::stdout();
     if is_json {
-        let entries: Vec<Entry<'_>> = all.iter().map(entry).collect::<Result<_, _>>()?;
+        let entries: Vec<SystemReport<'_>> = all.iter().map(system_report).collect::<Result<_, _>>()?;
         serde_json::to_writer(&mut out, &entries).map_err(std::io::Error::from)?;
         writeln!(out)?;
     } else {
@@ -64,29 +66,29 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Writes all known systems for the page, with what is measured of them.
+/// Compiles all known systems for the page, with their measurements.
 pub(super) fn build(to: &Path) -> Result<bool, Failure> {
     let placed = |system: KnownSystem| {
-        let place = system.published.class.map(|_| place::measured(&system.scenario())).transpose()?;
-        let lasts = |length: fn(&Place) -> SimDuration| place.as_ref().map_or(SimDuration::ZERO, length);
-        Ok(Placed {
+        let place = system.published.class.map(|_| place::measure(&system.scenario())).transpose()?;
+        let lasts = |length: fn(&PacelcMeasurement) -> SimDuration| place.as_ref().map_or(SimDuration::ZERO, length);
+        Ok(MeasuredSystem {
             class: place.as_ref().map(|place| place.class),
             write: lasts(|place| place.write),
             read: lasts(|place| place.read),
             system,
         })
     };
-    let all: Vec<Placed> = all()?.into_iter().map(placed).collect::<Result<_, Failure>>()?;
-    folder::make(to)?;
+    let all: Vec<MeasuredSystem> = load_all()?.into_iter().map(placed).collect::<Result<_, Failure>>()?;
+    folder::create(to)?;
     folder::write_if_changed(&to.join("systems.json"), &all)?;
     Ok(true)
 }
 
-fn entry(it: &KnownSystem) -> Result<Entry<'_>, Failure> {
+fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
     let scenario = it.scenario();
-    let place = it.published.class.map(|_| place::measured(&scenario)).transpose()?;
-    let met = under_cut(it);
-    Ok(Entry {
+    let place = it.published.class.map(|_| place::measure(&scenario)).transpose()?;
+    let met = measure_partition(it);
+    Ok(SystemReport {
         id: &it.id,
         name: &it.name,
         also: &it.also,
@@ -111,21 +113,21 @@ fn entry(it: &KnownSystem) -> Result<Entry<'_>, Failure> {
 }
 
 /// All known systems, in the order of their ids.
-fn all() -> Result<Vec<KnownSystem>, Failure> {
-    load::known(&SYSTEMS).iter().map(|id| read(id)).collect()
+fn load_all() -> Result<Vec<KnownSystem>, Failure> {
+    load::known_ids(&SYSTEMS).iter().map(|id| read(id)).collect()
 }
 
 fn read(id: &str) -> Result<KnownSystem, Failure> {
-    let load::Source { file, id, text } = load::source(Path::new(id), &SYSTEMS)?;
+    let load::SourceFile { file, id, text } = load::source(Path::new(id), &SYSTEMS)?;
     known::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
-/// The known system that people mean by a word, or the one in a file of their own.
-pub(super) fn named(word: &str) -> Result<KnownSystem, Failure> {
+/// Finds a known system by any of its names, or loads one from the user's file.
+pub(super) fn find_by_name(word: &str) -> Result<KnownSystem, Failure> {
     if is_file(word) {
         return read(word);
     }
-    let all = all()?;
+    let all = load_all()?;
     if let Some(it) = all.iter().find(|it| it.is_called(word)) {
         return Ok(it.clone());
     }
@@ -142,14 +144,14 @@ pub(super) fn is_file(word: &str) -> bool {
     Path::new(word).extension().is_some_and(|extension| extension.eq_ignore_ascii_case(SYSTEMS.extension))
 }
 
-/// A scenario on a known system, or as it is.
-pub(super) fn on(scenario: Scenario, system: Option<&str>) -> Result<Scenario, Failure> {
+/// Moves a scenario onto a known system, or returns it unchanged if none is named.
+pub(super) fn with_system(scenario: Scenario, system: Option<&str>) -> Result<Scenario, Failure> {
     let Some(word) = system else { return Ok(scenario) };
     if scenario.stores.is_some() {
         return Err(Failure::Input(format!("error: {} has several stores: leave --system out", scenario.id)));
     }
-    let known = named(word)?;
-    let changed = databases::on(&known, &scenario);
+    let known = find_by_name(word)?;
+    let changed = databases::scenario_on_database(&known, &scenario);
     match changed.problems().first() {
         None => Ok(changed),
         Some(problem) => Err(Failure::Input(format!("error: {} cannot run {}: {problem}", known.name, scenario.id))),

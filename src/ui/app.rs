@@ -1,14 +1,14 @@
-//! The root component: chooses the part of the page that the address asks for.
+//! The root component: routes to the page that the URL asks for.
 
 use leptos::prelude::*;
 
 use super::canvas_colours::provide_palette;
-use super::deferred::provide_whole;
-use super::desk::Desk;
+use super::deferred::provide_deferred_mount;
 use super::embed::ScenePage;
-use super::prefs::{provide_theme, take_up};
+use super::page_layout::PageLayout;
+use super::prefs::{apply_stored, provide_theme};
 use super::runs::RunsPage;
-use super::url_parameters::{Query, Wanted};
+use super::url_parameters::{Query, Route};
 use crate::ui::databases::DatabasesPage;
 use crate::ui::gallery::GalleryPage;
 use crate::ui::lessons::{CataloguePage, TeachersPage};
@@ -19,19 +19,19 @@ pub(crate) fn App() -> impl IntoView {
     // Pasting a link into the address bar of an open page may change only the fragment. The browser does not reload then, and the
     // old run would stay.
     let _ = window_event_listener(leptos::ev::hashchange, |_| drop(window().location().reload()));
-    take_up();
+    apply_stored();
     provide_theme(query.theme.as_deref(), query.is_scene);
     provide_palette();
-    // An address with parameters or a run needs more than the first screen.
-    provide_whole(query != Query::default());
-    match query.wanted() {
-        Wanted::Runs => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
-        Wanted::Catalogue => view! { <CataloguePage /> }.into_any(),
-        Wanted::Pack => view! { <TeachersPage query is_pack=true /> }.into_any(),
-        Wanted::Teacher => view! { <TeachersPage query is_pack=false /> }.into_any(),
-        Wanted::Gallery => view! { <GalleryPage /> }.into_any(),
-        Wanted::Databases => view! { <DatabasesPage /> }.into_any(),
-        Wanted::Desk if query.is_scene => view! { <ScenePage query /> }.into_any(),
-        Wanted::Desk => view! { <Desk query /> }.into_any(),
+    // A URL with parameters or a run needs more than the first screen, so mount everything at once.
+    provide_deferred_mount(query != Query::default());
+    match query.route() {
+        Route::Runs => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
+        Route::Catalogue => view! { <CataloguePage /> }.into_any(),
+        Route::TeacherPack => view! { <TeachersPage query is_pack=true /> }.into_any(),
+        Route::Teacher => view! { <TeachersPage query is_pack=false /> }.into_any(),
+        Route::Gallery => view! { <GalleryPage /> }.into_any(),
+        Route::Databases => view! { <DatabasesPage /> }.into_any(),
+        Route::Main if query.is_scene => view! { <ScenePage query /> }.into_any(),
+        Route::Main => view! { <PageLayout query /> }.into_any(),
     }
 }

@@ -6,44 +6,44 @@ mod text_box;
 
 use leptos::prelude::*;
 use netsplit_sim::base::ClientId;
-use netsplit_view::apps::{App, Page, client_apps, page};
+use netsplit_view::apps::{ClientApp, SharedText, client_apps, shared_text};
 
-use crate::ui::deferred::use_whole;
-use crate::ui::lab::use_lab;
+use crate::ui::deferred::use_deferred_mount;
+use crate::ui::run_state::use_run_state;
 use client::ClientCard;
 use text_box::TextCard;
 
 /// How many text boxes are shown: enough to type on both sides of a partition.
-const BOXES: usize = 2;
+const TEXT_BOX_COUNT: usize = 2;
 
 /// The row of apps, if the run has any.
 #[component]
 pub(crate) fn Apps() -> impl IntoView {
-    let whole = use_whole();
+    let mount = use_deferred_mount();
     view! {
-        <Show when=move || whole.is_here()>
-            <Row />
+        <Show when=move || mount.is_mounted()>
+            <AppRow />
         </Show>
     }
 }
 
 #[component]
-fn Row() -> impl IntoView {
-    let lab = use_lab();
+fn AppRow() -> impl IntoView {
+    let run_state = use_run_state();
     let text = Memo::new(move |_| {
-        lab.frame.track();
-        lab.read(|playback| page(playback.session().cluster())).flatten()
+        run_state.frame.track();
+        run_state.with_playback(|playback| shared_text(playback.session().cluster())).flatten()
     });
     let apps = Memo::new(move |_| {
-        lab.frame.track();
-        let seen_by = lab.seen_by.get();
-        // What clients were told may be part of the answer to a lesson's question.
-        if lab.guided.hides_outcomes.get() {
+        run_state.frame.track();
+        let seen_by = run_state.seen_by.get();
+        // Clients' responses may give away the answer to a lesson's question.
+        if run_state.guided.hides_outcomes.get() {
             return Vec::new();
         }
-        let apps = lab.read(|playback| {
+        let apps = run_state.with_playback(|playback| {
             let scenario = playback.session().scenario();
-            client_apps(scenario, playback.chronicle(), playback.seen(), seen_by)
+            client_apps(scenario, playback.trace_index(), playback.records_at_cursor(), seen_by)
         });
         apps.unwrap_or_default()
     });
@@ -57,7 +57,7 @@ fn Row() -> impl IntoView {
     view! {
         <Show when=is_there>
             <section class="apps" aria-label="Apps">
-                {move || text.get().map(|page| boxes(&page))}
+                {move || text.get().map(|page| text_boxes(&page))}
                 <For each=move || owners.get() key=|owner| *owner let(owner)>
                     <ClientCard apps=Memo::new(move |_| apps_of(&apps.read(), owner)) />
                 </For>
@@ -66,14 +66,14 @@ fn Row() -> impl IntoView {
     }
 }
 
-fn apps_of(apps: &[App], owner: ClientId) -> Vec<App> {
+fn apps_of(apps: &[ClientApp], owner: ClientId) -> Vec<ClientApp> {
     apps.iter().filter(|app| app.client == owner).cloned().collect()
 }
 
-/// The two boxes start at the first and the last replica.
-fn boxes(page: &Page) -> impl IntoView + use<> {
+/// The two text boxes, initially at the first and the last replica.
+fn text_boxes(page: &SharedText) -> impl IntoView + use<> {
     let ends = [page.replicas.first().copied(), page.replicas.last().copied()];
-    let shown = page.replicas.len().min(BOXES);
+    let shown = page.replicas.len().min(TEXT_BOX_COUNT);
     let ends = ends.into_iter().flatten().take(shown).enumerate();
     let cards = ends.map(|(place, node)| view! { <TextCard page=page.clone() node place /> });
     cards.collect_view()

@@ -6,7 +6,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// The 2D context of a canvas, cleared and scaled to the screen's pixel ratio. `None` if the browser provides no context.
-pub(crate) fn pen(canvas: &HtmlCanvasElement, (width, height): (f64, f64)) -> Option<CanvasRenderingContext2d> {
+pub(crate) fn prepare_context(
+    canvas: &HtmlCanvasElement,
+    (width, height): (f64, f64),
+) -> Option<CanvasRenderingContext2d> {
     let ratio = leptos::prelude::window().device_pixel_ratio().max(1.0);
     let (w, h) = ((width * ratio) as u32, (height * ratio) as u32);
     if canvas.width() != w || canvas.height() != h {
@@ -20,7 +23,7 @@ pub(crate) fn pen(canvas: &HtmlCanvasElement, (width, height): (f64, f64)) -> Op
 }
 
 /// Draws a straight line.
-pub(crate) fn stroke(pen: &CanvasRenderingContext2d, from: (f64, f64), to: (f64, f64)) {
+pub(crate) fn stroke_line(pen: &CanvasRenderingContext2d, from: (f64, f64), to: (f64, f64)) {
     pen.begin_path();
     pen.move_to(from.0, from.1);
     pen.line_to(to.0, to.1);

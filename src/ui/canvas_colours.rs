@@ -19,7 +19,7 @@ pub(crate) fn use_palette() -> Memo<Palette> {
 /// Provides the colours as context. The theme must be provided first.
 pub(crate) fn provide_palette() {
     let (theme, turns) = (use_theme(), RwSignal::new(0_u32));
-    for query in QUERIES.into_iter().filter_map(query) {
+    for query in QUERIES.into_iter().filter_map(media_query) {
         let on_change = Closure::<dyn Fn()>::new(move || turns.update(|turns| *turns = turns.wrapping_add(1)));
         let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
         on_change.forget();
@@ -33,32 +33,34 @@ pub(crate) fn provide_palette() {
     provide_context(Memo::new_with_compare(read, |_, _| true));
 }
 
-fn query(words: &str) -> Option<MediaQueryList> {
+fn media_query(words: &str) -> Option<MediaQueryList> {
     window().match_media(words).ok().flatten()
 }
 
 /// Whether a media query holds now.
-pub(crate) fn matches(words: &str) -> bool {
-    query(words).is_some_and(|query| query.matches())
+pub(crate) fn matches_media(words: &str) -> bool {
+    media_query(words).is_some_and(|query| query.matches())
 }
 
 /// The colours by what they mean.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Palette {
+    /// The text colour.
     pub(crate) ink: String,
     pub(crate) line: String,
+    /// The background colour.
     pub(crate) paper: String,
-    /// For each hue of a value, its colour and what is written on it.
+    /// The fill colour and text colour for each of `HUES`.
     hues: Vec<(String, String)>,
     /// The font family of the page's text.
     pub(crate) font: String,
 }
 
 /// The hues that have a colour of their own.
-const HUES: [Hue; 5] = [Hue::Calm, Hue::Old, Hue::First, Hue::Second, Hue::Third];
+const HUES: [Hue; 5] = [Hue::Neutral, Hue::Stale, Hue::First, Hue::Second, Hue::Third];
 
 impl Palette {
-    /// The colour of a value, and that of what is written on it.
+    /// The fill colour and text colour for a value's hue.
     pub(crate) fn hue(&self, hue: Hue) -> &(String, String) {
         let at = HUES.iter().position(|other| *other == hue).unwrap_or_default();
         &self.hues[at]
@@ -69,7 +71,7 @@ impl Palette {
         let style = document().document_element().and_then(|root| window().get_computed_style(&root).ok().flatten());
         let value =
             |name: &str| style.as_ref().and_then(|style| style.get_property_value(name).ok()).unwrap_or_default();
-        let forced = is_forced();
+        let forced = has_forced_colours();
         let colour = |name: &str, system: &str| {
             let own = value(name);
             if forced || own.trim().is_empty() { system.to_owned() } else { own.trim().to_owned() }
@@ -93,6 +95,6 @@ impl Palette {
     }
 }
 
-fn is_forced() -> bool {
-    query(QUERIES[1]).is_some_and(|query| query.matches())
+fn has_forced_colours() -> bool {
+    media_query(QUERIES[1]).is_some_and(|query| query.matches())
 }

@@ -10,18 +10,18 @@ use netsplit_view::layout::{Point, Rect};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
-use super::lab::{Lab, Selected, use_lab};
-use crate::ui::stage::placing::Placing;
-use crate::ui::stage::{Gestures, Opened, focus_on};
-use entries::{Entry, Part, Shown};
-use position::Target;
+use super::run_state::{RunState, Selected, use_run_state};
+use crate::ui::stage::layout_state::LayoutState;
+use crate::ui::stage::{Gestures, OpenMenu, focus_on};
+use entries::{MenuEntry, MenuGroup, MenuPage};
+use position::MenuAnchor;
 
 /// The open menu, if there is one.
 #[component]
-pub(crate) fn Menu() -> impl IntoView {
+pub(crate) fn ContextMenu() -> impl IntoView {
     let gestures = expect_context::<Gestures>();
-    // The menu whose rarer entries are shown.
-    let more = RwSignal::new(None::<Opened>);
+    // The menu, if any, that has been switched to its less common entries.
+    let more = RwSignal::new(None::<OpenMenu>);
     let pressed = StoredValue::new(None::<Point>);
     let handle = window_event_listener(leptos::ev::pointerdown, move |event| {
         pressed.set_value(Some(Point::new(event.client_x() as f32, event.client_y() as f32)));
@@ -30,31 +30,38 @@ pub(crate) fn Menu() -> impl IntoView {
     move || {
         let (opened, more_of) = (gestures.menu.get(), more.get());
         if opened.is_none() {
-            // The next menu begins with its likely entries.
+            // The next menu starts with its common entries again.
             more.update_untracked(|more| *more = None);
         }
-        opened.map(|opened| view! { <Open opened more is_more=more_of == Some(opened) pressed=pressed.get_value() /> })
+        opened.map(|opened| view! { <OpenContextMenu opened more is_more=more_of == Some(opened) pressed=pressed.get_value() /> })
     }
 }
 
 #[component]
-fn Open(opened: Opened, more: RwSignal<Option<Opened>>, is_more: bool, pressed: Option<Point>) -> impl IntoView {
-    let (lab, gestures, placing) = (use_lab(), expect_context::<Gestures>(), expect_context::<Placing>());
+fn OpenContextMenu(
+    opened: OpenMenu,
+    more: RwSignal<Option<OpenMenu>>,
+    is_more: bool,
+    pressed: Option<Point>,
+) -> impl IntoView {
+    let (run_state, gestures, placing) =
+        (use_run_state(), expect_context::<Gestures>(), expect_context::<LayoutState>());
     let list = NodeRef::<Div>::new();
     let place = RwSignal::new(Rect::default());
     let close = move || {
         gestures.menu.set(None);
-        focus_on(lab, opened.on);
+        focus_on(run_state, opened.target);
     };
     Effect::new(move |_| {
         let Some(list) = list.get() else { return };
         // Its size is known as soon as it is on the page.
         let size = list.get_bounding_client_rect();
-        let target = Target::new(gestures, &placing.now(), opened.on, in_stage(gestures, pressed));
-        place.set(target.in_window(target.place(size.width() as f32, size.height() as f32)));
+        let target = MenuAnchor::new(gestures, &placing.current(), opened.target, to_stage_coords(gestures, pressed));
+        place.set(target.to_window_coords(target.menu_rect(size.width() as f32, size.height() as f32)));
         focus_entry(&list, 0);
     });
-    let Shown { parts, turn } = entries::shown(lab, entries::of(lab, gestures, opened), is_more);
+    let MenuPage { groups: parts, toggle_label: turn } =
+        entries::visible_page(run_state, entries::groups_for(run_state, gestures, opened), is_more);
     let turn = turn.map(|words| {
         let turn = move |_| more.set((!is_more).then_some(opened));
         view! { <button type="button" role="menuitem" tabindex="-1" on:click=turn>{words}</button> }
@@ -63,7 +70,7 @@ fn Open(opened: Opened, more: RwSignal<Option<Opened>>, is_more: bool, pressed: 
         <div
             class="menu"
             role="menu"
-            aria-label=move || title(lab, opened.on)
+            aria-label=move || title(run_state, opened.target)
             node_ref=list
             style:left=move || format!("{}px", place.get().x as i32)
             style:top=move || format!("{}px", place.get().y as i32)
@@ -71,7 +78,7 @@ fn Open(opened: Opened, more: RwSignal<Option<Opened>>, is_more: bool, pressed: 
             // Pressing the heading must not take the focus from the menu's entries, or keys would stop working.
             on:mousedown=move |event| event.prevent_default()
             on:keydown=move |event| {
-                if key(&event, list) {
+                if handle_key(&event, list) {
                     close();
                 }
             }
@@ -83,26 +90,26 @@ fn Open(opened: Opened, more: RwSignal<Option<Opened>>, is_more: bool, pressed: 
                 }
             }
         >
-            <p class="title" role="presentation">{move || title(lab, opened.on)}</p>
-            {parts.into_iter().map(|it| part(it, close)).collect_view()}
+            <p class="title" role="presentation">{move || title(run_state, opened.target)}</p>
+            {parts.into_iter().map(|it| group_view(it, close)).collect_view()}
             {turn}
-            {item(entries::close(), close)}
+            {entry_view(entries::close_entry(), close)}
         </div>
     }
 }
 
-/// Entries that belong together, under their heading.
-fn part(it: Part, close: impl Fn() + Copy + Send + 'static) -> impl IntoView {
+/// A group of entries under its heading.
+fn group_view(it: MenuGroup, close: impl Fn() + Copy + Send + 'static) -> impl IntoView {
     let name = (!it.name.is_empty()).then_some(it.name);
     view! {
         <div class="part" role="group" aria-label=name>
             {name.map(|name| view! { <p aria-hidden="true">{name}</p> })}
-            {it.entries.into_iter().map(|entry| item(entry, close)).collect_view()}
+            {it.entries.into_iter().map(|entry| entry_view(entry, close)).collect_view()}
         </div>
     }
 }
 
-fn item((_, words, deed): Entry, close: impl Fn() + Send + 'static) -> impl IntoView {
+fn entry_view((_, words, action): MenuEntry, close: impl Fn() + Send + 'static) -> impl IntoView {
     view! {
         <button
             type="button"
@@ -110,7 +117,7 @@ fn item((_, words, deed): Entry, close: impl Fn() + Send + 'static) -> impl Into
             tabindex="-1"
             on:click=move |_| {
                 close();
-                deed();
+                action();
             }
         >
             {words}
@@ -118,33 +125,33 @@ fn item((_, words, deed): Entry, close: impl Fn() + Send + 'static) -> impl Into
     }
 }
 
-/// A point of the window, in pixels from the stage's corner.
-fn in_stage(gestures: Gestures, point: Option<Point>) -> Option<Point> {
-    let (room, _) = gestures.room();
-    // The room is the window without a margin, which is the same on all sides.
+/// Converts window coordinates to pixels from the stage's corner.
+fn to_stage_coords(gestures: Gestures, point: Option<Point>) -> Option<Point> {
+    let (room, _) = gestures.window_and_stage_rects();
+    // The available area is the window minus an equal margin on all sides.
     let margin = (window().inner_width().ok()?.as_f64()? as f32 - room.width) / 2.0;
     point.map(|point| point.plus(Point::new(room.x - margin, room.y - margin)))
 }
 
-fn title(lab: Lab, on: Selected) -> String {
-    let frame = lab.frame.get();
+fn title(run_state: RunState, on: Selected) -> String {
+    let frame = run_state.frame.get();
     match on {
         Selected::Node(node) => {
-            frame.node(node).map_or_else(|| node.to_string(), |node| format!("{}, {}", node.id, node.says))
+            frame.node(node).map_or_else(|| node.to_string(), |node| format!("{}, {}", node.id, node.role_label))
         }
         Selected::Client(client) => {
             frame.clients.iter().find(|it| it.id == client).map_or_else(String::new, |it| it.name.clone())
         }
-        Selected::Link(from, to) => frame.link(from, to).map_or_else(String::new, |link| link.name.clone()),
+        Selected::Link(from, to) => frame.link(from, to).map_or_else(String::new, |link| link.accessible_name.clone()),
         Selected::Message(_) | Selected::Operation(_) => String::new(),
     }
 }
 
 /// Handles a key in the menu. Returns whether the menu must close.
-fn key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
+fn handle_key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
     let Some(list) = list.get_untracked() else { return false };
-    let (here, count) = focused(&list);
-    // A speaker's remote goes on, whatever was clicked.
+    let (here, count) = focused_index(&list);
+    // Let a presentation remote's keys through, whatever was clicked last.
     if matches!(event.key().as_str(), "PageDown" | "PageUp") {
         return true;
     }
@@ -155,7 +162,7 @@ fn key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
         "Home" => 0,
         "End" => count.saturating_sub(1),
         // A letter goes to the next entry that begins with it.
-        letter if letter.chars().count() == 1 && letter != " " => match beginning(&list, here, letter) {
+        letter if letter.chars().count() == 1 && letter != " " => match next_starting_with(&list, here, letter) {
             Some(entry) => entry,
             None => return false,
         },
@@ -171,7 +178,7 @@ fn key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
 }
 
 /// The next entry after this one that begins with a letter.
-fn beginning(list: &HtmlElement, here: usize, letter: &str) -> Option<usize> {
+fn next_starting_with(list: &HtmlElement, here: usize, letter: &str) -> Option<usize> {
     let entries = list.query_selector_all("button").ok()?;
     let count = entries.length() as usize;
     let begins = |at: &usize| {
@@ -182,7 +189,7 @@ fn beginning(list: &HtmlElement, here: usize, letter: &str) -> Option<usize> {
 }
 
 /// The index of the focused entry, and the number of entries.
-fn focused(list: &HtmlElement) -> (usize, usize) {
+fn focused_index(list: &HtmlElement) -> (usize, usize) {
     let Ok(entries) = list.query_selector_all("button") else { return (0, 0) };
     let active = document().active_element();
     let here = (0..entries.length()).find(|&at| {

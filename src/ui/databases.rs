@@ -1,34 +1,34 @@
-//! The page of all databases: their places on the map of PACELC, and what people meet when the cable is cut. Also the question on the first
-//! screen: which one do you use?
+//! The page of all databases: their PACELC classes, and what clients experience during a partition. Also the first
+//! screen's question, "Which database do you use?"
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{Fate, KnownSystem, Placed};
-use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
-use netsplit_view::databases::found;
-use netsplit_view::describe::length;
+use netsplit_session::lesson::{KnownSystem, MeasuredSystem, MinorityWrite};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_view::databases::search_databases;
+use netsplit_view::describe::format_duration;
 
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
 
-type All = Arc<Vec<Placed>>;
+type Databases = Arc<Vec<MeasuredSystem>>;
 
-/// The list, once it has come.
-fn fetched() -> RwSignal<Option<Result<All, FetchError>>> {
+/// Starts fetching the databases. The signal is `None` until they arrive.
+fn fetch_databases() -> RwSignal<Option<Result<Databases, FetchError>>> {
     let all = RwSignal::new(None);
     spawn_local(async move {
-        all.try_set(Some(catalogue::systems().await.map(Arc::new)));
+        all.try_set(Some(catalogue::fetch_systems().await.map(Arc::new)));
     });
     all
 }
 
-/// Stands below the first story when that is over.
+/// Asks which database the user works with, once the first screen's story is over.
 #[component]
 pub(crate) fn WhichDatabase() -> impl IntoView {
-    let all = fetched();
+    let all = fetch_databases();
     let buttons = move || {
         let Some(Ok(all)) = all.get() else { return ().into_any() };
         let mut first: Vec<(u8, KnownSystem)> =
@@ -51,7 +51,7 @@ pub(crate) fn WhichDatabase() -> impl IntoView {
 
 #[component]
 pub(crate) fn DatabasesPage() -> impl IntoView {
-    let all = fetched();
+    let all = fetch_databases();
     document().set_title("All databases – Netsplit");
     view! {
         <div class="catalogue gallery databases">
@@ -65,7 +65,7 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
                         <p class="trouble" role="alert">"The list did not come: " {error.to_string()} ". " <a href="?page=databases">"Try again"</a></p>
                     }
                     .into_any(),
-                    Some(Ok(all)) => view! { <List all /> }.into_any(),
+                    Some(Ok(all)) => view! { <DatabaseList all /> }.into_any(),
                 }}
             </main>
         </div>
@@ -73,13 +73,13 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
 }
 
 #[component]
-fn List(all: All) -> impl IntoView {
+fn DatabaseList(all: Databases) -> impl IntoView {
     let search = RwSignal::new(String::new());
     let (shown, mapped, cards, pair) = (all.clone(), all.clone(), all.clone(), all);
-    let count = move || found(&shown, &search.read()).len();
+    let count = move || search_databases(&shown, &search.read()).len();
     let rows = {
         let all = mapped.clone();
-        move || found(&all, &search.read()).into_iter().map(row).collect_view()
+        move || search_databases(&all, &search.read()).into_iter().map(table_row).collect_view()
     };
     view! {
         <section class="search" role="search">
@@ -96,7 +96,7 @@ fn List(all: All) -> impl IntoView {
         </section>
         <div class="both">
             <div class="pacelc" role="group" aria-label="Where each stands when it is measured">
-                {MAP.map(|class| quarter(class, mapped.clone(), search)).into_iter().collect_view()}
+                {QUADRANTS.map(|class| quadrant(class, mapped.clone(), search)).into_iter().collect_view()}
             </div>
             <table>
                 <thead>
@@ -106,30 +106,30 @@ fn List(all: All) -> impl IntoView {
                 <tbody>{rows}</tbody>
             </table>
         </div>
-        <Pair all=pair />
+        <ComparePicker all=pair />
         <section class="cards" aria-labelledby="shown">
             <h2 id="shown">"What is shown, and what is not"</h2>
-            {move || found(&cards, &search.read()).into_iter().map(card).collect_view()}
+            {move || search_databases(&cards, &search.read()).into_iter().map(database_card).collect_view()}
         </section>
     }
 }
 
-/// The classes as they lie on the map: left those that answer, above those that wait.
-const MAP: [Class; 4] = [
-    Class::new(WhenCut::Answer, Otherwise::Wait),
-    Class::new(WhenCut::Refuse, Otherwise::Wait),
-    Class::new(WhenCut::Answer, Otherwise::BeFast),
-    Class::new(WhenCut::Refuse, Otherwise::BeFast),
+/// The PACELC classes in grid order: PA on the left, EC on top.
+const QUADRANTS: [Class; 4] = [
+    Class::new(OnPartition::Answer, Otherwise::Wait),
+    Class::new(OnPartition::Refuse, Otherwise::Wait),
+    Class::new(OnPartition::Answer, Otherwise::BeFast),
+    Class::new(OnPartition::Refuse, Otherwise::BeFast),
 ];
 
-/// The systems of one class, as measured; beside each that others rate otherwise stands how.
-fn quarter(class: Class, all: All, search: RwSignal<String>) -> impl IntoView {
-    let side = if class.when_cut == WhenCut::Answer { "first" } else { "second" };
+/// The databases measured to be in one class, with a note on each that is usually classified differently.
+fn quadrant(class: Class, all: Databases, search: RwSignal<String>) -> impl IntoView {
+    let side = if class.when_cut == OnPartition::Answer { "first" } else { "second" };
     let more = if class.otherwise == Otherwise::Wait { "otherwise waits" } else { "otherwise is fast" };
-    let when = if class.when_cut == WhenCut::Answer { "answers when cut" } else { "refuses when cut" };
+    let when = if class.when_cut == OnPartition::Answer { "answers when cut" } else { "refuses when cut" };
     let all = move || {
-        let own = found(&all, &search.read()).into_iter().filter(|it| it.class == Some(class));
-        let item = |it: &Placed| {
+        let own = search_databases(&all, &search.read()).into_iter().filter(|it| it.class == Some(class));
+        let item = |it: &MeasuredSystem| {
             let published = it.system.published.class.filter(|other| *other != class);
             let why = it.system.published.measured.as_ref().map_or("", |(_, why)| why);
             let published = published.map(|other| view! { <small>{format!(" Usually called {other}. {why}")}</small> });
@@ -145,13 +145,13 @@ fn quarter(class: Class, all: All, search: RwSignal<String>) -> impl IntoView {
     }
 }
 
-fn row(it: &Placed) -> impl IntoView + use<> {
+fn table_row(it: &MeasuredSystem) -> impl IntoView + use<> {
     let KnownSystem { id, name, cut, .. } = it.system.clone();
     let tone = match cut.write {
-        Fate::Lost => "broken",
-        Fate::Yields => "unknown",
-        Fate::Kept | Fate::Both => "promised",
-        Fate::Refused | Fate::NoAnswer => "",
+        MinorityWrite::Lost => "broken",
+        MinorityWrite::Yields => "unknown",
+        MinorityWrite::Kept | MinorityWrite::Both => "promised",
+        MinorityWrite::Refused | MinorityWrite::NoAnswer => "",
     };
     let others = if cut.others.is_empty() { "no".to_owned() } else { cut.others };
     view! {
@@ -164,9 +164,9 @@ fn row(it: &Placed) -> impl IntoView + use<> {
     }
 }
 
-/// Two of them under one cut.
+/// Picks two databases to compare under the same partition.
 #[component]
-fn Pair(all: All) -> impl IntoView {
+fn ComparePicker(all: Databases) -> impl IntoView {
     let first = |at: usize| all.get(at).map(|it| it.system.id.clone()).unwrap_or_default();
     let chosen = [RwSignal::new(first(0)), RwSignal::new(first(1))];
     let choose = |at: usize, label: &'static str| {
@@ -188,13 +188,13 @@ fn Pair(all: All) -> impl IntoView {
     }
 }
 
-fn card(it: &Placed) -> impl IntoView + use<> {
+fn database_card(it: &MeasuredSystem) -> impl IntoView + use<> {
     let KnownSystem { name, setup, published, missing, sources, .. } = it.system.clone();
     let items = |all: Vec<String>| all.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();
     let class = published.class.map(|class| format!("{}: ", class.name()));
-    // Without copies nothing was measured.
+    // A system without replicas has no measurements.
     let lasts = it.class.map(|_| {
-        let (write, read) = (length(it.write), length(it.read));
+        let (write, read) = (format_duration(it.write), format_duration(it.read));
         view! { <p>{format!("Here, while nothing is cut, a write takes {write} and a read {read}.")}</p> }
     });
     let why = published.measured.map(|(class, why)| format!(" Measured here as {}: {why}", class.name()));

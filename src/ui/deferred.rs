@@ -1,40 +1,40 @@
-//! Deferred building of the page. The first screen starts with its stage only. Everything else is built once the stage moves, or
-//! once the run is loaded if it stays paused.
+//! Deferred mounting. The first screen mounts only its stage at first. The rest follows once the stage is moving, or
+//! once the run has loaded if it stays paused.
 
 use leptos::prelude::*;
 
-/// Context: whether the whole page is built.
+/// Context: whether the deferred parts of the page have been mounted.
 #[derive(Clone, Copy)]
-pub(crate) struct Whole(RwSignal<bool>);
+pub(crate) struct DeferredMount(RwSignal<bool>);
 
-impl Whole {
-    /// Whether the rest is built. Tracked, so that the caller reruns when it is.
-    pub(crate) fn is_here(self) -> bool {
+impl DeferredMount {
+    /// Whether the deferred parts are mounted. Tracked.
+    pub(crate) fn is_mounted(self) -> bool {
         self.0.get()
     }
 
-    /// Runs a callback as soon as the whole page is built.
-    pub(crate) fn then(self, work: impl Fn() + 'static) {
+    /// Runs a callback as soon as the deferred parts are mounted.
+    pub(crate) fn on_mounted(self, work: impl Fn() + 'static) {
         Effect::new(move |_| {
-            if self.is_here() {
+            if self.is_mounted() {
                 work();
             }
         });
     }
 
-    /// Builds the rest after the browser has painted the current frame.
-    pub(crate) fn come(self) {
+    /// Mounts the deferred parts after the browser has painted the current frame.
+    pub(crate) fn mount_rest(self) {
         if !self.0.get_untracked() {
             request_animation_frame(move || set_timeout(move || self.0.set(true), std::time::Duration::ZERO));
         }
     }
 }
 
-pub(crate) fn use_whole() -> Whole {
+pub(crate) fn use_deferred_mount() -> DeferredMount {
     expect_context()
 }
 
-/// Provides the context. With `is_here`, the whole page is built from the start.
-pub(crate) fn provide_whole(is_here: bool) {
-    provide_context(Whole(RwSignal::new(is_here)));
+/// Provides the context. If the argument is true, nothing is deferred.
+pub(crate) fn provide_deferred_mount(is_here: bool) {
+    provide_context(DeferredMount(RwSignal::new(is_here)));
 }

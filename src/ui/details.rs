@@ -1,112 +1,116 @@
-//! *Details*: what engineers want of a run, below the same stage. Owns whether it is open, which the browser remembers, its parts, and how
-//! often they are rendered; each part has a file of its own.
+//! The *Details* panel: the engineer's view of a run, below the stage. Owns whether it is open (which the browser
+//! remembers), its tabs, and how often they are rendered. Each tab has its own file.
 
-mod tries;
+mod branches;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_sim::base::SimTime;
-use netsplit_view::inspector::Target;
+use netsplit_view::inspector::InspectTarget;
 use netsplit_view::playback::Playback;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
-use super::lab::{Dialog, Lab, Selected, use_lab};
+use super::run_state::{Dialog, RunState, Selected, use_run_state};
 use super::{canvas_colours, prefs, time_slice};
 use crate::ui::inspector::InspectorPanel;
-use crate::ui::lanes::Lanes;
+use crate::ui::lanes::LanesView;
 use crate::ui::log::LogPanel;
-use crate::ui::readings::{Both, ReadingsPanel, Taken, follow};
+use crate::ui::readings::{Meters, MetricsPair, ReadingsPanel, track_metrics};
 use crate::ui::settings::SettingsPanel;
-use crate::ui::side_by_side::TwinKey;
-use tries::TriesPanel;
+use crate::ui::side_by_side::ComparisonButton;
+use branches::BranchesPanel;
 
-/// The parts of *Details*.
+/// The tabs of the *Details* panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
-    /// The readings above the lanes with the messages.
+pub(crate) enum DetailsTab {
+    /// The metrics, above the message lanes.
     Run,
-    /// What happened, line by line.
-    List,
-    /// What is chosen on the stage: a server, a person, a wire, a message.
-    Chosen,
+    /// The list of events.
+    EventLog,
+    /// The selected node, client, link or message.
+    Inspector,
     Settings,
-    /// Earlier tries: the run's other branches.
-    Tries,
+    /// The run's other branches.
+    Branches,
 }
 
-impl Part {
-    const ALL: [Self; 5] = [Self::Run, Self::List, Self::Chosen, Self::Settings, Self::Tries];
+impl DetailsTab {
+    const ALL: [Self; 5] = [Self::Run, Self::EventLog, Self::Inspector, Self::Settings, Self::Branches];
 
     fn name(self) -> &'static str {
         match self {
             Self::Run => "What happened",
-            Self::List => "As a list",
-            Self::Chosen => "Look inside",
+            Self::EventLog => "As a list",
+            Self::Inspector => "Look inside",
             Self::Settings => "All settings",
-            Self::Tries => "Earlier tries",
+            Self::Branches => "Earlier tries",
         }
     }
 
     fn id(self) -> &'static str {
         match self {
             Self::Run => "tab-run",
-            Self::List => "tab-list",
-            Self::Chosen => "tab-chosen",
+            Self::EventLog => "tab-list",
+            Self::Inspector => "tab-chosen",
             Self::Settings => "tab-settings",
-            Self::Tries => "tab-tries",
+            Self::Branches => "tab-tries",
         }
     }
 
-    /// Whether it can be opened. A lesson hides what would turn its run into another one; where a step shows the settings, they are
-    /// read-only.
-    fn is_open_to(self, lab: Lab) -> bool {
-        let is_free = || lab.guided.allowed.read().is_none();
+    /// Whether the tab can be opened. Lessons hide tabs that would replace their run; if a step shows the settings,
+    /// they are read-only.
+    fn is_available(self, run_state: RunState) -> bool {
+        let is_free = || run_state.guided.allowed_tools.read().is_none();
         match self {
-            Self::Run | Self::List | Self::Chosen => true,
-            Self::Settings => is_free() || lab.guided.panels.read().contains(&Panel::Settings),
-            Self::Tries => is_free() && lab.read(|playback| playback.session().branches().len() > 1) == Some(true),
+            Self::Run | Self::EventLog | Self::Inspector => true,
+            Self::Settings => is_free() || run_state.guided.panels.read().contains(&Panel::Settings),
+            Self::Branches => {
+                is_free() && run_state.with_playback(|playback| playback.session().branches().len() > 1) == Some(true)
+            }
         }
     }
 
-    /// The part that a step of a lesson asks for; `None` for what is on the stage or the cable anyway.
-    fn of(panel: Panel) -> Option<Self> {
+    /// The tab that shows a panel that a lesson step asks for; `None` for panels that are part of the stage or
+    /// timeline.
+    fn for_panel(panel: Panel) -> Option<Self> {
         match panel {
-            Panel::Log => Some(Self::List),
-            Panel::Inspector => Some(Self::Chosen),
+            Panel::Log => Some(Self::EventLog),
+            Panel::Inspector => Some(Self::Inspector),
             Panel::Settings => Some(Self::Settings),
             Panel::Timeline | Panel::Legend | Panel::Values | Panel::Terms | Panel::Logs => None,
         }
     }
 }
 
-/// Context: whether *Details* is open, and at which part.
+/// Context: whether the *Details* panel is open, and on which tab.
 #[derive(Clone, Copy)]
-pub(crate) struct Details {
+pub(crate) struct DetailsState {
     pub(crate) is_open: RwSignal<bool>,
-    part: RwSignal<Part>,
+    tab: RwSignal<DetailsTab>,
 }
 
-/// Whether the browser remembers that it was open, and the value for that.
-const KEY: &str = "details";
+/// The storage key that remembers whether the panel was open.
+const STORAGE_KEY: &str = "details";
+/// The stored value for an open panel.
 const OPEN: &str = "open";
 
-impl Details {
-    /// As its reader left it, except where the page begins with the stage alone.
+impl DetailsState {
+    /// Restores the panel as the user left it, unless `begins_closed` is set.
     pub(crate) fn new(begins_closed: bool) -> Self {
-        let is_open = !begins_closed && prefs::read(KEY).as_deref() == Some(OPEN);
-        Self { is_open: RwSignal::new(is_open), part: RwSignal::new(Part::Run) }
+        let is_open = !begins_closed && prefs::read(STORAGE_KEY).as_deref() == Some(OPEN);
+        Self { is_open: RwSignal::new(is_open), tab: RwSignal::new(DetailsTab::Run) }
     }
 
-    /// Opens it at a part.
-    pub(crate) fn show(self, part: Part) {
-        self.part.set(part);
+    /// Opens the panel on a tab.
+    pub(crate) fn show(self, part: DetailsTab) {
+        self.tab.set(part);
         self.is_open.set(true);
     }
 
     fn toggle(self) {
         let is_open = !self.is_open.get_untracked();
-        prefs::write(KEY, if is_open { OPEN } else { "" });
+        prefs::write(STORAGE_KEY, if is_open { OPEN } else { "" });
         self.is_open.set(is_open);
         if is_open {
             request_animation_frame(|| focus("panel"));
@@ -114,7 +118,7 @@ impl Details {
     }
 }
 
-pub(crate) fn use_details() -> Details {
+pub(crate) fn use_details() -> DetailsState {
     expect_context()
 }
 
@@ -125,14 +129,14 @@ fn focus(id: &str) {
     }
 }
 
-/// The button that opens and closes it; so does Escape.
+/// The button that opens and closes the panel. Escape also closes it.
 #[component]
-pub(crate) fn DetailsKey() -> impl IntoView {
-    let (lab, details) = (use_lab(), use_details());
+pub(crate) fn DetailsButton() -> impl IntoView {
+    let (run_state, details) = (use_run_state(), use_details());
     let handle = window_event_listener(leptos::ev::keydown, move |event| {
-        // Escape first closes what lies above.
+        // Escape closes any dialog or popover first.
         let is_covered = || document().query_selector(":popover-open").is_ok_and(|open| open.is_some());
-        let is_free = !event.default_prevented() && lab.dialog.read_untracked().is_none() && !is_covered();
+        let is_free = !event.default_prevented() && run_state.dialog.read_untracked().is_none() && !is_covered();
         if event.key() == "Escape" && is_free && details.is_open.get_untracked() {
             details.toggle();
             focus("details-key");
@@ -153,81 +157,82 @@ pub(crate) fn DetailsKey() -> impl IntoView {
     }
 }
 
-/// What the parts were last rendered from. They are rendered again when it changes.
+/// The position in the run for which the tabs were last rendered. They re-render when it changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Beat {
-    pub(crate) turn: u32,
+pub(crate) struct RenderTick {
+    /// A copy of [`PlaybackStatus::revision`].
+    pub(crate) revision: u32,
     events: u64,
     time: SimTime,
 }
 
 /// The minimum time between two renderings while the run plays, in milliseconds.
-const EVERY: f64 = 500.0;
+const MIN_RENDER_INTERVAL_MS: f64 = 500.0;
 
-/// Context: the run's readings, which the title and *Details* share.
+/// Context: the run's metrics, shared by the title bar and the *Details* panel.
 #[derive(Clone, Copy)]
-pub(crate) struct Measured {
-    beat: RwSignal<Beat>,
-    taken: Taken,
-    pub(crate) both: Both,
+pub(crate) struct SharedMetrics {
+    tick: RwSignal<RenderTick>,
+    meters: Meters,
+    pub(crate) readings: MetricsPair,
 }
 
-impl Measured {
-    pub(crate) fn new(lab: Lab) -> Self {
-        let (beat, taken) = (beat(lab), Taken::new());
-        Self { beat, taken, both: follow(lab, beat, taken) }
+impl SharedMetrics {
+    pub(crate) fn new(run_state: RunState) -> Self {
+        let (beat, taken) = (throttled_tick(run_state), Meters::new());
+        Self { tick: beat, meters: taken, readings: track_metrics(run_state, beat, taken) }
     }
 
-    /// The readings that a step of a lesson asks for, beside what it says.
-    pub(crate) fn shown(self) -> impl IntoView {
-        let Self { beat, taken, both } = self;
+    /// The panel of metrics that a lesson step asks for, shown next to its text.
+    pub(crate) fn lesson_panel(self) -> impl IntoView {
+        let Self { tick: beat, meters: taken, readings: both } = self;
         view! { <div class="asked-for panel"><ReadingsPanel beat taken both /></div> }
     }
 }
 
 #[component]
 pub(crate) fn DetailsPanel() -> impl IntoView {
-    let (lab, details) = (use_lab(), use_details());
-    let part = details.part;
-    let Measured { beat, taken, both } = expect_context();
+    let (run_state, details) = (use_run_state(), use_details());
+    let part = details.tab;
+    let SharedMetrics { tick: beat, meters: taken, readings: both } = expect_context();
     Effect::new(move |before: Option<Option<Selected>>| {
-        let now = lab.selected.get();
-        if now.is_some() && before.flatten() != now && part.get_untracked() == Part::Run {
-            part.set(Part::Chosen);
+        let now = run_state.selected.get();
+        if now.is_some() && before.flatten() != now && part.get_untracked() == DetailsTab::Run {
+            part.set(DetailsTab::Inspector);
         }
         now
     });
     Effect::new(move |_| {
-        lab.clock.track();
-        if !part.get().is_open_to(lab) {
-            part.set(Part::Run);
+        run_state.status.track();
+        if !part.get().is_available(run_state) {
+            part.set(DetailsTab::Run);
         }
     });
-    let tabs = Part::ALL.map(|it| view! { <PartKey it /> }).into_iter().collect_view();
+    let tabs = DetailsTab::ALL.map(|it| view! { <TabButton it /> }).into_iter().collect_view();
     view! {
         <section class="details" id="details" aria-label="Details">
             <div class="parts">
-                <div role="tablist" aria-label="Details" on:keydown=move |event| turn(&event, lab, details)>{tabs}</div>
-                <Show when=move || lab.guided.allowed.read().is_none()><TwinKey /></Show>
-                // The header of a narrow window has no room for it.
-                <button type="button" class="link narrow" on:click=move |_| lab.dialog.set(Some(Dialog::Share))>"Share"</button>
-                <button type="button" class="link" on:click=move |_| lab.dialog.set(Some(Dialog::Keyboard))>"Keyboard"</button>
-                <button type="button" class="link" on:click=move |_| lab.dialog.set(Some(Dialog::Preferences))>"Preferences"</button>
+                <div role="tablist" aria-label="Details" on:keydown=move |event| handle_tab_key(&event, run_state, details)>{tabs}</div>
+                <Show when=move || run_state.guided.allowed_tools.read().is_none()><ComparisonButton /></Show>
+                // A narrow window's header has no room for this button.
+                <button type="button" class="link narrow" on:click=move |_| run_state.dialog.set(Some(Dialog::Share))>"Share"</button>
+                <button type="button" class="link" on:click=move |_| run_state.dialog.set(Some(Dialog::Keyboard))>"Keyboard"</button>
+                <button type="button" class="link" on:click=move |_| run_state.dialog.set(Some(Dialog::Preferences))>"Preferences"</button>
             </div>
             <div class="panel" id="panel" role="tabpanel" tabindex="0" aria-labelledby=move || part.get().id()>
                 {move || match part.get() {
-                    Part::Run => view! {
+                    DetailsTab::Run => view! {
                         <ReadingsPanel beat taken both />
-                        <Lanes />
+                        <LanesView />
                     }
                     .into_any(),
-                    Part::List => view! { <LogPanel beat /> }.into_any(),
-                    Part::Chosen => view! { <InspectorPanel beat /> }.into_any(),
-                    Part::Settings => view! {
-                        <fieldset class="plain" disabled=move || lab.guided.allowed.read().is_some()><SettingsPanel /></fieldset>
+                    DetailsTab::EventLog => view! { <LogPanel beat /> }.into_any(),
+                    DetailsTab::Inspector => view! { <InspectorPanel beat /> }.into_any(),
+                    DetailsTab::Settings => view! {
+                        <fieldset class="plain" disabled=move || run_state.guided.allowed_tools.read().is_some()><SettingsPanel /></fieldset>
                     }
                     .into_any(),
-                    Part::Tries => view! { <TriesPanel /> }.into_any(),
+                    DetailsTab::Branches => view! { <BranchesPanel /> }.into_any(),
                 }}
             </div>
         </section>
@@ -235,12 +240,12 @@ pub(crate) fn DetailsPanel() -> impl IntoView {
 }
 
 #[component]
-fn PartKey(it: Part) -> impl IntoView {
-    let (lab, details) = (use_lab(), use_details());
-    let is_shown = move || details.part.get() == it;
+fn TabButton(it: DetailsTab) -> impl IntoView {
+    let (run_state, details) = (use_run_state(), use_details());
+    let is_shown = move || details.tab.get() == it;
     let is_hidden = move || {
-        lab.clock.track();
-        !it.is_open_to(lab)
+        run_state.status.track();
+        !it.is_available(run_state)
     };
     view! {
         <button
@@ -251,17 +256,18 @@ fn PartKey(it: Part) -> impl IntoView {
             aria-controls="panel"
             aria-selected=move || if is_shown() { "true" } else { "false" }
             tabindex=move || if is_shown() { "0" } else { "-1" }
-            on:click=move |_| details.part.set(it)
+            on:click=move |_| details.tab.set(it)
         >
             {it.name()}
         </button>
     }
 }
 
-/// Arrow keys, Home and End move from part to part and open it.
-fn turn(event: &KeyboardEvent, lab: Lab, details: Details) {
-    let open: Vec<Part> = Part::ALL.into_iter().filter(|it| untrack(|| it.is_open_to(lab))).collect();
-    let here = open.iter().position(|it| *it == details.part.get_untracked()).unwrap_or(0);
+/// Switches tabs with the arrow keys, Home and End.
+fn handle_tab_key(event: &KeyboardEvent, run_state: RunState, details: DetailsState) {
+    let open: Vec<DetailsTab> =
+        DetailsTab::ALL.into_iter().filter(|it| untrack(|| it.is_available(run_state))).collect();
+    let here = open.iter().position(|it| *it == details.tab.get_untracked()).unwrap_or(0);
     let next = match event.key().as_str() {
         "ArrowRight" => (here + 1) % open.len(),
         "ArrowLeft" => (here + open.len() - 1) % open.len(),
@@ -270,18 +276,18 @@ fn turn(event: &KeyboardEvent, lab: Lab, details: Details) {
         _ => return,
     };
     event.prevent_default();
-    details.part.set(open[next]);
+    details.tab.set(open[next]);
     focus(open[next].id());
 }
 
-/// Opens what a step of a lesson asks for, and closes it when the next does not.
-pub(crate) fn follow_lesson(lab: Lab, details: Details) {
+/// Opens the tab that a lesson step asks for, and closes the panel when the next step asks for none.
+pub(crate) fn follow_lesson(run_state: RunState, details: DetailsState) {
     Effect::new(move |before: Option<Vec<Panel>>| {
-        let panels = lab.guided.panels.get();
+        let panels = run_state.guided.panels.get();
         if before.is_some_and(|before| before != panels) || !panels.is_empty() {
-            match panels.iter().find_map(|panel| Part::of(*panel)) {
-                // On a phone, they would lie on what the lesson says.
-                Some(part) if canvas_colours::matches("(max-width: 48rem)") => details.part.set(part),
+            match panels.iter().find_map(|panel| DetailsTab::for_panel(*panel)) {
+                // On a phone the panel would cover the lesson's text.
+                Some(part) if canvas_colours::matches_media("(max-width: 48rem)") => details.tab.set(part),
                 Some(part) => details.show(part),
                 None => details.is_open.set(false),
             }
@@ -290,16 +296,18 @@ pub(crate) fn follow_lesson(lab: Lab, details: Details) {
     });
 }
 
-/// Changes when the parts must be rendered: at once while paused and after interventions, else at most once per `EVERY`.
-fn beat(lab: Lab) -> RwSignal<Beat> {
-    let beat = RwSignal::new(Beat::default());
+/// A signal that changes when the tabs must re-render: immediately while paused and after interventions, otherwise at
+/// most once per `MIN_RENDER_INTERVAL_MS`.
+fn throttled_tick(run_state: RunState) -> RwSignal<RenderTick> {
+    let beat = RwSignal::new(RenderTick::default());
     let last = StoredValue::new(0.0_f64);
     Effect::new(move |_| {
-        let clock = lab.clock.get();
-        let fresh = Beat { turn: clock.turn, events: clock.events, time: clock.time };
+        let clock = run_state.status.get();
+        let fresh = RenderTick { revision: clock.revision, events: clock.events, time: clock.time };
         let shown = beat.get_untracked();
         let now = time_slice::now();
-        let waits = clock.is_playing && fresh.turn == shown.turn && now - last.get_value() < EVERY;
+        let waits =
+            clock.is_playing && fresh.revision == shown.revision && now - last.get_value() < MIN_RENDER_INTERVAL_MS;
         if fresh != shown && !waits {
             last.set_value(now);
             beat.set(fresh);
@@ -309,26 +317,26 @@ fn beat(lab: Lab) -> RwSignal<Beat> {
 }
 
 /// Seeks to a time and pauses there.
-pub(crate) fn go_to(lab: Lab, at: SimTime) {
-    lab.change(|playback: &mut Playback| {
+pub(crate) fn pause_at(run_state: RunState, at: SimTime) {
+    run_state.update(|playback: &mut Playback| {
         playback.pause();
         playback.seek(at);
     });
 }
 
-impl From<Target> for Selected {
-    fn from(target: Target) -> Self {
+impl From<InspectTarget> for Selected {
+    fn from(target: InspectTarget) -> Self {
         match target {
-            Target::Node(node) => Self::Node(node),
-            Target::Link(from, to) => Self::Link(from, to),
-            Target::Client(client) => Self::Client(client),
-            Target::Message(message) => Self::Message(message),
-            Target::Operation(op) => Self::Operation(op),
+            InspectTarget::Node(node) => Self::Node(node),
+            InspectTarget::Link(from, to) => Self::Link(from, to),
+            InspectTarget::Client(client) => Self::Client(client),
+            InspectTarget::Message(message) => Self::Message(message),
+            InspectTarget::Operation(op) => Self::Operation(op),
         }
     }
 }
 
-impl From<Selected> for Target {
+impl From<Selected> for InspectTarget {
     fn from(selected: Selected) -> Self {
         match selected {
             Selected::Node(node) => Self::Node(node),

@@ -1,6 +1,7 @@
-//! A scene: a lesson's step, a scenario or a shared run in a frame of another page, or on a slide. It fills its frame and never scrolls.
-//! Owns what is around the stage there; the address says how it is shown (`parameters`), and who drives it: readers, a speaker's remote
-//! (`remote`, `slide_keys`), a deck (`slide_deck`) or the page around it (`listener`).
+//! A scene is an embedded view: a lesson step, scenario or shared run in another page's iframe or on a slide. It fills
+//! its frame and never scrolls. This module owns everything around the stage there. The URL configures it
+//! (`parameters`), and it is driven by the user, a presentation remote (`remote`, `slide_keys`), a slide deck
+//! (`slide_deck`) or the host page (`listener`).
 
 mod commands_from_host;
 mod events_to_host;
@@ -9,72 +10,74 @@ mod listener;
 pub(crate) mod message;
 mod parameters;
 mod pause_when_hidden;
+mod projector;
 mod remote;
 mod slide_deck;
 mod slide_keys;
-mod wall;
 
 use leptos::prelude::*;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Moment, SimTime};
 
-use super::desk::{Failed, Loaded, Notice, Unreadable, begin};
-use super::details::{Details, DetailsPanel, Measured, Part, use_details};
+use super::details::{DetailsPanel, DetailsState, DetailsTab, SharedMetrics, use_details};
 use super::dialogs::Dialogs;
 use super::icon::Icon;
-use super::lab::{Lab, Tool};
+use super::page_layout::{LoadFailed, LoadState, Notice, UnreadableLink, start_loading};
 use super::prefs::{self, Theme, use_theme};
+use super::run_state::{RunState, StageTool};
 use super::tools::Tools;
 use super::url_parameters::Query;
 use super::{canvas_colours, new_window};
 use crate::ui::first_screen::home;
-use crate::ui::lessons::{Course, LessonPanel, NoLesson};
-use crate::ui::playback::{Key, PlayKey, UndoKey, undo_by_keys};
-use crate::ui::settings::classes::Lever;
+use crate::ui::lessons::{LessonPanel, LessonPlayer, NoLesson};
+use crate::ui::playback::{IconButton, PlayButton, UndoButton, listen_for_undo_keys};
+use crate::ui::settings::classes::ClassSwitches;
 use crate::ui::side_by_side::Stages;
-use crate::ui::story::Telling;
-use crate::ui::time_cable::Foot;
-use parameters::{Answers, Controls, Extra, Mode, Wishes};
-pub(crate) use parameters::{OF_SCENES, yes_or_no};
+use crate::ui::story::NarrationPanel;
+use crate::ui::timeline::PlaybackBar;
+use parameters::{AnswerReveal, Controls, EmbedMode, EmbedOptions, EmbedPanel};
+pub(crate) use parameters::{SCENE_PARAMETERS, parse_flag};
 
-/// A scene's state besides its run. `Copy`, like the laboratory.
+/// The state of an embedded view, apart from its run. It holds only handles, so it is `Copy`.
 #[derive(Clone, Copy)]
 pub(crate) struct Scene {
-    lab: Lab,
+    run_state: RunState,
     theme: RwSignal<Theme>,
-    wishes: StoredValue<Wishes>,
+    options: StoredValue<EmbedOptions>,
     controls: RwSignal<Controls>,
-    panels: RwSignal<Option<Vec<Extra>>>,
-    loaded: RwSignal<Loaded>,
-    /// The lesson's course, once there is one.
-    course: RwSignal<Option<Course>>,
-    /// The first and the last step that a remote goes through, from 0.
-    bounds: RwSignal<(usize, usize)>,
-    /// The kinds of events that the host page wants to be told.
-    events: RwSignal<Vec<String>>,
-    /// Whether it is in sight; `None` until that is known.
-    is_seen: RwSignal<Option<bool>>,
-    /// Its run as it was opened; none in a lesson, whose steps keep theirs.
-    first: StoredValue<Option<Session>, LocalStorage>,
-    /// Whether its slide was left.
-    is_left: StoredValue<bool>,
-    /// Whether it was playing when it went out of sight or its slide was left.
-    rests: StoredValue<bool>,
-    /// Whether a deck's script counts its steps and takes the keys that are pressed here.
-    is_counted: RwSignal<bool>,
-    /// Whether the deck's screen is black.
-    is_covered: StoredValue<bool>,
-    /// Where a preview is to go.
-    aim: StoredValue<Option<slide_deck::Aim>>,
+    /// The optional panels to show; `None` for the default.
+    panels: RwSignal<Option<Vec<EmbedPanel>>>,
+    loaded: RwSignal<LoadState>,
+    /// The lesson's player, once a lesson has loaded.
+    player: RwSignal<Option<LessonPlayer>>,
+    /// The first and last step that a remote can reach, from 0.
+    step_range: RwSignal<(usize, usize)>,
+    /// The kinds of events that the host page has subscribed to.
+    subscribed_events: RwSignal<Vec<String>>,
+    /// Whether the frame is in the viewport; `None` until that is known.
+    is_visible: RwSignal<Option<bool>>,
+    /// The run as it was loaded, for starting over. `None` in a lesson, whose steps keep their own.
+    initial_session: StoredValue<Option<Session>, LocalStorage>,
+    /// Whether the deck has moved away from this slide.
+    is_slide_inactive: StoredValue<bool>,
+    /// Whether to play as soon as the scene is visible and loaded, because of autoplay or because it was playing when
+    /// hidden.
+    wants_to_play: StoredValue<bool>,
+    /// Whether a deck's script counts the scene's steps as its own and handles the keys pressed in the frame.
+    is_deck_driven: RwSignal<bool>,
+    /// Whether the presenter has blanked the deck's screen.
+    is_blacked_out: StoredValue<bool>,
+    /// The position to reach, if this scene is a presenter's preview.
+    preview_target: StoredValue<Option<slide_deck::PreviewTarget>>,
 }
 
 pub(crate) fn use_scene() -> Option<Scene> {
     use_context::<Scene>()
 }
 
-/// Whether the pointer is a finger.
-pub(crate) fn by_touch() -> bool {
-    canvas_colours::matches("(pointer: coarse)")
+/// Whether the primary pointer is a finger.
+pub(crate) fn is_touch_device() -> bool {
+    canvas_colours::matches_media("(pointer: coarse)")
 }
 
 impl Scene {
@@ -85,231 +88,234 @@ impl Scene {
 
     /// Whether it is on a slide.
     pub(crate) fn is_slide(self) -> bool {
-        matches!(self.mode(), Mode::Present | Mode::Wall)
+        matches!(self.mode(), EmbedMode::Present | EmbedMode::Projector)
     }
 
-    pub(crate) fn is_wall(self) -> bool {
-        self.mode() == Mode::Wall
+    /// Whether this is the projector window that a teacher presents a lesson in.
+    pub(crate) fn is_projector(self) -> bool {
+        self.mode() == EmbedMode::Projector
     }
 
-    /// The page that may drive it: the one around it, or the teacher's window that has opened the wall.
-    fn driver(self) -> Option<web_sys::Window> {
-        let opener = || window().opener().ok().filter(|it| self.is_wall() && it.is_truthy());
-        new_window::host().or_else(|| opener().map(wasm_bindgen::JsCast::unchecked_into))
+    /// The window that may control the scene: the host page, or the teacher's window that opened the projector window.
+    fn controller_window(self) -> Option<web_sys::Window> {
+        let opener = || window().opener().ok().filter(|it| self.is_projector() && it.is_truthy());
+        new_window::host_window().or_else(|| opener().map(wasm_bindgen::JsCast::unchecked_into))
     }
 
-    /// Goes on as a remote does: on a slide, Next leads no further than the slide's own steps.
-    pub(crate) fn press_on(self) {
-        remote::take_or_hand_on(self, remote::Press::On, "PageDown");
+    /// Advances like a remote's Next key: through the slide's own steps, and then on to the deck.
+    pub(crate) fn press_next(self) {
+        remote::handle_or_forward(self, remote::RemotePress::Forward, "PageDown");
     }
 
     /// Whether the right answers are marked from the start.
     pub(crate) fn shows_answers(self) -> bool {
-        self.wishes.with_value(|wishes| wishes.answers == Answers::Show)
+        self.options.with_value(|options| options.answers == AnswerReveal::Show)
     }
 
-    /// Takes a lesson's course, so that a remote and the host page can drive it.
-    pub(crate) fn follow(self, course: Course) {
-        self.course.set(Some(course));
+    /// Registers a lesson's player, so that a remote and the host page can drive it.
+    pub(crate) fn attach_player(self, player: LessonPlayer) {
+        self.player.set(Some(player));
     }
 
-    /// Where its run was opened.
-    fn begins_at(self) -> Option<Moment> {
-        self.first.with_value(|first| first.as_ref().map(Session::now))
+    /// The position at which the run was loaded.
+    fn initial_moment(self) -> Option<Moment> {
+        self.initial_session.with_value(|first| first.as_ref().map(Session::now))
     }
 
-    /// Where the address wants its run to stop.
-    fn end(self) -> Option<SimTime> {
-        self.wishes.with_value(|wishes| wishes.end)
+    /// The time at which the URL asks the run to stop.
+    fn end_time(self) -> Option<SimTime> {
+        self.options.with_value(|options| options.end)
     }
 
-    fn mode(self) -> Mode {
-        self.wishes.with_value(|wishes| wishes.mode)
+    fn mode(self) -> EmbedMode {
+        self.options.with_value(|options| options.mode)
     }
 
-    fn has(self, extra: Extra) -> bool {
+    fn has_panel(self, extra: EmbedPanel) -> bool {
         self.panels.read().as_ref().is_some_and(|panels| panels.contains(&extra))
     }
 }
 
-/// Prepares the laboratory of a scene, begins to load its run, and lets the address, the host page and a remote have their say.
-fn set_up(query: &Query) -> (Scene, Wishes) {
-    let (wishes, problems) = Wishes::read(&Query::words());
-    let lab = Lab::new();
-    provide_context(lab);
+/// Creates the scene's state, starts loading its run, and connects the URL options, the host page and the remote.
+fn set_up(query: &Query) -> (Scene, EmbedOptions) {
+    let (options, problems) = EmbedOptions::parse(&Query::pairs());
+    let run_state = RunState::new();
+    provide_context(run_state);
     if query.is_first_screen() {
-        home::begin(lab);
+        home::enter(run_state);
     }
-    if let Some(moves) = wishes.moves {
-        prefs::show_motion(moves);
+    if let Some(moves) = options.has_motion {
+        prefs::override_motion(moves);
     }
-    if let Some(speed) = wishes.speed {
-        lab.speed.set(speed);
+    if let Some(speed) = options.speed {
+        run_state.speed.set(speed);
     }
-    if wishes.mode == Mode::Wall {
-        prefs::keep_nothing();
+    if options.mode == EmbedMode::Projector {
+        prefs::disable_storage();
     }
-    lab.tool.set(Tool::Knife);
+    run_state.tool.set(StageTool::Knife);
     let scene = Scene {
-        lab,
+        run_state,
         theme: use_theme(),
-        controls: RwSignal::new(wishes.controls),
-        panels: RwSignal::new(wishes.panels.clone()),
-        wishes: StoredValue::new(wishes.clone()),
-        loaded: begin(lab, query),
-        course: RwSignal::new(None),
-        bounds: RwSignal::new((0, usize::MAX)),
-        events: RwSignal::new(Vec::new()),
-        is_seen: RwSignal::new(None),
-        first: StoredValue::new_local(None),
-        is_left: StoredValue::new(false),
-        rests: StoredValue::new(wishes.autoplay),
-        is_counted: RwSignal::new(false),
-        is_covered: StoredValue::new(false),
-        aim: StoredValue::new(None),
+        controls: RwSignal::new(options.controls),
+        panels: RwSignal::new(options.panels.clone()),
+        options: StoredValue::new(options.clone()),
+        loaded: start_loading(run_state, query),
+        player: RwSignal::new(None),
+        step_range: RwSignal::new((0, usize::MAX)),
+        subscribed_events: RwSignal::new(Vec::new()),
+        is_visible: RwSignal::new(None),
+        initial_session: StoredValue::new_local(None),
+        is_slide_inactive: StoredValue::new(false),
+        wants_to_play: StoredValue::new(options.autoplay),
+        is_deck_driven: RwSignal::new(false),
+        is_blacked_out: StoredValue::new(false),
+        preview_target: StoredValue::new(None),
     };
     provide_context(scene);
-    provide_context(Details::new(true));
-    provide_context(Measured::new(lab));
-    events_to_host::tell_problems(scene, &problems);
-    remote::set_bounds(scene, query.step.as_deref());
-    pause_when_hidden::follow(scene);
+    provide_context(DetailsState::new(true));
+    provide_context(SharedMetrics::new(run_state));
+    events_to_host::report_url_problems(scene, &problems);
+    remote::set_step_range(scene, query.step.as_deref());
+    pause_when_hidden::observe_visibility(scene);
     listener::listen(scene);
-    events_to_host::follow(scene);
-    slide_deck::follow(scene);
-    slide_keys::take(scene);
-    undo_by_keys(lab);
+    events_to_host::start_reporting(scene);
+    slide_deck::report_position(scene);
+    slide_keys::listen_for_keys(scene);
+    listen_for_undo_keys(run_state);
     set_up_run(scene);
-    if wishes.is_read_only {
-        keep_as_is(scene);
+    if options.is_read_only {
+        make_read_only(scene);
     }
-    (scene, wishes)
+    (scene, options)
 }
 
 #[component]
 pub(crate) fn ScenePage(query: Query) -> impl IntoView {
-    let (scene, wishes) = set_up(&query);
-    let (lab, loaded) = (scene.lab, scene.loaded);
-    let mode = wishes.mode;
+    let (scene, options) = set_up(&query);
+    let (run_state, loaded) = (scene.run_state, scene.loaded);
+    let mode = options.mode;
     let has_text = move || {
-        scene.course.get().is_some() && scene.panels.read().as_ref().is_none_or(|all| all.contains(&Extra::Notes))
+        scene.player.get().is_some() && scene.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
     };
     view! {
         <main
             class="scene"
             tabindex="-1"
             class:present=scene.is_slide()
-            class:wall=scene.is_wall()
+            class:wall=scene.is_projector()
             class:bare=move || scene.controls.get() == Controls::None
-            class:unlinked=wishes.has_no_links
-            class:untold=wishes.answers == Answers::Hide || mode == Mode::Present
+            class:unlinked=options.has_no_links
+            class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
             class:alone=move || !has_text()
-            class:told=move || lab.is_plain.get()
+            class:told=move || run_state.is_simplified.get()
             id="lab"
-            on:click=move |event| links::follow(scene, &event)
+            on:click=move |event| links::handle_click(scene, &event)
         >
-            <Show when=move || scene.has_tools() && scene.course.get().is_none()>
-                <div class="switches"><Lever is_whole=false /></div>
+            <Show when=move || scene.has_tools() && scene.player.get().is_none()>
+                <div class="switches"><ClassSwitches is_whole=false /></div>
             </Show>
             <Show when=move || scene.has_tools()><Tools /></Show>
             <Stages />
-            <Telling />
+            <NarrationPanel />
             <div class="scene-text">
                 {(!scene.is_slide()).then(|| view! { <Notice /> })}
                 {move || match loaded.get() {
-                    Loaded::Waiting | Loaded::Interview(..) => view! { <p role="status">"Loading …"</p> }.into_any(),
-                    Loaded::Failed(reason) => view! { <Failed reason /> }.into_any(),
-                    Loaded::Unreadable(reason) => view! { <Unreadable reason /> }.into_any(),
-                    Loaded::NoLesson(reason) => view! { <NoLesson reason /> }.into_any(),
-                    Loaded::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-                    Loaded::Home | Loaded::Scenario => ().into_any(),
+                    LoadState::Waiting | LoadState::Interview(..) => view! { <p role="status">"Loading …"</p> }.into_any(),
+                    LoadState::Failed(reason) => view! { <LoadFailed reason /> }.into_any(),
+                    LoadState::Unreadable(reason) => view! { <UnreadableLink reason /> }.into_any(),
+                    LoadState::NoLesson(reason) => view! { <NoLesson reason /> }.into_any(),
+                    LoadState::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+                    LoadState::Home | LoadState::Scenario => ().into_any(),
                 }}
             </div>
             {move || match scene.has_tools() {
-                true => view! { <Foot /> }.into_any(),
-                false => view! { <FewKeys scene /> }.into_any(),
+                true => view! { <PlaybackBar /> }.into_any(),
+                false => view! { <MinimalControls scene /> }.into_any(),
             }}
-            <Show when=move || [Extra::History, Extra::Metrics, Extra::Log].into_iter().any(|it| scene.has(it))>
+            <Show when=move || [EmbedPanel::History, EmbedPanel::Metrics, EmbedPanel::Log].into_iter().any(|it| scene.has_panel(it))>
                 <DetailsPanel />
             </Show>
-            {scene.is_wall().then(|| view! { <wall::OnWall scene /> })}
+            {scene.is_projector().then(|| view! { <projector::ProjectorOverlay scene /> })}
             <Dialogs />
-            <div role="status" class="unseen" id="spoken">{move || lab.spoken.get()}</div>
+            <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
         </main>
     }
 }
 
-/// The lowest line where the controls are few.
+/// The bottom bar when the scene has minimal controls.
 #[component]
-fn FewKeys(scene: Scene) -> impl IntoView {
+fn MinimalControls(scene: Scene) -> impl IntoView {
     let is_bare = move || scene.controls.get() == Controls::None;
     view! {
         <div class="scene-foot" role="group" aria-label="Playback">
-            <PlayKey />
+            <PlayButton />
             <Show when=move || !is_bare()>
-                <UndoKey />
-                <SceneKeys scene />
+                <UndoButton />
+                <SceneButtons scene />
             </Show>
         </div>
     }
 }
 
-/// What only a scene has: a way back to its beginning, and one to the whole page.
+/// The buttons that only an embedded view has: start over, and open in a new window.
 #[component]
-pub(crate) fn SceneKeys(scene: Scene) -> impl IntoView {
+pub(crate) fn SceneButtons(scene: Scene) -> impl IntoView {
     view! {
-        <Key icon="restart" label="Start over" press=move || remote::start_over(scene) />
-        <a class="key outside" href=Query::whole_page() target="_blank" rel="noopener" aria-label="Open in its own window" title="Open in its own window" on:click=move |event| new_window::follow(scene.lab, &event)>
+        <IconButton icon="restart" label="Start over" press=move || remote::start_over(scene) />
+        <a class="key outside" href=Query::standalone_url() target="_blank" rel="noopener" aria-label="Open in its own window" title="Open in its own window" on:click=move |event| new_window::handle_click(scene.run_state, &event)>
             <Icon name="open" />
         </a>
     }
 }
 
-/// What the address says of the run itself: where it ends, and whether it begins again then.
+/// Applies the URL's playback options once the run has loaded, such as where it ends and whether it loops.
 fn set_up_run(scene: Scene) {
-    let lab = scene.lab;
-    let (end, loops) = (scene.end(), scene.wishes.with_value(|wishes| wishes.loops));
+    let run_state = scene.run_state;
+    let (end, loops) = (scene.end_time(), scene.options.with_value(|options| options.loops));
     let details = use_details();
     Effect::new(move |_| {
-        let is_list = scene.has(Extra::Log) && !scene.has(Extra::Metrics) && !scene.has(Extra::History);
+        let is_list = scene.has_panel(EmbedPanel::Log)
+            && !scene.has_panel(EmbedPanel::Metrics)
+            && !scene.has_panel(EmbedPanel::History);
         if is_list {
-            details.show(Part::List);
+            details.show(DetailsTab::EventLog);
         }
     });
     let is_free = StoredValue::new(false);
     Effect::new(move |_| match scene.loaded.get() {
-        Loaded::Home | Loaded::Scenario => {
-            scene.first.set_value(lab.read(|playback| playback.session().clone()));
-            lab.change(|playback| playback.stop_at(end));
-            remote::appear(scene);
+        LoadState::Home | LoadState::Scenario => {
+            scene.initial_session.set_value(run_state.with_playback(|playback| playback.session().clone()));
+            run_state.update(|playback| playback.stop_at(end));
+            remote::resume_if_visible(scene);
         }
-        Loaded::Lesson(..) => {
-            let Some(course) = scene.course.get().filter(|course| course.is_ready()) else { return };
-            if scene.mode() == Mode::Explore && !is_free.get_value() {
+        LoadState::Lesson(..) => {
+            let Some(player) = scene.player.get().filter(|player| player.is_ready()) else { return };
+            if scene.mode() == EmbedMode::Explore && !is_free.get_value() {
                 is_free.set_value(true);
-                course.roam();
+                player.explore_freely();
             }
-            remote::appear(scene);
+            remote::resume_if_visible(scene);
         }
         _ => {}
     });
     if let (Some(end), true) = (end, loops) {
         Effect::new(move |_| {
-            let clock = lab.clock.get();
+            let clock = run_state.status.get();
             if clock.time >= end && !clock.is_playing {
                 remote::start_over(scene);
-                lab.play();
+                run_state.play();
             }
         });
     }
 }
 
-/// A diagram that is only watched: no tool but those of time.
-fn keep_as_is(scene: Scene) {
+/// Restricts the tools to playing, stepping and seeking.
+fn make_read_only(scene: Scene) {
     use netsplit_session::lesson::Tool as Allowed;
     Effect::new(move |_| {
         scene.loaded.track();
-        let guided = scene.lab.guided.allowed;
+        let guided = scene.run_state.guided.allowed_tools;
         let time = [Allowed::Play, Allowed::Step, Allowed::Timeline];
         match guided.get() {
             None => guided.set(Some(time.to_vec())),

@@ -1,4 +1,4 @@
-//! A still of the stage as an SVG picture of its own, or as a PNG: for slides and pages that take no frame.
+//! Exports the stage as a standalone SVG or PNG image, for slides and pages that can't show an iframe.
 
 use std::fmt::Write;
 
@@ -8,8 +8,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
 
-/// What a picture without style sheets needs of an element's style.
-const STYLE: [&str; 14] = [
+/// The CSS properties that are copied into attributes, since the image has no style sheet.
+const INLINED_PROPERTIES: [&str; 14] = [
     "fill",
     "fill-opacity",
     "stroke",
@@ -26,15 +26,15 @@ const STYLE: [&str; 14] = [
     "paint-order",
 ];
 
-/// How many pixels of the PNG are one on the stage.
-const SHARP: f64 = 2.0;
+/// PNG pixels per stage pixel.
+const PNG_SCALE: f64 = 2.0;
 
-fn all(root: &Element) -> Vec<Element> {
+fn descendants(root: &Element) -> Vec<Element> {
     let Ok(found) = root.query_selector_all("*") else { return Vec::new() };
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()
 }
 
-/// The stage as it is now. `None` while there is none.
+/// The current stage as an SVG document; `None` if there is no stage.
 pub(crate) fn svg() -> Option<String> {
     let ground = document().query_selector(".ground").ok().flatten()?;
     let stage = ground.query_selector("svg").ok().flatten()?;
@@ -43,12 +43,12 @@ pub(crate) fn svg() -> Option<String> {
     let value = |element: &Element, name: &str| {
         style_of(element).and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
     };
-    for (shown, copied) in all(&stage).iter().zip(all(&copy)) {
+    for (shown, copied) in descendants(&stage).iter().zip(descendants(&copy)) {
         if value(shown, "visibility") == "hidden" || value(shown, "display") == "none" {
             copied.remove();
             continue;
         }
-        for name in STYLE {
+        for name in INLINED_PROPERTIES {
             let _ = copied.set_attribute(name, &value(shown, name));
         }
         for name in ["class", "style", "tabindex", "role", "aria-label", "aria-haspopup", "aria-expanded"] {
@@ -71,10 +71,10 @@ pub(crate) fn svg() -> Option<String> {
     ))
 }
 
-/// The same as a PNG, as a `data:` address.
+/// The current stage as a PNG `data:` URL.
 ///
 /// # Errors
-/// When there is no stage, or the browser draws no picture.
+/// If there is no stage, or the browser can't render the image.
 pub(crate) async fn png() -> Result<String, String> {
     let svg = svg().ok_or("there is no picture yet")?;
     let image = HtmlImageElement::new().map_err(|_| "this browser makes no pictures")?;
@@ -92,7 +92,7 @@ pub(crate) async fn png() -> Result<String, String> {
         .ok()
         .and_then(|it| it.dyn_into().ok())
         .ok_or("this browser has no canvas")?;
-    let (width, height) = (f64::from(image.width()) * SHARP, f64::from(image.height()) * SHARP);
+    let (width, height) = (f64::from(image.width()) * PNG_SCALE, f64::from(image.height()) * PNG_SCALE);
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);
     let pen = canvas.get_context("2d").ok().flatten().and_then(|pen| pen.dyn_into::<CanvasRenderingContext2d>().ok());

@@ -13,7 +13,7 @@ use web_sys::Response;
 pub(crate) enum FetchError {
     /// No response at all.
     #[error("{file} could not be loaded: the server did not answer")]
-    NoAnswer { file: String },
+    NoResponse { file: String },
     /// A response with an error status.
     #[error("{file} could not be loaded: the server answered {status}")]
     Status { file: String, status: u16 },
@@ -34,7 +34,7 @@ pub(crate) async fn text(file: &str) -> Result<String, FetchError> {
 }
 
 pub(crate) async fn bytes(file: &str) -> Result<Vec<u8>, FetchError> {
-    let no_answer = |_: JsValue| FetchError::NoAnswer { file: file.to_owned() };
+    let no_answer = |_: JsValue| FetchError::NoResponse { file: file.to_owned() };
     let response = JsFuture::from(window().fetch_with_str(file)).await.map_err(no_answer)?;
     let response: Response = response.dyn_into().map_err(no_answer)?;
     if !response.ok() {

@@ -1,4 +1,4 @@
-//! The first screen: how it begins, the hint on its stage, and the sentence that tells its story.
+//! The first screen: its setup, the hint on its stage, and the actions that advance its story.
 
 pub(crate) mod home;
 pub(crate) mod story;

@@ -1,4 +1,4 @@
-//! The page "Explore": the free run first, then chosen runs with a picture each, and a search through all the others.
+//! The Explore page: the sandbox first, then featured runs with a thumbnail each, and a search across all scenarios.
 
 mod picture;
 mod search;
@@ -7,23 +7,24 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{Card, Entry, Group, Index};
+use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
 
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
-use picture::{Picture, Pictures};
-use search::Found;
+use picture::{ThumbnailQueue, ThumbnailView};
+use search::ScenarioSearch;
 
-/// The run in which everything is allowed, and the moment that its picture shows.
-const FREE: &str = "own-cluster";
-const FREE_AT: u64 = 4_000_000;
+/// The scenario in which everything is allowed.
+const SANDBOX_SCENARIO: &str = "own-cluster";
+/// The simulated time that the sandbox's thumbnail shows.
+const SANDBOX_THUMBNAIL_US: u64 = 4_000_000;
 
 #[component]
 pub(crate) fn GalleryPage() -> impl IntoView {
-    let index = RwSignal::new(None::<Result<Arc<Index>, FetchError>>);
+    let index = RwSignal::new(None::<Result<Arc<ScenarioIndex>, FetchError>>);
     document().set_title("Explore – Netsplit");
-    spawn_local(async move { index.set(Some(catalogue::index().await.map(Arc::new))) });
+    spawn_local(async move { index.set(Some(catalogue::fetch_index().await.map(Arc::new))) });
     view! {
         <div class="catalogue gallery">
             <ListHeader here="?page=explore" />
@@ -33,8 +34,8 @@ pub(crate) fn GalleryPage() -> impl IntoView {
                     <a href="?page=databases">"what your database does"</a> "."</p>
                 {move || match index.get() {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),
-                    Some(Err(error)) => view! { <Failed error /> }.into_any(),
-                    Some(Ok(index)) => view! { <Runs index /> }.into_any(),
+                    Some(Err(error)) => view! { <GalleryFailed error /> }.into_any(),
+                    Some(Ok(index)) => view! { <Gallery index /> }.into_any(),
                 }}
             </main>
         </div>
@@ -43,42 +44,48 @@ pub(crate) fn GalleryPage() -> impl IntoView {
 
 /// Shown when the list could not be fetched.
 #[component]
-fn Failed(error: FetchError) -> impl IntoView {
+fn GalleryFailed(error: FetchError) -> impl IntoView {
     view! {
         <section class="trouble" role="alert">
             <p>"The list of runs did not come: " {error.to_string()} "."</p>
-            <p><a href="?page=explore">"Try again"</a> ", or " <a href=format!("?scenario={FREE}")>"open a cluster of your own"</a> "."</p>
+            <p><a href="?page=explore">"Try again"</a> ", or " <a href=format!("?scenario={SANDBOX_SCENARIO}")>"open a cluster of your own"</a> "."</p>
         </section>
     }
 }
 
 #[component]
-fn Runs(index: Arc<Index>) -> impl IntoView {
+fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
     let search = RwSignal::new(String::new());
     let is_searching = Memo::new(move |_| !search.read().trim().is_empty());
-    let pictures = Pictures::new();
-    let groups = index.gallery.iter().enumerate().map(|(at, group)| shelf(at, group, &index.scenarios, pictures));
+    let pictures = ThumbnailQueue::new();
+    let groups =
+        index.gallery.iter().enumerate().map(|(at, group)| group_section(at, group, &index.scenarios, pictures));
     let groups = groups.collect_view();
     view! {
         <section class="card start" aria-labelledby="free">
-            <Picture pictures scenario=FREE at_us=FREE_AT />
+            <ThumbnailView pictures scenario=SANDBOX_SCENARIO at_us=SANDBOX_THUMBNAIL_US />
             <div>
                 <h2 id="free">"A cluster of your own"</h2>
                 <p>"Five servers, two people, and every tool. Cut wires, crash servers, turn clocks, and see what people are told."</p>
-                <a class="go" href=format!("?scenario={FREE}")>"Start breaking things"</a>
+                <a class="go" href=format!("?scenario={SANDBOX_SCENARIO}")>"Start breaking things"</a>
             </div>
         </section>
-        <Found search entries=index.scenarios.clone() questions=index.questions.clone() />
-        // It stays when somebody searches, so that its pictures need not be drawn again.
+        <ScenarioSearch search entries=index.scenarios.clone() questions=index.questions.clone() />
+        // Hide rather than unmount during a search, so that the thumbnails needn't be redrawn.
         <div hidden=move || is_searching.get()>{groups}</div>
     }
 }
 
-/// A group of chosen runs.
-fn shelf(at: usize, group: &Group, all: &[Entry], pictures: Pictures) -> impl IntoView + use<> {
+/// A titled group of featured runs.
+fn group_section(
+    at: usize,
+    group: &GalleryGroup,
+    all: &[ScenarioEntry],
+    pictures: ThumbnailQueue,
+) -> impl IntoView + use<> {
     let id = format!("group-{at}");
-    let entry = |card: &Card| all.iter().find(|entry| entry.id == card.scenario);
-    let cards = group.cards.iter().filter_map(|card| Some(run(card, entry(card)?, pictures)));
+    let entry = |card: &GalleryCard| all.iter().find(|entry| entry.id == card.scenario);
+    let cards = group.cards.iter().filter_map(|card| Some(run_card(card, entry(card)?, pictures)));
     view! {
         <section aria-labelledby=id.clone()>
             <h2 id=id.clone()>{group.title.clone()}</h2>
@@ -87,10 +94,10 @@ fn shelf(at: usize, group: &Group, all: &[Entry], pictures: Pictures) -> impl In
     }
 }
 
-fn run(card: &Card, entry: &Entry, pictures: Pictures) -> impl IntoView + use<> {
+fn run_card(card: &GalleryCard, entry: &ScenarioEntry, pictures: ThumbnailQueue) -> impl IntoView + use<> {
     view! {
         <li class="card">
-            <Picture pictures scenario=card.scenario.clone() at_us=card.at_us />
+            <ThumbnailView pictures scenario=card.scenario.clone() at_us=card.at_us />
             <h3><a href=format!("?scenario={}", entry.id)>{entry.title.clone()}</a></h3>
             <p>{card.say.clone()}</p>
         </li>

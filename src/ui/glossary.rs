@@ -26,7 +26,7 @@ pub(crate) fn Term(
     let show = move || {
         if let (Some(button), Some(card)) = (button.get_untracked(), card.get_untracked()) {
             put_below(&button, &card);
-            call(&card, "showPopover");
+            call_method(&card, "showPopover");
         }
     };
     let leave = move |_: PointerEvent| {
@@ -36,12 +36,12 @@ pub(crate) fn Term(
             };
             let is_pointed_at = |element: &Element| element.matches(":hover").unwrap_or(false);
             if !is_pinned.get_value() && !is_pointed_at(&button) && !is_pointed_at(&card) {
-                call(&card, "hidePopover");
+                call_method(&card, "hidePopover");
             }
         };
         set_timeout(close, LINGER);
     };
-    // A mouse that moves, and not a page that moves under a mouse at rest.
+    // React to a moving mouse only, not to the page scrolling under a still one.
     let point = move |event: PointerEvent| {
         let is_open = card.get_untracked().is_some_and(|card| card.matches(":popover-open").unwrap_or(false));
         if event.pointer_type() == "mouse" && !is_open {
@@ -77,10 +77,10 @@ fn put_below(button: &HtmlElement, card: &HtmlElement) {
     let size = |length: Result<JsValue, JsValue>| length.ok().and_then(|it| it.as_f64()).unwrap_or(400.0);
     let (width, height) = (size(window().inner_width()), size(window().inner_height()));
     let style = HtmlElement::style(card);
-    let left = rect.left().min(width - CARD).max(8.0);
+    let left = rect.left().min(width - POPOVER_WIDTH).max(8.0);
     let _ = style.set_property("left", &format!("{left}px"));
     // Above the button if there is no room below.
-    let (top, bottom) = if rect.bottom() + ROOM < height {
+    let (top, bottom) = if rect.bottom() + POPOVER_MAX_HEIGHT < height {
         (format!("{}px", rect.bottom() + 6.0), "auto".to_owned())
     } else {
         ("auto".to_owned(), format!("{}px", height - rect.top() + 6.0))
@@ -89,12 +89,12 @@ fn put_below(button: &HtmlElement, card: &HtmlElement) {
     let _ = style.set_property("bottom", &bottom);
 }
 
-/// The width of a popover with its border, and the most height that one takes, in pixels.
-const CARD: f64 = 300.0;
-const ROOM: f64 = 140.0;
+/// The width of a popover including its border, in pixels.
+const POPOVER_WIDTH: f64 = 300.0;
+const POPOVER_MAX_HEIGHT: f64 = 140.0;
 
 /// Calls a method that has no binding yet. In a browser without popovers, only screen readers get the meaning.
-fn call(card: &HtmlElement, method: &str) {
+fn call_method(card: &HtmlElement, method: &str) {
     let found = js_sys::Reflect::get(card, &method.into()).ok().and_then(|it| it.dyn_into::<js_sys::Function>().ok());
     if let Some(method) = found {
         // Throws if the popover is already open, or closed.

@@ -1,19 +1,19 @@
-//! The page's header: its name, its parts, and the button that shares a run.
+//! The page's header: the logo, the site navigation and the Share button.
 
 use leptos::prelude::*;
 
-use super::deferred::use_whole;
-use super::lab::{Dialog, use_lab};
+use super::deferred::use_deferred_mount;
+use super::run_state::{Dialog, use_run_state};
 
 #[component]
 pub(crate) fn Header() -> impl IntoView {
-    let (lab, whole) = (use_lab(), use_whole());
+    let (run_state, mount) = (use_run_state(), use_deferred_mount());
     view! {
         <header class="top">
             <Logo />
-            <Parts here="" />
-            <Show when=move || whole.is_here()>
-                <button type="button" class="go" id="share" on:click=move |_| lab.dialog.set(Some(Dialog::Share))>
+            <SiteNav here="" />
+            <Show when=move || mount.is_mounted()>
+                <button type="button" class="go" id="share" on:click=move |_| run_state.dialog.set(Some(Dialog::Share))>
                     "Share"
                 </button>
             </Show>
@@ -27,16 +27,16 @@ fn Logo() -> impl IntoView {
     view! { <a class="logo" href="./">"net"<i>"/"</i>"split"</a> }
 }
 
-/// The parts of the page. `here` is the address of the one that is open.
+/// Links to the site's sections. `here` is the URL of the current one.
 #[component]
-fn Parts(here: &'static str) -> impl IntoView {
+fn SiteNav(here: &'static str) -> impl IntoView {
     let parts = [("?page=lessons", "Lessons"), ("?page=interview", "Interview"), ("?page=explore", "Explore")];
     let link = |(address, name)| view! { <a href=address aria-current=(address == here).then_some("page")>{name}</a> };
     view! { <nav aria-label="Parts of the page">{parts.map(link).into_iter().collect_view()}</nav> }
 }
 
-/// The header of a page that lists lessons or runs. `here` is its address.
+/// The header of a page that lists lessons or runs. `here` is that page's URL.
 #[component]
 pub(crate) fn ListHeader(here: &'static str) -> impl IntoView {
-    view! { <header class="top"><Logo /> <Parts here /></header> }
+    view! { <header class="top"><Logo /> <SiteNav here /></header> }
 }

@@ -6,37 +6,39 @@ mod trees;
 
 use leptos::prelude::*;
 use netsplit_sim::protocol::Key;
-use netsplit_view::inspector::{Group, Piece, Reason, Table, inspect_as};
+use netsplit_view::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
 use netsplit_view::stage::SeenBy;
 
-use crate::ui::details::{Beat, go_to};
-use crate::ui::lab::{Lab, Selected, use_lab};
+use crate::ui::details::{RenderTick, pause_at};
+use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::time_labels;
 use overview::Overview;
-use ring::RingPicture;
-use trees::TreesPicture;
+use ring::RingDiagram;
+use trees::MerkleDiagram;
 
 #[component]
-pub(crate) fn InspectorPanel(beat: RwSignal<Beat>) -> impl IntoView {
-    let lab = use_lab();
+pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
+    let run_state = use_run_state();
     let sheet = Memo::new(move |_| {
         beat.get();
-        let target = lab.selected.get()?.into();
-        let seen_by = lab.seen_by.get();
-        lab.read(|playback| {
-            let (cluster, chronicle) = (playback.session().cluster(), playback.chronicle());
-            inspect_as(seen_by, cluster, chronicle, target)
-        })
-        .flatten()
+        let target = run_state.selected.get()?.into();
+        let seen_by = run_state.seen_by.get();
+        run_state
+            .with_playback(|playback| {
+                let (cluster, index) = (playback.session().cluster(), playback.trace_index());
+                inspect_as(seen_by, cluster, index, target)
+            })
+            .flatten()
     });
-    let is_gone = Memo::new(move |_| lab.selected.read().is_some() && sheet.read().is_none());
-    let is_free = Memo::new(move |_| lab.selected.read().is_none());
-    // What the stage calls the price may be x to the servers.
+    let is_gone = Memo::new(move |_| run_state.selected.read().is_some() && sheet.read().is_none());
+    let is_free = Memo::new(move |_| run_state.selected.read().is_none());
+    // Explain the story's names for keys: the stage's "price" may be `x` to the nodes.
     let names = move || {
-        let things = lab.scenario()?.story.things.clone();
+        let things = run_state.scenario()?.story.things.clone();
         // Of two stores, each has data of its own.
-        let is_store = lab.main().twin.get_untracked().is_some_and(|twin| twin.is_store());
-        let data = lab.scenario()?.world.data.clone();
+        let is_store =
+            run_state.main().comparison.get_untracked().is_some_and(|comparison| comparison.is_second_store());
+        let data = run_state.scenario()?.world.data.clone();
         let is_here = |key: &Key| !is_store || data.iter().any(|(held, _)| held == key);
         let called = things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
         let called: Vec<String> = called.map(|(key, thing)| format!("{key} is the {thing}")).collect();
@@ -48,77 +50,78 @@ pub(crate) fn InspectorPanel(beat: RwSignal<Beat>) -> impl IntoView {
                 <input
                     type="checkbox"
                     role="switch"
-                    prop:checked=move || lab.seen_by.get() == party
-                    on:change=move |event| lab.see_as(if event_target_checked(&event) { party } else { SeenBy::Observer })
+                    prop:checked=move || run_state.seen_by.get() == party
+                    on:change=move |event| run_state.set_perspective(if event_target_checked(&event) { party } else { SeenBy::Observer })
                 />
                 " See only what " {name} " knows"
             </label>
         }
     };
     let groups = move |skip: usize, take: usize| {
-        let groups = sheet.get()?.groups.into_iter().skip(skip).take(take);
-        Some(groups.map(|group| group_view(lab, group)).collect_view())
+        let groups = sheet.get()?.sections.into_iter().skip(skip).take(take);
+        Some(groups.map(|group| group_view(run_state, group)).collect_view())
     };
-    // The pictures among the groups are rendered on their own, so that a choice in them is not lost with every event.
+    // The diagrams between the groups are rendered separately, so that a choice made in them survives each event.
     view! {
         <Show when=move || !is_free.get() fallback=move || view! { <Overview beat /> {names} }>
             <div class="inspected">
                 {move || sheet.read().as_ref().map(|sheet| view! { <h2 id="inspected">{sheet.title.clone()}</h2> })}
-                {move || party(lab.selected.get()?).map(switch)}
+                {move || perspective_of(run_state.selected.get()?).map(switch)}
                 {names}
-                <button type="button" class="link" on:click=move |_| lab.selected.set(None)>"Everything on the stage"</button>
+                <button type="button" class="link" on:click=move |_| run_state.selected.set(None)>"Everything on the stage"</button>
             </div>
         </Show>
         <Show when=move || is_gone.get()>
             <p class="empty">
-                {move || match lab.seen_by.get() {
+                {move || match run_state.seen_by.get() {
                     SeenBy::Observer => "Your selection does not exist at this moment.",
                     SeenBy::Node(_) | SeenBy::Client(_) => "This is all that can be known from here. Choose the observer's view to see the rest.",
                 }}
             </p>
         </Show>
         <div class="sheet">
-            {move || groups(0, FIRST)}
-            {move || sheet.get().map(|sheet| chain(lab, sheet.why))}
-            <RingPicture beat />
-            <TreesPicture beat />
-            {move || groups(FIRST, usize::MAX)}
+            {move || groups(0, GROUPS_BEFORE_CAUSES)}
+            {move || sheet.get().map(|sheet| cause_chain(run_state, sheet.causes))}
+            <RingDiagram beat />
+            <MerkleDiagram beat />
+            {move || groups(GROUPS_BEFORE_CAUSES, usize::MAX)}
         </div>
     }
 }
 
-/// Who can be looked through, if a server or a person is chosen.
-fn party(selected: Selected) -> Option<(SeenBy, String)> {
-    let lab = use_lab();
+/// The perspective and name of the selected node or client.
+fn perspective_of(selected: Selected) -> Option<(SeenBy, String)> {
+    let run_state = use_run_state();
     match selected {
         Selected::Node(node) => Some((SeenBy::Node(node), node.to_string())),
         Selected::Client(client) => {
-            let frame = lab.frame.read_untracked();
+            let frame = run_state.frame.read_untracked();
             frame.clients.iter().find(|it| it.id == client).map(|it| (SeenBy::Client(client), it.name.clone()))
         }
         _ => None,
     }
 }
 
-/// How many groups come before the reasons.
-const FIRST: usize = 3;
+/// How many groups of facts are shown before the chain of causes.
+const GROUPS_BEFORE_CAUSES: usize = 3;
 
-fn group_view(lab: Lab, group: Group) -> impl IntoView {
+fn group_view(run_state: RunState, group: InspectorSection) -> impl IntoView {
     let (named, plain): (Vec<_>, Vec<_>) = group.rows.into_iter().partition(|row| !row.name.is_empty());
     let named = (!named.is_empty()).then(|| {
-        let rows = named.into_iter().map(|row| view! { <dt>{row.name}</dt> <dd>{pieces(lab, row.value)}</dd> });
+        let rows =
+            named.into_iter().map(|row| view! { <dt>{row.name}</dt> <dd>{linked_text(run_state, row.value)}</dd> });
         view! { <dl>{rows.collect_view()}</dl> }
     });
     let plain = (!plain.is_empty()).then(|| {
-        let rows = plain.into_iter().map(|row| view! { <li>{pieces(lab, row.value)}</li> });
+        let rows = plain.into_iter().map(|row| view! { <li>{linked_text(run_state, row.value)}</li> });
         view! { <ul class="plain">{rows.collect_view()}</ul> }
     });
     let table = group.table.filter(|table| !table.rows.is_empty()).map(|table| table_view(group.title, table));
     view! { <div><h3>{group.title}</h3> {named} {plain} {table}</div> }
 }
 
-fn table_view(title: &'static str, table: Table) -> impl IntoView {
-    let head = table.head.into_iter().map(|name| view! { <th scope="col">{name}</th> }).collect_view();
+fn table_view(title: &'static str, table: InspectorTable) -> impl IntoView {
+    let head = table.columns.into_iter().map(|name| view! { <th scope="col">{name}</th> }).collect_view();
     let rows = table.rows.into_iter().map(|row| {
         let cells = row.into_iter().map(|cell| {
             let is_number = cell.chars().all(|letter| letter.is_ascii_digit());
@@ -127,8 +130,8 @@ fn table_view(title: &'static str, table: Table) -> impl IntoView {
         view! { <tr>{cells.collect_view()}</tr> }
     });
     let rows = rows.collect_view();
-    let left_out =
-        (table.left_out > 0).then(|| view! { <p class="detail">{format!("and {} earlier ones", table.left_out)}</p> });
+    let left_out = (table.omitted_rows > 0)
+        .then(|| view! { <p class="detail">{format!("and {} earlier ones", table.omitted_rows)}</p> });
     view! {
         <div class="scroll" role="region" aria-label=format!("{title}, table") tabindex="0">
             <table><thead><tr>{head}</tr></thead> <tbody>{rows}</tbody></table>
@@ -138,38 +141,38 @@ fn table_view(title: &'static str, table: Table) -> impl IntoView {
 }
 
 /// What happened, and the causes that led to it.
-fn chain(lab: Lab, why: Vec<Reason>) -> impl IntoView {
+fn cause_chain(run_state: RunState, why: Vec<CausalStep>) -> impl IntoView {
     (!why.is_empty()).then(|| {
         let rows = why.into_iter().enumerate().map(|(at, reason)| {
             let link = if at == 0 { "" } else { "because " };
-            view! { <li>{moment(lab, reason.at)} " " {link} {pieces(lab, reason.words)}</li> }
+            view! { <li>{seek_button(run_state, reason.at)} " " {link} {linked_text(run_state, reason.description)}</li> }
         });
         view! { <div><h3>"What led to it"</h3> <ol class="chain">{rows.collect_view()}</ol></div> }
     })
 }
 
 /// A text, with everything that it names as a button.
-fn pieces(lab: Lab, pieces: Vec<Piece>) -> impl IntoView {
+fn linked_text(run_state: RunState, pieces: Vec<Inline>) -> impl IntoView {
     let views = pieces.into_iter().map(|piece| match piece {
-        Piece::Text(text) => after_name(text).into_any(),
-        Piece::Mention(words, target) => view! {
-            <button type="button" class="link" on:click=move |_| lab.selected.set(Some(target.into()))>{words}</button>
+        Inline::Text(text) => glue_punctuation(text).into_any(),
+        Inline::Mention(words, target) => view! {
+            <button type="button" class="link" on:click=move |_| run_state.selected.set(Some(target.into()))>{words}</button>
         }
         .into_any(),
-        Piece::Moment(at) => moment(lab, at).into_any(),
+        Inline::Moment(at) => seek_button(run_state, at).into_any(),
     });
     views.collect_view()
 }
 
 /// Keeps a punctuation mark on the line of the name before it, with a word joiner: after a button, the line could break.
-fn after_name(text: String) -> String {
+fn glue_punctuation(text: String) -> String {
     if text.starts_with([',', ':', ';', '.', ')']) { format!("\u{2060}{text}") } else { text }
 }
 
 /// A button that seeks to a time.
-fn moment(lab: Lab, at: netsplit_sim::base::SimTime) -> impl IntoView {
-    let time = time_labels::seconds(at);
+fn seek_button(run_state: RunState, at: netsplit_sim::base::SimTime) -> impl IntoView {
+    let time = time_labels::format_time(at);
     view! {
-        <button type="button" class="when" title="Go there" aria-label=format!("{time}, go there") on:click=move |_| go_to(lab, at)>{time.clone()}</button>
+        <button type="button" class="when" title="Go there" aria-label=format!("{time}, go there") on:click=move |_| pause_at(run_state, at)>{time.clone()}</button>
     }
 }

@@ -3,30 +3,31 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::Endpoint;
-use netsplit_view::log::{Class, Filter, Line, Log};
+use netsplit_view::log::{EventLog, EventLogLine, LogCategory, LogFilter};
 
-use crate::ui::details::{Beat, go_to};
-use crate::ui::lab::{Selected, use_lab};
+use crate::ui::details::{RenderTick, pause_at};
+use crate::ui::run_state::{Selected, use_run_state};
 use crate::ui::time_labels;
 
 #[component]
-pub(crate) fn LogPanel(beat: RwSignal<Beat>) -> impl IntoView {
-    let lab = use_lab();
-    let filter = RwSignal::new(Filter::default());
-    let log = StoredValue::new_local(Log::default());
+pub(crate) fn LogPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
+    let run_state = use_run_state();
+    let filter = RwSignal::new(LogFilter::default());
+    let log = StoredValue::new_local(EventLog::default());
     let lines = Memo::new(move |_| {
-        let turn = beat.get().turn;
-        let filter = Filter { seen_by: lab.seen_by.get(), ..filter.get() };
-        lab.read(|playback| {
-            log.try_update_value(|log| {
-                log.read(playback.session().cluster(), playback.chronicle(), filter, turn);
-                (log.lines().rev().cloned().collect::<Vec<Line>>(), log.has_earlier())
+        let turn = beat.get().revision;
+        let filter = LogFilter { seen_by: run_state.seen_by.get(), ..filter.get() };
+        run_state
+            .with_playback(|playback| {
+                log.try_update_value(|log| {
+                    log.update(playback.session().cluster(), playback.trace_index(), filter, turn);
+                    (log.lines().rev().cloned().collect::<Vec<EventLogLine>>(), log.has_earlier())
+                })
             })
-        })
-        .flatten()
-        .unwrap_or_default()
+            .flatten()
+            .unwrap_or_default()
     });
-    let plays = Memo::new(move |_| lab.clock.get().is_playing);
+    let plays = Memo::new(move |_| run_state.status.get().is_playing);
     let role = move || if plays.get() { "region" } else { "log" };
     let rows = move || lines.get().0;
     let is_empty = move || lines.read().0.is_empty();
@@ -49,39 +50,39 @@ pub(crate) fn LogPanel(beat: RwSignal<Beat>) -> impl IntoView {
 }
 
 #[component]
-fn Filters(filter: RwSignal<Filter>) -> impl IntoView {
-    let lab = use_lab();
-    let chip = move |class: Option<Class>, name: &'static str| {
-        let is_on = move || filter.read().class == class;
+fn Filters(filter: RwSignal<LogFilter>) -> impl IntoView {
+    let run_state = use_run_state();
+    let chip = move |class: Option<LogCategory>, name: &'static str| {
+        let is_on = move || filter.read().category == class;
         view! {
             <button
                 type="button"
                 class="chip"
                 aria-pressed=move || if is_on() { "true" } else { "false" }
-                on:click=move |_| filter.update(|it| it.class = class)
+                on:click=move |_| filter.update(|it| it.category = class)
             >
                 {name}
             </button>
         }
     };
-    let chips = Class::ALL.map(|class| chip(Some(class), class.word())).into_iter().collect_view();
-    let selected = move || match lab.selected.get() {
+    let chips = LogCategory::ALL.map(|class| chip(Some(class), class.label())).into_iter().collect_view();
+    let selected = move || match run_state.selected.get() {
         Some(Selected::Node(node)) => Some(Endpoint::Node(node)),
         Some(Selected::Client(client)) => Some(Endpoint::Client(client)),
         Some(Selected::Link(..) | Selected::Message(_) | Selected::Operation(_)) | None => None,
     };
     let only = move || {
-        let end = filter.read().about.or_else(selected)?;
-        let name = lab.read(|playback| {
+        let end = filter.read().endpoint.or_else(selected)?;
+        let name = run_state.with_playback(|playback| {
             netsplit_view::describe::Names::new(playback.session().cluster().config()).endpoint(end)
         })?;
-        let is_on = move || filter.read().about.is_some();
+        let is_on = move || filter.read().endpoint.is_some();
         Some(view! {
             <label>
                 <input
                     type="checkbox"
                     prop:checked=is_on
-                    on:change=move |event| filter.update(|it| it.about = event_target_checked(&event).then_some(end))
+                    on:change=move |event| filter.update(|it| it.endpoint = event_target_checked(&event).then_some(end))
                 />
                 "only " {name}
             </label>
@@ -104,20 +105,20 @@ fn Filters(filter: RwSignal<Filter>) -> impl IntoView {
 }
 
 #[component]
-fn LogLine(line: Line) -> impl IntoView {
-    let lab = use_lab();
-    let Line { at, words: text, target, .. } = line;
-    let time = time_labels::seconds(at);
+fn LogLine(line: EventLogLine) -> impl IntoView {
+    let run_state = use_run_state();
+    let EventLogLine { at, text, target, .. } = line;
+    let time = time_labels::format_time(at);
     let go = move |_| {
-        go_to(lab, at);
+        pause_at(run_state, at);
         if let Some(target) = target {
-            lab.selected.set(Some(target.into()));
+            run_state.selected.set(Some(target.into()));
         }
     };
     view! {
         <li>
             <span class="time">{time}</span>
-            <button type="button" class="what" title="Go there" on:click=go>{lab.in_their_words(&text)}</button>
+            <button type="button" class="what" title="Go there" on:click=go>{run_state.with_key_names(&text)}</button>
         </li>
     }
 }

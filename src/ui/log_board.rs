@@ -1,30 +1,32 @@
-//! Draws the board of terms and logs, where a step of a lesson asks for it. It follows the run's clock and not its events, since a
-//! timeout runs while nothing happens.
+//! Draws the board of terms and logs when a lesson step asks for it. It updates with simulated time rather than with
+//! events, because election timeouts run down between events.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_sim::base::RecordId;
-use netsplit_view::log_board::{Cell, LogBoard, Row};
+use netsplit_view::log_board::{LogBoard, LogBoardEntry, LogBoardRow};
 
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
-/// What a message says beside the board; nothing where no step asks for the board.
-pub(crate) fn says(lab: Lab, message: RecordId) -> Option<&'static str> {
-    let has = |panel| lab.guided.panels.read().contains(&panel);
+/// The label drawn on a message in flight while the board is shown; `None` otherwise.
+pub(crate) fn message_label(run_state: RunState, message: RecordId) -> Option<&'static str> {
+    let has = |panel| run_state.guided.panels.read().contains(&panel);
     (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
-    lab.read(|playback| netsplit_view::log_board::says(playback.chronicle().crossing(message)?, has(Panel::Logs)))?
+    run_state.with_playback(|playback| {
+        netsplit_view::log_board::message_label(playback.trace_index().message(message)?, has(Panel::Logs))
+    })?
 }
 
 #[component]
-pub(crate) fn Logs() -> impl IntoView {
-    let lab = use_lab();
-    let has = move |panel| lab.guided.panels.read().contains(&panel);
+pub(crate) fn LogBoardView() -> impl IntoView {
+    let run_state = use_run_state();
+    let has = move |panel| run_state.guided.panels.read().contains(&panel);
     let board = Memo::new(move |_| {
         (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
-        lab.clock.track();
-        lab.frame.track();
-        let seen_by = lab.seen_by.get();
-        lab.read(|playback| LogBoard::of(playback.session().cluster(), seen_by)).flatten()
+        run_state.status.track();
+        run_state.frame.track();
+        let seen_by = run_state.seen_by.get();
+        run_state.with_playback(|playback| LogBoard::from_cluster(playback.session().cluster(), seen_by)).flatten()
     });
     let (is_there, has_logs) = (Memo::new(move |_| board.read().is_some()), Memo::new(move |_| has(Panel::Logs)));
     let has_indexes = RwSignal::new(false);
@@ -33,14 +35,15 @@ pub(crate) fn Logs() -> impl IntoView {
         let named = |name: &'static str| view! { <th scope="col">{name}</th> }.into_any();
         let heading: Vec<AnyView> = if has_logs.get() {
             let longest = board.rows.iter().map(|row| row.log.len()).max().unwrap_or(0);
-            let numbers = (board.first..).take(longest).map(|index| view! { <span>{index}</span> }).collect_view();
+            let numbers =
+                (board.first_index..).take(longest).map(|index| view! { <span>{index}</span> }).collect_view();
             let log = view! { <th scope="col"><div>{numbers}<span class="unseen">"log"</span></div></th> }.into_any();
             let indexes = ["next", "match"].into_iter().filter(|_| has_indexes.get()).map(named);
             [named("log entry no."), log].into_iter().chain(indexes).collect()
         } else {
             ["server", "term", "voted for", "timeout"].map(named).into()
         };
-        let row = |it: &Row| row(it, board.first, has_logs.get(), has_indexes.get());
+        let row = |it: &LogBoardRow| node_row(it, board.first_index, has_logs.get(), has_indexes.get());
         Some(view! {
             <table>
                 <thead><tr>{heading}</tr></thead>
@@ -61,16 +64,16 @@ pub(crate) fn Logs() -> impl IntoView {
     }
 }
 
-fn row(row: &Row, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
+fn node_row(row: &LogBoardRow, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
     let cell = |text: String| view! { <td>{text}</td> }.into_any();
-    // Votes belong to the board of terms, and copies to that of logs.
+    // The term board shows vote counts, and the log board shows replica counts.
     let counts = row
-        .counts
+        .quorum_progress
         .clone()
         .filter(|_| has_logs == (row.role == "leader"))
         .map(|counts| view! { <b class="counts-now">{counts}</b> });
     let cells = if has_logs {
-        let entries = (first..).zip(&row.log).map(|(index, cell)| entry(index, cell.as_ref()));
+        let entries = (first..).zip(&row.log).map(|(index, cell)| log_entry_view(index, cell.as_ref()));
         let (next, matched) =
             row.progress.map(|(next, matched)| (next.to_string(), matched.to_string())).unwrap_or_default();
         let indexes = [next, matched].into_iter().filter(|_| has_indexes).map(cell);
@@ -80,7 +83,7 @@ fn row(row: &Row, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
             .chain(indexes)
             .collect()
     } else {
-        let bar = row.patience.map(
+        let bar = row.timeout_percent.map(
             |left| view! { <i role="img" aria-label=format!("{left} % left") style:width=format!("{left}%")></i> },
         );
         let vote = row.voted_for.map(|node| node.to_string()).unwrap_or_default();
@@ -94,8 +97,8 @@ fn row(row: &Row, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
         .into_any()
 }
 
-fn entry(index: u64, cell: Option<&Cell>) -> AnyView {
-    let Some(Cell { term, text, is_committed }) = cell else {
+fn log_entry_view(index: u64, cell: Option<&LogBoardEntry>) -> AnyView {
+    let Some(LogBoardEntry { term, text, is_committed }) = cell else {
         return view! { <span class="entry gone"></span> }.into_any();
     };
     let state = if *is_committed { "committed" } else { "not committed" };

@@ -1,28 +1,29 @@
-//! A short rest after a run that ends by itself. Who wants to skip the wait just then would press a button that has become "Next",
-//! and see no result.
+//! Ignores clicks briefly after a run ends by itself. Otherwise a user who was about to press "Skip" would hit the same
+//! button as it turns into "Next", and miss the result.
 
 use std::time::Duration;
 
 use leptos::prelude::*;
 
-/// About the time between seeing a word and pressing.
-const REST: Duration = Duration::from_millis(400);
+/// Roughly a user's reaction time.
+const GUARD_DURATION: Duration = Duration::from_millis(400);
 
 #[derive(Clone, Copy)]
-pub(crate) struct Rest {
-    rests: RwSignal<bool>,
+pub(crate) struct MisclickGuard {
+    is_active: RwSignal<bool>,
+    /// Whether the user ended the run on purpose.
     is_skipped: StoredValue<bool>,
 }
 
-impl Rest {
-    /// Rests whenever `runs` ends, unless that was asked for.
-    pub(crate) fn after(runs: impl Fn() -> bool + 'static) -> Self {
-        let rest = Self { rests: RwSignal::new(false), is_skipped: StoredValue::new(false) };
+impl MisclickGuard {
+    /// Creates a guard that activates whenever `runs` turns false, unless the user skipped to the end.
+    pub(crate) fn new(runs: impl Fn() -> bool + 'static) -> Self {
+        let rest = Self { is_active: RwSignal::new(false), is_skipped: StoredValue::new(false) };
         Effect::new(move |before: Option<bool>| {
             let runs = runs();
             if before == Some(true) && !runs && !rest.is_skipped.get_value() {
-                rest.rests.set(true);
-                set_timeout(move || _ = rest.rests.try_set(false), REST);
+                rest.is_active.set(true);
+                set_timeout(move || _ = rest.is_active.try_set(false), GUARD_DURATION);
             }
             rest.is_skipped.set_value(false);
             runs
@@ -30,13 +31,13 @@ impl Rest {
         rest
     }
 
-    /// Whether a press is to do nothing.
-    pub(crate) fn is_on(self) -> bool {
-        self.rests.get()
+    /// Whether clicks should be ignored right now.
+    pub(crate) fn is_blocking(self) -> bool {
+        self.is_active.get()
     }
 
-    /// The reader ends the run.
-    pub(crate) fn skip(self) {
+    /// Records that the user is ending the run on purpose, so no guard is needed.
+    pub(crate) fn mark_skipped(self) {
         self.is_skipped.set_value(true);
     }
 }

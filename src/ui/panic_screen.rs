@@ -7,7 +7,7 @@ use leptos::prelude::document;
 use netsplit_session::session::{RunRecord, link};
 
 #[expect(clippy::disallowed_types, reason = "the page has one thread, and a panic can be told nothing in another way")]
-mod kept {
+mod last_run {
     use netsplit_session::session::RunRecord;
     use std::cell::RefCell;
 
@@ -16,10 +16,10 @@ mod kept {
         pub(crate) static RUN: RefCell<Option<RunRecord>> = const { RefCell::new(None) };
     }
 }
-use kept::RUN;
+use last_run::RUN;
 
-/// Keeps the run for a failure report.
-pub(crate) fn remember(record: Option<&RunRecord>) {
+/// Saves the run so that the panic screen can offer a link to it.
+pub(crate) fn save_run(record: Option<&RunRecord>) {
     RUN.with(|run| {
         if let Ok(mut run) = run.try_borrow_mut() {
             *run = record.cloned();

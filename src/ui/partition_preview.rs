@@ -2,34 +2,36 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, NodeSet};
-use netsplit_view::partition_preview::{self, Rules};
+use netsplit_view::partition_preview::{self, AvailabilityRule};
 use netsplit_view::stage::StageFrame;
 
 use crate::ui::interventions;
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
-const SIDES: usize = 3;
+const MAX_SIDES: usize = 3;
 
 /// A node or a client, and the side that it will be on.
 #[derive(Clone)]
-struct Member {
-    end: Endpoint,
+struct SideAssignment {
+    endpoint: Endpoint,
     name: String,
     side: RwSignal<usize>,
-    /// The server that a person asks. The person follows it to another side.
-    with: Option<Endpoint>,
+    /// The node that this client contacts. The client moves with it to another side.
+    follows: Option<Endpoint>,
 }
 
 /// A radio group for each node and client.
 #[component]
-pub(crate) fn Partition() -> impl IntoView {
-    let lab = use_lab();
-    let members = members(&lab.frame.get_untracked());
-    let rows = members.iter().map(|member| choice(member, &members)).collect_view();
+pub(crate) fn PartitionDialog() -> impl IntoView {
+    let run_state = use_run_state();
+    let members = suggested_assignments(&run_state.frame.get_untracked());
+    let rows = members.iter().map(|member| side_radios(member, &members)).collect_view();
     let chosen = members.clone();
     let preview = move || {
-        let rules = lab.read(|playback| Rules::of(playback.session().cluster())).unwrap_or(Rules::Majority);
-        let lines = partition_preview::preview(&lab.frame.read_untracked(), &rules, &sides(&chosen));
+        let rules = run_state
+            .with_playback(|playback| AvailabilityRule::from_cluster(playback.session().cluster()))
+            .unwrap_or(AvailabilityRule::Majority);
+        let lines = partition_preview::preview(&run_state.frame.read_untracked(), &rules, &sides(&chosen));
         lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()
     };
     view! {
@@ -37,22 +39,22 @@ pub(crate) fn Partition() -> impl IntoView {
         <div class="sides">{rows}</div>
         <div role="status">
             // In a lesson, this may be the answer to the next question.
-            {lab.guided.allowed.read_untracked().is_none().then(|| view! { <ul class="preview" aria-label="What each side can do">{preview}</ul> })}
+            {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="preview" aria-label="What each side can do">{preview}</ul> })}
         </div>
-        <button type="button" class="go" on:click=move |_| part(lab, &members)>"Split the network"</button>
+        <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Split the network"</button>
     }
 }
 
 /// All nodes and clients, with the sides that are suggested. A client is on the side of the node that it contacts. If that puts
 /// all clients on one side, the last goes to another, so that both sides get requests.
-fn members(frame: &StageFrame) -> Vec<Member> {
-    let offered = partition_preview::offered(frame);
-    let home = |node| offered.iter().position(|side| side.contains(node)).unwrap_or_default().min(SIDES - 1);
+fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
+    let offered = partition_preview::suggested_sides(frame);
+    let home = |node| offered.iter().position(|side| side.contains(node)).unwrap_or_default().min(MAX_SIDES - 1);
     let nodes = frame.nodes.iter().map(|node| (Endpoint::Node(node.id), node.id.to_string(), home(node.id), None));
     let mut with: Vec<usize> = frame.clients.iter().map(|client| home(client.contact)).collect();
     if let [first, others @ .., last] = with.as_mut_slice()
         && others.iter().chain([&*last]).all(|side| *side == *first)
-        && frame.clients.last().is_some_and(|client| client.bound.is_none())
+        && frame.clients.last().is_some_and(|client| client.pinned_node.is_none())
     {
         *last = usize::from(*first == 0).min(offered.len().saturating_sub(1));
     }
@@ -61,14 +63,17 @@ fn members(frame: &StageFrame) -> Vec<Member> {
         let with = (side == home(client.contact)).then_some(Endpoint::Node(client.contact));
         (Endpoint::Client(client.id), client.name.clone(), side, with)
     });
-    nodes.chain(clients).map(|(end, name, side, with)| Member { end, name, side: RwSignal::new(side), with }).collect()
+    nodes
+        .chain(clients)
+        .map(|(end, name, side, with)| SideAssignment { endpoint: end, name, side: RwSignal::new(side), follows: with })
+        .collect()
 }
 
-fn choice(member: &Member, all: &[Member]) -> impl IntoView + use<> {
-    let Member { end, name, side, .. } = member.clone();
+fn side_radios(member: &SideAssignment, all: &[SideAssignment]) -> impl IntoView + use<> {
+    let SideAssignment { endpoint: end, name, side, .. } = member.clone();
     let followers: Vec<RwSignal<usize>> =
-        all.iter().filter(|other| other.with == Some(end)).map(|other| other.side).collect();
-    let options = (0..SIDES).map(|at| {
+        all.iter().filter(|other| other.follows == Some(end)).map(|other| other.side).collect();
+    let options = (0..MAX_SIDES).map(|at| {
         let followers = followers.clone();
         view! {
             <label>
@@ -91,20 +96,20 @@ fn choice(member: &Member, all: &[Member]) -> impl IntoView + use<> {
 }
 
 /// The nodes and the names of the clients on each side.
-fn sides(members: &[Member]) -> Vec<(NodeSet, Vec<String>)> {
+fn sides(members: &[SideAssignment]) -> Vec<(NodeSet, Vec<String>)> {
     let on = |at: usize| members.iter().filter(move |member| member.side.get() == at);
     let side = |at: usize| {
-        let nodes = on(at).filter_map(|member| member.end.node()).collect();
-        (nodes, on(at).filter(|member| member.end.node().is_none()).map(|member| member.name.clone()).collect())
+        let nodes = on(at).filter_map(|member| member.endpoint.node()).collect();
+        (nodes, on(at).filter(|member| member.endpoint.node().is_none()).map(|member| member.name.clone()).collect())
     };
-    (0..SIDES).map(side).collect()
+    (0..MAX_SIDES).map(side).collect()
 }
 
-fn part(lab: Lab, members: &[Member]) {
+fn apply_partition(run_state: RunState, members: &[SideAssignment]) {
     let group = |at: usize| -> Vec<Endpoint> {
-        members.iter().filter(|member| member.side.get_untracked() == at).map(|member| member.end).collect()
+        members.iter().filter(|member| member.side.get_untracked() == at).map(|member| member.endpoint).collect()
     };
-    let groups: Vec<Vec<Endpoint>> = (0..SIDES).map(group).filter(|group| !group.is_empty()).collect();
-    lab.dialog.set(None);
-    interventions::part(lab, groups);
+    let groups: Vec<Vec<Endpoint>> = (0..MAX_SIDES).map(group).filter(|group| !group.is_empty()).collect();
+    run_state.dialog.set(None);
+    interventions::partition(run_state, groups);
 }

@@ -1,4 +1,4 @@
-//! A key that opens a small panel above itself. Escape closes it, and so does whoever goes elsewhere.
+//! A button that opens a small panel above itself. The panel closes on Escape or when it loses the focus.
 
 use leptos::html::{Button, Div};
 use leptos::prelude::*;
@@ -8,10 +8,10 @@ use wasm_bindgen::JsCast;
 pub(crate) fn Popover(
     /// What the panel is for.
     name: &'static str,
-    /// The accessible name of the key.
+    /// The button's accessible name.
     #[prop(into)]
     label: Signal<String>,
-    /// What is seen of the key.
+    /// The button's visible content.
     #[prop(into)]
     face: ViewFn,
     is_open: RwSignal<bool>,

@@ -1,64 +1,65 @@
-//! The readings, the most important ones first. Each has a file with its text, which also says when it applies; the numbers come
-//! from `view`.
+//! The metrics panel, most important first. Each metric has a file with its text and the conditions under which it
+//! applies. The numbers come from `view`.
 
-mod answered;
+mod availability;
 mod consistency;
+mod consistency_models;
 mod costs;
-mod grades;
 mod headline;
 mod leaders;
 mod parts;
-mod promises;
 mod replicas;
 mod traffic;
 mod uncommitted;
-mod untold;
+mod unknown_outcomes;
+mod violations;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 use netsplit_sim::base::OpId;
-use netsplit_view::readings::{Costs, Grades, Meter, Readings};
+use netsplit_view::readings::{CostReport, Grades, Readings, ReadingsTracker};
 use netsplit_view::stage::SeenBy;
 
-use crate::ui::deferred::use_whole;
-use crate::ui::details::Beat;
-use crate::ui::lab::{Lab, use_lab};
-use grades::GradesReading;
+use crate::ui::deferred::use_deferred_mount;
+use crate::ui::details::RenderTick;
+use crate::ui::run_state::{RunState, use_run_state};
+use consistency_models::ConsistencyModels;
 
-/// All readings, in their order. At first they are a row of figures; what they mean in detail is shown on demand.
-const ALL: [Reading; 10] = [
-    headline::READING,
-    promises::READING,
-    consistency::READING,
-    untold::READING,
-    answered::READING,
-    replicas::READING,
-    costs::READING,
-    leaders::READING,
-    uncommitted::READING,
-    traffic::READING,
+/// All metrics, in display order. They start as a row of figures, with details on demand.
+const ALL_METRICS: [MetricSpec; 10] = [
+    headline::METRIC,
+    violations::METRIC,
+    consistency::METRIC,
+    unknown_outcomes::METRIC,
+    availability::METRIC,
+    replicas::METRIC,
+    costs::METRIC,
+    leaders::METRIC,
+    uncommitted::METRIC,
+    traffic::METRIC,
 ];
 
-/// A name by which lessons ask for a reading, and whether it applies to a system then.
-type AskedFor = (Asked, fn(&System) -> bool);
+/// The name by which a lesson asks for a metric, and a test for whether the metric then applies to a system.
+type LessonSelector = (Asked, fn(&System) -> bool);
 
+/// A metric's title, when it is shown, and how it is rendered.
 #[derive(Clone, Copy)]
-struct Reading {
+struct MetricSpec {
     title: &'static str,
-    asked: &'static [AskedFor],
-    /// Whether it has a value. Until then it is not there.
-    has: fn(&Readings) -> bool,
-    view: fn(Shown) -> AnyView,
+    selectors: &'static [LessonSelector],
+    /// Whether the metric has a value yet. It is hidden until then.
+    has_value: fn(&Readings) -> bool,
+    view: fn(MetricContext) -> AnyView,
 }
 
-impl Reading {
+impl MetricSpec {
     /// Whether it has a column for each of two runs. Any other is shown once for each of them.
     fn has_columns(self) -> bool {
-        self.title == costs::READING.title
+        self.title == costs::METRIC.title
     }
 }
 
-fn always(_: &System) -> bool {
+fn any_system(_: &System) -> bool {
     true
 }
 
@@ -66,169 +67,192 @@ fn is_leaderless(system: &System) -> bool {
     !system.has_leaders()
 }
 
-/// The data that readings are rendered from.
+/// The data that a metric is rendered from.
 #[derive(Clone, Copy)]
-struct Shown {
-    lab: Lab,
+struct MetricContext {
+    run_state: RunState,
     readings: Memo<Option<Readings>>,
-    taken: Taken,
+    meters: Meters,
 }
 
-impl Shown {
-    /// Text that updates with the run.
-    fn words(self, words: fn(Lab, &Readings) -> AnyView) -> AnyView {
-        (move || self.readings.read().as_ref().map(|all| words(self.lab, all))).into_any()
+impl MetricContext {
+    /// Renders a view that updates whenever the metrics change.
+    fn render(self, words: fn(RunState, &Readings) -> AnyView) -> AnyView {
+        (move || self.readings.read().as_ref().map(|all| words(self.run_state, all))).into_any()
     }
 }
 
-/// The page's meter. It outlives the tab, so that nothing is checked twice.
+/// The incremental metric calculators of both runs. They outlive the tab, so that nothing is checked twice.
 #[derive(Clone, Copy)]
-pub(crate) struct Taken {
-    meter: StoredValue<Meter, LocalStorage>,
-    /// The meter of the run beside the main one.
-    beside: StoredValue<Meter, LocalStorage>,
+pub(crate) struct Meters {
+    main: StoredValue<ReadingsTracker, LocalStorage>,
+    /// The meter of the comparison run.
+    comparison: StoredValue<ReadingsTracker, LocalStorage>,
+    /// Whether the linearization order is expanded.
     shows_order: RwSignal<bool>,
-    shows_more: RwSignal<bool>,
+    shows_details: RwSignal<bool>,
 }
 
-impl Taken {
-    pub(crate) fn new() -> Taken {
-        Taken {
-            meter: StoredValue::new_local(Meter::default()),
-            beside: StoredValue::new_local(Meter::default()),
+impl Meters {
+    pub(crate) fn new() -> Meters {
+        Meters {
+            main: StoredValue::new_local(ReadingsTracker::default()),
+            comparison: StoredValue::new_local(ReadingsTracker::default()),
             shows_order: RwSignal::new(false),
-            shows_more: RwSignal::new(false),
+            shows_details: RwSignal::new(false),
         }
     }
 
     /// The meter of a run.
-    fn of(self, lab: Lab) -> StoredValue<Meter, LocalStorage> {
-        if lab.prefix.is_empty() { self.meter } else { self.beside }
+    fn meter_for(self, run_state: RunState) -> StoredValue<ReadingsTracker, LocalStorage> {
+        if run_state.id_prefix.is_empty() { self.main } else { self.comparison }
     }
 
-    fn read(self, lab: Lab) -> Option<Readings> {
-        lab.read(|playback| self.of(lab).try_update_value(|meter| meter.read(playback))).flatten()
+    fn read(self, run_state: RunState) -> Option<Readings> {
+        run_state
+            .with_playback(|playback| self.meter_for(run_state).try_update_value(|meter| meter.at_cursor(playback)))
+            .flatten()
     }
 
-    fn costs(self, lab: Lab) -> Option<Costs> {
-        lab.read(|playback| self.of(lab).try_update_value(|meter| meter.costs(playback))).flatten()
+    fn costs(self, run_state: RunState) -> Option<CostReport> {
+        run_state
+            .with_playback(|playback| self.meter_for(run_state).try_update_value(|meter| meter.costs(playback)))
+            .flatten()
     }
 
-    fn grades(self, lab: Lab) -> Option<Grades> {
-        lab.read(|playback| self.meter.try_update_value(|meter| meter.grades(playback))).flatten()
+    /// The main run's verdicts under each consistency model.
+    fn grades(self, run_state: RunState) -> Option<Grades> {
+        run_state.with_playback(|playback| self.main.try_update_value(|meter| meter.grades(playback))).flatten()
     }
 
-    fn order(self, lab: Lab) -> Vec<(OpId, String)> {
-        let order = lab.read(|playback| self.of(lab).try_with_value(|meter| meter.order(playback, LATEST)).flatten());
+    /// The latest operations of a valid linearization, each with its description.
+    fn linearization(self, run_state: RunState) -> Vec<(OpId, String)> {
+        let order = run_state.with_playback(|playback| {
+            self.meter_for(run_state)
+                .try_with_value(|meter| meter.linearization(playback, MAX_SHOWN_OPERATIONS))
+                .flatten()
+        });
         order.flatten().unwrap_or_default()
     }
 }
 
-/// How many operations of an order are shown.
-const LATEST: usize = 10;
+/// How many operations of a linearization are shown.
+const MAX_SHOWN_OPERATIONS: usize = 10;
 
-/// The readings of the run, and of the one beside it.
+/// The metrics of the main run and of the comparison run.
 #[derive(Clone, Copy)]
-pub(crate) struct Both {
-    pub(crate) own: Memo<Option<Readings>>,
-    pub(crate) beside: Memo<Option<Readings>>,
+pub(crate) struct MetricsPair {
+    pub(crate) main: Memo<Option<Readings>>,
+    pub(crate) comparison: Memo<Option<Readings>>,
 }
 
-/// Reads the runs at each beat, whichever tab is open: red also stands on the person who was told something wrong.
-pub(crate) fn follow(lab: Lab, beat: RwSignal<Beat>, taken: Taken) -> Both {
-    let whole = use_whole();
+/// Recomputes both runs' metrics on each tick, whichever tab is open, because the stage also marks clients that got a
+/// wrong response.
+pub(crate) fn track_metrics(run_state: RunState, beat: RwSignal<RenderTick>, taken: Meters) -> MetricsPair {
+    let mount = use_deferred_mount();
     let own = Memo::new(move |_| {
         beat.get();
-        if whole.is_here() { taken.read(lab) } else { None }
+        if mount.is_mounted() { taken.read(run_state) } else { None }
     });
-    // The run beside this one, which has readings of its own.
-    let turn = Memo::new(move |_| lab.twin.get().map(|twin| twin.lab.clock.get().turn));
+    // The comparison run has its own metrics.
+    let turn =
+        Memo::new(move |_| run_state.comparison.get().map(|comparison| comparison.run_state.status.get().revision));
     let beside = Memo::new(move |_| {
         beat.get();
         turn.track();
-        lab.twin.get().and_then(|twin| taken.read(twin.lab))
+        run_state.comparison.get().and_then(|comparison| taken.read(comparison.run_state))
     });
     Effect::new(move |_| {
-        let tell = |lab: Lab, all: &Option<Readings>| {
-            let wrong = all.as_ref().map(|all| all.wrong.clone()).unwrap_or_default();
-            if *lab.wrong.read_untracked() != wrong {
-                lab.wrong.set(wrong);
+        let tell = |run_state: RunState, all: &Option<Readings>| {
+            let wrong = all.as_ref().map(|all| all.stale_reads.clone()).unwrap_or_default();
+            if *run_state.anomalous_ops.read_untracked() != wrong {
+                run_state.anomalous_ops.set(wrong);
             }
         };
-        tell(lab, &own.read());
-        if let Some(twin) = lab.twin.get() {
-            tell(twin.lab, &beside.read());
+        tell(run_state, &own.read());
+        if let Some(comparison) = run_state.comparison.get() {
+            tell(comparison.run_state, &beside.read());
         }
     });
-    Both { own, beside }
+    MetricsPair { main: own, comparison: beside }
 }
 
 #[component]
-pub(crate) fn ReadingsPanel(beat: RwSignal<Beat>, taken: Taken, both: Both) -> impl IntoView {
-    let lab = use_lab();
-    let Both { own: readings, beside: readings_beside } = both;
-    let shown = Shown { lab, readings, taken };
-    let beside =
-        Signal::derive(move || lab.twin.get().map(|twin| Shown { lab: twin.lab, readings: readings_beside, taken }));
-    let is_whole = move || taken.shows_more.get();
+pub(crate) fn ReadingsPanel(beat: RwSignal<RenderTick>, taken: Meters, both: MetricsPair) -> impl IntoView {
+    let run_state = use_run_state();
+    let MetricsPair { main: readings, comparison: readings_beside } = both;
+    let shown = MetricContext { run_state, readings, meters: taken };
+    let beside = Signal::derive(move || {
+        run_state.comparison.get().map(|comparison| MetricContext {
+            run_state: comparison.run_state,
+            readings: readings_beside,
+            meters: taken,
+        })
+    });
+    let is_whole = move || taken.shows_details.get();
     view! {
         <div class="readings" class:whole=is_whole tabindex="0">
-            {ALL.map(|reading| view! { <Section reading shown beside /> }).into_iter().collect_view()}
-            <Show when=is_whole><GradesReading beat taken /></Show>
-            <p class="quiet" hidden=move || !lab.guided.hides_outcomes.get()>"Hidden until you have answered."</p>
-            <p class="quiet" hidden=move || lab.guided.hides_outcomes.get() || lab.seen_by.get() == SeenBy::Observer>
+            {ALL_METRICS.map(|reading| view! { <MetricSection reading shown beside /> }).into_iter().collect_view()}
+            <Show when=is_whole><ConsistencyModels beat taken /></Show>
+            <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until you have answered."</p>
+            <p class="quiet" hidden=move || run_state.guided.hides_outcomes.get() || run_state.seen_by.get() == SeenBy::Observer>
                 "Only the observer sees readings. Nobody in the run can know them."
             </p>
             <button
                 type="button"
                 class="link"
-                hidden=move || is_hidden(lab) || !readings.read().as_ref().is_some_and(Readings::has_asked)
-                aria-expanded=move || taken.shows_more.get().to_string()
-                on:click=move |_| taken.shows_more.update(|shown| *shown = !*shown)
+                hidden=move || is_hidden(run_state) || !readings.read().as_ref().is_some_and(Readings::has_operations)
+                aria-expanded=move || taken.shows_details.get().to_string()
+                on:click=move |_| taken.shows_details.update(|shown| *shown = !*shown)
             >
-                {move || if taken.shows_more.get() { "In short" } else { "In detail" }}
+                {move || if taken.shows_details.get() { "In short" } else { "In detail" }}
             </button>
         </div>
     }
 }
 
-/// A reading under its title; of two runs, one for each, under its name. A lesson shows only the readings that it asks for, and
-/// none while it asks what will happen.
+/// A metric under its title, once per run if there are two. A lesson shows only the metrics that it asks for, and none
+/// while a prediction is open.
 #[component]
-fn Section(reading: Reading, shown: Shown, beside: Signal<Option<Shown>>) -> impl IntoView {
-    let lab = shown.lab;
-    let is_asked = move |of: Lab| {
-        let applies =
-            |system: &System| reading.asked.iter().any(|(kind, applies)| is_wanted(lab, *kind) && applies(system));
-        of.running().is_some_and(|scenario| applies(&scenario.system))
+fn MetricSection(reading: MetricSpec, shown: MetricContext, beside: Signal<Option<MetricContext>>) -> impl IntoView {
+    let run_state = shown.run_state;
+    let is_asked = move |of: RunState| {
+        let applies = |system: &System| {
+            reading.selectors.iter().any(|(kind, applies)| is_wanted(run_state, *kind) && applies(system))
+        };
+        of.tracked_scenario().is_some_and(|scenario| applies(&scenario.system))
     };
     let second = move || beside.get().filter(|_| !reading.has_columns());
     let has_value = Memo::new(move |_| {
-        let has = |shown: Shown| shown.readings.read().as_ref().is_some_and(reading.has);
+        let has = |shown: MetricContext| shown.readings.read().as_ref().is_some_and(reading.has_value);
         has(shown) || beside.get().is_some_and(has)
     });
     let is_off = move || {
-        is_hidden(lab) || !has_value.get() || !is_asked(lab) && !second().is_some_and(|second| is_asked(second.lab))
+        is_hidden(run_state)
+            || !has_value.get()
+            || !is_asked(run_state) && !second().is_some_and(|second| is_asked(second.run_state))
     };
     let name = move |at: usize| {
-        let twin = lab.twin.get().filter(|_| !reading.has_columns())?;
-        let (of, given) = if at == 0 { (lab, twin.own) } else { (twin.lab, twin.difference) };
+        let comparison = run_state.comparison.get().filter(|_| !reading.has_columns())?;
+        let (of, given) =
+            if at == 0 { (run_state, comparison.main_label) } else { (comparison.run_state, comparison.label) };
         Some(view! { <p class="of-run">{parts::run_name(of, given)}</p> })
     };
     view! {
         <section class="reading" hidden=is_off>
             <h2>{reading.title}</h2>
-            <div hidden=move || !is_asked(lab)>{move || name(0)} {(reading.view)(shown)}</div>
-            {move || second().filter(|second| is_asked(second.lab)).map(|second| view! { {name(1)} {(reading.view)(second)} })}
+            <div hidden=move || !is_asked(run_state)>{move || name(0)} {(reading.view)(shown)}</div>
+            {move || second().filter(|second| is_asked(second.run_state)).map(|second| view! { {name(1)} {(reading.view)(second)} })}
         </section>
     }
 }
 
-/// Whether readings would tell too much: the answer to a question, or more than is known from the current perspective.
-fn is_hidden(lab: Lab) -> bool {
-    lab.guided.hides_outcomes.get() || lab.seen_by.get() != SeenBy::Observer
+/// Whether metrics would reveal too much: the answer to a question, or more than the current perspective can know.
+fn is_hidden(run_state: RunState) -> bool {
+    run_state.guided.hides_outcomes.get() || run_state.seen_by.get() != SeenBy::Observer
 }
 
-fn is_wanted(lab: Lab, kind: Asked) -> bool {
-    lab.guided.readings.read().as_ref().is_none_or(|wanted| wanted.contains(&kind))
+/// Whether the lesson, if there is one, asks for this metric.
+fn is_wanted(run_state: RunState, kind: Asked) -> bool {
+    run_state.guided.readings.read().as_ref().is_none_or(|wanted| wanted.contains(&kind))
 }

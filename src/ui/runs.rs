@@ -1,5 +1,5 @@
-//! The bench: runs one scenario or all, with one seed or many, to their ends as fast as possible. It shows that the same seed
-//! gives the same run here and in a terminal.
+//! The batch runner page: runs one scenario or all of them, with one seed or many, as fast as possible. It demonstrates
+//! that a seed gives the same run in the browser as in a terminal.
 
 mod batch;
 mod results;
@@ -10,7 +10,7 @@ mod seeds;
 use leptos::prelude::*;
 
 use super::url_parameters::Query;
-use batch::{Batch, Listing};
+use batch::{Batch, ScenarioListing};
 use results::Results;
 use run_form::RunForm;
 
@@ -26,9 +26,9 @@ pub(crate) fn RunsPage(query: Query) -> impl IntoView {
         </header>
         <main class="page">
             {move || match batch.listing.get() {
-                Listing::Loading => view! { <p role="status">"Loading the scenarios …"</p> }.into_any(),
-                Listing::Failed(reason) => view! { <Unlisted batch reason /> }.into_any(),
-                Listing::Ready(entries) => {
+                ScenarioListing::Loading => view! { <p role="status">"Loading the scenarios …"</p> }.into_any(),
+                ScenarioListing::Failed(reason) => view! { <ListFailed batch reason /> }.into_any(),
+                ScenarioListing::Ready(entries) => {
                     view! {
                         <RunForm batch entries query=query.get_value() />
                         <Results batch />
@@ -42,7 +42,7 @@ pub(crate) fn RunsPage(query: Query) -> impl IntoView {
 
 /// Shown when the list of scenarios could not be fetched: the reason, and a button to try again.
 #[component]
-fn Unlisted(batch: Batch, reason: String) -> impl IntoView {
+fn ListFailed(batch: Batch, reason: String) -> impl IntoView {
     view! {
         <section class="trouble" role="alert" id="unlisted">
             <h2>"The scenarios could not be loaded"</h2>

@@ -2,47 +2,48 @@
 //! same cluster, seed and commands up to the same time; undo returns to the run before.
 
 pub(crate) mod classes;
-mod place;
+mod pacelc_map;
 mod presets;
 pub(crate) mod run_again;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
-use netsplit_view::settings::{Entry, Rerun, Setting, differences, rerun, rules, sections};
+use netsplit_view::settings::{InputKind, Rerun, SettingField, differences, prepare_rerun, rules, sections};
 
-use crate::ui::lab::{Lab, Twin, use_lab};
-use classes::Lever;
-use place::Placing;
+use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
+use classes::ClassSwitches;
+use pacelc_map::PacelcMap;
 use presets::Presets;
 use run_again::run_again;
 
-/// So many sections stand before the class, which is then in the third column of a wide window.
-const BEFORE_CLASS: usize = 2;
+/// How many sections precede the PACELC class, which puts it in the third column of a wide window.
+const SECTIONS_BEFORE_CLASS: usize = 2;
 
 /// The settings as entered, with their errors.
 #[derive(Clone, Copy)]
-struct Draft {
-    lab: Lab,
+struct SettingsDraft {
+    run_state: RunState,
     /// The scenario as entered. It differs from the run's while there are errors.
     scenario: RwSignal<Option<Scenario>>,
     /// The errors, each with its setting; `None` if an error concerns the whole scenario.
-    wrong: RwSignal<Vec<(Option<Setting>, String)>>,
-    is_busy: RwSignal<bool>,
+    errors: RwSignal<Vec<(Option<SettingField>, String)>>,
+    is_replaying: RwSignal<bool>,
 }
 
 #[component]
 pub(crate) fn SettingsPanel() -> impl IntoView {
-    let lab = use_lab();
-    let turn = Memo::new(move |_| lab.clock.get().turn);
+    let run_state = use_run_state();
+    let turn = Memo::new(move |_| run_state.status.get().revision);
     let scenario = RwSignal::new(None);
-    let draft = Draft { lab, scenario, wrong: RwSignal::new(Vec::new()), is_busy: RwSignal::new(false) };
+    let draft =
+        SettingsDraft { run_state, scenario, errors: RwSignal::new(Vec::new()), is_replaying: RwSignal::new(false) };
     Effect::new(move |before: Option<Option<Scenario>>| {
         turn.get();
-        let now = lab.read(|playback| playback.session().scenario().clone());
+        let now = run_state.with_playback(|playback| playback.session().scenario().clone());
         if before.flatten() != now {
             draft.scenario.set(now.clone());
-            draft.wrong.set(Vec::new());
+            draft.errors.set(Vec::new());
         }
         now
     });
@@ -63,12 +64,12 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
             .unwrap_or_default()
     };
     let sections = move |skip: usize, take: usize| {
-        let section = move |(title, settings)| view! { <Section title settings draft /> };
+        let section = move |(title, settings)| view! { <SettingsSection title settings draft /> };
         move || of_system().0.into_iter().skip(skip).take(take).map(section).collect_view()
     };
     let breaks = move || rows(&of_system().1, draft);
     let whole = move || {
-        let wrong = draft.wrong.get();
+        let wrong = draft.errors.get();
         let whole: Vec<String> =
             wrong.into_iter().filter(|(setting, _)| setting.is_none()).map(|(_, words)| words).collect();
         (!whole.is_empty())
@@ -77,19 +78,19 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
     view! {
         <div class="setting whole">{whole}</div>
         <div class="sheet">
-            {sections(0, BEFORE_CLASS)}
+            {sections(0, SECTIONS_BEFORE_CLASS)}
             <div>
-                <Placing />
-                <Show when=move || !lab.twin.read().as_ref().is_some_and(Twin::is_store)>
-                    <p><Lever is_whole=true /></p>
+                <PacelcMap />
+                <Show when=move || !run_state.comparison.read().as_ref().is_some_and(ComparisonRun::is_second_store)>
+                    <p><ClassSwitches is_whole=true /></p>
                 </Show>
                 <p class="detail">
                     "A change replays the run up to this moment, with the same seed and everything you did. Undo brings back \
                      the run before."
                 </p>
-                <p class="detail" role="status">{move || draft.is_busy.get().then_some("Replaying …")}</p>
+                <p class="detail" role="status">{move || draft.is_replaying.get().then_some("Replaying …")}</p>
             </div>
-            {sections(BEFORE_CLASS, usize::MAX)}
+            {sections(SECTIONS_BEFORE_CLASS, usize::MAX)}
             <div><h3>"Take over"</h3> <Presets draft /></div>
         </div>
         <section class="rules">
@@ -102,7 +103,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
 
 /// Settings that belong together. What they mean is shown on demand.
 #[component]
-fn Section(title: &'static str, settings: Vec<Setting>, draft: Draft) -> impl IntoView {
+fn SettingsSection(title: &'static str, settings: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
     let explains = RwSignal::new(false);
     let word = move || if explains.get() { "In short" } else { "In detail" };
     view! {
@@ -122,61 +123,65 @@ fn Section(title: &'static str, settings: Vec<Setting>, draft: Draft) -> impl In
     }
 }
 
-fn rows(settings: &[Setting], draft: Draft) -> impl IntoView + use<> {
-    settings.chunk_by(|_, next| next.goes_on()).map(|all| view! { <Row all=all.to_vec() draft /> }).collect_view()
+fn rows(settings: &[SettingField], draft: SettingsDraft) -> impl IntoView + use<> {
+    settings
+        .chunk_by(|_, next| next.continues_phrase())
+        .map(|all| view! { <SettingRow all=all.to_vec() draft /> })
+        .collect_view()
 }
 
-/// A sentence with its values in it: one, or both ends of a span.
+/// A sentence with its controls inline: one setting, or both ends of a range.
 #[component]
-fn Row(all: Vec<Setting>, draft: Draft) -> impl IntoView {
+fn SettingRow(all: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
     let it = all[0];
-    let help = format!("{}-help", id(it));
+    let help = format!("{}-help", element_id(it));
     let parts = all.iter().map(|part| {
         let (before, after) = part.phrase();
         view! { {before} {control(*part, draft, help.clone())} {after.replace('_', " ")} }
     });
     let parts = parts.collect_view();
     let wrong = move || {
-        let (part, words) = draft.wrong.get().into_iter().find(|(part, _)| part.is_some_and(|it| all.contains(&it)))?;
-        Some(view! { <p class="wrong" role="alert">{part.map(spoken)} {words} ". Nothing changed."</p> })
+        let (part, words) =
+            draft.errors.get().into_iter().find(|(part, _)| part.is_some_and(|it| all.contains(&it)))?;
+        Some(view! { <p class="wrong" role="alert">{part.map(display_name)} {words} ". Nothing changed."</p> })
     };
     let more = move || {
-        let (Entry::Choice(all), value) = (it.entry(), draft.value(it)) else { return None };
+        let (InputKind::Choice(all), value) = (it.input_kind(), draft.value(it)) else { return None };
         all.iter().find(|word| word.key == value).map(|word| format!(" {}", word.sentence))
     };
-    let leads_to = move || draft.scenario.read().as_ref().map(|scenario| it.leads_to(scenario));
+    let leads_to = move || draft.scenario.read().as_ref().map(|scenario| it.class_change_hint(scenario));
     view! {
         <div class="setting">
             <label>{parts}</label>
             <p class="leads-to">{leads_to}</p>
-            <p class="detail" id=help>{plain(it.sentence())} {more}</p>
+            <p class="detail" id=help>{strip_markup(it.help_text())} {more}</p>
             {wrong}
         </div>
     }
 }
 
-fn id(it: Setting) -> String {
+fn element_id(it: SettingField) -> String {
     format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"))
 }
 
 /// The name of a rule, with spaces for underscores.
-fn spoken(it: Setting) -> String {
+fn display_name(it: SettingField) -> String {
     it.name().replace('_', " ")
 }
 
 /// A sentence without code markup.
-fn plain(sentence: &str) -> String {
+fn strip_markup(sentence: &str) -> String {
     sentence
         .replace("`leader_stickiness = true`", "leader stickiness")
         .replace('`', "")
         .replace("leader_stickiness", "leader stickiness")
 }
 
-fn control(it: Setting, draft: Draft, help: String) -> AnyView {
-    let (id, value) = (id(it), Memo::new(move |_| draft.value(it)));
+fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
+    let (id, value) = (element_id(it), Memo::new(move |_| draft.value(it)));
     let enter = move |text: String| draft.change(Some(it), |scenario| it.set(scenario, &text));
-    match it.entry() {
-        Entry::Switch => view! {
+    match it.input_kind() {
+        InputKind::Switch => view! {
             <input
                 type="checkbox"
                 id=id
@@ -186,7 +191,7 @@ fn control(it: Setting, draft: Draft, help: String) -> AnyView {
             />
         }
         .into_any(),
-        Entry::Number(unit) => view! {
+        InputKind::Number(unit) => view! {
             <input
                 type="text"
                 inputmode="decimal"
@@ -200,7 +205,7 @@ fn control(it: Setting, draft: Draft, help: String) -> AnyView {
             {(!unit.is_empty()).then(|| format!("\u{a0}{unit}"))}
         }
         .into_any(),
-        Entry::Choice(all) => {
+        InputKind::Choice(all) => {
             let options = all.iter().map(|word| {
                 view! { <option value=word.key prop:selected=move || value.get() == word.key>{word.name}</option> }
             });
@@ -214,62 +219,62 @@ fn control(it: Setting, draft: Draft, help: String) -> AnyView {
     }
 }
 
-impl Draft {
-    fn value(self, of: Setting) -> String {
+impl SettingsDraft {
+    fn value(self, of: SettingField) -> String {
         self.scenario.read().as_ref().map(|scenario| of.get(scenario)).unwrap_or_default()
     }
 
     /// Applies a change, and reruns the session if the whole scenario is valid.
-    fn change(self, setting: Option<Setting>, change: impl FnOnce(&mut Scenario) -> Result<(), String>) {
-        if self.is_busy.get_untracked() {
+    fn change(self, setting: Option<SettingField>, change: impl FnOnce(&mut Scenario) -> Result<(), String>) {
+        if self.is_replaying.get_untracked() {
             return;
         }
         let Some(mut next) = self.scenario.get_untracked() else { return };
         if let Err(words) = change(&mut next) {
-            self.wrong.set(vec![(setting, format!(" {words}"))]);
+            self.errors.set(vec![(setting, format!(" {words}"))]);
             return;
         }
         self.scenario.set(Some(next.clone()));
         let next_system = next.system.clone();
-        let prepared = self.lab.read(|playback| {
+        let prepared = self.run_state.with_playback(|playback| {
             let session = playback.session();
             let changed = differences(session.scenario(), &next);
-            rerun(session, next).map(|prepared| (prepared, changed))
+            prepare_rerun(session, next).map(|prepared| (prepared, changed))
         });
         match prepared {
             Some(Ok((prepared, changed))) => {
-                self.wrong.set(Vec::new());
-                self.run(prepared, changed);
+                self.errors.set(Vec::new());
+                self.start_rerun(prepared, changed);
             }
             Some(Err(problems)) => {
-                let all: Vec<Setting> = Setting::all(&next_system).collect();
+                let all: Vec<SettingField> = SettingField::all(&next_system).collect();
                 let place = |problem| all.iter().copied().find(|setting| setting.is_about(problem));
-                self.wrong.set(problems.iter().map(|problem| (place(problem), said(problem))).collect());
+                self.errors.set(problems.iter().map(|problem| (place(problem), problem_text(problem))).collect());
             }
             None => {}
         }
     }
 
     /// Reruns the session in time slices, so that the page stays responsive, and shows the result.
-    fn run(self, prepared: Rerun, changed: Vec<String>) {
+    fn start_rerun(self, prepared: Rerun, changed: Vec<String>) {
         if changed.is_empty() {
             return;
         }
-        self.is_busy.set(true);
-        let lab = self.lab;
+        self.is_replaying.set(true);
+        let run_state = self.run_state;
         spawn_local(async move {
-            run_again(lab, prepared, if changed.len() > 1 { &changed } else { &[] }).await;
-            self.is_busy.try_set(false);
+            run_again(run_state, prepared, if changed.len() > 1 { &changed } else { &[] }).await;
+            self.is_replaying.try_set(false);
         });
     }
 }
 
 /// A problem without the name of its setting, which is shown beside it.
-fn said(problem: &netsplit_session::lesson::ScenarioError) -> String {
+fn problem_text(problem: &netsplit_session::lesson::ScenarioError) -> String {
     match problem {
         netsplit_session::lesson::ScenarioError::Value { problem, .. }
         | netsplit_session::lesson::ScenarioError::Setting { problem, .. } => {
-            plain(&format!(": {problem}")).replace(['`'], "")
+            strip_markup(&format!(": {problem}")).replace(['`'], "")
         }
         other => format!(": {other}"),
     }

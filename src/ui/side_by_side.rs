@@ -1,56 +1,58 @@
-//! The twin: a run with the same seed and commands and one difference, shown beside the main run on the same clock.
+//! The comparison run: the same seed and commands with one difference, shown next to the main run on the same clock.
 
-mod second_run;
+mod open_comparison;
 
 use leptos::context::Provider;
 use leptos::prelude::*;
-use netsplit_session::lesson::{Mark, Remedy};
+use netsplit_session::lesson::{Remedy, StageHighlight};
 use netsplit_session::session::Difference;
 use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::Wire;
-use netsplit_view::decisive::{About, decisive};
-use netsplit_view::describe::line_of;
-use netsplit_view::people::{Receipt, Tone, receipts};
+use netsplit_sim::sim::LinkSpec;
+use netsplit_view::client_cards::{RequestSummary, ResponseStatus, recent_requests};
+use netsplit_view::decisive::{MomentSubject, describe_moment};
+use netsplit_view::describe::describe_record;
 use netsplit_view::settings::class_obstacle;
 
 use crate::ui::apps::Apps;
-use crate::ui::desk::title::Tallies;
-use crate::ui::details::Measured;
-use crate::ui::lab::{Lab, Twin, use_lab};
+use crate::ui::details::SharedMetrics;
+use crate::ui::page_layout::title::Tallies;
+use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::settings::classes::class_of;
 use crate::ui::stage::{RulesOff, Stage};
 use crate::ui::time_labels;
-pub(crate) use second_run::{ChooseTwin, TwinKey, open_both, open_class};
+pub(crate) use open_comparison::{
+    ComparisonButton, ComparisonDialog, compare_with_class, compare_with_contrasting_class,
+};
 use std::mem::discriminant;
 
 /// One stage, or two side by side.
 #[component]
 pub(crate) fn Stages() -> impl IntoView {
-    let lab = use_lab();
-    let has_twin = Memo::new(move |_| lab.twin.read().is_some());
+    let run_state = use_run_state();
+    let has_twin = Memo::new(move |_| run_state.comparison.read().is_some());
     let found = Memo::new(move |_| {
-        let twin = lab.twin.get()?;
+        let twin = run_state.comparison.get()?;
         // Two stores do different things anyway: where they diverge says nothing.
-        if twin.is_store() {
+        if twin.is_second_store() {
             return None;
         }
-        let second = twin.lab;
-        lab.frame.track();
+        let second = twin.run_state;
+        run_state.frame.track();
         second.frame.track();
-        parting(lab, second)
+        find_divergence(run_state, second)
     });
     // The effect's value: whether the two had diverged when last checked; `None` while there was one run only.
     Effect::new(move |had_parted: Option<Option<bool>>| {
-        let twin = lab.twin.get()?;
+        let twin = run_state.comparison.get()?;
         let Some(found) = found.get().filter(|found| !found.is_other_system) else { return Some(false) };
-        mark(lab, &twin, found.difference);
-        // A story goes on, and says itself what differs.
-        let is_told = lab.reader.read_untracked().is_some();
-        let is_new = had_parted == Some(Some(false)) && twin.lesson.is_none() && !is_told;
-        if is_new && lab.clock.get_untracked().is_playing {
+        highlight_divergence(run_state, &twin, found.difference);
+        // A story keeps playing, and explains the difference itself.
+        let is_told = run_state.reader.read_untracked().is_some();
+        let is_new = had_parted == Some(Some(false)) && twin.lesson_start.is_none() && !is_told;
+        if is_new && run_state.status.get_untracked().is_playing {
             // This is noticed a frame or two late, so return both runs to the moment itself.
-            lab.change(|playback| {
+            run_state.update(|playback| {
                 playback.pause();
                 playback.seek(found.at());
             });
@@ -61,24 +63,24 @@ pub(crate) fn Stages() -> impl IntoView {
         <div class="stages" class:two=move || has_twin.get()>
             <div class="beside">
                 <Show when=move || has_twin.get()>
-                    <Label side=0 found />
+                    <RunLabel side=0 found />
                 </Show>
                 <RulesOff />
                 <Stage />
                 <Apps />
             </div>
             {move || {
-                lab.twin.get().map(|twin| {
+                run_state.comparison.get().map(|twin| {
                     view! {
                         <div class="beside">
-                            <Label side=1 found />
-                            <Provider value=twin.lab>
+                            <RunLabel side=1 found />
+                            <Provider value=twin.run_state>
                                 <RulesOff />
                                 <Stage />
                                 <Apps />
                             </Provider>
                         </div>
-                        <Parting twin found />
+                        <ComparisonBar twin found />
                     }
                 })
             }}
@@ -88,21 +90,21 @@ pub(crate) fn Stages() -> impl IntoView {
 
 /// The first difference between two runs, as far as both were shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Found {
+struct Divergence {
     difference: Difference,
     /// A description of the record that differs.
-    words: String,
+    description: String,
     /// Whether the two run different systems, which differ in everything: where they diverge says nothing.
     is_other_system: bool,
 }
 
-impl Found {
+impl Divergence {
     fn at(&self) -> SimTime {
         self.difference.first.into_iter().chain(self.difference.second).min().unwrap_or_default()
     }
 
-    /// Whether this run is the one that diverged first.
-    fn is_in(&self, side: usize) -> bool {
+    /// Whether the run on this side (0 or 1) reached the differing record first.
+    fn is_first_in(&self, side: usize) -> bool {
         let when = if side == 0 { self.difference.first } else { self.difference.second };
         when == Some(self.at())
     }
@@ -110,59 +112,71 @@ impl Found {
 
 /// The name of one of the two runs, and a mark if it diverged first.
 #[component]
-fn Label(side: usize, found: Memo<Option<Found>>) -> impl IntoView {
-    let lab = use_lab();
-    let twin = lab.twin.get_untracked().map_or(lab, |twin| twin.lab);
-    let now = class_of(if side == 0 { lab } else { twin });
-    let name =
-        move || lab.twin.get().map(|twin| name_beside(if side == 0 { twin.own } else { twin.difference }, now.get()));
+fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
+    let run_state = use_run_state();
+    let twin = run_state.comparison.get_untracked().map_or(run_state, |twin| twin.run_state);
+    let now = class_of(if side == 0 { run_state } else { twin });
+    let name = move || {
+        run_state
+            .comparison
+            .get()
+            .map(|twin| run_label(if side == 0 { twin.main_label } else { twin.label }, now.get()))
+    };
     let parts_here = Memo::new(move |_| {
-        let since = lab.twin.read().as_ref().and_then(|twin| twin.lesson).unwrap_or_default();
-        let has_remedy = lab.twin.read().as_ref().is_some_and(|twin| twin.remedy.is_some());
+        let since = run_state.comparison.read().as_ref().and_then(|twin| twin.lesson_start).unwrap_or_default();
+        let has_remedy = run_state.comparison.read().as_ref().is_some_and(|twin| twin.remedy.is_some());
         !has_remedy
             && found
                 .read()
                 .as_ref()
-                .is_some_and(|found| found.is_in(side) && found.at() >= since && !found.is_other_system)
+                .is_some_and(|found| found.is_first_in(side) && found.at() >= since && !found.is_other_system)
     });
-    // A run of another class can change its class where its name stands.
-    let is_of_class = move || side == 1 && lab.twin.read().as_ref().is_some_and(Twin::is_of_class);
-    // Frames have no title, and count nothing.
-    let is_measured = use_context::<Measured>().is_some();
-    let has_counts = move || is_measured && lab.twin.read().as_ref().is_some_and(|twin| !twin.is_store());
+    // A comparison by PACELC class shows a class selector in place of its name.
+    let is_of_class =
+        move || side == 1 && run_state.comparison.read().as_ref().is_some_and(ComparisonRun::compares_classes);
+    // Some embedded views have no metrics to count from.
+    let is_measured = use_context::<SharedMetrics>().is_some();
+    let has_counts =
+        move || is_measured && run_state.comparison.read().as_ref().is_some_and(|twin| !twin.is_second_store());
     view! {
         <p class="label">
-            {move || if is_of_class() { view! { <ClassBeside now /> }.into_any() } else { name().into_any() }}
+            {move || if is_of_class() { view! { <ComparisonClassSelect now /> }.into_any() } else { name().into_any() }}
             <Show when=move || parts_here.get()>
                 <span class="parts-here">" ◆ diverges here"</span>
             </Show>
         </p>
-        {move || match lab.running().is_some_and(|scenario| scenario.story.is_of_database()) {
-            true => of_alice(if side == 0 { lab } else { twin }).into_any(),
+        {move || match run_state.tracked_scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
+            true => isolated_client_outcomes(if side == 0 { run_state } else { twin }).into_any(),
             false => has_counts().then(|| view! { <Tallies side /> }).into_any(),
         }}
     }
 }
 
-/// Each request of the person who is cut off from a database. In the end both stages may look the same, and these do not.
-fn of_alice(lab: Lab) -> impl IntoView {
-    let one = |Receipt { asked, told, tone }| {
-        let was = (tone == Tone::Broken).then(|| view! { <s>"ok"</s> " " });
+/// The outcome of each request by the client on the minority side. Both stages may look the same in the end, while
+/// these differ.
+fn isolated_client_outcomes(run_state: RunState) -> impl IntoView {
+    let one = |RequestSummary { request: asked, outcome: told, status: tone }| {
+        let was = (tone == ResponseStatus::Lost).then(|| view! { <s>"ok"</s> " " });
         view! { <li class=tone.class()><b>{asked}</b> " " {was} {told}</li> }
     };
     let all = move || {
-        lab.frame.track();
-        lab.read(|playback| receipts(playback, ClientId(0))).into_iter().flatten().map(one).collect_view()
+        run_state.frame.track();
+        run_state
+            .with_playback(|playback| recent_requests(playback, ClientId(0)))
+            .into_iter()
+            .flatten()
+            .map(one)
+            .collect_view()
     };
     view! { <ol class="receipts" aria-label="What became of Alice's requests">{all}</ol> }
 }
 
-/// Chooses the class of the run beside the main one.
+/// Chooses the PACELC class of the comparison run.
 #[component]
-fn ClassBeside(now: Memo<Option<Class>>) -> impl IntoView {
-    let lab = use_lab();
+fn ComparisonClassSelect(now: Memo<Option<Class>>) -> impl IntoView {
+    let run_state = use_run_state();
     let options = move || {
-        let scenario = lab.scenario();
+        let scenario = run_state.scenario();
         let possible = move |class: &Class| scenario.as_ref().is_none_or(|it| class_obstacle(*class, it).is_none());
         let option = |class: Class| {
             view! { <option value=class.name() prop:selected=move || now.get() == Some(class)>{class.as_twin()}</option> }
@@ -172,7 +186,7 @@ fn ClassBeside(now: Memo<Option<Class>>) -> impl IntoView {
     let choose = move |event| {
         let name = event_target_value(&event);
         if let Some(class) = Class::ALL.into_iter().find(|class| class.name() == name) {
-            open_class(lab, class);
+            compare_with_class(run_state, class);
         }
     };
     view! {
@@ -180,33 +194,38 @@ fn ClassBeside(now: Memo<Option<Class>>) -> impl IntoView {
     }
 }
 
-/// The name of a run in a pair. Without a given name, it follows from the system, which may change while both are shown.
-pub(crate) fn name_beside(given: Option<String>, now: Option<Class>) -> String {
+/// The label of a run in a pair. Unless one is given, it is derived from the run's PACELC class, which may change while
+/// both are shown.
+pub(crate) fn run_label(given: Option<String>, now: Option<Class>) -> String {
     given.unwrap_or_else(|| now.map_or_else(|| NO_CLASS.to_owned(), Class::as_twin))
 }
 
 /// Highlights what differed first, on each stage where it has happened.
-fn mark(first: Lab, twin: &Twin, difference: Difference) {
-    let since = twin.lesson.unwrap_or_default();
-    for (lab, when) in [(first, difference.first), (twin.lab, difference.second)] {
-        let moment = lab.read(|playback| decisive(playback.session().cluster(), difference.record)).flatten();
+fn highlight_divergence(first: RunState, twin: &ComparisonRun, difference: Difference) {
+    let since = twin.lesson_start.unwrap_or_default();
+    for (run_state, when) in [(first, difference.first), (twin.run_state, difference.second)] {
+        let moment = run_state
+            .with_playback(|playback| describe_moment(playback.session().cluster(), difference.record))
+            .flatten();
         let Some(moment) = moment.filter(|_| when.is_some_and(|when| when >= since)) else { continue };
-        let ends = match moment.about {
-            About::Message { from, to, .. } => vec![Mark::End(from), Mark::End(to), Mark::Link(Wire::both(from, to))],
-            About::End(end) => vec![Mark::End(end)],
-            About::Operation(_) | About::All => continue,
+        let ends = match moment.subject {
+            MomentSubject::Message { from, to, .. } => {
+                vec![StageHighlight::End(from), StageHighlight::End(to), StageHighlight::Link(LinkSpec::both(from, to))]
+            }
+            MomentSubject::Endpoint(end) => vec![StageHighlight::End(end)],
+            MomentSubject::Operation(_) | MomentSubject::Cluster => continue,
         };
-        lab.guided.marked.set(ends);
+        run_state.guided.highlights.set(ends);
     }
 }
 
-/// Tells where the two runs diverge, once they have, and has the controls for the pair.
+/// Says where the two runs diverge, once they have, and holds the controls for the pair.
 #[component]
-fn Parting(twin: Twin, found: Memo<Option<Found>>) -> impl IntoView {
-    let lab = use_lab();
-    let since = twin.lesson;
-    let in_front = move || lab.change_places();
-    if twin.is_store() {
+fn ComparisonBar(twin: ComparisonRun, found: Memo<Option<Divergence>>) -> impl IntoView {
+    let run_state = use_run_state();
+    let since = twin.lesson_start;
+    let in_front = move || run_state.swap_with_comparison();
+    if twin.is_second_store() {
         return view! {
             <div class="parting">
                 <p>"Two stores on the same servers: a cut, a crash or a wrong clock happens to both. "
@@ -217,7 +236,7 @@ fn Parting(twin: Twin, found: Memo<Option<Found>>) -> impl IntoView {
         .into_any();
     }
     if let Some(remedy) = twin.remedy {
-        return outcome_of(lab, &remedy).into_any();
+        return remedy_tradeoffs(run_state, &remedy).into_any();
     }
     let told = move || {
         match found.get() {
@@ -229,15 +248,15 @@ fn Parting(twin: Twin, found: Memo<Option<Found>>) -> impl IntoView {
         }
         Some(found) => {
             let at = found.at();
-            let said = since.is_none().then_some(found.words);
-            let is_there = move || lab.clock.get().time == at;
+            let said = since.is_none().then_some(found.description);
+            let is_there = move || run_state.status.get().time == at;
             view! {
-                <span>"They diverge at " <b>{time_labels::seconds(at)}</b> {said.map(|words| format!(": {words}"))} ". "</span>
+                <span>"They diverge at " <b>{time_labels::format_time(at)}</b> {said.map(|words| format!(": {words}"))} ". "</span>
                 {move || if is_there() {
                     view! { <span>"Both are paused here. Press Play to go on."</span> }.into_any()
                 } else {
                     view! {
-                        <button type="button" class="link" on:click=move |_| { lab.change(|playback| playback.seek(at)); }>
+                        <button type="button" class="link" on:click=move |_| { run_state.update(|playback| playback.seek(at)); }>
                             "Go there"
                         </button>
                     }
@@ -252,32 +271,32 @@ fn Parting(twin: Twin, found: Memo<Option<Found>>) -> impl IntoView {
     view! {
         <div class="parting">
             <p>{told} <span class="quiet">" The timeline shows the run on the left."</span></p>
-            {move || lab.guided.allowed.read().is_none().then(|| view! {
+            {move || run_state.guided.allowed_tools.read().is_none().then(|| view! {
                 <label>
                     <input
                         type="checkbox"
-                        prop:checked=lab.in_both
-                        on:change=move |event| lab.in_both.set(event_target_checked(&event))
+                        prop:checked=run_state.applies_to_both
+                        on:change=move |event| run_state.applies_to_both.set(event_target_checked(&event))
                     />
                     " Do the same in both runs"
                 </label>
             })}
             {since.is_none().then(|| view! {
                 <button type="button" class="link" on:click=move |_| in_front()>"Swap sides"</button>
-                <button type="button" class="link" on:click=move |_| lab.set_twin(None)>"Close the twin"</button>
+                <button type="button" class="link" on:click=move |_| run_state.set_comparison(None)>"Close the twin"</button>
             })}
         </div>
     }
     .into_any()
 }
 
-/// What a setting saves, costs and does not save, once both runs have shown it.
-fn outcome_of(lab: Lab, remedy: &Remedy) -> impl IntoView + use<> {
+/// What the changed setting prevents, what it costs and what it doesn't fix, revealed once both runs have ended.
+fn remedy_tradeoffs(run_state: RunState, remedy: &Remedy) -> impl IntoView + use<> {
     let item = |name: String, text: &str| view! { <p><b>{name}</b> " " {text.to_owned()}</p> };
     let there = format!("With {} = {}:", remedy.setting, remedy.there);
     let is_over = Memo::new(move |_| {
-        let end = lab.reader.read().as_ref().map(|reader| reader.course.end);
-        end.is_none_or(|end| lab.clock.read().time >= end)
+        let end = run_state.reader.read().as_ref().map(|reader| reader.schedule.end);
+        end.is_none_or(|end| run_state.status.read().time >= end)
     });
     view! {
         <div class="parting remedy" class:over=is_over>
@@ -288,20 +307,21 @@ fn outcome_of(lab: Lab, remedy: &Remedy) -> impl IntoView + use<> {
 }
 
 /// The first record that differs, as far as both runs were shown. Described as in the second run, if it has that record.
-fn parting(first: Lab, second: Lab) -> Option<Found> {
+fn find_divergence(first: RunState, second: RunState) -> Option<Divergence> {
     first
-        .read(|one| {
-            second.read(|other| {
+        .with_playback(|one| {
+            second.with_playback(|other| {
                 let (one, other) = (one.session().cluster(), other.session().cluster());
                 let difference = one.first_difference(other)?;
-                let line = line_of(other, difference.record).or_else(|| line_of(one, difference.record));
+                let line =
+                    describe_record(other, difference.record).or_else(|| describe_record(one, difference.record));
                 let is_other_system = discriminant(one) != discriminant(other);
-                Some(Found { difference, words: line.unwrap_or_default(), is_other_system })
+                Some(Divergence { difference, description: line.unwrap_or_default(), is_other_system })
             })
         })
         .flatten()
         .flatten()
 }
 
-/// The name of a run without a class: a rule is switched off, or there is one server only.
+/// The label of a run that has no PACELC class, because a rule is switched off or there is only one node.
 const NO_CLASS: &str = "without a class";

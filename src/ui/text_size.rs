@@ -1,23 +1,25 @@
-//! What larger letters mean for the layout. A media query counts `rem` in the browser's letters and knows nothing of the page's
-//! own. So the lengths in all queries grow with these: a window has room for fewer large letters.
+//! Keeps responsive breakpoints in step with the text size preference. Media queries measure `rem` in the browser's
+//! default font size and ignore the page's, so their lengths are scaled here: a window fits less text when it is
+//! larger.
 
 use leptos::prelude::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CssMediaRule, CssRule, CssRuleList, CssStyleSheet, Event};
 
-/// Makes a change that may resize the letters, and lets the layout follow.
+/// Applies a change that may alter the root font size, and scales the media queries to match.
 pub(crate) fn resize(change: impl FnOnce()) {
-    let before = size();
+    let before = root_font_size();
     change();
-    let by = size() / before;
+    let by = root_font_size() / before;
     if !by.is_finite() || (by - 1.0).abs() < 0.001 {
         return;
     }
-    // In a sandboxed frame the page's own styles are a foreign host's: they cannot be read, and the layout stays.
+    // In a sandboxed frame the page's own style sheets are cross-origin. They can't be read, so the layout stays as it
+    // is.
     let sheets = document().style_sheets();
     let rules =
         (0..sheets.length()).filter_map(|at| sheets.item(at)?.dyn_into::<CssStyleSheet>().ok()?.css_rules().ok());
-    rules.for_each(|rules| stretch(&rules, by));
+    rules.for_each(|rules| scale_media_rules(&rules, by));
     if let Ok(resized) = Event::new("resize") {
         let _ = window().dispatch_event(&resized);
     }
@@ -29,29 +31,29 @@ pub(crate) fn root_style(name: &str) -> String {
     style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
 }
 
-/// The size of the root's letters, in pixels.
-pub(crate) fn size() -> f64 {
+/// The root element's font size, in pixels.
+pub(crate) fn root_font_size() -> f64 {
     root_style("font-size").trim_end_matches("px").parse().unwrap_or(16.0)
 }
 
-/// Stretches the queries of rules, and of the rules within them.
-fn stretch(rules: &CssRuleList, by: f64) {
+/// Scales the media queries of these rules and of their nested rules.
+fn scale_media_rules(rules: &CssRuleList, by: f64) {
     for rule in (0..rules.length()).filter_map(|at| rules.item(at)) {
         if let Some(media) = rule.dyn_ref::<CssMediaRule>().map(CssMediaRule::media) {
-            media.set_media_text(&stretched(&media.media_text(), by));
+            media.set_media_text(&scale_query(&media.media_text(), by));
         }
-        if let Some(inner) = within(&rule) {
-            stretch(&inner, by);
+        if let Some(inner) = nested_rules(&rule) {
+            scale_media_rules(&inner, by);
         }
     }
 }
 
-fn within(rule: &CssRule) -> Option<CssRuleList> {
+fn nested_rules(rule: &CssRule) -> Option<CssRuleList> {
     js_sys::Reflect::get(rule, &JsValue::from_str("cssRules")).ok()?.dyn_into().ok()
 }
 
-/// A query whose lengths in `rem` are multiplied.
-fn stretched(query: &str, by: f64) -> String {
+/// Multiplies the `rem` lengths in a media query.
+fn scale_query(query: &str, by: f64) -> String {
     let mut pieces = query.split("rem").peekable();
     let mut out = String::new();
     while let Some(piece) = pieces.next() {
@@ -72,10 +74,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_lengths_in_letters_grow() {
+    fn only_rem_lengths_are_scaled() {
         let query = "(min-width: 60.01rem) and (max-height: 42rem), (orientation: landscape) and (width < 300px)";
         let large = "(min-width: 75.0125rem) and (max-height: 52.5rem), (orientation: landscape) and (width < 300px)";
-        assert_eq!(stretched(query, 1.25), large);
-        assert_eq!(stretched(large, 0.8), query);
+        assert_eq!(scale_query(query, 1.25), large);
+        assert_eq!(scale_query(large, 0.8), query);
     }
 }

@@ -1,12 +1,12 @@
-//! Speeds and times, as the controls of the page say them.
+//! Formats speeds and times for the page's controls.
 
-pub(crate) use netsplit_view::describe::{length, seconds};
+pub(crate) use netsplit_view::describe::{format_duration, format_time};
 use netsplit_view::pace::Speed;
 
 /// A speed: "story", "1/30 ×", "1/1.3 ×", "2 ×".
 pub(crate) fn speed(speed: Speed) -> String {
     let Speed::Fixed(rate) = speed else { return "story".to_owned() };
-    match rate.in_a_second().0 {
+    match rate.sim_time_per_second().0 {
         us @ 1_000_000.. => match us / 100_000 {
             tenths if tenths % 10 == 0 || tenths >= 100 => format!("{} ×", tenths / 10),
             tenths => format!("{}.{} ×", tenths / 10, tenths % 10),

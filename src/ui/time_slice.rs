@@ -8,27 +8,27 @@ use web_sys::MessageChannel;
 
 /// How long a computation may block a frame, in milliseconds: at 60 frames a second, the browser keeps the rest for input and
 /// painting.
-const SHARE: f64 = 10.0;
+const SLICE_MS: f64 = 10.0;
 
 /// A time slice, measured on the wall clock. It decides only when to yield, never what is computed.
-pub(crate) struct Slice {
-    ends: f64,
+pub(crate) struct TimeSlice {
+    deadline_ms: f64,
 }
 
-impl Slice {
-    pub(crate) fn start() -> Slice {
-        Slice { ends: now() + SHARE }
+impl TimeSlice {
+    pub(crate) fn start() -> TimeSlice {
+        TimeSlice { deadline_ms: now() + SLICE_MS }
     }
 
     /// Whether the slice is used up.
     pub(crate) fn is_over(&self) -> bool {
-        now() >= self.ends
+        now() >= self.deadline_ms
     }
 
     /// Yields to the browser, then starts a new slice. It waits for a posted message instead of an animation frame or a timeout:
     /// a link opened in a background tab must be ready when the user switches to it, and hidden tabs get no frames and delay
     /// timers by up to a minute.
-    pub(crate) async fn next(&mut self) {
+    pub(crate) async fn yield_now(&mut self) {
         if let Ok(channel) = MessageChannel::new() {
             let mut send = |come, _| {
                 channel.port1().set_onmessage(Some(&come));
@@ -37,7 +37,7 @@ impl Slice {
             let _ = JsFuture::from(Promise::new(&mut send)).await;
             channel.port1().close();
         }
-        *self = Slice::start();
+        *self = TimeSlice::start();
     }
 }
 

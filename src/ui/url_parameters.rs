@@ -1,14 +1,14 @@
-//! The parameters in the page's address: configuration in the query string, a run in the fragment.
+//! The parameters in the page's URL: configuration in the query string, and a run in the fragment.
 
 use js_sys::Array;
 use leptos::prelude::window;
-use netsplit_session::session::link::{self, LinkError, bare, parts};
+use netsplit_session::session::link::{self, LinkError, query_and_fragment, trim_punctuation};
 use netsplit_sim::base::SimTime;
 use web_sys::UrlSearchParams;
 
-use super::embed::{OF_SCENES, yes_or_no};
+use super::embed::{SCENE_PARAMETERS, parse_flag};
 
-/// The address's parameters. Unknown ones are ignored; invalid values are reported where they are used.
+/// The URL's parameters. Unknown ones are ignored, and invalid values are reported where they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
     /// A part of the page by name: `lessons`, `explore`, `databases`, `interview`, `runs`, `pack`, `teacher`.
@@ -25,9 +25,9 @@ pub(crate) struct Query {
     pub(crate) question: Option<String>,
     /// A scenario's id.
     pub(crate) scenario: Option<String>,
-    /// A database that people know, by any of its names: under a cut, or in a scenario.
+    /// A well-known database, by any of its names. It is shown under a partition, or in `scenario` if that is set.
     pub(crate) system: Option<String>,
-    /// Another one beside it, under the same cut.
+    /// A second database to compare with `system`, under the same partition.
     pub(crate) beside: Option<String>,
     /// One seed, or a range of them.
     pub(crate) seeds: Option<String>,
@@ -37,27 +37,28 @@ pub(crate) struct Query {
     pub(crate) run: bool,
     /// Whether the page is a scene in another page or on a slide: see `embed`.
     pub(crate) is_scene: bool,
-    /// Where a scenario comes from that is no part of the page.
+    /// The URL of a scenario that doesn't ship with the page.
     pub(crate) source: Option<String>,
     pub(crate) theme: Option<String>,
     /// The fragment, with its `#`.
     pub(crate) fragment: String,
 }
 
+/// The top-level page that a URL leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Wanted {
-    /// The laboratory: home, a lesson, a scenario, or a run from a link.
-    Desk,
+pub(crate) enum Route {
+    /// The main page: home, a lesson, a scenario, or a run from a link.
+    Main,
     /// The list of lessons.
     Catalogue,
     /// The gallery of scenarios.
     Gallery,
-    /// The databases that people know.
+    /// The overview of well-known databases.
     Databases,
     /// Batches of runs.
     Runs,
     /// What a teacher needs to prepare a lesson.
-    Pack,
+    TeacherPack,
     /// The window from which a teacher presents one.
     Teacher,
 }
@@ -66,12 +67,13 @@ impl Query {
     /// Parses the address of this page.
     pub(crate) fn read() -> Query {
         let location = window().location();
-        let (search, fragment) = parts(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
+        let (search, fragment) =
+            query_and_fragment(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
         let Ok(words) = UrlSearchParams::new_with_str(&search) else { return Query { fragment, ..Query::default() } };
-        let is_set = |name: &str| words.get(name).is_some_and(|value| yes_or_no(&value) != Some(false));
+        let is_set = |name: &str| words.get(name).is_some_and(|value| parse_flag(&value) != Some(false));
         let is_slide =
             words.get("mode").is_some_and(|mode| ["present", "wall"].contains(&mode.trim().to_lowercase().as_str()));
-        let name = |of: &str| words.get(of).map(|value| bare(&value).to_owned());
+        let name = |of: &str| words.get(of).map(|value| trim_punctuation(&value).to_owned());
         Query {
             page: name("page"),
             lesson: name("lesson"),
@@ -92,22 +94,23 @@ impl Query {
         }
     }
 
-    /// The names and values of this page's address, in their order.
-    pub(crate) fn words() -> Vec<(String, String)> {
+    /// The name-value pairs of this page's query string, in order.
+    pub(crate) fn pairs() -> Vec<(String, String)> {
         let location = window().location();
-        let (search, _) = parts(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
+        let (search, _) =
+            query_and_fragment(&location.search().unwrap_or_default(), location.hash().unwrap_or_default());
         let Ok(words) = UrlSearchParams::new_with_str(&search) else { return Vec::new() };
         let text = |pair: &Array, at| pair.get(at).as_string().unwrap_or_default();
         Array::from(&words).iter().map(|pair| Array::from(&pair)).map(|pair| (text(&pair, 0), text(&pair, 1))).collect()
     }
 
-    /// The address of this page when it is not embedded.
-    pub(crate) fn whole_page() -> String {
+    /// This page's URL without the embedding parameters.
+    pub(crate) fn standalone_url() -> String {
         let location = window().location();
         let search = location.search().unwrap_or_default();
         let words = UrlSearchParams::new_with_str(&search).map(|words| {
             // What only a scene reads would do nothing there.
-            for name in OF_SCENES {
+            for name in SCENE_PARAMETERS {
                 words.delete(name);
             }
             words.to_string().as_string().unwrap_or_default()
@@ -125,20 +128,20 @@ impl Query {
         let asks = [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some);
         !asks
             && !self.is_interview()
-            && self.wanted() == Wanted::Desk
+            && self.route() == Route::Main
             && matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
     }
 
-    pub(crate) fn wanted(&self) -> Wanted {
+    pub(crate) fn route(&self) -> Route {
         match self.page.as_deref() {
-            Some("runs") => Wanted::Runs,
-            Some("lessons") => Wanted::Catalogue,
-            Some("explore") => Wanted::Gallery,
-            Some("databases") => Wanted::Databases,
-            Some("pack") => Wanted::Pack,
-            Some("teacher") => Wanted::Teacher,
-            _ if self.run => Wanted::Runs,
-            _ => Wanted::Desk,
+            Some("runs") => Route::Runs,
+            Some("lessons") => Route::Catalogue,
+            Some("explore") => Route::Gallery,
+            Some("databases") => Route::Databases,
+            Some("pack") => Route::TeacherPack,
+            Some("teacher") => Route::Teacher,
+            _ if self.run => Route::Runs,
+            _ => Route::Main,
         }
     }
 
@@ -171,10 +174,10 @@ impl Query {
 }
 
 /// How many characters of an invalid value are repeated.
-const SHOWN: usize = 40;
+const MAX_ECHOED_CHARS: usize = 40;
 
 fn shortened(text: &str) -> String {
-    text.chars().take(SHOWN).collect()
+    text.chars().take(MAX_ECHOED_CHARS).collect()
 }
 
 #[cfg(test)]
@@ -186,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_is_a_number_or_what_stands_in_its_place_is_told() {
+    fn invalid_seed_is_returned_as_the_error() {
         assert_eq!(seed(None), Ok(None));
         assert_eq!(seed(Some(" ")), Ok(None));
         assert_eq!(seed(Some(" 7 ")), Ok(Some(7)));
@@ -194,6 +197,6 @@ mod tests {
         for wrong in ["4294967296", "-1", "0-39", "seven", "1.5"] {
             assert_eq!(seed(Some(wrong)), Err(wrong.to_owned()));
         }
-        assert_eq!(seed(Some(&"é".repeat(900))).map_err(|text| text.chars().count()), Err(SHOWN));
+        assert_eq!(seed(Some(&"é".repeat(900))).map_err(|text| text.chars().count()), Err(MAX_ECHOED_CHARS));
     }
 }

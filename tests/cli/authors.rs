@@ -1,4 +1,4 @@
-//! What authors do with the command line: begin a lesson, and add lessons, scenarios and questions to a page that has some.
+//! The commands for authors: creating a lesson, and adding lessons, scenarios and questions to an existing page.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use netsplit::interview::Interviews;
-use netsplit::lesson::{Index, Lesson, LessonIndex, packed};
+use netsplit::lesson::{Lesson, LessonIndex, ScenarioIndex, packed};
 
 use super::{err, folder, netsplit, out, run, write};
 
@@ -17,7 +17,7 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("the path is text")
 }
 
-/// A folder of the page, as it is shipped, with a compressed copy of each file.
+/// A copy of one of the shipped page's folders, with a placeholder compressed variant of each file.
 fn page(name: &str, of: &str) -> std::path::PathBuf {
     let folder = folder(name);
     for entry in fs::read_dir(crate::compiled::folder(of)).expect("the page has the folder") {
@@ -33,7 +33,7 @@ fn page(name: &str, of: &str) -> std::path::PathBuf {
     folder
 }
 
-/// What the page reads.
+/// Reads a packed file as the page would.
 fn packed<T: DeserializeOwned>(folder: &Path, name: &str) -> T {
     packed::unpack(&fs::read(folder.join(name)).expect("the file is there")).expect("the page can read it")
 }
@@ -46,7 +46,7 @@ fn lessons(folder: &Path) -> BTreeSet<String> {
     index.lessons.into_iter().map(|entry| entry.id).collect()
 }
 
-/// The compressed copies that are left of some files.
+/// The compressed variants of these files that still exist.
 fn copies(folder: &Path, names: &[&str]) -> Vec<String> {
     let all = names.iter().flat_map(|name| ["gz", "br"].map(|extension| format!("{name}.{extension}")));
     all.filter(|copy| folder.join(copy).exists()).collect()
@@ -95,7 +95,7 @@ fn a_new_lesson_is_the_documented_one_and_comes_to_the_page_beside_the_others() 
 }
 
 #[test]
-fn a_new_lesson_takes_its_files_name_and_the_place_of_nothing() {
+fn a_new_lesson_is_named_after_its_file_and_overwrites_nothing() {
     let here = folder("named-lesson");
     let new = |name: &str| {
         let output = netsplit(&["lesson", "new", name]).current_dir(&here).output().expect("the program can be called");
@@ -121,7 +121,7 @@ fn a_new_lesson_takes_its_files_name_and_the_place_of_nothing() {
 }
 
 #[test]
-fn building_again_renews_one_lesson_and_deleting_its_files_removes_it() {
+fn rebuilding_updates_a_lesson_and_deleting_its_files_removes_it() {
     let (here, page) = (folder("renewed"), page("renewed-page", "lessons"));
     let file = here.join("good.md");
     let good = fs::read_to_string("crates/format/tests/lessons/good.md").expect("the lesson is there");
@@ -140,7 +140,7 @@ fn building_again_renews_one_lesson_and_deleting_its_files_removes_it() {
     assert_eq!(packed::<Lesson>(&page, "good.bin").title, "A better one");
     assert_eq!(copies(&page, &["good.bin", "index.bin"]), Vec::<String>::new());
 
-    // What an earlier program left behind: a copy that is older than its file.
+    // A compressed variant that is older than its file, as an earlier version of the program might leave.
     let stale = page.join("good.bin.gz");
     fs::write(&stale, "old").expect("a file can be written");
     let written = fs::metadata(&stale).and_then(|about| about.modified()).expect("its time can be read");
@@ -160,7 +160,7 @@ fn building_again_renews_one_lesson_and_deleting_its_files_removes_it() {
 }
 
 #[test]
-fn nothing_of_ones_own_takes_the_place_of_what_comes_with_the_page() {
+fn user_content_cannot_replace_built_in_content() {
     let here = folder("taken");
     let good = fs::read_to_string("crates/format/tests/lessons/good.md").expect("the lesson is there");
     let lesson = here.join("mine.md");
@@ -187,11 +187,11 @@ fn nothing_of_ones_own_takes_the_place_of_what_comes_with_the_page() {
 fn scenarios_and_questions_are_added_too() {
     let here = folder("added");
     let page_folder = page("added-scenarios", "scenarios");
-    let before: Index = packed(&page_folder, "index.bin");
+    let before: ScenarioIndex = packed(&page_folder, "index.bin");
     let scenario = write(&here, "my-own", "eventually = { leaders = 1 }");
     let built = run(&["scenario", "build", &scenario, "--out", text(&page_folder)]);
     assert_eq!(built.status.code(), Some(0), "{}", err(&built));
-    let after: Index = packed(&page_folder, "index.bin");
+    let after: ScenarioIndex = packed(&page_folder, "index.bin");
     assert_eq!(after.scenarios.len(), before.scenarios.len() + 1);
     assert!(after.scenarios.is_sorted_by_key(|entry| entry.id.clone()));
     assert!(!after.gallery.is_empty() && after.gallery == before.gallery, "the page Explore stays as it was");

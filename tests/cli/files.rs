@@ -1,5 +1,5 @@
-//! Scenarios and lessons as people have them: by name wherever the program is, and in files with any name that an editor or a
-//! download gives, in any encoding.
+//! Loading scenarios and lessons: by name from any directory, and from files with whatever name and encoding an editor
+//! or a download gives them.
 
 use std::fs;
 use std::path::Path;
@@ -7,7 +7,7 @@ use std::process::Output;
 
 use super::{err, folder, json, netsplit, out, run, write};
 
-/// The program, called from a folder that knows nothing of the project.
+/// Runs the program from a directory outside the project.
 fn elsewhere(arguments: &[&str]) -> Output {
     netsplit(arguments).current_dir("/").output().expect("the program can be called")
 }
@@ -17,7 +17,7 @@ fn text(path: &Path) -> &str {
 }
 
 #[test]
-fn what_comes_with_the_program_is_in_it() {
+fn built_in_scenarios_and_lessons_are_embedded() {
     let list = elsewhere(&["list", "--json"]);
     let list: serde_json::Value = serde_json::from_str(out(&list)).expect("the list is one JSON object");
     let ids = |kind: &str| -> Vec<String> {
@@ -43,7 +43,7 @@ fn what_comes_with_the_program_is_in_it() {
 }
 
 #[test]
-fn a_name_that_is_neither_says_the_nearest() {
+fn an_unknown_name_suggests_the_nearest() {
     for (arguments, said) in [
         (["run", "minority-cat"], "there is no scenario `minority-cat`, and no file of that name"),
         (["run", "minority-cat"], "did you mean `minority-cut`?"),
@@ -91,7 +91,7 @@ fn a_scenario_runs_whatever_its_file_is_called() {
     }
 }
 
-/// The ways in which editors save a text.
+/// The text in each encoding and line-ending style that editors use.
 fn saved(text: &str) -> [(&'static str, Vec<u8>); 7] {
     let lines = text.replace('\n', "\r\n");
     let units = |of: fn(u16) -> [u8; 2]| lines.encode_utf16().flat_map(of).collect::<Vec<u8>>();
@@ -127,7 +127,7 @@ fn a_file_reads_the_same_however_it_was_saved() {
 }
 
 #[test]
-fn what_cannot_be_seen_in_a_file_is_named() {
+fn invisible_characters_and_bad_encodings_are_diagnosed() {
     let path = folder("unseen").join("unseen.toml");
     for (bytes, said) in [
         (&b"id = \"caf\xE9\"\n"[..], "save the file as UTF-8"),

@@ -1,4 +1,4 @@
-//! `netsplit grade`: honest homework gets its marks, and every other kind is told apart.
+//! `netsplit grade`: honest homework gets its marks, and every other kind is flagged.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use netsplit::base::{NodeId, SimDuration};
 use netsplit::lesson::Lesson;
-use netsplit::session::homework::{Actions, HandedIn, Homework, seed_for};
+use netsplit::session::homework::{GoalActions, Homework, Submission, seed_for};
 use netsplit::session::walk::Walk;
-use netsplit::sim::{Command, Wire};
+use netsplit::sim::{Command, LinkSpec};
 
 use super::{err, folder, out, run};
 
@@ -19,16 +19,16 @@ fn lesson() -> Lesson {
     Lesson::clone(&netsplit_test_assets::lesson("log-replication"))
 }
 
-/// Homework whose goal is gone for with these commands, and whose first question is answered rightly.
+/// Homework that attempts the goal with these commands and answers the first question correctly.
 fn done_by(name: &str, commands: &[Command], ms: u32) -> Homework {
     let mut homework = Homework::new(&lesson(), name).expect("it has a name");
     let lesson = Arc::new(lesson().with_seed(homework.seed));
     let step = lesson.step_named(GOAL).expect("the lesson has it");
-    let place = Walk::reach(&lesson, step).and_then(Walk::finish).expect("it can be walked");
+    let place = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("it can be walked");
     let mut run = place.trunk.clone();
     commands.iter().for_each(|command| run.apply(command).expect("it can be done"));
     let work = homework.work_mut(GOAL);
-    (work.actions, work.ms) = (Some(Actions::since(&place, &run)), ms);
+    (work.actions, work.ms) = (Some(GoalActions::since(&place, &run)), ms);
     homework.work_mut("predict-without").answers = vec![Some(0)];
     homework.work_mut("predict-two").answers = vec![Some(0), Some(1)];
     homework
@@ -38,7 +38,7 @@ fn honest(name: &str, ms: u32) -> Homework {
     done_by(name, &[Command::Isolate(NodeId(5).into())], ms)
 }
 
-/// A name that has the same seed as another, or not.
+/// Finds a student name whose seed equals that of `like`, or differs from it.
 fn name_with_seed(like: &str, is_same: bool) -> String {
     let lesson = lesson();
     let names = (1..1_000).map(|number| format!("Student {number}"));
@@ -74,7 +74,7 @@ fn goals(row: &Row) -> String {
 }
 
 #[test]
-fn alone_with_hints_shown_and_skipped_are_told_apart() {
+fn goals_solved_alone_hinted_shown_and_skipped_are_distinguished() {
     let mut all = [honest("Ada", 61_000), honest("Ben", 2_000), honest("Cy", 3_000), honest("Di", 4_000)];
     all[1].work_mut(GOAL).hints = 2;
     (all[2].work_mut(GOAL).was_shown, all[2].work_mut(GOAL).actions, all[3].work_mut(GOAL).actions) =
@@ -96,7 +96,7 @@ fn a_file_that_was_tampered_with_is_flagged() {
     let lines = shown.to_file().replace("; solution shown", "");
     let mut code = honest("Ben", 2_000).to_file();
     code.insert_str(code.len() - 30, "AAAA");
-    let one_link = done_by("Cy", &[Command::Cut(Wire::both(NodeId(1), NodeId(5)))], 3_000).to_file();
+    let one_link = done_by("Cy", &[Command::Cut(LinkSpec::both(NodeId(1), NodeId(5)))], 3_000).to_file();
     let crash = done_by("Di", &[Command::Crash { node: NodeId(5), keep_some: false }], 4_000).to_file();
     let mut late = honest("Ed", 5_000);
     let until = &mut late.work_mut(GOAL).actions.as_mut().expect("it has some").until;
@@ -135,7 +135,7 @@ fn a_file_for_another_name_is_flagged() {
 }
 
 #[test]
-fn twice_a_copy_and_the_same_way_by_chance_are_told_apart() {
+fn resubmission_copying_and_coincidence_are_distinguished() {
     let (ada, ben) = (honest("Ada", 1_000), honest("Ben", 2_000));
     let (rows, _) = graded("twice", &[ada.to_file().as_bytes(), honest("ADA", 7_000).to_file().as_bytes()]);
     assert!(rows[0]["flags"].starts_with("handed in twice") && rows[0]["flags"].ends_with("1.txt"), "{rows:?}");
@@ -180,7 +180,7 @@ fn files_are_read_as_people_save_and_mail_them() {
 }
 
 #[test]
-fn a_name_stays_text() {
+fn names_cannot_inject_formulas_or_terminal_escapes() {
     let forged = Homework { name: "\u{1b}[2JEve".to_owned(), lesson: "../x".to_owned(), ..honest("Eve", 1) };
     let formula = honest("=1+1, \"Bo\"", 2).to_file();
     let (rows, _) = graded("text", &[formula.as_bytes(), forged.to_file().as_bytes()]);
@@ -195,7 +195,7 @@ fn a_name_stays_text() {
 
 #[test]
 fn a_file_of_the_first_format_is_read_for_ever() {
-    let read = HandedIn::read(include_str!("homework-1.txt")).expect("it was written by the page");
+    let read = Submission::read(include_str!("homework-1.txt")).expect("it was written by the page");
     assert_eq!((read.homework.name.as_str(), read.other_name, read.is_edited), ("Ada Lovelace", None, false));
     assert!(read.homework.work(GOAL).is_some_and(|work| work.actions.is_some()));
 }

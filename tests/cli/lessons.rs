@@ -8,7 +8,7 @@ use netsplit_test_assets::lessons;
 use netsplit_test_support::root;
 
 #[test]
-fn the_command_says_what_came_of_a_lesson_by_its_exit_code() {
+fn lesson_check_reports_its_result_in_the_exit_code() {
     let check = |name: &str| {
         let mut netsplit = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));
         let file = Path::new("crates/format/tests/lessons").join(name);
@@ -26,7 +26,7 @@ fn the_command_says_what_came_of_a_lesson_by_its_exit_code() {
 }
 
 #[test]
-fn nothing_is_written_when_a_lesson_is_not_so() {
+fn nothing_is_written_if_a_lesson_is_refuted() {
     let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-lessons");
     let _ = fs::remove_dir_all(&out);
     let mut netsplit = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));

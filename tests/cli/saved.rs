@@ -1,11 +1,11 @@
-//! Runs that the page has saved, and links to runs, where a scenario is expected.
+//! Saved runs and share links are accepted wherever a scenario is.
 
 use std::fs;
 use std::path::PathBuf;
 
 use super::{err, folder, json, out, run};
 
-/// The links of every version, each with the hash that it leads to.
+/// The share links of every release, each with its file and its trace hash.
 fn links() -> Vec<(PathBuf, String, String)> {
     let entries = fs::read_dir("tests/links").expect("the folder is there");
     let paths = entries.map(|entry| entry.expect("a folder entry can be read").path());
@@ -65,13 +65,13 @@ fn a_saved_run_reads_the_same_however_it_comes() {
     let summary = run(&["run", &link]);
     assert!(out(&summary).contains("\na saved run: it went as it did when it was saved\n"), "{}", out(&summary));
     assert!(out(&summary).contains("\ncommands\n"), "what was done is told: {}", out(&summary));
-    // The command that was still to come when it was saved.
+    // Running on includes the command that was still pending when the run was saved.
     let later = json(&["run", &link, "--until", "3s", "--json"]);
     assert_eq!(later["commands"].as_array().map(Vec::len), Some(2));
 }
 
 #[test]
-fn what_is_wrong_with_a_saved_run_is_named() {
+fn a_bad_saved_run_gets_a_specific_error() {
     let (_, link, _) = links().pop().expect("there are links");
     let file = folder("saved-badly").join("netsplit-run.txt");
     let path = file.to_str().expect("the path is text");

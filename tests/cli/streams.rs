@@ -1,4 +1,4 @@
-//! Files and streams: what `--trace` and `--history` write, a reader that goes away, and Ctrl-C.
+//! Files and streams: the output of `--trace` and `--history`, a closed pipe, and Ctrl-C.
 
 use serde_json::Value;
 use std::fs;
@@ -57,7 +57,7 @@ fn a_history_is_one_that_jepsen_would_write() {
 }
 
 #[test]
-fn a_mismatch_is_said_in_the_dialect_that_is_asked_for() {
+fn a_cas_mismatch_is_written_in_the_requested_dialect() {
     let said = |dialect: &str| run(&["run", "random-faults", "--history", "-", "--dialect", dialect]);
     let (jepsen, plain) = (said("jepsen"), said("plain"));
     let mismatches = lines(out(&jepsen)).iter().filter(|event| event["error"] == "mismatch").count();
@@ -69,7 +69,7 @@ fn a_mismatch_is_said_in_the_dialect_that_is_asked_for() {
 }
 
 #[test]
-fn a_reader_that_goes_away_is_no_error() {
+fn a_closed_pipe_is_not_an_error() {
     for arguments in
         [vec!["run", "random-faults", "--trace", "-"], vec!["hashes", "three-nodes-quiet", "--seeds", "1-3000"]]
     {
@@ -104,7 +104,7 @@ fn ctrl_c_ends_cleanly_and_leaves_no_part_of_a_file() {
             .spawn()
             .expect("the program can be called");
     std::thread::scope(|scope| {
-        // The handler is in place long before the run has come half as far as this.
+        // One second is ample time to install the signal handler, and the run takes far longer.
         let pause = Command::new("sleep").arg("1").status().expect("sleep can be called");
         assert!(pause.success());
         let pid = child.id().to_string();
@@ -118,14 +118,14 @@ fn ctrl_c_ends_cleanly_and_leaves_no_part_of_a_file() {
 }
 
 #[test]
-fn files_that_are_no_files_can_be_written_to() {
+fn device_files_can_be_written_to() {
     if cfg!(unix) {
         let summary = json(&["run", "three-nodes-quiet", "--json", "--trace", "/dev/null", "--history", "/dev/null"]);
         assert_eq!(summary["good"], true);
     }
 }
 
-/// A file that is passed on without the summary must not be taken for the protocol's.
+/// A file that is shared without the summary must not be mistaken for a run of the correct protocol.
 #[test]
 fn files_of_a_run_with_rules_off_begin_by_saying_so() {
     let folder = folder("rules-off");

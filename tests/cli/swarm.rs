@@ -1,4 +1,4 @@
-//! `netsplit swarm` as a person or a script meets it.
+//! End-to-end tests of `netsplit swarm`.
 
 use super::{err, folder, json, netsplit, out, run};
 use serde_json::Value;
@@ -9,7 +9,7 @@ fn code(output: &Output) -> Option<i32> {
 }
 
 #[test]
-fn a_good_swarm_says_what_it_went_through() {
+fn a_good_swarm_reports_its_coverage() {
     let output = run(&["swarm", "--class", "safe", "--seeds", "6"]);
     assert_eq!(code(&output), Some(0), "{}", out(&output));
     assert_eq!(err(&output), "");
@@ -33,7 +33,7 @@ fn json_has_what_scripts_read() {
 }
 
 #[test]
-fn shards_are_the_whole_and_threads_change_nothing() {
+fn shards_add_up_to_the_whole_and_threads_change_nothing() {
     let each = |more: &[&str]| {
         let arguments = [&["swarm", "--from", "11", "--count", "7", "--json", "--each"], more].concat();
         let report = json(&arguments);
@@ -49,7 +49,7 @@ fn shards_are_the_whole_and_threads_change_nothing() {
 }
 
 #[test]
-fn a_failure_comes_with_the_command_that_has_it_again() {
+fn a_failure_comes_with_a_command_that_reproduces_it() {
     let folder = folder("swarm");
     let to = folder.to_str().expect("the path is text");
     let broken = ["--break", "vote_without_persisting"];

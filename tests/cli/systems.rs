@@ -1,4 +1,4 @@
-//! Databases that people know, by the names that they type.
+//! Selecting real-world databases by the names that users type.
 
 use super::{err, folder, json, out, run};
 
@@ -35,7 +35,7 @@ fn a_database_that_is_not_there_is_an_error_with_the_nearest_name() {
 }
 
 #[test]
-fn a_single_server_has_no_class_and_a_primary_that_gives_up_has_two() {
+fn a_single_node_has_no_pacelc_class_and_a_semi_sync_primary_has_two() {
     let single = json(&["place", "--system", "sqlite", "--json"]);
     assert!(
         single["class"].is_null() && single["no_class"].as_str().is_some_and(|why| why.contains("no copies")),
@@ -48,7 +48,7 @@ fn a_single_server_has_no_class_and_a_primary_that_gives_up_has_two() {
 }
 
 #[test]
-fn a_database_of_ones_own_is_a_file() {
+fn a_custom_database_can_be_given_as_a_file() {
     let file = folder("own-database").join("Our Redis.TOML");
     let ours = include_str!("../../assets/systems/redis.toml").replace("reads = \"any_copy\"", "reads = \"primary\"");
     std::fs::write(&file, format!("\u{feff}{}", ours.replace('\n', "\r\n"))).expect("a file can be written");

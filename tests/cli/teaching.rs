@@ -1,5 +1,5 @@
-//! `netsplit page` and `netsplit lesson seeds`, and the page that the program carries. What browsers make of it, and `netsplit serve`, is
-//! in `tests/browser/offline.spec.mjs`.
+//! `netsplit page`, `netsplit lesson seeds`, and the page embedded in the program. `tests/browser/offline.spec.mjs`
+//! covers how it behaves in browsers, and `netsplit serve`.
 
 use std::fs;
 use std::io::Read;
@@ -13,8 +13,8 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("the path is text")
 }
 
-/// A file of the packed page, by the end of its name.
-fn carried(ending: &str) -> Vec<u8> {
+/// A file of the embedded page, found by the end of its name.
+fn embedded_file(ending: &str) -> Vec<u8> {
     let package =
         fs::File::open(Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/page.tgz")).expect("it is committed");
     let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(package));
@@ -26,23 +26,26 @@ fn carried(ending: &str) -> Vec<u8> {
 }
 
 #[test]
-fn the_page_that_is_carried_reads_what_this_program_compiles() {
+fn the_embedded_page_reads_what_this_program_compiles() {
     let mend = "`cargo xtask pack` packs the page anew";
-    let package: serde_json::Value = serde_json::from_slice(&carried("/package.json")).expect("it is JSON");
+    let package: serde_json::Value = serde_json::from_slice(&embedded_file("/package.json")).expect("it is JSON");
     assert_eq!(package["version"], env!("CARGO_PKG_VERSION"), "{mend}");
-    // A field that has come since would be written now.
-    let bytes = carried("lessons/index.bin");
+    // Repacking would write any field that was added after the page was packed.
+    let bytes = embedded_file("lessons/index.bin");
     let index: LessonIndex = packed::unpack(&bytes).expect("it can be unpacked");
     assert!(packed::pack(&index) == bytes, "{mend}");
     for entry in &index.lessons {
-        let bytes = carried(&format!("lessons/{}.bin", entry.id));
+        let bytes = embedded_file(&format!("lessons/{}.bin", entry.id));
         assert!(packed::pack(&packed::unpack::<Lesson>(&bytes).expect("it can be unpacked")) == bytes, "{mend}");
     }
-    assert!(!String::from_utf8_lossy(&carried(".wasm")).contains("registry/src"), "it names folders of a machine");
+    assert!(
+        !String::from_utf8_lossy(&embedded_file(".wasm")).contains("registry/src"),
+        "it names folders of a machine"
+    );
 }
 
 #[test]
-fn a_page_is_written_with_an_own_lesson_and_overwrites_no_other() {
+fn a_page_is_written_with_a_custom_lesson_and_overwrites_nothing() {
     let folder = folder("page");
     let (lesson, site, deck) = (folder.join("mine.md"), folder.join("site"), folder.join("index.html"));
     run(&["lesson", "new", text(&lesson)]);

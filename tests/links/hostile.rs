@@ -1,4 +1,4 @@
-//! Whatever somebody writes into an address: a plain message or a record, and never a panic.
+//! Decoding any URL fragment gives either a record or a clear error, and never panics.
 
 use netsplit::session::{RunRecord, ScenarioRef, Session, link};
 use proptest::prelude::*;
@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use super::stories;
 
 fn links() -> Vec<(RunRecord, String)> {
-    let record = |story: &stories::Story| story.session.record(story.scenario.clone());
+    let record = |story: &stories::SampleRun| story.session.record(story.scenario.clone());
     let linked = |record: RunRecord| {
         let text = link::encode(&record).expect("the stories fit into links");
         (record, text)
@@ -14,7 +14,7 @@ fn links() -> Vec<(RunRecord, String)> {
     stories::all().iter().map(|story| linked(record(story))).collect()
 }
 
-/// What is taken must be sound: it goes into a link again, and replaying its start does not panic.
+/// Decodes a fragment. An accepted record must round-trip, and an error must have a useful message.
 fn examine(fragment: &str) {
     match link::decode(fragment) {
         Ok(record) => {
@@ -27,7 +27,7 @@ fn examine(fragment: &str) {
 }
 
 #[test]
-fn links_survive_being_links() {
+fn links_round_trip_and_are_url_safe() {
     for (record, text) in links() {
         assert_eq!(link::decode(&format!("#{text}")).as_ref(), Ok(&record));
         assert!(text.len() <= link::LINK_MAX);
@@ -36,7 +36,7 @@ fn links_survive_being_links() {
 }
 
 #[test]
-fn no_link_that_is_cut_short_or_has_one_other_letter_is_taken() {
+fn truncated_or_altered_links_are_rejected() {
     for (_, text) in links() {
         for length in 0..text.len() {
             assert!(link::decode(&text[..length]).is_err(), "cut to {length} letters");
@@ -62,7 +62,7 @@ proptest! {
     #![proptest_config(settings())]
 
     #[test]
-    fn any_text_is_answered(text in fragment()) {
+    fn no_fragment_causes_a_panic(text in fragment()) {
         examine(&text);
     }
 }
@@ -71,9 +71,9 @@ fn settings() -> ProptestConfig {
     ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(2_000) }
 }
 
-/// Bytes that came through whole, whoever made them: a record that was tampered with, under a new check.
+/// A record that was tampered with and given a valid checksum, so that its bytes reach the decoder.
 #[test]
-fn a_forged_record_is_answered() {
+fn a_forged_record_causes_no_panic() {
     let records: Vec<Vec<u8>> = links().iter().map(|(record, _)| record.encode()).collect();
     let index = any::<prop::sample::Index>;
     let changes = proptest::collection::vec((index(), any::<u8>()), 1..6);
@@ -87,7 +87,7 @@ fn a_forged_record_is_answered() {
             let again = RunRecord::decode(&forged.encode());
             prop_assert_eq!(again.as_ref(), Ok(&forged));
             if let ScenarioRef::Inline(scenario) = &forged.scenario {
-                // It can be set up, or says why not; how long it would run is for slices.
+                // Setup must succeed or return an error. A long run is no risk, since replay happens in slices.
                 let _answered = Session::new(scenario, forged.seed);
             }
         }

@@ -1,5 +1,5 @@
-//! What a person sends to another: records replayed in slices, links, and the links of every release, which lead to the
-//! same run for ever.
+//! Sharing runs: replaying records in slices, share links, and the links from every release, which must keep
+//! reproducing the same run.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 mod hostile;

@@ -1,5 +1,5 @@
-//! Links of every released version: each decodes and replays to its hash for ever. Files are only ever added:
-//! `UPDATE_GOLDEN=1 cargo test links::` writes those of this version that are missing, and none anew.
+//! Share links from every release must keep decoding and replaying to their recorded hash. Files are only ever added:
+//! `UPDATE_GOLDEN=1 cargo test links::` writes the missing ones for this version and never overwrites any.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,22 +7,22 @@ use std::path::{Path, PathBuf};
 
 use netsplit::base::SimTime;
 use netsplit::session::{Replay, RunRecord, ScenarioRef, link};
-use netsplit::view::changed_run_notice::goes_otherwise;
+use netsplit::view::changed_run_notice::divergence_notice;
 use netsplit_test_support::updates_golden;
 
 use super::replay::named;
-use super::stories::{self, KINDS, Story};
+use super::stories::{self, KINDS, SampleRun};
 
-/// Links whose runs go otherwise since a rule was corrected, each with the hash that it leads to now. Whoever opens one is told
-/// which rule that was (`view::corrected`). All others lead to the hash that they were shared with.
+/// Links whose runs changed because a protocol rule was corrected, each with its new hash. A user who opens one is told
+/// which rule it was (`view::corrected_rule`). All other links reproduce the hash that they were shared with.
 const CORRECTED: [(&str, &str); 0] = [];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links")
 }
 
-/// A kept link and what it leads to.
-struct Kept {
+/// An archived link and the run that it must reproduce.
+struct ArchivedLink {
     name: String,
     link: String,
     scenario: String,
@@ -32,8 +32,8 @@ struct Kept {
     commands: usize,
 }
 
-impl Kept {
-    fn of(story: &Story) -> Self {
+impl ArchivedLink {
+    fn of(story: &SampleRun) -> Self {
         let record = story.session.record(story.scenario.clone());
         Self {
             name: format!("{}-{}", record.engine, story.name),
@@ -80,24 +80,24 @@ fn scenario_of(record: &RunRecord) -> String {
     }
 }
 
-fn kept() -> Vec<Kept> {
+fn archived_links() -> Vec<ArchivedLink> {
     let entries = fs::read_dir(folder()).expect("the folder of links is there");
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("a folder entry can be read").path()).collect();
     files.retain(|file| file.extension().is_some_and(|ending| ending == "txt"));
     files.sort();
-    files.iter().map(|file| Kept::read(file)).collect()
+    files.iter().map(|file| ArchivedLink::read(file)).collect()
 }
 
 #[test]
-fn this_version_keeps_its_links() {
+fn the_links_of_this_version_are_archived() {
     for story in stories::all() {
-        let now = Kept::of(&story);
+        let now = ArchivedLink::of(&story);
         let file = folder().join(format!("{}.txt", now.name));
         if !file.exists() && updates_golden() {
             fs::write(&file, now.write(story.what)).expect("a link can be written");
         }
         assert!(file.exists(), "{} is missing: UPDATE_GOLDEN=1 adds it", file.display());
-        let then = Kept::read(&file);
+        let then = ArchivedLink::read(&file);
         let why = "the same run gives another link now: a link is for ever, so a format or an engine that changed needs a \
                    new version, not a new file";
         assert_eq!((now.hash, now.link), (then.hash, then.link[1..].to_owned()), "{}: {why}", now.name);
@@ -105,8 +105,8 @@ fn this_version_keeps_its_links() {
 }
 
 #[test]
-fn every_kept_link_leads_to_its_run() {
-    let all = kept();
+fn every_archived_link_reproduces_its_run() {
+    let all = archived_links();
     assert!(all.len() >= 5, "only {} links", all.len());
     for kept in all {
         let record = link::decode(&kept.link).unwrap_or_else(|error| panic!("{}: {error}", kept.name));
@@ -118,15 +118,15 @@ fn every_kept_link_leads_to_its_run() {
         };
         assert_eq!(format!("{:016x}", record.hash), kept.hash, "{}", kept.name);
         let mut replay = Replay::new(&scenario, record.clone()).expect("the scenario can run");
-        while !replay.advance_anyway(u64::MAX) {}
-        let left_out = replay.left_out();
+        while !replay.advance_lenient(u64::MAX) {}
+        let left_out = replay.skipped_count();
         let session = replay.finish().expect("nothing is left to do");
         let hash = format!("{:016x}", session.trace_hash());
         if let Some((name, now)) = CORRECTED.iter().find(|(name, _)| *name == kept.name) {
             assert_eq!((session.now().time, hash.as_str()), (record.at.time, *now), "{name}");
             assert_ne!(hash, kept.hash, "{name} leads to its run again: take it off the list");
             assert!(
-                goes_otherwise(&scenario, &record, left_out).contains(", since "),
+                divergence_notice(&scenario, &record, left_out).contains(", since "),
                 "{name}: no corrected rule is named"
             );
             continue;
@@ -137,7 +137,7 @@ fn every_kept_link_leads_to_its_run() {
 }
 
 #[test]
-fn the_stories_have_every_command_and_fit_into_a_link() {
+fn the_sample_runs_cover_every_command() {
     let mut kinds = BTreeSet::new();
     for story in stories::all() {
         let record = story.session.record(story.scenario.clone());

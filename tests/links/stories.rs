@@ -1,26 +1,27 @@
-//! The runs of which each release keeps a link: plain ones, one with every command, one that holds its scenario whole.
+//! The sample runs for which each release archives a link: plain ones, one with every command, and some that embed
+//! their scenario.
 
 use std::fs;
 use std::path::Path;
 
 use netsplit::base::{ClientId, Distribution, Drift, NodeId, SimDuration, SimTime};
-use netsplit::lesson::{Scenario, format, moving, region, whereabouts};
-use netsplit::protocol::{Element, LockAct, Operation, Order, Typing, Update, Value};
+use netsplit::lesson::{Scenario, current_sites, format, move_command, region};
+use netsplit::protocol::{AdminCommand, Element, LockOp, Operation, Typing, Update, Value};
 use netsplit::session::{ScenarioRef, Session};
-use netsplit::sim::{Command, LinkPatch, Site, Wire};
+use netsplit::sim::{Command, LinkPatch, LinkSpec, Site};
 
 use super::replay::named;
 
-/// A run worth keeping: its name in the file's, what it is in a sentence, and where it stands.
-pub(crate) struct Story {
+/// A run to archive: the name used in its file name, a one-sentence description, its session and its scenario.
+pub(crate) struct SampleRun {
     pub(crate) name: &'static str,
     pub(crate) what: &'static str,
     pub(crate) session: Session,
     pub(crate) scenario: ScenarioRef,
 }
 
-/// The stories of this version. A later version adds to them and takes none away.
-pub(crate) fn all() -> Vec<Story> {
+/// The sample runs of this version. Later versions may add to them but never remove any.
+pub(crate) fn all() -> Vec<SampleRun> {
     vec![
         plain(),
         every_command(),
@@ -50,74 +51,74 @@ fn act(session: &mut Session, at: SimTime, commands: impl IntoIterator<Item = Co
     }
 }
 
-fn plain() -> Story {
+fn plain() -> SampleRun {
     let (mut session, scenario) = session("minority-cut", 7);
     session.advance(ms(3_000));
-    Story { name: "plain", what: "A scenario that comes with the page, and nothing done to it.", session, scenario }
+    SampleRun { name: "plain", what: "A scenario that comes with the page, and nothing done to it.", session, scenario }
 }
 
-fn left_in_the_past() -> Story {
+fn left_in_the_past() -> SampleRun {
     let (mut session, scenario) = session("five-nodes-writing", 4_294_967_295);
     act(&mut session, ms(900), [Command::Isolate(NodeId(3).into())]);
     act(&mut session, ms(1_800), [Command::HealAll]);
     session.advance(ms(2_500));
     session.seek(SimTime(1_234_567));
     let what = "The cursor stands between two commands, so the later one is still to come.";
-    Story { name: "past", what, session, scenario }
+    SampleRun { name: "past", what, session, scenario }
 }
 
-fn inline_everything() -> Story {
+fn inline_everything() -> SampleRun {
     let scenario = whole("crates/format/tests/scenarios/everything.toml", "everything");
     let mut session = Session::new(&scenario, 12).expect("the scenario can run");
     act(&mut session, ms(1_000), [Command::HealAll]);
     session.advance(ms(1_100));
     let what = "A scenario of a person's own that uses every key of the format, whole in the link.";
-    Story { name: "inline-everything", what, session, scenario: ScenarioRef::Inline(Box::new(scenario)) }
+    SampleRun { name: "inline-everything", what, session, scenario: ScenarioRef::Inline(Box::new(scenario)) }
 }
 
-fn inline_rules_off() -> Story {
+fn inline_rules_off() -> SampleRun {
     let mut scenario = named("broken-any-candidate");
     scenario.id = "mine".to_owned();
     let mut session = Session::new(&scenario, scenario.seed).expect("the scenario can run");
     session.advance(scenario.until);
     let what = "A scenario of a person's own, with a rule of the protocol switched off.";
-    Story { name: "inline-rules-off", what, session, scenario: ScenarioRef::Inline(Box::new(scenario)) }
+    SampleRun { name: "inline-rules-off", what, session, scenario: ScenarioRef::Inline(Box::new(scenario)) }
 }
 
-fn reconnected() -> Story {
+fn reconnected() -> SampleRun {
     let (mut session, scenario) = session("five-nodes-writing", 8);
     let n1 = NodeId(1);
     act(&mut session, ms(1_000), [Command::Isolate(n1.into())]);
-    let wires = vec![Wire::both(n1, NodeId(2)), Wire::one_way(NodeId(3), n1), Wire::both(ClientId(0), n1)];
+    let wires = vec![LinkSpec::both(n1, NodeId(2)), LinkSpec::one_way(NodeId(3), n1), LinkSpec::both(ClientId(0), n1)];
     act(&mut session, ms(2_000), [Command::HealMany(wires)]);
     session.advance(ms(3_000));
     let what = "Several links mended at once, a command that was added after the others.";
-    Story { name: "reconnected", what, session, scenario }
+    SampleRun { name: "reconnected", what, session, scenario }
 }
 
-fn typed() -> Story {
+fn typed() -> SampleRun {
     let (mut session, scenario) = session("text-two-boxes", 1);
     let typing = |at, remove, insert: &str| Typing { key: "page".into(), at, remove, insert: insert.to_owned() };
     act(&mut session, ms(600), [Command::Type { node: NodeId(1), typing: typing(0, 3, "Ürömqi 🐈") }]);
     act(&mut session, ms(650), [Command::Type { node: NodeId(3), typing: typing(12, 99, "!") }]);
     session.advance(ms(4_000));
     let what = "What was typed on both sides of a cut, in letters of two, three and four bytes.";
-    Story { name: "typed", what, session, scenario }
+    SampleRun { name: "typed", what, session, scenario }
 }
 
-fn moved() -> Story {
+fn moved() -> SampleRun {
     let (mut session, scenario) = session("across-oceans", 1);
-    let sites = whereabouts(&named("across-oceans").world, &[]);
+    let sites = current_sites(&named("across-oceans").world, &[]);
     let tokyo = region("tokyo").expect("it is in the table").site();
     let open = Site { name: "30° N, 45° W".to_owned(), north: 3_000, east: -4_500 };
-    act(&mut session, ms(3_000), [moving(NodeId(2).into(), tokyo, &sites)]);
-    act(&mut session, ms(4_000), [moving(ClientId(0).into(), open, &sites)]);
+    act(&mut session, ms(3_000), [move_command(NodeId(2).into(), tokyo, &sites)]);
+    act(&mut session, ms(4_000), [move_command(ClientId(0).into(), open, &sites)]);
     session.advance(ms(8_000));
     let what = "A server that moved to another region, and a person who moved into the open.";
-    Story { name: "moved", what, session, scenario }
+    SampleRun { name: "moved", what, session, scenario }
 }
 
-fn slept() -> Story {
+fn slept() -> SampleRun {
     let (mut session, scenario) = session("lock-fenced", 1);
     let bob = ClientId(1);
     let ask = |key: &str, act| Command::Invoke {
@@ -128,12 +129,12 @@ fn slept() -> Story {
     act(
         &mut session,
         ms(1_500),
-        [ask("lock", LockAct::Acquire), ask("lock", LockAct::KeepAlive(33)), ask("file", LockAct::Save(7))],
+        [ask("lock", LockOp::Acquire), ask("lock", LockOp::KeepAlive(33)), ask("file", LockOp::Save(7))],
     );
-    act(&mut session, ms(2_500), [ask("lock", LockAct::Release(0)), Command::Sleep { client: bob, stops_clock: true }]);
+    act(&mut session, ms(2_500), [ask("lock", LockOp::Release(0)), Command::Sleep { client: bob, stops_clock: true }]);
     act(&mut session, ms(3_500), [Command::Wake(bob)]);
     session.advance(ms(6_000));
-    Story { name: "slept", what: "Requests about a lock, and a client under a closed lid.", session, scenario }
+    SampleRun { name: "slept", what: "Requests about a lock, and a client under a closed lid.", session, scenario }
 }
 
 fn whole(file: &str, id: &str) -> Scenario {
@@ -141,13 +142,13 @@ fn whole(file: &str, id: &str) -> Scenario {
     format::parse(&source, id, None).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn every_command() -> Story {
+fn every_command() -> SampleRun {
     let (mut session, scenario) = session("five-nodes-writing", 3);
     for (at, commands) in (1_u64..).zip(every()) {
         act(&mut session, ms(at * 250), commands);
     }
     session.advance(ms(5_000));
-    Story { name: "every-command", what: "Every command there is, with what it can hold.", session, scenario }
+    SampleRun { name: "every-command", what: "Every command there is, with what it can hold.", session, scenario }
 }
 
 /// Every command, in groups that are carried out at one moment each.
@@ -165,11 +166,11 @@ fn every() -> Vec<Vec<Command>> {
     let service = Distribution::LogNormal { median: length(1), sigma_milli: 250 };
     let sync = Distribution::Pareto { min: length(1), shape_milli: 1_500 };
     vec![
-        vec![Command::AddNode, order(None, Order::AddLearner(n6)), Command::Cut(Wire::both(n1, n2))],
-        vec![Command::Heal(Wire::both(n1, n2)), Command::Cut(Wire::one_way(ClientId(0), n2))],
+        vec![Command::AddNode, order(None, AdminCommand::AddLearner(n6)), Command::Cut(LinkSpec::both(n1, n2))],
+        vec![Command::Heal(LinkSpec::both(n1, n2)), Command::Cut(LinkSpec::one_way(ClientId(0), n2))],
         vec![
-            Command::SetLink { wire: Wire::both(n2, n3), patch },
-            Command::Flap { wire: Wire::both(n4, n5), up, down },
+            Command::SetLink { wire: LinkSpec::both(n2, n3), patch },
+            Command::Flap { wire: LinkSpec::both(n4, n5), up, down },
         ],
         vec![
             Command::SetService { node: n2, service },
@@ -187,14 +188,14 @@ fn every() -> Vec<Vec<Command>> {
         vec![Command::Partition {
             groups: vec![vec![n1.into(), n2.into()], vec![n4.into(), n5.into(), ClientId(0).into()]],
         }],
-        vec![Command::CutMany(vec![Wire::both(n1, n4), Wire::one_way(ClientId(0), n5)])],
+        vec![Command::CutMany(vec![LinkSpec::both(n1, n4), LinkSpec::one_way(ClientId(0), n5)])],
         vec![Command::HealAll, Command::Restart(n3), Command::Crash { node: n4, keep_some: false }],
-        vec![Command::Wipe(n4), order(None, Order::AddServer(n6))],
-        vec![order(None, Order::Transfer { to: n2 }), order(Some(n5), Order::RemoveServer(n4))],
+        vec![Command::Wipe(n4), order(None, AdminCommand::AddServer(n6))],
+        vec![order(None, AdminCommand::Transfer { to: n2 }), order(Some(n5), AdminCommand::RemoveServer(n4))],
     ]
 }
 
-fn order(node: Option<NodeId>, order: Order) -> Command {
+fn order(node: Option<NodeId>, order: AdminCommand) -> Command {
     Command::Order { node, order }
 }
 

@@ -1,13 +1,13 @@
-//! What a machine can say of colours: contrast (WCAG 2.2, relative luminance), how they look to others (Machado, Oliveira,
-//! Fernandes 2009, severity 1.0) and how far apart two are (CIEDE2000, Sharma, Wu, Dalal 2005).
+//! Colour measurements: contrast (WCAG 2.2 relative luminance), simulated colour vision deficiency (Machado, Oliveira
+//! and Fernandes 2009, severity 1.0) and colour difference (CIEDE2000; Sharma, Wu and Dalal 2005).
 
 #![expect(clippy::disallowed_methods, reason = "no run depends on the last bit of a contrast")]
 
-/// Linear light, red, green and blue, from 0 to 1.
-pub(crate) type Light = [f64; 3];
+/// A colour in linear RGB, with components from 0 to 1.
+pub(crate) type LinearRgb = [f64; 3];
 
-/// A colour from its six digits.
-pub(crate) fn parse(hex: &str) -> Option<Light> {
+/// Parses `#rrggbb`.
+pub(crate) fn parse(hex: &str) -> Option<LinearRgb> {
     let digits = hex.strip_prefix('#').filter(|digits| digits.len() == 6)?;
     let byte = |at: usize| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
     Some([byte(0)?, byte(2)?, byte(4)?].map(|byte| linear(f64::from(byte) / 255.0)))
@@ -18,19 +18,19 @@ fn linear(part: f64) -> f64 {
 }
 
 /// The relative luminance.
-pub(crate) fn luminance([red, green, blue]: Light) -> f64 {
+pub(crate) fn luminance([red, green, blue]: LinearRgb) -> f64 {
     0.212_6 * red + 0.715_2 * green + 0.072_2 * blue
 }
 
 /// The contrast of two colours, from 1 to 21.
-pub(crate) fn contrast(one: Light, other: Light) -> f64 {
+pub(crate) fn contrast(one: LinearRgb, other: LinearRgb) -> f64 {
     let (one, other) = (luminance(one) + 0.05, luminance(other) + 0.05);
     one.max(other) / one.min(other)
 }
 
-/// Whose eyes.
+/// A type of colour vision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Eyes {
+pub(crate) enum Vision {
     Usual,
     Protan,
     Deutan,
@@ -38,11 +38,11 @@ pub(crate) enum Eyes {
     Grey,
 }
 
-impl Eyes {
+impl Vision {
     pub(crate) const ALL: [Self; 5] = [Self::Usual, Self::Protan, Self::Deutan, Self::Tritan, Self::Grey];
 
-    /// What they see.
-    pub(crate) fn see(self, light: Light) -> Light {
+    /// The colour as it appears with this type of vision.
+    pub(crate) fn simulate(self, light: LinearRgb) -> LinearRgb {
         let matrix = match self {
             Self::Usual => return light,
             Self::Grey => return [luminance(light); 3],
@@ -66,8 +66,8 @@ impl Eyes {
     }
 }
 
-/// Lightness and the two axes of colour, CIELAB under D65.
-fn lab(light: Light) -> Light {
+/// Converts to CIELAB with the D65 white point.
+fn lab(light: LinearRgb) -> LinearRgb {
     let [red, green, blue] = light;
     let x = (0.412_456_4 * red + 0.357_576_1 * green + 0.180_437_5 * blue) / 0.950_47;
     let y = luminance(light);
@@ -78,7 +78,7 @@ fn lab(light: Light) -> Light {
 }
 
 /// How far two colours are apart, CIEDE2000.
-pub(crate) fn distance(one: Light, other: Light) -> f64 {
+pub(crate) fn distance(one: LinearRgb, other: LinearRgb) -> f64 {
     let ([l1, a1, b1], [l2, a2, b2]) = (lab(one), lab(other));
     let mean_chroma = (a1.hypot(b1) + a2.hypot(b2)) / 2.0;
     let stretch = 1.0 + 0.5 * (1.0 - (mean_chroma.powi(7) / (mean_chroma.powi(7) + 25f64.powi(7))).sqrt());
@@ -125,10 +125,10 @@ mod tests {
     }
 
     #[test]
-    fn grey_stays_grey_whoever_looks() {
+    fn grey_stays_grey_with_every_type_of_vision() {
         let grey = parse("#808080").expect("a colour");
-        for eyes in Eyes::ALL {
-            assert!(distance(grey, eyes.see(grey)) < 0.1, "{eyes:?}");
+        for eyes in Vision::ALL {
+            assert!(distance(grey, eyes.simulate(grey)) < 0.1, "{eyes:?}");
         }
     }
 
@@ -137,6 +137,6 @@ mod tests {
     fn red_and_green_are_told_apart_by_some() {
         let (red, green) = (parse("#b3261e").expect("a colour"), parse("#5f6a00").expect("a colour"));
         assert!(distance(red, green) > 30.0);
-        assert!(distance(Eyes::Deutan.see(red), Eyes::Deutan.see(green)) < 12.0);
+        assert!(distance(Vision::Deutan.simulate(red), Vision::Deutan.simulate(green)) < 12.0);
     }
 }

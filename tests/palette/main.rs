@@ -1,22 +1,23 @@
-//! The colours of the styles: what is read on what, what must be seen beside what, and what is told apart by whom.
+//! Accessibility of the style sheets' colours: text contrast, shape contrast, and distinguishable roles under colour
+//! vision deficiency.
 
 mod colour;
 
-use colour::{Eyes, Light, contrast, distance, parse};
+use colour::{LinearRgb, Vision, contrast, distance, parse};
 use std::collections::BTreeMap;
 
-type Palette = BTreeMap<String, Light>;
+type Palette = BTreeMap<String, LinearRgb>;
 
 const TOKENS: &str = include_str!("../../style/tokens.css");
 
-/// What a reader reads on each ground.
+/// The text colours, which must be readable on every background.
 const WORDS: [&str; 6] = ["ink", "mute", "authority", "promised", "unknown", "broken"];
 const GROUNDS: [&str; 3] = ["paper", "card", "raised"];
 
-/// The roles of nodes: told apart by shape and letter too, and still by colour.
+/// The colours of node roles. Roles also differ in shape and letter, but must be distinguishable by colour too.
 const ROLES: [&str; 4] = ["leader", "follower", "candidate", "down"];
 
-/// The custom properties that are colours, of the block that follows a selector.
+/// The custom properties that are colours, in the CSS block after `selector`.
 fn block(css: &str, selector: &str) -> Palette {
     let from = css.find(selector).unwrap_or_else(|| panic!("no block {selector}"));
     let body = css[from..].split_once('{').and_then(|(_, rest)| rest.split_once('}')).expect("a block").0;
@@ -35,8 +36,8 @@ fn palettes() -> [(&'static str, Palette); 4] {
     [("light", light), ("dark", dark), ("projector", projector), ("contrast", contrast)]
 }
 
-/// Pairs that fall short of a contrast.
-fn faint(palette: &Palette, pairs: &[(String, String)], least: f64) -> Vec<String> {
+/// The pairs whose contrast is below `least`.
+fn low_contrast_pairs(palette: &Palette, pairs: &[(String, String)], least: f64) -> Vec<String> {
     let of = |name: &str| *palette.get(name).unwrap_or_else(|| panic!("no colour {name}"));
     let measured = pairs.iter().map(|(one, other)| (one, other, contrast(of(one), of(other))));
     measured
@@ -50,13 +51,13 @@ fn pairs<'a>(fronts: impl IntoIterator<Item = String>, grounds: &'a [&'a str]) -
     fronts.into_iter().flat_map(on).collect()
 }
 
-fn words() -> Vec<(String, String)> {
+fn text_pairs() -> Vec<(String, String)> {
     let mut found = pairs(WORDS.map(str::to_owned), &GROUNDS);
     found.extend(pairs((1..=9).map(|node| format!("node-{node}")), &["paper", "card"]));
     found.extend(pairs(["a", "b", "c"].map(|side| format!("side-{side}-text")), &["paper"]));
     let roles = ROLES.into_iter().chain(["authority"]);
     found.extend(roles.map(|role| (format!("on-{role}"), role.to_owned())));
-    // Values that compete, on their discs, and in words on their half of the sheet.
+    // Conflicting values: on their discs, and as text on their half of the sheet.
     found.extend(["first", "second", "third", "calm", "old"].map(|hue| (format!("{hue}-ink"), hue.to_owned())));
     found.extend(["first", "second", "third"].map(|hue| (format!("{hue}-text"), format!("{hue}-paper"))));
     found.extend(pairs(["first", "second", "third", "calm"].map(|hue| format!("{hue}-text")), &["paper", "card"]));
@@ -67,48 +68,48 @@ fn words() -> Vec<(String, String)> {
     found
 }
 
-fn shapes() -> Vec<(String, String)> {
+fn shape_pairs() -> Vec<(String, String)> {
     let shapes =
         ["line", "outline", "ring", "side-a", "side-b", "side-c", "authority", "promised", "unknown", "broken"];
     pairs(shapes.map(str::to_owned), &["paper", "card"])
 }
 
-/// The least distance between two roles, for each pair of eyes.
-fn closest(palette: &Palette) -> Vec<(Eyes, f64)> {
-    let of = |eyes: Eyes| {
-        let seen: Vec<Light> = ROLES.iter().map(|role| eyes.see(palette[*role])).collect();
+/// The smallest colour difference between two roles, for each type of vision.
+fn closest(palette: &Palette) -> Vec<(Vision, f64)> {
+    let of = |eyes: Vision| {
+        let seen: Vec<LinearRgb> = ROLES.iter().map(|role| eyes.simulate(palette[*role])).collect();
         let apart = |at: usize| seen[..at].iter().map(|other| distance(seen[at], *other)).fold(f64::MAX, f64::min);
         (eyes, (1..seen.len()).map(apart).fold(f64::MAX, f64::min))
     };
-    Eyes::ALL.into_iter().map(of).collect()
+    Vision::ALL.into_iter().map(of).collect()
 }
 
 #[test]
-fn words_can_be_read_on_their_grounds() {
+fn text_is_readable_on_its_backgrounds() {
     for (name, palette) in palettes() {
-        assert_eq!(faint(&palette, &words(), 4.5), Vec::<String>::new(), "{name}");
+        assert_eq!(low_contrast_pairs(&palette, &text_pairs(), 4.5), Vec::<String>::new(), "{name}");
     }
 }
 
 #[test]
-fn shapes_stand_out_from_their_grounds() {
+fn shapes_stand_out_from_their_backgrounds() {
     for (name, palette) in palettes() {
-        assert_eq!(faint(&palette, &shapes(), 3.0), Vec::<String>::new(), "{name}");
+        assert_eq!(low_contrast_pairs(&palette, &shape_pairs(), 3.0), Vec::<String>::new(), "{name}");
     }
 }
 
 #[test]
-fn roles_are_told_apart_whoever_looks() {
+fn roles_are_distinguishable_with_every_type_of_vision() {
     for (name, palette) in palettes() {
         for (eyes, apart) in closest(&palette) {
-            let least = if eyes == Eyes::Grey { 11.0 } else { 18.0 };
+            let least = if eyes == Vision::Grey { 11.0 } else { 18.0 };
             assert!(apart >= least, "{name}, {eyes:?}: {apart:.1}");
         }
     }
 }
 
 #[test]
-fn the_system_s_dark_is_the_chosen_dark() {
+fn the_system_dark_theme_equals_the_explicit_one() {
     let system = block(TOKENS, ":root:not([data-theme=\"light\"], [data-theme=\"projector\"]) {");
     assert_eq!(system, block(TOKENS, ":root[data-theme=\"dark\"] {"));
     let light = block(TOKENS, ":root {");
@@ -116,13 +117,13 @@ fn the_system_s_dark_is_the_chosen_dark() {
     assert_eq!(same, Vec::<&String>::new(), "every colour has a dark one");
 }
 
-/// What is looked for can be found: a pale grey on white, and roles that differ in hue alone.
+/// The checks catch real problems: pale grey on white, and roles that differ only in hue.
 #[test]
-fn what_is_wrong_is_found() {
+fn bad_palettes_are_detected() {
     let pale = block(":root { \n--paper: #ffffff;\n--mute: #b0b0b0;\n }", ":root {");
-    assert_eq!(faint(&pale, &pairs(["mute".to_owned()], &["paper"]), 4.5), ["mute on paper: 2.17"]);
+    assert_eq!(low_contrast_pairs(&pale, &pairs(["mute".to_owned()], &["paper"]), 4.5), ["mute on paper: 2.17"]);
     // Okabe and Ito's blue, green, vermilion and grey, which collapse in greyscale.
     let hues = ":root {\n--leader: #0072b2;\n--follower: #666666;\n--candidate: #009e73;\n--down: #d55e00;\n}";
-    let grey = closest(&block(hues, ":root {")).into_iter().find(|(eyes, _)| *eyes == Eyes::Grey);
+    let grey = closest(&block(hues, ":root {")).into_iter().find(|(eyes, _)| *eyes == Vision::Grey);
     assert!(grey.is_some_and(|(_, apart)| apart < 11.0), "{grey:?}");
 }

@@ -1,7 +1,7 @@
 //! A small program written against the first release, which must keep compiling and running.
 
 use netsplit::base::SimTime;
-use netsplit::check::{Answer, Ask, End, Model, Observed, Setup, linearizable};
+use netsplit::check::{Completion, Model, Observed, OpRequest, OpResponse, Setup, linearizable};
 use netsplit::lesson::format;
 use netsplit::session::{Session, run_scenario};
 
@@ -19,9 +19,9 @@ fn a_program_runs_a_scenario_steers_it_and_judges_a_history() {
     assert_eq!(session.cluster().trace_hash(), report.trace_hash);
 
     let mut seen = Observed::new();
-    let write = seen.invoke(1, None, Ask::Write(1.into()));
-    seen.complete(write, End::Ok(Answer::Done));
-    let read = seen.invoke(2, None, Ask::Read);
-    seen.complete(read, End::Ok(Answer::Value(2.into())));
+    let write = seen.invoke(1, None, OpRequest::Write(1.into()));
+    seen.complete(write, Completion::Ok(OpResponse::Done));
+    let read = seen.invoke(2, None, OpRequest::Read);
+    seen.complete(read, Completion::Ok(OpResponse::Value(2.into())));
     assert!(linearizable(&seen, &Setup::new(Model::Any)).is_violated(), "nobody has written 2");
 }

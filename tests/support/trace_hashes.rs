@@ -4,19 +4,19 @@
 use netsplit::base::{Distribution, NodeId, SimDuration, SimTime};
 use netsplit::lesson::{SCENARIO_FORMAT, Scenario, System};
 use netsplit::protocol::raft::{FollowerReads, RaftConfig, ReadPath};
-use netsplit::protocol::{Order, Value};
+use netsplit::protocol::{AdminCommand, Value};
 use netsplit::session::{Cluster, Session};
 use netsplit::sim::plan::{FaultKinds, FaultPlan};
 use netsplit::sim::{ClientConfig, Command, Contact, Workload, WorldConfig};
 
-/// The hashes as committed: name, seed, hash, each line one run.
+/// The committed hashes, one run a line: name, seed and hash.
 pub(crate) const EXPECTED: &str = include_str!("../trace_hashes.tsv");
 
 const END: SimTime = SimTime::from_secs(6);
 
 /// One run.
 pub(crate) struct Run {
-    /// What to call it.
+    /// The name in the hash file.
     pub(crate) name: String,
     /// Its scenario.
     pub(crate) scenario: Scenario,
@@ -24,8 +24,8 @@ pub(crate) struct Run {
     pub(crate) seed: u32,
 }
 
-/// Small, middling and large clusters, quiet and under every fault there is, plain and with all that Raft can do, with four
-/// seeds each, the largest included.
+/// Clusters of 3, 5 and 9 nodes, each without faults, with faults, and with faults and every Raft feature. Each gets
+/// four seeds, including the largest.
 pub(crate) fn runs() -> Vec<Run> {
     let mut runs = Vec::new();
     for nodes in [3, 5, 9] {
@@ -43,7 +43,8 @@ pub(crate) fn runs() -> Vec<Run> {
     runs
 }
 
-/// Every kind of fault, often; delays from a distribution that needs logarithms.
+/// Frequent faults of every kind except disk wipes. The intervals are exponential, so that sampling exercises
+/// logarithms.
 fn storm() -> FaultPlan {
     let kinds = FaultKinds {
         cut: 1,
@@ -92,7 +93,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
     }
 }
 
-/// The storm, and in it all that Raft can do: leases, reads at followers, snapshots, sessions, a changing membership.
+/// The `storm` faults with every Raft feature: leases, follower reads, snapshots, sessions and membership changes.
 fn everything(name: &str, nodes: u8) -> Scenario {
     let mut scenario = scenario(name, nodes, Some(storm()));
     scenario.system = System::Raft(RaftConfig {
@@ -108,9 +109,9 @@ fn everything(name: &str, nodes: u8) -> Scenario {
     let order = |order| Command::Order { node: None, order };
     scenario.world.schedule = vec![
         (SimTime::from_millis(700), Command::AddNode),
-        (SimTime::from_millis(1_500), order(Order::AddServer(newcomer))),
-        (SimTime::from_millis(2_500), order(Order::Transfer { to: NodeId(1) })),
-        (SimTime::from_millis(4_000), order(Order::RemoveServer(NodeId(2)))),
+        (SimTime::from_millis(1_500), order(AdminCommand::AddServer(newcomer))),
+        (SimTime::from_millis(2_500), order(AdminCommand::Transfer { to: NodeId(1) })),
+        (SimTime::from_millis(4_000), order(AdminCommand::RemoveServer(NodeId(2)))),
     ];
     scenario.world.data = vec![("x".into(), Value::Int(7))];
     for client in &mut scenario.world.clients {
@@ -120,14 +121,14 @@ fn everything(name: &str, nodes: u8) -> Scenario {
     scenario
 }
 
-/// The hash of a run that goes straight to its end.
+/// The hash of a run that advances to its end in one call.
 pub(crate) fn straight(run: &Run) -> u64 {
     let mut cluster = Cluster::new(&run.scenario, run.seed);
     cluster.advance(END);
     cluster.trace_hash()
 }
 
-/// The hash of the same run in uneven slices, with jumps back and forth, as a page would have it.
+/// The hash of the same run advanced in uneven slices, with seeks back and forth, as the page would drive it.
 pub(crate) fn wandering(run: &Run) -> u64 {
     let mut session = Session::new(&run.scenario, run.seed).expect("the scenario can run");
     let mut events = 1;
@@ -142,7 +143,7 @@ pub(crate) fn wandering(run: &Run) -> u64 {
     session.trace_hash()
 }
 
-/// A run's line in the file of hashes.
+/// Formats a run's line in the hash file.
 pub(crate) fn line(run: &Run, hash: u64) -> String {
     format!("{}\t{}\t{hash:016x}", run.name, run.seed)
 }

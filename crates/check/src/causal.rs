@@ -11,7 +11,7 @@ use std::fmt;
 use super::observed::Observed;
 use super::setup::Setup;
 use super::verdict::{Undecided, Verdict, Violation};
-use order::{Order, Stop};
+use order::{CausalOrder, Stop};
 
 /// The variants of causal consistency. None constrains the real-time order between sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,7 +99,7 @@ impl fmt::Display for BadPattern {
 /// The result of a search for bad patterns.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Causality {
-    /// The pattern that was found, with its operations: the reads that show it first, then the others.
+    /// The bad pattern that was found, with its operations: first the reads that reveal it, then the others.
     pub broken: Option<(BadPattern, Vec<usize>)>,
     /// Why the search is inconclusive, if it found no pattern.
     pub undecided: Option<Undecided>,
@@ -107,24 +107,24 @@ pub struct Causality {
 
 /// Searches a history for bad patterns.
 ///
-/// An operation precedes another one of its session if it returned before the other was invoked; one without an answer
-/// precedes nothing. A compare-and-set that matched is a read followed by a write. A read that several writes can explain
-/// is no evidence; if there are such reads and no pattern is found, the result is undecided. A read that returned siblings
-/// saw all of them; it is a violation only if all of them had been overwritten. Keys with non-register operations
-/// are skipped, which makes the result undecided too.
+/// An operation precedes another one of its session if it returned before the other was invoked; one without a response
+/// precedes nothing. A compare-and-set that matched is a read followed by a write. A read that several writes can
+/// explain is not used as evidence; if there are such reads and no pattern is found, the result is undecided. A read
+/// that returned siblings saw all of them; it is a violation only if all of them had been overwritten. Keys with
+/// non-register operations are skipped, which also makes the result undecided.
 ///
 /// Needs the complete history: a later write may explain a read, so a violation in a prefix may disappear.
 #[must_use]
 pub fn causality(observed: &Observed, level: CausalLevel, setup: &Setup) -> Causality {
     let mut steps = setup.budget;
-    let order = match Order::new(observed, setup, &mut steps) {
+    let order = match CausalOrder::new(observed, setup, &mut steps) {
         Ok(order) => order,
-        Err(stop) => return Causality::stopped(stop, setup),
+        Err(stop) => return Causality::from_stop(stop, setup),
     };
     if let Err(stop) = patterns::find(&order, level, &mut steps) {
-        return Causality::stopped(stop, setup);
+        return Causality::from_stop(stop, setup);
     }
-    let undecided = match (order.has_others, order.is_ambiguous) {
+    let undecided = match (order.has_non_registers, order.is_ambiguous) {
         (true, _) => Some(Undecided::NotARegister),
         (_, true) => Some(Undecided::RepeatedValues),
         (false, false) => None,
@@ -133,10 +133,11 @@ pub fn causality(observed: &Observed, level: CausalLevel, setup: &Setup) -> Caus
 }
 
 impl Causality {
-    fn stopped(stop: Stop, setup: &Setup) -> Self {
+    /// The result of a search that ended early, on a bad pattern or an exhausted budget.
+    fn from_stop(stop: Stop, setup: &Setup) -> Self {
         match stop {
-            Stop::Bad(pattern, ops) => Self { broken: Some((pattern, ops)), undecided: None },
-            Stop::Spent => Self { broken: None, undecided: Some(Undecided::Budget(setup.budget)) },
+            Stop::BadPattern(pattern, ops) => Self { broken: Some((pattern, ops)), undecided: None },
+            Stop::OutOfBudget => Self { broken: None, undecided: Some(Undecided::Budget(setup.budget)) },
         }
     }
 

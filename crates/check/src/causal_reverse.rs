@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use super::observed::{Ask, Datum, Observed};
-use super::setup::{Object, Setup, objects};
+use super::observed::{Datum, Observed, OpRequest};
+use super::setup::{KeyOps, Setup, ops_by_key};
 use super::verdict::{Undecided, Verdict, Violation};
 
 /// Checks that no read shows an element without another one whose inclusion was acknowledged before the first one's inclusion
@@ -15,8 +15,8 @@ pub fn causal_reverse(observed: &Observed, setup: &Setup) -> Verdict {
     let mut first: Option<Violation> = None;
     let mut undecided = None;
     let mut steps = setup.budget;
-    for object in objects(observed) {
-        match reversed(observed, &object, &mut steps) {
+    for object in ops_by_key(observed) {
+        match find_reversal(observed, &object, &mut steps) {
             Ok(found) => {
                 let is_earlier = |found: &Violation| first.as_ref().is_none_or(|first| found.event < first.event);
                 first = found.filter(is_earlier).or(first);
@@ -32,19 +32,20 @@ pub fn causal_reverse(observed: &Observed, setup: &Setup) -> Verdict {
     }
 }
 
-fn reversed(observed: &Observed, object: &Object<'_>, steps: &mut u64) -> Result<Option<Violation>, Undecided> {
+/// The first read of one key that shows an element but misses one that was certainly added before it.
+fn find_reversal(observed: &Observed, object: &KeyOps<'_>, steps: &mut u64) -> Result<Option<Violation>, Undecided> {
     let mut included: Vec<(&Datum, usize)> = Vec::new();
     let mut reads: Vec<(usize, usize, BTreeSet<&Datum>)> = Vec::new();
     let mut excluded: BTreeSet<&Datum> = BTreeSet::new();
     for &at in &object.ops {
         let op = &observed.ops()[at];
-        match (&op.ask, op.saw()) {
-            (Ask::Include(member), _) => included.push((member, at)),
-            (Ask::Exclude(member), _) => drop(excluded.insert(member)),
-            (Ask::Read, Some(Datum::List(list))) => {
+        match (&op.ask, op.value_read()) {
+            (OpRequest::Include(member), _) => included.push((member, at)),
+            (OpRequest::Exclude(member), _) => drop(excluded.insert(member)),
+            (OpRequest::Read, Some(Datum::List(list))) => {
                 reads.push((op.returned().unwrap_or(observed.len()), at, list.iter().collect()));
             }
-            (Ask::Read, _) => {}
+            (OpRequest::Read, _) => {}
             _ => return Err(Undecided::NotASet),
         }
     }

@@ -1,4 +1,4 @@
-//! The consistency models against which a history can be checked: their words, and which checker judges each.
+//! The consistency models that a history can be checked against, with the keyword and the checker of each.
 
 use netsplit_sim::words;
 
@@ -39,9 +39,9 @@ words! {
         Regular = "regular", "A read returns the last write that had ended, or one that overlaps it.";
         /// Bouajjani et al., 2017: CC.
         Causal = "causal", "Nobody sees an effect without its cause.";
-        /// CCv there.
+        /// Bouajjani et al., 2017: CCv.
         CausalConvergence = "causal_convergence", "Causal, and all agree on the last writer.";
-        /// CM there; Ahamad et al., 1995.
+        /// Bouajjani et al., 2017: CM; Ahamad et al., 1995.
         CausalMemory = "causal_memory", "Causal, and each session keeps to one order of writes.";
         /// Jepsen's set-full.
         SetFull = "set_full", "What was put into a set and acknowledged or seen stays there.";
@@ -74,8 +74,8 @@ impl Consistency {
             return Verdict::Undecided(Undecided::NoOperations);
         }
         match self {
-            Self::Linearizable => linearizable(observed, setup).plain(),
-            Self::Sequential => sequential(observed, setup).plain(),
+            Self::Linearizable => linearizable(observed, setup).without_witness(),
+            Self::Sequential => sequential(observed, setup).without_witness(),
             Self::ReadYourWrites => session_guarantee(observed, Guarantee::ReadYourWrites, setup),
             Self::MonotonicReads => session_guarantee(observed, Guarantee::MonotonicReads, setup),
             Self::MonotonicWrites => session_guarantee(observed, Guarantee::MonotonicWrites, setup),

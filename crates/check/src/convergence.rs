@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use super::observed::{Answer, Ask, Datum, Observed, ObservedOp};
-use super::setup::{Object, Setup, objects};
+use super::observed::{Datum, Observed, ObservedOp, OpRequest, OpResponse};
+use super::setup::{KeyOps, Setup, ops_by_key};
 use super::verdict::{Undecided, Verdict, Violation};
 
 /// Checks that all reads of a key agree if they began at least [`Setup::settle`] after its last write ended.
@@ -17,8 +17,8 @@ use super::verdict::{Undecided, Verdict, Violation};
 pub fn convergence(observed: &Observed, setup: &Setup) -> Verdict {
     let mut first: Option<Violation> = None;
     let mut undecided = None;
-    for object in objects(observed) {
-        match settled(observed, &object, setup) {
+    for object in ops_by_key(observed) {
+        match check_key(observed, &object, setup) {
             Ok(None) => {}
             Ok(Some(violation)) => {
                 if first.as_ref().is_none_or(|first| violation.event < first.event) {
@@ -36,11 +36,11 @@ pub fn convergence(observed: &Observed, setup: &Setup) -> Verdict {
 }
 
 fn is_write(op: &ObservedOp) -> bool {
-    op.ask != Ask::Read && !op.has_failed() && op.answer() != Some(&Answer::Mismatch)
+    op.ask != OpRequest::Read && !op.has_failed() && op.response() != Some(&OpResponse::Mismatch)
 }
 
 /// Checks one key. Returns the first read that differs from the others, if there is one.
-fn settled(observed: &Observed, object: &Object<'_>, setup: &Setup) -> Result<Option<Violation>, Undecided> {
+fn check_key(observed: &Observed, object: &KeyOps<'_>, setup: &Setup) -> Result<Option<Violation>, Undecided> {
     let ops = || object.ops.iter().map(|&at| (at, &observed.ops()[at]));
     let mut last = None;
     for (_, write) in ops().filter(|(_, op)| is_write(op)) {
@@ -49,7 +49,7 @@ fn settled(observed: &Observed, object: &Object<'_>, setup: &Setup) -> Result<Op
     }
     let mut reads = Vec::new();
     for (at, op) in ops().filter(|(_, op)| last.is_none_or(|last| last < op.invoked)) {
-        let Some(value) = op.saw().filter(|_| op.ask == Ask::Read) else { continue };
+        let Some(value) = op.value_read().filter(|_| op.ask == OpRequest::Read) else { continue };
         if is_late_enough(observed, last, op.invoked, setup)? {
             reads.push((op.returned(), at, canonical(value, setup)));
         }
@@ -63,6 +63,7 @@ fn settled(observed: &Observed, object: &Object<'_>, setup: &Setup) -> Result<Op
     Ok(odd.and_then(|&(returned, operation, _)| Some(Violation { operation, event: returned?, against: vec![*one] })))
 }
 
+/// Whether a read that began at event `began` started at least the settling time after the last write ended.
 fn is_late_enough(observed: &Observed, last: Option<usize>, began: usize, setup: &Setup) -> Result<bool, Undecided> {
     let Some(last) = last.filter(|_| !setup.settle.is_zero()) else { return Ok(true) };
     match (observed.time(last), observed.time(began)) {

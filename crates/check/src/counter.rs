@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{SharedMap, SharedVec};
 
-use super::observed::{Ask, Datum, End, Observed, ObservedOp};
+use super::observed::{Completion, Datum, Observed, ObservedOp, OpRequest};
 use super::setup::Setup;
 use super::verdict::{Undecided, Verdict, Violation};
 
@@ -35,54 +35,57 @@ impl CounterRead {
 pub struct LiveCounters {
     setup: Arc<Setup>,
     counters: SharedMap<Option<Arc<str>>, Counter>,
-    open: SharedMap<usize, Open>,
+    pending: SharedMap<usize, PendingCounterOp>,
+    /// How many operations have been invoked.
     ops: usize,
+    /// How many invocations and completions have been processed.
     events: usize,
 }
 
 #[derive(Clone, Debug)]
-struct Open {
+struct PendingCounterOp {
     op: ObservedOp,
     /// The additions that had been acknowledged at its invocation.
-    sure: Sums,
+    acknowledged: Sums,
 }
 
 /// The sum of positive and the sum of negative additions.
 #[derive(Clone, Copy, Debug, Default)]
 struct Sums {
-    up: i128,
-    down: i128,
+    positive: i128,
+    negative: i128,
 }
 
 impl Sums {
     fn add(&mut self, amount: i128) {
-        self.up = self.up.saturating_add(amount.max(0));
-        self.down = self.down.saturating_add(amount.min(0));
+        self.positive = self.positive.saturating_add(amount.max(0));
+        self.negative = self.negative.saturating_add(amount.min(0));
     }
 
-    fn take_back(&mut self, amount: i128) {
-        self.up = self.up.saturating_sub(amount.max(0));
-        self.down = self.down.saturating_sub(amount.min(0));
+    fn retract(&mut self, amount: i128) {
+        self.positive = self.positive.saturating_sub(amount.max(0));
+        self.negative = self.negative.saturating_sub(amount.min(0));
     }
 }
 
+/// The checker's state for one key.
 #[derive(Clone, Debug, Default)]
 struct Counter {
     /// The initial value; `None` if it is not a number.
     initial: Option<i128>,
     /// Whether the key has non-counter operations.
-    is_other: bool,
+    has_other_ops: bool,
     /// Acknowledged additions.
-    sure: Sums,
+    acknowledged: Sums,
     /// Additions that were invoked and have not failed.
     possible: Sums,
     reads: SharedVec<CounterRead>,
     /// The event at which each read ended.
     ends: SharedVec<usize>,
-    broken: Option<Violation>,
+    violation: Option<Violation>,
 }
 
-fn number(value: &Datum) -> Option<i128> {
+fn as_number(value: &Datum) -> Option<i128> {
     match value {
         Datum::Nil => Some(0),
         Datum::Int(number) => Some(*number),
@@ -97,7 +100,7 @@ pub fn counter_bounds(observed: &Observed, setup: &Setup) -> LiveCounters {
     let mut live = LiveCounters::new(setup.clone());
     // Do not ask for a verdict after each event: it looks at every key.
     for (event, (op, is_end)) in observed.events().enumerate() {
-        live.step(observed, event, op, is_end);
+        live.replay_event(observed, event, op, is_end);
     }
     live
 }
@@ -106,58 +109,64 @@ impl LiveCounters {
     /// A checker that has seen no events.
     #[must_use]
     pub fn new(setup: Setup) -> Self {
-        Self { setup: Arc::new(setup), counters: SharedMap::default(), open: SharedMap::default(), ops: 0, events: 0 }
+        Self {
+            setup: Arc::new(setup),
+            counters: SharedMap::default(),
+            pending: SharedMap::default(),
+            ops: 0,
+            events: 0,
+        }
     }
 
     /// Adds an invocation. Returns the operation's number, from 0, as in [`Observed::ops`].
-    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: Ask) -> usize {
+    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: OpRequest) -> usize {
         let number_of = self.ops;
-        let initial = || number(&self.setup.initial(key.as_ref()));
+        let initial = || as_number(&self.setup.initial(key.as_ref()));
         let start = || Counter { initial: initial(), ..Counter::default() };
         let counter = self.counters.get_or_insert_with(key.clone(), start);
         match &ask {
-            Ask::Read => {}
-            Ask::Add(amount) => counter.possible.add(*amount),
-            _ => counter.is_other = true,
+            OpRequest::Read => {}
+            OpRequest::Add(amount) => counter.possible.add(*amount),
+            _ => counter.has_other_ops = true,
         }
-        let sure = counter.sure;
+        let acknowledged = counter.acknowledged;
         let op = ObservedOp { session, key, ask, invoked: self.events, end: None };
-        self.open.insert(number_of, Open { op, sure });
+        self.pending.insert(number_of, PendingCounterOp { op, acknowledged });
         self.ops += 1;
         self.events += 1;
         number_of
     }
 
     /// Adds the end of an operation. Ignored if the operation has already ended.
-    pub fn complete(&mut self, op: usize, end: End) {
+    pub fn complete(&mut self, op: usize, end: Completion) {
         let event = self.events;
         self.events += 1;
-        let Some(mut open) = self.open.remove(&op) else { return };
+        let Some(mut open) = self.pending.remove(&op) else { return };
         open.op.end = Some((event, end));
         let Some(counter) = self.counters.get_mut(&open.op.key) else { return };
         match &open.op.ask {
-            Ask::Add(amount) if open.op.has_failed() => counter.take_back(*amount, open.op.invoked, event),
-            Ask::Add(amount) if open.op.returned().is_some() => counter.sure.add(*amount),
-            _ => counter.read(op, &open, event),
+            OpRequest::Add(amount) if open.op.has_failed() => counter.retract(*amount, open.op.invoked, event),
+            OpRequest::Add(amount) if open.op.returned().is_some() => counter.acknowledged.add(*amount),
+            _ => counter.record_read(op, &open, event),
         }
     }
 
     /// Replays a history from its first event and yields the verdict after each event.
     pub fn follow<'o>(&'o mut self, observed: &'o Observed) -> impl Iterator<Item = Verdict> + 'o {
         observed.events().enumerate().map(move |(event, (op, is_end))| {
-            self.step(observed, event, op, is_end);
+            self.replay_event(observed, event, op, is_end);
             self.verdict()
         })
     }
 
-    fn step(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
+    fn replay_event(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
         let seen = &observed.ops()[op];
         match &seen.end {
             _ if !is_end => {
                 self.invoke(seen.session, seen.key.clone(), seen.ask.clone());
             }
             Some((at, end)) if *at == event => self.complete(op, end.clone()),
-            _ => self.complete(op, End::Unknown),
+            _ => self.complete(op, Completion::Unknown),
         }
     }
 
@@ -165,7 +174,7 @@ impl LiveCounters {
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         let counters = self.counters.values().filter(|counter| counter.is_counter());
-        match counters.filter_map(|counter| counter.broken.as_ref()).min_by_key(|violation| violation.event) {
+        match counters.filter_map(|counter| counter.violation.as_ref()).min_by_key(|violation| violation.event) {
             Some(violation) => Verdict::Violated(violation.clone()),
             None if self.counters.values().all(Counter::is_counter) => Verdict::Satisfied(()),
             None => Verdict::Undecided(Undecided::NotACounter),
@@ -180,36 +189,36 @@ impl LiveCounters {
 
 impl Counter {
     fn is_counter(&self) -> bool {
-        !self.is_other && self.initial.is_some()
+        !self.has_other_ops && self.initial.is_some()
     }
 
-    fn read(&mut self, op: usize, open: &Open, event: usize) {
-        let (Some(value), Some(initial)) = (open.op.saw(), self.initial) else { return };
-        let lower = initial.saturating_add(open.sure.up).saturating_add(self.possible.down);
-        let upper = initial.saturating_add(self.possible.up).saturating_add(open.sure.down);
-        let value = value.alternatives().iter().filter_map(number).max();
+    fn record_read(&mut self, op: usize, open: &PendingCounterOp, event: usize) {
+        let (Some(value), Some(initial)) = (open.op.value_read(), self.initial) else { return };
+        let lower = initial.saturating_add(open.acknowledged.positive).saturating_add(self.possible.negative);
+        let upper = initial.saturating_add(self.possible.positive).saturating_add(open.acknowledged.negative);
+        let value = value.alternatives().iter().filter_map(as_number).max();
         let read = CounterRead { op, lower, value, upper };
-        self.note(&read, event);
+        self.check_bounds(&read, event);
         self.reads.push(read);
         self.ends.push(event);
     }
 
-    fn note(&mut self, read: &CounterRead, event: usize) {
-        if !read.is_within() && self.broken.is_none() {
-            self.broken = Some(Violation { operation: read.op, event, against: Vec::new() });
+    fn check_bounds(&mut self, read: &CounterRead, event: usize) {
+        if !read.is_within() && self.violation.is_none() {
+            self.violation = Some(Violation { operation: read.op, event, against: Vec::new() });
         }
     }
 
     /// Removes a failed addition, also from the bounds of the reads that ended while it was pending.
-    fn take_back(&mut self, amount: i128, begun: usize, event: usize) {
-        self.possible.take_back(amount);
+    fn retract(&mut self, amount: i128, begun: usize, event: usize) {
+        self.possible.retract(amount);
         for at in
             (0..self.reads.len()).rev().take_while(|&at| self.ends[at] > begun).collect::<Vec<_>>().into_iter().rev()
         {
             let mut read = self.reads[at].clone();
             read.upper = read.upper.saturating_sub(amount.max(0));
             read.lower = read.lower.saturating_sub(amount.min(0));
-            self.note(&read, event);
+            self.check_bounds(&read, event);
             self.reads[at] = read;
         }
     }

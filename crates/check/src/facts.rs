@@ -26,8 +26,8 @@ pub trait Facts {
     fn last_outcome(&self, client: ClientId) -> Option<&Outcome>;
     /// The verdict of a checker on the history so far. Runs a search: do not call it after every event.
     fn verdict(&self, consistency: Consistency) -> Verdict;
-    /// Whether the history so far satisfies a model; `None` if the checker is undecided. A run searches again only if an operation
-    /// has begun or ended since it was last asked the same.
+    /// Whether the history so far satisfies a model; `None` if the checker is undecided. The result is cached until an
+    /// operation begins or ends.
     fn satisfies(&self, consistency: Consistency) -> Option<bool> {
         match self.verdict(consistency) {
             Verdict::Satisfied(()) => Some(true),
@@ -35,10 +35,11 @@ pub trait Facts {
             Verdict::Undecided(_) => None,
         }
     }
-    /// The number of stale reads: completed reads of a value that had certainly been overwritten. Walks the trace if an operation has
-    /// begun or ended since it was last asked.
+    /// The number of stale reads: completed reads of a value that had certainly been overwritten. Scans the trace if an
+    /// operation has begun or ended since the last call.
     fn stale_reads(&self) -> u64;
-    /// How many bytes the nodes have sent each other, in postcard's encoding and without duplicated messages. Walks what is new in the trace.
+    /// How many bytes the nodes have sent each other, in postcard's encoding and not counting duplicated messages.
+    /// Scans only the new trace records.
     fn bytes_sent(&self) -> u64;
     /// The result of a client's last successful read.
     fn last_read(&self, client: ClientId) -> Option<&[Value]>;
@@ -48,7 +49,7 @@ pub trait Facts {
     fn passes(&self, from: Endpoint, to: Endpoint) -> bool;
     /// Whether a process holds an update that writes this value, committed or not.
     fn holds(&self, node: NodeId, key: &Key, value: &Value) -> bool;
-    /// The clients that believe that they hold a lock.
+    /// The clients that believe they hold a lock.
     fn believers(&self) -> Vec<ClientId> {
         Vec::new()
     }

@@ -1,5 +1,5 @@
-//! Client histories: requests and their answers, derived from the trace. The checkers' input, [`super::Observed`], is made
-//! from them. Knows no node and no message.
+//! Client histories: requests and their responses, extracted from the trace. The checkers' input, [`super::Observed`],
+//! is built from them. Knows nothing of nodes or messages.
 
 mod export;
 
@@ -14,14 +14,14 @@ use netsplit_sim::sim::{Kind, Outcome, Record};
 /// The operations of all clients in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    operations: Vec<Recorded>,
+    operations: Vec<RecordedOp>,
     /// Invocations and ends in trace order, which also orders events at the same time.
-    steps: Vec<Step>,
+    steps: Vec<HistoryStep>,
 }
 
 /// One operation, as its client saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recorded {
+pub struct RecordedOp {
     pub id: OpId,
     pub client: ClientId,
     pub operation: Operation,
@@ -30,16 +30,17 @@ pub struct Recorded {
     pub end: Option<(SimTime, Outcome)>,
 }
 
-impl Recorded {
-    /// Whether its client was told ok.
+impl RecordedOp {
+    /// Whether the operation was acknowledged to its client.
     #[must_use]
     pub fn is_ok(&self) -> bool {
         matches!(self.end, Some((_, Outcome::Ok { .. })))
     }
 }
 
+/// The invocation or the completion of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Step {
+struct HistoryStep {
     /// Index in `operations`.
     at: usize,
     is_end: bool,
@@ -47,7 +48,7 @@ struct Step {
 
 impl History {
     /// Extracts the history from the trace of any protocol.
-    pub fn of<B, N>(records: impl IntoIterator<Item = Record<B, N>>) -> Self {
+    pub fn from_trace<B, N>(records: impl IntoIterator<Item = Record<B, N>>) -> Self {
         let mut history = Self::default();
         let mut places: BTreeMap<OpId, usize> = BTreeMap::new();
         for record in records {
@@ -56,13 +57,13 @@ impl History {
                 Kind::Invoked { op, client, operation } => {
                     let at = history.operations.len();
                     places.insert(op, at);
-                    history.operations.push(Recorded { id: op, client, operation, invoked_at: time, end: None });
-                    history.steps.push(Step { at, is_end: false });
+                    history.operations.push(RecordedOp { id: op, client, operation, invoked_at: time, end: None });
+                    history.steps.push(HistoryStep { at, is_end: false });
                 }
                 Kind::Ended { op, outcome } => {
                     if let Some(&at) = places.get(&op) {
                         history.operations[at].end = Some((time, outcome));
-                        history.steps.push(Step { at, is_end: true });
+                        history.steps.push(HistoryStep { at, is_end: true });
                     }
                 }
                 _ => {}
@@ -73,7 +74,7 @@ impl History {
 
     /// The operations in the order of their invocations.
     #[must_use]
-    pub fn operations(&self) -> &[Recorded] {
+    pub fn operations(&self) -> &[RecordedOp] {
         &self.operations
     }
 
@@ -86,7 +87,7 @@ impl History {
     #[must_use]
     pub fn latencies(&self, now: SimTime) -> Vec<SimDuration> {
         let length =
-            |operation: &Recorded| operation.end.as_ref().map_or(now, |(time, _)| *time).since(operation.invoked_at);
+            |operation: &RecordedOp| operation.end.as_ref().map_or(now, |(time, _)| *time).since(operation.invoked_at);
         let mut all: Vec<SimDuration> = self.operations.iter().map(length).collect();
         netsplit_sim::base::sort(&mut all);
         all

@@ -27,7 +27,7 @@ macro_rules! invariants {
                 }
             }
 
-            /// The protocol family that it belongs to, or `locks` for all that hand out locks.
+            /// The protocol family that the invariant belongs to, or `locks` if it applies to every lock service.
             #[must_use]
             pub const fn system(self) -> &'static str {
                 match self {
@@ -62,166 +62,173 @@ macro_rules! invariants {
     };
 }
 
-// Links refer to invariants by position: add new ones at the end.
+// Share links refer to invariants by position: add new ones at the end.
 invariants! {
-    /// R1 (figure 3 of the Raft paper).
+    /// At most one leader per term (figure 3 of the Raft paper).
     ElectionSafety = "R1" of "raft", "election safety",
         "At most one node leads a term, over the whole run.",
         "No disk lies, and no wiped node returns under its old name.";
-    /// R2 (figure 3).
+    /// A leader only appends to its log (figure 3 of the Raft paper).
     LeaderAppendOnly = "R2" of "raft", "leader append-only",
         "A leader never deletes or rewrites an entry of its own log.",
         "Nothing but the rule itself.";
-    /// R3 (figure 3; LogMatchingInv of etcdraft.tla).
+    /// Logs that agree on an entry's index and term agree up to it (figure 3 of the Raft paper; LogMatchingInv in
+    /// etcdraft.tla).
     LogMatching = "R3" of "raft", "log matching",
         "Two logs that hold an entry of the same index and term are the same up to there.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R4 (figure 3; LeaderCompletenessInv).
+    /// Every later leader has all committed entries (figure 3 of the Raft paper; LeaderCompletenessInv in
+    /// etcdraft.tla).
     LeaderCompleteness = "R4" of "raft", "leader completeness",
         "A committed entry is in the log of every leader of a later term.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R5 (figure 3; LogInv).
+    /// All nodes apply the same entry at each index (figure 3 of the Raft paper; LogInv in etcdraft.tla).
     StateMachineSafety = "R5" of "raft", "state machine safety",
         "No two nodes apply different entries at one index.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R6 (QuorumLogInv).
+    /// Every majority has each committed entry on disk (QuorumLogInv in etcdraft.tla).
     CommittedNeverLost = "R6" of "raft", "committed entries are never lost",
         "No majority of the voters is without a committed entry on its disks, those that are down with an erased disk not \
          counted; commit and applied indexes never fall while a process lives, nor exceed the log; a process starts with what \
          its disk holds.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R7 (figure 2, persistent state).
+    /// Terms never decrease, and a node votes once per term (figure 2 of the Raft paper, persistent state).
     TermsAndVotes = "R7" of "raft", "terms and votes",
         "A node's term never falls, it votes at most once in a term, crashes or not, and no message carries a term above its \
          sender's, pre-votes and their grants aside.",
         "No disk lies, and no wiped node returns under its old name.";
-    /// R8 (section 5.4; ElectionSafetyInv and MoreUpToDateCorrectInv).
+    /// The election restriction and the current-term commit rule (section 5.4 of the Raft paper; ElectionSafetyInv and
+    /// MoreUpToDateCorrectInv in etcdraft.tla).
     ElectionAndCommitRules = "R8" of "raft", "election and commit rules",
         "A leader commits by counting only entries of its own term, nobody's log reaches further in a leader's term than its \
          own, and a vote goes only to a log that is at least as up to date.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R9 (CommittedIsDurableInv and the match index of figure 2).
+    /// A leader's match index never exceeds what is on the follower's disk (figure 2 of the Raft paper;
+    /// CommittedIsDurableInv in etcdraft.tla).
     MatchIndex = "R9" of "raft", "match index",
         "What a leader takes for replicated is on the follower's disk, the next index is above it, and what a leader calls \
          committed is on the disks of a majority, and with `own_disk_first` on its own.",
         "No disk lies, no wiped node returns under its old name, and the membership changes by its rules.";
-    /// R10 (thesis, 9.6 and 6.2).
+    /// Pre-votes change no state, and a leader without a quorum steps down (Raft thesis, 9.6 and 6.2).
     PreVoteAndCheckQuorum = "R10" of "raft", "pre-vote and check-quorum",
         "Asking for pre-votes raises no term, granting one changes nothing, and a leader that has not heard a majority for the \
          minimum election timeout steps down in the same term.",
         "`pre_vote` and `check_quorum`, each for its own part.";
-    /// R11 (thesis, 6.4.1 and 4.2.3).
+    /// At most one leader lease at a time (Raft thesis, 6.4.1 and 4.2.3).
     LeaseSafety = "R11" of "raft", "lease safety",
         "At most one node believes at any time that it holds a lease, and nobody votes within the minimum election timeout of \
          hearing a leader, or of starting, unless the leader has asked for it.",
         "`reads = \"lease\"` and `leader_stickiness`, each for its own part; leases also need clocks that keep within the drift \
          bound: once one has not, nothing is said of leases.";
-    /// R12 (thesis, 6.4).
+    /// Linearizable reads see every earlier commit (Raft thesis, 6.4).
     ReadSafety = "R12" of "raft", "read safety",
         "A read that claims to be linearizable sees everything that was acknowledged or committed before it was invoked, and no \
          leader serves one before it has committed an entry of its own term.",
         "Reads by read-index or lease; reads by lease need clocks that keep within the drift bound. No disk lies. Local reads \
          at followers promise nothing.";
-    /// R13 (section 8; thesis, 6.3).
+    /// Every acknowledged result matches the committed log (section 8 of the Raft paper; thesis, 6.3).
     AcknowledgedIsCommitted = "R13" of "raft", "acknowledged is committed",
         "What a client was told stays in the committed log and is what that log says, each request of a session counted once.",
         "No disk lies, and no wiped node returns under its old name; exactly-once also needs clients' sessions.";
-    /// D3 (section 4.7 of the Dynamo paper).
+    /// Replicas converge through hinted handoff and anti-entropy (section 4.7 of the Dynamo paper).
     Convergence = "D3" of "leaderless", "convergence",
         "Two replicas' trees have equal roots exactly when they hold the same of the keys that both are replicas of; and once \
          all hints are delivered and all have compared, they hold the same.",
         "Trees rest on nothing else; that all agree in the end also needs `anti_entropy`, and no wiped node under its old name.";
-    /// D4 (section 4.4; Preguiça et al., 2010).
+    /// With siblings, an acknowledged write survives unless a causally later one replaces it (section 4.4 of the Dynamo
+    /// paper; Preguiça et al., 2010).
     NoLostUpdate = "D4" of "leaderless", "no lost update",
         "With siblings, every write that a client was told is done is on some disk, or a write is there whose writer had seen \
          it.",
         "No disk lies or is erased, and no stand-in drops a hint because it is old. It is said of keys with siblings that are \
          only read and written, each value once.";
-    /// D5 (sections 4.4 and 4.6).
+    /// A replica never regresses to an older version, and hints aren't dropped early (sections 4.4 and 4.6 of the
+    /// Dynamo paper).
     NeverOlder = "D5" of "leaderless", "never older",
         "What a replica holds of a key never becomes older; a hint ends only when the replica that it is for has acknowledged \
          it, when it is too old, or with the disk that holds it.",
         "No disk lies, and no wiped node returns under its old name.";
-    /// D6.
+    /// A tombstone is purged only after its grace period.
     GraceOfTombstones = "D6" of "leaderless", "grace of tombstones",
         "A deletion is forgotten only after its grace; where nothing older is left anywhere by then, the key does not come \
          back.",
         "No disk lies, and no wiped node returns under its old name.";
-    /// B1. The log of a backup is a prefix of its primary's.
+    /// A backup's log is a prefix of its primary's.
     BackupsFollow = "B1" of "backup", "backups follow",
         "The log on a backup's disk is the beginning of the log on the primary's; with failover, of the log of the epoch in which \
          it ends.",
         "No disk lies or is erased.";
-    /// B2. Only the primary confirms a write.
+    /// An acknowledged write is on the primary's disk.
     ConfirmedIsStored = "B2" of "backup", "confirmed is stored",
         "A write that a client was told is done is on the disk of the primary that said so.",
         "No disk lies or is erased.";
-    /// B3. Synchronous and semi-synchronous copies.
+    /// With synchronous or semi-synchronous replication, an acknowledged write is on the required number of backups.
     ConfirmedIsCopied = "B3" of "backup", "confirmed is copied",
         "A write that a client was told is done is on the disks of as many backups as `wait_for_replica_count` says.",
         "No disk lies or is erased, data survive a restart, and the primary has not given up waiting, which `semi_sync_timeout` allows.";
-    /// B4. An epoch is granted once.
+    /// Each epoch has at most one primary.
     OnePrimary = "B4" of "backup", "one primary in an epoch",
         "At most one server is the primary of an epoch, over the whole run.",
         "No disk lies or is erased.";
-    /// B5. Fencing.
+    /// Fencing: once a newer epoch has a primary, older primaries can't get writes acknowledged.
     OlderEpochsEnd = "B5" of "backup", "older epochs end",
         "Once the primary of a newer epoch leads, no other confirms a write; and a server that knows a newer epoch takes no \
          writes from the primary of an older one.",
         "No disk lies or is erased; the first part also needs clocks that keep within the drift bound.";
-    /// B6. Leases do not overlap.
+    /// Primaries' leases don't overlap.
     OneLease = "B6" of "backup", "one lease",
         "At most one server holds a lease at any time.",
         "Failover is on, no disk lies or is erased, and clocks keep within the drift bound: once one has not, nothing is said of \
          leases.";
-    /// B7. What failover must not lose.
+    /// Failover loses no acknowledged write.
     ConfirmedIsKept = "B7" of "backup", "confirmed is kept",
         "A new primary has every write that a client was told is done.",
         "Confirmed writes are on so many servers, the primary included, that every majority has one of them; on all, if a witness \
          grants epochs. There is no `semi_sync_timeout`, and no disk lies or is erased. Of fewer copies nothing is said: \
          asynchronous failover loses writes.";
-    /// D7. Record-level timeline consistency (Cooper and others, "PNUTS", 2008).
+    /// Replicas apply a key's writes in its owner's order: per-record timeline consistency (Cooper et al., "PNUTS",
+    /// 2008).
     OwnersOrder = "D7" of "leaderless", "one order for each key",
         "Every disk goes through the writes that a key's owner has taken in the owner's order, and holds no others. It may leave some \
          out.",
         "`one_owner`. No disk lies or is erased; and nothing is said of a key of which a deletion was forgotten.";
-    /// F1 (Burrows, "The Chubby lock service", 2006, section 2.4: sequencers).
+    /// Fencing tokens are unique and increasing (Burrows, "The Chubby lock service", 2006, section 2.4: sequencers).
     TokensGrow = "F1" of "locks", "tokens grow",
         "No token is handed out twice, and each is higher than all that anybody had been told when it was asked for.",
         "The servers agree on one log, so not Redlock. No disk lies, and no wiped node returns under its old name.";
-    /// F2.
+    /// The fencing token stored with a file never decreases.
     FenceNeverFalls = "F2" of "locks", "the fence never falls",
         "The token with which a file lies on the storage's disk never falls.",
         "The storage checks tokens, and its disk neither lies nor is erased.";
-    /// F3.
+    /// The storage server rejects writes with a stale fencing token.
     OldTokensRefused = "F3" of "locks", "old tokens are refused",
         "The storage confirms no save whose token is lower than that of one that it has confirmed before.",
         "The storage checks tokens, and its disk neither lies nor is erased.";
-    /// F4 (Gray and Cheriton, "Leases", 1989).
+    /// At most one client has an unexpired lease on a lock (Gray and Cheriton, "Leases", 1989).
     OneLockLease = "F4" of "locks", "one lease for a lock",
         "No two clients have a lease for one lock that still runs by their own clocks. Two may believe that they hold it, if one has not \
          looked at its clock.",
         "No disk lies or is erased. Clocks keep within the drift bound, no client's stands still, and with Redlock no wall clock \
          jumps: once one has, nothing is said of leases.";
-    /// T1 (section 3 of the Spanner paper).
+    /// Clock error stays within the configured bound (section 3 of the Spanner paper).
     ClocksWithinBound = "T1" of "clocked", "clocks within the bound",
         "True time lies inside the interval of every running server. With hybrid clocks, no two wall clocks are further apart than \
          the bound.",
         "The bound is true, and so is the drift bound if there is a time master. No server can make sure of that.";
-    /// T2 (4.1.2).
+    /// A write becomes visible only after true time has passed its timestamp (Spanner paper, 4.1.2).
     CommitWait = "T2" of "clocked", "commit-wait",
         "No writer, and no reader of the present, is told of a write before true time has passed its stamp.",
         "Clocks are intervals, and T1.";
-    /// T3 (4.1.2).
+    /// Timestamp order respects real-time order (Spanner paper, 4.1.2).
     ExternalConsistency = "T3" of "clocked", "external consistency",
         "A write that begins after another was confirmed or read gets a higher stamp, and a read of the present no lower one. With \
          hybrid clocks this is said only of operations on the same key.",
         "T1. No disk lies or is erased.";
-    /// T4 (4.1.1).
+    /// A group's write timestamps increase, even across leaders (Spanner paper, 4.1.1).
     StampsRise = "T4" of "clocked", "stamps rise",
         "A write gets a higher stamp than all that its leader has used, and than all that earlier leaders of its group ever use.",
         "No disk lies or is erased. Nothing of clocks.";
-    /// T5 (4.1.3).
+    /// A read at a timestamp sees exactly the writes up to that timestamp (Spanner paper, 4.1.3).
     SnapshotReads = "T5" of "clocked", "snapshot reads",
         "A read as of a stamp sees exactly the writes up to that stamp, whenever they are committed.",
         "No disk lies or is erased. Nothing of clocks.";
@@ -236,10 +243,11 @@ impl Invariant {
 
     /// Finds an invariant by its id.
     #[must_use]
-    pub fn of_id(id: &str) -> Option<Self> {
+    pub fn from_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|invariant| invariant.id() == id)
     }
 
+    /// The invariant's bit in a mask of violated invariants.
     fn bit(self) -> u64 {
         1 << self as u32
     }
@@ -255,22 +263,23 @@ impl fmt::Display for Invariant {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvariantBroken {
     pub invariant: Invariant,
-    /// When it was first seen.
+    /// When the violation was first detected.
     pub at: Moment,
-    /// What was seen, with nodes, terms and indexes.
+    /// A description of the violation, with nodes, terms and indexes.
     pub seen: String,
 }
 
-/// The first violation of each invariant, in the order in which they were seen.
+/// The first violation of each invariant, in the order in which they were detected.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
-pub struct Report {
+pub struct ViolationLog {
     broken: Vec<InvariantBroken>,
-    bits: u64,
+    violated_mask: u64,
+    /// The moment that new violations are dated to.
     now: Moment,
 }
 
-impl Report {
+impl ViolationLog {
     /// Sets the time of the violations that are reported from now on.
     #[doc(hidden)]
     pub fn set_moment(&mut self, now: Moment) {
@@ -279,14 +288,14 @@ impl Report {
 
     #[doc(hidden)]
     pub fn is_broken(&self, invariant: Invariant) -> bool {
-        self.bits & invariant.bit() != 0
+        self.violated_mask & invariant.bit() != 0
     }
 
     /// Reports a violation unless `holds`. The message is built only for the first violation of an invariant.
     #[doc(hidden)]
-    pub fn must(&mut self, holds: bool, invariant: Invariant, seen: impl FnOnce() -> String) {
+    pub fn require(&mut self, holds: bool, invariant: Invariant, seen: impl FnOnce() -> String) {
         if !holds && !self.is_broken(invariant) {
-            self.bits |= invariant.bit();
+            self.violated_mask |= invariant.bit();
             self.broken.push(InvariantBroken { invariant, at: self.now, seen: seen() });
         }
     }
@@ -316,14 +325,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ids_are_what_files_say_and_places_never_change() {
+    fn ids_match_the_file_format_and_positions_are_stable() {
         let first: Vec<&str> = Invariant::ALL[..17].iter().map(|invariant| invariant.id()).collect();
         assert_eq!(first.join(" "), "R1 R2 R3 R4 R5 R6 R7 R8 R9 R10 R11 R12 R13 D3 D4 D5 D6");
         for (at, invariant) in Invariant::ALL.into_iter().enumerate() {
-            assert_eq!(Invariant::of_id(invariant.id()), Some(invariant));
+            assert_eq!(Invariant::from_id(invariant.id()), Some(invariant));
             assert_eq!(serde_json::to_value(invariant).expect("a word"), invariant.id());
             assert_eq!(invariant as usize, at);
         }
-        assert_eq!(Invariant::of_id("R14"), None);
+        assert_eq!(Invariant::from_id("R14"), None);
     }
 }

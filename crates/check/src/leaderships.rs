@@ -8,7 +8,7 @@ use super::facts::Facts;
 
 /// A period in which a process considered itself the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Leadership {
+pub struct LeadershipPeriod {
     pub node: NodeId,
     pub term: u64,
     pub from: SimTime,
@@ -19,14 +19,14 @@ pub struct Leadership {
 /// Records all leaderships. It must see every state in order.
 #[derive(Clone, Debug, Default)]
 pub struct Leaderships {
-    all: Vec<Leadership>,
+    all: Vec<LeadershipPeriod>,
     /// Indexes of the current leaderships in `all`.
     open: Vec<usize>,
 }
 
 impl Leaderships {
     /// Records what has changed in the state at time `now`.
-    pub fn see(&mut self, now: SimTime, facts: &dyn Facts) {
+    pub fn observe(&mut self, now: SimTime, facts: &dyn Facts) {
         let leads = |node: NodeId| {
             facts.observation(node).filter(|seen| seen.role == Role::Leader).map(|seen| (node, seen.epoch))
         };
@@ -41,14 +41,14 @@ impl Leaderships {
         for (node, term) in facts.nodes().into_iter().filter_map(leads) {
             if open.iter().all(|&at| all[at].node != node) {
                 open.push(all.len());
-                all.push(Leadership { node, term, from: now, until: None });
+                all.push(LeadershipPeriod { node, term, from: now, until: None });
             }
         }
     }
 
     /// All leaderships, in the order in which they began.
     #[must_use]
-    pub fn all(&self) -> &[Leadership] {
+    pub fn all(&self) -> &[LeadershipPeriod] {
         &self.all
     }
 }

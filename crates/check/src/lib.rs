@@ -3,6 +3,7 @@
 
 mod causal;
 mod causal_reverse;
+mod compat;
 mod consistency;
 mod convergence;
 mod counter;
@@ -33,21 +34,24 @@ pub use consistency::Consistency;
 pub use convergence::convergence;
 pub use counter::{CounterRead, LiveCounters, counter_bounds};
 pub use facts::Facts;
-pub use history::{Dialect, History, HistoryEvent, HistoryKind, HistoryValue, Recorded};
+pub use history::{Dialect, History, HistoryEvent, HistoryKind, HistoryValue, RecordedOp};
 pub use invariant::{Invariant, InvariantBroken, Monitors};
-pub use leaderships::{Leadership, Leaderships};
+pub use leaderships::{LeadershipPeriod, Leaderships};
 pub use linearizable::{LiveLinearizability, linearizable};
 pub use locks::{fenced, mutex};
 pub use lost_writes::{FinalState, LostWrites, lost_writes};
 pub use model::Model;
 pub use observed::{
-    Access, Answer, Ask, BadEvent, BadLine, Datum, End, EventLine, EventType, LineReader, Observed, ObservedOp,
-    Reading, asked, end_of,
+    Access, BadEvent, BadLine, Completion, Datum, EventLine, EventType, HistoryDialect, LineReader, Observed,
+    ObservedOp, OpRequest, OpResponse, completion_of, request_of,
 };
-pub use registers::{Age, LiveRegisters, RegisterLevel, Sight, register};
+pub use registers::{LiveRegisters, ReadAge, ReadFreshness, RegisterLevel, register};
 pub use sequential::{sequential, sequential_by_search};
 pub use sessions::{Guarantee, session_guarantee};
-pub use set_full::{Fate, Member, SetFull, set_full};
+pub use set_full::{ElementOutcome, SetFull, SetMember, set_full};
 pub use setup::Setup;
 pub use staleness::{StaleRead, Staleness, staleness};
 pub use verdict::{Undecided, Verdict, Violation};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -7,31 +7,31 @@ mod live;
 pub use live::LiveLinearizability;
 
 use super::observed::Observed;
-use super::search::{Found, Task, search};
-use super::setup::{Object, Setup, objects, task_op};
+use super::search::{SearchInput, SearchResult, search};
+use super::setup::{KeyOps, Setup, ops_by_key, search_op};
 use super::verdict::{Undecided, Verdict, Violation};
 
-/// Checks a history.
+/// Checks a history for linearizability.
 ///
-/// Operations without an answer may take effect at any time after their invocation, or never; failed ones never do; reads
-/// with unknown results are skipped. A satisfied verdict carries a linearization: the other operations that took effect, as
-/// indexes in [`Observed::ops`], in an order that respects real time and explains every answer.
+/// Operations without a response may take effect at any time after their invocation, or never; failed ones never do;
+/// reads with unknown results are skipped. A satisfied verdict carries a linearization: the remaining operations that
+/// took effect, as indexes in [`Observed::ops`], in an order that respects real time and explains every response.
 ///
-/// A violation names the first end of an operation after which the history so far is not linearizable, the earliest over all
-/// keys. If a key needs more steps than [`Setup::budget`] and no other key is wrong, the verdict is undecided.
+/// A violation names the first completion after which the history so far is not linearizable, the earliest over all
+/// keys. If a key needs more steps than [`Setup::budget`] and no other key has a violation, the verdict is undecided.
 #[must_use]
 pub fn linearizable(observed: &Observed, setup: &Setup) -> Verdict<Vec<usize>> {
     let mut orders = Vec::new();
     let mut first: Option<Violation> = None;
-    let mut is_spent = false;
-    for object in objects(observed) {
+    let mut is_out_of_budget = false;
+    for object in ops_by_key(observed) {
         match check_object(observed, &object, setup) {
-            Found::Order(order) => orders.push(order),
-            Found::Spent => is_spent = true,
-            Found::Nothing { reached, .. } => {
-                let event = first_impossible(observed, &object, setup, reached as usize);
+            SearchResult::Order(order) => orders.push(order),
+            SearchResult::OutOfBudget => is_out_of_budget = true,
+            SearchResult::NoOrder { reached, .. } => {
+                let event = first_violating_event(observed, &object, setup, reached as usize);
                 if first.as_ref().is_none_or(|violation| event < violation.event) {
-                    let operation = operation_of(observed, &object, event);
+                    let operation = op_ending_at(observed, &object, event);
                     first = Some(Violation { operation, event, against: Vec::new() });
                 }
             }
@@ -39,35 +39,35 @@ pub fn linearizable(observed: &Observed, setup: &Setup) -> Verdict<Vec<usize>> {
     }
     match first {
         Some(violation) => Verdict::Violated(violation),
-        None if is_spent => Verdict::Undecided(Undecided::Budget(setup.budget)),
-        None => Verdict::Satisfied(merged(observed, orders)),
+        None if is_out_of_budget => Verdict::Undecided(Undecided::Budget(setup.budget)),
+        None => Verdict::Satisfied(merge_orders(observed, orders)),
     }
 }
 
-fn check_object(observed: &Observed, object: &Object<'_>, setup: &Setup) -> Found {
+fn check_object(observed: &Observed, object: &KeyOps<'_>, setup: &Setup) -> SearchResult {
     search_prefix(observed, object, setup, observed.len())
 }
 
-fn search_prefix(observed: &Observed, object: &Object<'_>, setup: &Setup, events: usize) -> Found {
+fn search_prefix(observed: &Observed, object: &KeyOps<'_>, setup: &Setup, events: usize) -> SearchResult {
     let ops = object.ops.iter().filter_map(|&id| {
-        let op = task_op(&observed.ops()[id], setup.model, events)?;
-        Some(super::search::TaskOp { id, ..op })
+        let op = search_op(&observed.ops()[id], setup.model, events)?;
+        Some(super::search::SearchOp { id, ..op })
     });
     let initial = vec![setup.initial(object.key)];
-    search(&Task { ops: ops.collect(), lanes: 1, initial }, setup.budget)
+    search(&SearchInput { ops: ops.collect(), lanes: 1, initial }, setup.budget)
 }
 
 /// The first end of an operation after which the history so far is not linearizable.
 ///
 /// Every prefix that ends before `reached` is linearizable: the search got that far although it also had to explain later
 /// answers. A violation is permanent, so an exponential search and then a binary one find the first.
-fn first_impossible(observed: &Observed, object: &Object<'_>, setup: &Setup, reached: usize) -> usize {
+fn first_violating_event(observed: &Observed, object: &KeyOps<'_>, setup: &Setup, reached: usize) -> usize {
     let mut ends: Vec<usize> =
         object.ops.iter().filter_map(|&op| observed.ops()[op].end.as_ref().map(|(at, _)| *at)).collect();
     netsplit_sim::base::sort(&mut ends);
     // If the steps run out, count the prefix as correct: the end that is found is then certainly wrong, though perhaps not
     // the first.
-    let is_wrong = |end: usize| matches!(search_prefix(observed, object, setup, end + 1), Found::Nothing { .. });
+    let is_wrong = |end: usize| matches!(search_prefix(observed, object, setup, end + 1), SearchResult::NoOrder { .. });
     let start = ends.partition_point(|&end| end < reached);
     let (mut low, mut stride) = (start, 1);
     let mut high = ends.len() - 1;
@@ -94,7 +94,7 @@ fn first_impossible(observed: &Observed, object: &Object<'_>, setup: &Setup, rea
     ends[high]
 }
 
-fn operation_of(observed: &Observed, object: &Object<'_>, event: usize) -> usize {
+fn op_ending_at(observed: &Observed, object: &KeyOps<'_>, event: usize) -> usize {
     let ends_here = |&&op: &&usize| observed.ops()[op].end.as_ref().is_some_and(|(at, _)| *at == event);
     *object.ops.iter().find(ends_here).expect("the event is the end of one of the operations")
 }
@@ -103,7 +103,7 @@ fn operation_of(observed: &Observed, object: &Object<'_>, event: usize) -> usize
 ///
 /// Each operation gets as its moment the latest invocation among itself and its predecessors in the key's order. That is
 /// before the end of every later operation, so sorting by moments preserves each key's order and real time.
-fn merged(observed: &Observed, orders: Vec<Vec<usize>>) -> Vec<usize> {
+fn merge_orders(observed: &Observed, orders: Vec<Vec<usize>>) -> Vec<usize> {
     if orders.len() == 1 {
         return orders.into_iter().flatten().collect();
     }

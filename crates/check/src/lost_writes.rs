@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::model::is_prefix;
-use super::observed::{Answer, Ask, Datum, Observed, ObservedOp};
-use super::setup::{Object, Setup, objects};
+use super::observed::{Datum, Observed, ObservedOp, OpRequest, OpResponse};
+use super::setup::{KeyOps, Setup, ops_by_key};
 use super::verdict::{Undecided, Verdict, Violation};
 
 /// The acknowledged writes that the final state lacks.
@@ -26,22 +26,24 @@ pub type FinalState = BTreeMap<Option<Arc<str>>, Vec<Datum>>;
 
 /// Finds the acknowledged writes that are lost.
 ///
-/// An acknowledged write is lost if the final state shows neither its effect nor that of a write that may have replaced it:
-/// every write that can explain a final value had been acknowledged before this one was invoked, or the final value is the
-/// initial one. Appended and included members are lost if they are missing although no later operation can have removed
-/// them; additions are lost if the sum falls short of what was acknowledged.
+/// An acknowledged write is lost if the final state shows neither its effect nor that of a write that may have replaced
+/// it: every write that can explain a final value had been acknowledged before this one was invoked, or the final value
+/// is the initial one. Appended and included members are lost if they are missing although no later operation can have
+/// removed them; additions are lost if the sum falls short of what was acknowledged.
 ///
-/// The final state of a key is the one in `told`, or else what the reads returned that were invoked after its last write was
-/// acknowledged. If there are several final values, a write is lost only if all of them lack it.
+/// The final state of a key is taken from `final_state`, or else from the reads that were invoked after its last write
+/// was acknowledged. If there are several final values, a write is lost only if all of them lack it.
 #[must_use]
-pub fn lost_writes(observed: &Observed, setup: &Setup, told: Option<&FinalState>) -> LostWrites {
+pub fn lost_writes(observed: &Observed, setup: &Setup, final_state: Option<&FinalState>) -> LostWrites {
     let mut found = LostWrites::default();
-    for object in objects(observed) {
+    for object in ops_by_key(observed) {
         let ops: Vec<&ObservedOp> = object.ops.iter().map(|&at| &observed.ops()[at]).collect();
         let is_write = |op: &&&ObservedOp| op.returned().is_some() && makes_a_change(op);
         let Some(last) = ops.iter().filter(is_write).filter_map(|op| op.returned()).max() else { continue };
-        let told = told.map(|told| told.get(&object.key.cloned()).cloned().unwrap_or_default());
-        let (finals, event) = told.map_or_else(|| final_reads(&ops, last), |told| (told, observed.len()));
+        let final_state =
+            final_state.map(|final_state| final_state.get(&object.key.cloned()).cloned().unwrap_or_default());
+        let (finals, event) =
+            final_state.map_or_else(|| final_reads(&ops, last), |final_state| (final_state, observed.len()));
         if finals.is_empty() {
             found.undecided.get_or_insert(Undecided::NoFinalRead);
             continue;
@@ -49,7 +51,7 @@ pub fn lost_writes(observed: &Observed, setup: &Setup, told: Option<&FinalState>
         let mut finals: Vec<Datum> = finals.iter().map(|value| setup.model.canonical(value)).collect();
         netsplit_sim::base::sort(&mut finals);
         finals.dedup();
-        let key = KeyHistory { object: &object, ops, finals, initial: setup.initial(object.key), setup };
+        let key = KeyHistory { object: &object, ops, final_values: finals, initial: setup.initial(object.key), setup };
         match key.lost() {
             Ok(lost) if lost.is_empty() => {}
             Ok(lost) => {
@@ -78,7 +80,7 @@ impl LostWrites {
 }
 
 fn makes_a_change(op: &ObservedOp) -> bool {
-    !matches!((&op.ask, op.answer()), (Ask::Read, _) | (_, Some(Answer::Mismatch)))
+    !matches!((&op.ask, op.response()), (OpRequest::Read, _) | (_, Some(OpResponse::Mismatch)))
 }
 
 /// The values of the reads after the last write, and the event at which the last of these reads ended.
@@ -86,7 +88,7 @@ fn final_reads(ops: &[&ObservedOp], last_write: usize) -> (Vec<Datum>, usize) {
     let mut finals = Vec::new();
     let mut event = 0;
     for op in ops.iter().filter(|op| op.invoked > last_write) {
-        if let (Some(Answer::Value(value)), Some(returned)) = (op.answer(), op.returned()) {
+        if let (Some(OpResponse::Value(value)), Some(returned)) = (op.response(), op.returned()) {
             finals.extend(value.alternatives().iter().cloned());
             event = event.max(returned);
         }
@@ -96,9 +98,9 @@ fn final_reads(ops: &[&ObservedOp], last_write: usize) -> (Vec<Datum>, usize) {
 
 /// One key's operations, and its final values.
 struct KeyHistory<'o> {
-    object: &'o Object<'o>,
+    object: &'o KeyOps<'o>,
     ops: Vec<&'o ObservedOp>,
-    finals: Vec<Datum>,
+    final_values: Vec<Datum>,
     initial: Datum,
     setup: &'o Setup,
 }
@@ -106,36 +108,39 @@ struct KeyHistory<'o> {
 impl KeyHistory<'_> {
     /// The lost writes, as indexes in the whole history.
     fn lost(&self) -> Result<Vec<usize>, Undecided> {
-        let has = |is: fn(&Ask) -> bool| self.ops.iter().any(|op| is(&op.ask));
-        let is_plain = !has(|ask| !matches!(ask, Ask::Read | Ask::Write(_) | Ask::CompareAndSet { .. } | Ask::Delete));
-        let has_members = has(|ask| matches!(ask, Ask::Append(_) | Ask::Include(_) | Ask::Exclude(_)));
-        let places = if is_plain {
+        let has = |is: fn(&OpRequest) -> bool| self.ops.iter().any(|op| is(&op.ask));
+        let is_plain = !has(|ask| {
+            !matches!(ask, OpRequest::Read | OpRequest::Write(_) | OpRequest::CompareAndSet { .. } | OpRequest::Delete)
+        });
+        let has_members =
+            has(|ask| matches!(ask, OpRequest::Append(_) | OpRequest::Include(_) | OpRequest::Exclude(_)));
+        let indexes = if is_plain {
             self.lost_values(false)
-        } else if has(|ask| matches!(ask, Ask::Acquire | Ask::Release | Ask::Transact(_))) {
+        } else if has(|ask| matches!(ask, OpRequest::Acquire | OpRequest::Release | OpRequest::Transact(_))) {
             return Err(Undecided::NotARegister);
-        } else if has(|ask| matches!(ask, Ask::Add(_))) {
+        } else if has(|ask| matches!(ask, OpRequest::Add(_))) {
             self.lost_sum()?
-        } else if has_members && has(|ask| matches!(ask, Ask::Append(_))) {
-            let mut places = self.lost_values(true);
-            places.extend(self.lost_appends());
-            places
+        } else if has_members && has(|ask| matches!(ask, OpRequest::Append(_))) {
+            let mut indexes = self.lost_values(true);
+            indexes.extend(self.lost_appends());
+            indexes
         } else {
             self.lost_members()
         };
-        Ok(places.into_iter().map(|place| self.object.ops[place]).collect())
+        Ok(indexes.into_iter().map(|index| self.object.ops[index]).collect())
     }
 
-    /// The state that results from an operation whatever the state was before, if the operation takes effect.
-    fn made(&self, op: &ObservedOp) -> Option<Datum> {
-        let action = self.setup.model.canonical_action(&op.ask, op.answer());
-        action.makes().filter(|_| !op.has_failed()).cloned()
+    /// The value that an operation overwrites the key with, if it has one and hasn't failed.
+    fn written_value(&self, op: &ObservedOp) -> Option<Datum> {
+        let action = self.setup.model.canonical_action(&op.ask, op.response());
+        action.resulting_state().filter(|_| !op.has_failed()).cloned()
     }
 
     /// Finds lost writes, compare-and-sets and deletions. If the key `grows` by appending, a final value may start with the
     /// written one.
     fn lost_values(&self, grows: bool) -> Vec<usize> {
         let explains = |made: &Datum, last: &Datum| if grows { is_prefix(made, last) } else { made == last };
-        let made: Vec<Option<Datum>> = self.ops.iter().map(|op| self.made(op)).collect();
+        let made: Vec<Option<Datum>> = self.ops.iter().map(|op| self.written_value(op)).collect();
         // When the last write that can explain a final value was acknowledged: `usize::MAX` if that write may still take effect,
         // `None` if only the initial value explains it.
         let explained_by = |last: &Datum| {
@@ -143,7 +148,8 @@ impl KeyHistory<'_> {
                 made.iter().zip(&self.ops).filter(|(made, _)| made.as_ref().is_some_and(|made| explains(made, last)));
             explaining.map(|(_, op)| op.returned().unwrap_or(usize::MAX)).max()
         };
-        let finals: Vec<(&Datum, Option<usize>)> = self.finals.iter().map(|last| (last, explained_by(last))).collect();
+        let finals: Vec<(&Datum, Option<usize>)> =
+            self.final_values.iter().map(|last| (last, explained_by(last))).collect();
         let is_lost = |at: &usize| {
             let (op, Some(value)) = (self.ops[*at], &made[*at]) else { return false };
             let is_older = |(last, until): &(&Datum, Option<usize>)| {

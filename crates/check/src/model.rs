@@ -1,9 +1,10 @@
-//! Sequential specifications: what an object may answer if operations run one at a time. Knows no time and no client.
+//! Sequential specifications: what an object may return if operations run one at a time. Knows nothing of time or
+//! clients.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::observed::{Access, Answer, Ask, Datum};
+use super::observed::{Access, Datum, OpRequest, OpResponse};
 
 /// A kind of object. All kinds are one universal object that holds a [`Datum`]; a kind says which operations the object has,
 /// what it holds at the start, and which values are equal.
@@ -20,7 +21,7 @@ pub enum Model {
     Append,
     /// Include and exclude members, read them all. The order of members does not matter, and none occurs twice.
     Set,
-    /// Acquire and release. Renewals and saves under the lock are passed over.
+    /// Acquire and release. Lease renewals and saves under the lock are ignored.
     Mutex,
     /// Transactions that read and write several registers at once.
     MultiRegister,
@@ -47,92 +48,98 @@ impl Model {
         }
     }
 
-    /// The operation and its answer, with canonical values.
+    /// The operation and its response, with canonical values.
     #[must_use]
-    pub(super) fn canonical_action(self, ask: &Ask, answer: Option<&Answer>) -> Action {
+    pub(super) fn canonical_action(self, ask: &OpRequest, answer: Option<&OpResponse>) -> ModelOp {
         // A mutex is judged by acquisitions and releases alone, and every other object without them.
-        let is_of_mutex = matches!(ask, Ask::Acquire | Ask::Release);
-        if matches!(ask, Ask::KeepAlive | Ask::Save(_)) || is_of_mutex != (self == Self::Mutex) {
-            return Action { ask: Ask::Read, answer: None };
+        let is_of_mutex = matches!(ask, OpRequest::Acquire | OpRequest::Release);
+        if matches!(ask, OpRequest::KeepAlive | OpRequest::Save(_)) || is_of_mutex != (self == Self::Mutex) {
+            return ModelOp { request: OpRequest::Read, response: None };
         }
         let ask = match ask {
-            Ask::Write(value) => Ask::Write(self.canonical(value)),
-            Ask::CompareAndSet { expect, value } => {
-                Ask::CompareAndSet { expect: self.canonical(expect), value: self.canonical(value) }
+            OpRequest::Write(value) => OpRequest::Write(self.canonical(value)),
+            OpRequest::CompareAndSet { expect, value } => {
+                OpRequest::CompareAndSet { expect: self.canonical(expect), value: self.canonical(value) }
             }
             other => other.clone(),
         };
         let answer = answer.map(|answer| match answer {
             // A read that shows a member twice did not read a set. Left as it is, it matches no state.
-            Answer::Value(value) if self == Self::Set && has_twins(value) => Answer::Value(value.clone()),
-            Answer::Value(value) => Answer::Value(self.canonical(value)),
+            OpResponse::Value(value) if self == Self::Set && has_duplicates(value) => OpResponse::Value(value.clone()),
+            OpResponse::Value(value) => OpResponse::Value(self.canonical(value)),
             other => other.clone(),
         });
-        Action { ask, answer }
+        ModelOp { request: ask, response: answer }
     }
 }
 
-/// An operation with its answer, if the client got one.
+/// An operation with its response, if the client got one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Action {
-    pub(super) ask: Ask,
-    pub(super) answer: Option<Answer>,
+pub(super) struct ModelOp {
+    pub(super) request: OpRequest,
+    pub(super) response: Option<OpResponse>,
 }
 
-impl Action {
-    /// The state after the operation; `None` if the operation is impossible in this state, or cannot give this answer.
+impl ModelOp {
+    /// The state after the operation; `None` if the operation is impossible in this state, or can't give this response.
     ///
-    /// An operation without an answer takes full effect here. If it had none, the search leaves it out of the order.
+    /// An operation without a response takes full effect here. To model that it had no effect, the search leaves it out
+    /// of the order.
     pub(super) fn step(&self, state: &Datum) -> Option<Datum> {
-        match (&self.ask, &self.answer) {
-            (Ask::Read, Some(Answer::Value(value))) => (value == state).then(|| state.clone()),
-            (Ask::CompareAndSet { expect, .. }, Some(Answer::Mismatch)) => (expect != state).then(|| state.clone()),
-            (Ask::CompareAndSet { expect, value }, _) => (expect == state).then(|| value.clone()),
-            (Ask::Read | Ask::KeepAlive | Ask::Save(_), _) => Some(state.clone()),
-            (Ask::Write(value), _) => Some(value.clone()),
-            (Ask::Append(element), _) => appended(state, element),
-            (Ask::Add(amount), _) => added(state, *amount),
-            (Ask::Delete, _) => Some(Datum::Nil),
-            (Ask::Include(member), _) => included(state, member),
-            (Ask::Exclude(member), _) => excluded(state, member),
-            (Ask::Acquire, _) => (*state == Datum::Bool(false)).then_some(Datum::Bool(true)),
-            (Ask::Release, _) => (*state == Datum::Bool(true)).then_some(Datum::Bool(false)),
-            (Ask::Transact(_), Some(Answer::Transacted(accesses))) => transacted(state, accesses),
-            (Ask::Transact(accesses), _) => transacted(state, accesses),
+        match (&self.request, &self.response) {
+            (OpRequest::Read, Some(OpResponse::Value(value))) => (value == state).then(|| state.clone()),
+            (OpRequest::CompareAndSet { expect, .. }, Some(OpResponse::Mismatch)) => {
+                (expect != state).then(|| state.clone())
+            }
+            (OpRequest::CompareAndSet { expect, value }, _) => (expect == state).then(|| value.clone()),
+            (OpRequest::Read | OpRequest::KeepAlive | OpRequest::Save(_), _) => Some(state.clone()),
+            (OpRequest::Write(value), _) => Some(value.clone()),
+            (OpRequest::Append(element), _) => apply_append(state, element),
+            (OpRequest::Add(amount), _) => apply_add(state, *amount),
+            (OpRequest::Delete, _) => Some(Datum::Nil),
+            (OpRequest::Include(member), _) => apply_include(state, member),
+            (OpRequest::Exclude(member), _) => apply_exclude(state, member),
+            (OpRequest::Acquire, _) => (*state == Datum::Bool(false)).then_some(Datum::Bool(true)),
+            (OpRequest::Release, _) => (*state == Datum::Bool(true)).then_some(Datum::Bool(false)),
+            (OpRequest::Transact(_), Some(OpResponse::Transacted(accesses))) => apply_transaction(state, accesses),
+            (OpRequest::Transact(accesses), _) => apply_transaction(state, accesses),
         }
     }
 
     /// Whether it leaves every state unchanged.
     pub(super) fn is_read_only(&self) -> bool {
-        matches!((&self.ask, &self.answer), (Ask::Read, _) | (Ask::CompareAndSet { .. }, Some(Answer::Mismatch)))
+        matches!(
+            (&self.request, &self.response),
+            (OpRequest::Read, _) | (OpRequest::CompareAndSet { .. }, Some(OpResponse::Mismatch))
+        )
     }
 
     /// Whether it proves nothing: a read with an unknown result.
-    pub(super) fn is_idle(&self) -> bool {
-        matches!((&self.ask, &self.answer), (Ask::Read, None | Some(Answer::Unsaid | Answer::Done)))
+    pub(super) fn is_uninformative(&self) -> bool {
+        matches!((&self.request, &self.response), (OpRequest::Read, None | Some(OpResponse::Unsaid | OpResponse::Done)))
     }
 
     /// The one state that it leads to from every state in which it is possible, if there is one.
-    pub(super) fn makes(&self) -> Option<&Datum> {
-        match (&self.ask, &self.answer) {
-            (Ask::CompareAndSet { .. }, Some(Answer::Mismatch)) => None,
-            (Ask::Write(value) | Ask::CompareAndSet { value, .. }, _) => Some(value),
-            (Ask::Delete, _) => Some(&Datum::Nil),
+    pub(super) fn resulting_state(&self) -> Option<&Datum> {
+        match (&self.request, &self.response) {
+            (OpRequest::CompareAndSet { .. }, Some(OpResponse::Mismatch)) => None,
+            (OpRequest::Write(value) | OpRequest::CompareAndSet { value, .. }, _) => Some(value),
+            (OpRequest::Delete, _) => Some(&Datum::Nil),
             _ => None,
         }
     }
 
     /// Whether it is possible in every state and always leads to the same one, so that nothing of the earlier state remains.
     pub(super) fn is_blind(&self) -> bool {
-        matches!(self.ask, Ask::Write(_) | Ask::Delete)
+        matches!(self.request, OpRequest::Write(_) | OpRequest::Delete)
     }
 
-    /// The one state in which it can have had its answer, if there is only one.
-    pub(super) fn needs(&self) -> Option<&Datum> {
-        match (&self.ask, &self.answer) {
-            (Ask::Read, Some(Answer::Value(value))) => Some(value),
-            (Ask::CompareAndSet { .. }, Some(Answer::Mismatch)) => None,
-            (Ask::CompareAndSet { expect, .. }, Some(_)) => Some(expect),
+    /// The only state in which the operation can have returned its response, if there is just one.
+    pub(super) fn required_state(&self) -> Option<&Datum> {
+        match (&self.request, &self.response) {
+            (OpRequest::Read, Some(OpResponse::Value(value))) => Some(value),
+            (OpRequest::CompareAndSet { .. }, Some(OpResponse::Mismatch)) => None,
+            (OpRequest::CompareAndSet { expect, .. }, Some(_)) => Some(expect),
             _ => None,
         }
     }
@@ -148,7 +155,7 @@ pub(super) fn is_prefix(start: &Datum, whole: &Datum) -> bool {
     }
 }
 
-fn appended(state: &Datum, element: &Datum) -> Option<Datum> {
+fn apply_append(state: &Datum, element: &Datum) -> Option<Datum> {
     match (state, element) {
         (Datum::Nil, Datum::Text(_)) => Some(element.clone()),
         (Datum::Nil, _) => Some(Datum::list([element.clone()])),
@@ -158,7 +165,7 @@ fn appended(state: &Datum, element: &Datum) -> Option<Datum> {
     }
 }
 
-fn added(state: &Datum, amount: i128) -> Option<Datum> {
+fn apply_add(state: &Datum, amount: i128) -> Option<Datum> {
     match state {
         Datum::Nil => Some(Datum::Int(amount)),
         Datum::Int(number) => number.checked_add(amount).map(Datum::Int),
@@ -181,21 +188,21 @@ fn set_of(value: &Datum) -> Datum {
 }
 
 /// Whether a list has duplicates.
-fn has_twins(value: &Datum) -> bool {
+fn has_duplicates(value: &Datum) -> bool {
     matches!((value, set_of(value)), (Datum::List(all), Datum::List(once)) if all.len() != once.len())
 }
 
-fn included(state: &Datum, member: &Datum) -> Option<Datum> {
+fn apply_include(state: &Datum, member: &Datum) -> Option<Datum> {
     let Datum::List(list) = set_of(state) else { return None };
     Some(set_of(&Datum::list(list.iter().chain([member]).cloned())))
 }
 
-fn excluded(state: &Datum, member: &Datum) -> Option<Datum> {
+fn apply_exclude(state: &Datum, member: &Datum) -> Option<Datum> {
     let Datum::List(list) = set_of(state) else { return None };
     Some(Datum::list(list.iter().filter(|other| *other != member).cloned()))
 }
 
-fn transacted(state: &Datum, accesses: &[Access]) -> Option<Datum> {
+fn apply_transaction(state: &Datum, accesses: &[Access]) -> Option<Datum> {
     let Datum::Map(entries) = state else { return None };
     let mut registers = entries.to_vec();
     for access in accesses {
@@ -217,8 +224,8 @@ fn transacted(state: &Datum, accesses: &[Access]) -> Option<Datum> {
 mod tests {
     use super::*;
 
-    fn step(ask: Ask, answer: Option<Answer>, state: Datum) -> Option<Datum> {
-        Action { ask, answer }.step(&state)
+    fn step(ask: OpRequest, answer: Option<OpResponse>, state: Datum) -> Option<Datum> {
+        ModelOp { request: ask, response: answer }.step(&state)
     }
 
     fn int(number: i64) -> Datum {
@@ -227,31 +234,31 @@ mod tests {
 
     #[test]
     fn a_register_answers_with_what_it_holds() {
-        let read = |value, state| step(Ask::Read, Some(Answer::Value(value)), state);
+        let read = |value, state| step(OpRequest::Read, Some(OpResponse::Value(value)), state);
         assert_eq!(read(int(1), int(1)), Some(int(1)));
         assert_eq!(read(int(1), int(2)), None);
         assert_eq!(read(Datum::Nil, int(2)), None);
-        let cas = || Ask::CompareAndSet { expect: int(1), value: int(2) };
-        assert_eq!(step(cas(), Some(Answer::Done), int(1)), Some(int(2)));
+        let cas = || OpRequest::CompareAndSet { expect: int(1), value: int(2) };
+        assert_eq!(step(cas(), Some(OpResponse::Done), int(1)), Some(int(2)));
         assert_eq!(step(cas(), None, int(1)), Some(int(2)));
-        assert_eq!(step(cas(), Some(Answer::Done), int(3)), None);
+        assert_eq!(step(cas(), Some(OpResponse::Done), int(3)), None);
         assert_eq!(step(cas(), None, int(3)), None, "without an effect it need not be done");
-        assert_eq!(step(cas(), Some(Answer::Mismatch), int(1)), None);
-        assert_eq!(step(cas(), Some(Answer::Mismatch), int(3)), Some(int(3)));
-        assert_eq!(step(Ask::Delete, None, int(3)), Some(Datum::Nil));
+        assert_eq!(step(cas(), Some(OpResponse::Mismatch), int(1)), None);
+        assert_eq!(step(cas(), Some(OpResponse::Mismatch), int(3)), Some(int(3)));
+        assert_eq!(step(OpRequest::Delete, None, int(3)), Some(Datum::Nil));
     }
 
     #[test]
     fn appending_and_adding_know_their_kinds() {
-        let append = |state, element: Datum| step(Ask::Append(element), None, state);
+        let append = |state, element: Datum| step(OpRequest::Append(element), None, state);
         assert_eq!(append(Datum::Nil, "a".into()), Some("a".into()));
         assert_eq!(append("a".into(), "b".into()), Some("ab".into()));
         assert_eq!(append(Datum::Nil, int(1)), Some(Datum::list([int(1)])));
         assert_eq!(append(Datum::list([int(1)]), "b".into()), Some(Datum::list([int(1), "b".into()])));
         assert_eq!(append(int(1), int(1)), None);
-        assert_eq!(step(Ask::Add(2), None, Datum::Nil), Some(int(2)));
-        assert_eq!(step(Ask::Add(2), None, "a".into()), None);
-        assert_eq!(step(Ask::Add(i128::MAX), None, int(1)), None);
+        assert_eq!(step(OpRequest::Add(2), None, Datum::Nil), Some(int(2)));
+        assert_eq!(step(OpRequest::Add(2), None, "a".into()), None);
+        assert_eq!(step(OpRequest::Add(i128::MAX), None, int(1)), None);
         assert!(is_prefix(&"ab".into(), &"abc".into()) && !is_prefix(&"b".into(), &"abc".into()));
         assert!(is_prefix(&Datum::Nil, &int(1)) && !is_prefix(&int(1), &int(2)));
         assert!(!is_prefix(&Datum::list([int(2)]), &Datum::list([int(1), int(2)])));
@@ -261,18 +268,18 @@ mod tests {
     fn a_set_has_no_order() {
         let set = Datum::list([int(1), int(2)]);
         assert_eq!(Model::Set.canonical(&Datum::list([int(2), int(1), int(2)])), set);
-        assert_eq!(step(Ask::Include(int(1)), None, Datum::list([int(2)])), Some(set.clone()));
-        assert_eq!(step(Ask::Exclude(int(2)), None, set), Some(Datum::list([int(1)])));
-        assert_eq!(step(Ask::Exclude(int(2)), None, Datum::Nil), Some(Datum::list([])));
+        assert_eq!(step(OpRequest::Include(int(1)), None, Datum::list([int(2)])), Some(set.clone()));
+        assert_eq!(step(OpRequest::Exclude(int(2)), None, set), Some(Datum::list([int(1)])));
+        assert_eq!(step(OpRequest::Exclude(int(2)), None, Datum::Nil), Some(Datum::list([])));
     }
 
     #[test]
     fn a_lock_and_registers_together() {
-        assert_eq!(step(Ask::Acquire, None, Datum::Bool(false)), Some(Datum::Bool(true)));
-        assert_eq!(step(Ask::Acquire, None, Datum::Bool(true)), None);
-        assert_eq!(step(Ask::Release, None, Datum::Bool(false)), None);
+        assert_eq!(step(OpRequest::Acquire, None, Datum::Bool(false)), Some(Datum::Bool(true)));
+        assert_eq!(step(OpRequest::Acquire, None, Datum::Bool(true)), None);
+        assert_eq!(step(OpRequest::Release, None, Datum::Bool(false)), None);
         let start = Datum::Map(Arc::new([("x".into(), int(0))]));
-        let run = |accesses: Vec<Access>| step(Ask::Transact(accesses.into()), None, start.clone());
+        let run = |accesses: Vec<Access>| step(OpRequest::Transact(accesses.into()), None, start.clone());
         let end = run(vec![Access::Read("x".into(), Some(int(0))), Access::Write("a".into(), int(1))]);
         assert_eq!(end, Some(Datum::Map(Arc::new([("a".into(), int(1)), ("x".into(), int(0))]))));
         assert_eq!(run(vec![Access::Write("x".into(), int(1)), Access::Read("x".into(), Some(int(0)))]), None);

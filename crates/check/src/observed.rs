@@ -6,20 +6,20 @@ mod datum;
 mod lines;
 
 pub use datum::Datum;
-pub use lines::{BadEvent, BadLine, EventLine, EventType, LineReader, Reading};
+pub use lines::{BadEvent, BadLine, EventLine, EventType, HistoryDialect, LineReader};
 
 use std::fmt;
 use std::sync::Arc;
 
 use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::{LockAct, Operation, Update};
+use netsplit_sim::protocol::{LockOp, Operation, Update};
 use netsplit_sim::sim::Outcome;
 
 use super::history::History;
 
-/// What a client asked for, as checkers see it: an operation on a universal object that holds one [`Datum`].
+/// A client's request as checkers see it: an operation on a universal object that holds one [`Datum`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ask {
+pub enum OpRequest {
     /// Returns the state.
     Read,
     /// Replaces the state.
@@ -61,9 +61,10 @@ pub enum Access {
     Write(Arc<str>, Datum),
 }
 
-/// The answer that a client got.
+/// The response to an operation that succeeded.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Answer {
+pub enum OpResponse {
+    /// The operation succeeded and returns no value.
     Done,
     /// The value that was read.
     Value(Datum),
@@ -75,28 +76,30 @@ pub enum Answer {
     Transacted(Arc<[Access]>),
 }
 
-/// The outcome of an operation for its client.
+/// How an operation ended for its client: Jepsen's `ok`, `fail` or `info`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum End {
-    /// It took effect between its invocation and this end.
-    Ok(Answer),
+pub enum Completion {
+    /// It took effect between its invocation and this completion.
+    Ok(OpResponse),
     /// It had no effect and never will.
     Failed,
     /// It may have taken effect, or may still do so.
     Unknown,
 }
 
+/// One operation of a history, with its invocation and its completion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ObservedOp {
     /// The client in a run of the simulator; in other histories the process, or the client if it is named.
     pub session: u64,
     /// The object; `None` if the history has only one.
     pub key: Option<Arc<str>>,
-    pub ask: Ask,
+    /// What the client requested.
+    pub ask: OpRequest,
     /// The index of its invocation event.
     pub invoked: usize,
     /// The index of its end event, with the outcome; `None` while the operation is pending.
-    pub end: Option<(usize, End)>,
+    pub end: Option<(usize, Completion)>,
 }
 
 /// A history: operations, and the order of their invocations and ends.
@@ -115,22 +118,22 @@ impl ObservedOp {
     /// The event by which it had certainly taken effect; `None` if it need not have taken effect at all.
     #[must_use]
     pub fn returned(&self) -> Option<usize> {
-        self.end.as_ref().and_then(|(at, end)| matches!(end, End::Ok(_)).then_some(*at))
+        self.end.as_ref().and_then(|(at, end)| matches!(end, Completion::Ok(_)).then_some(*at))
     }
 
-    /// The answer that the client got.
+    /// The response, if the operation succeeded.
     #[must_use]
-    pub fn answer(&self) -> Option<&Answer> {
+    pub fn response(&self) -> Option<&OpResponse> {
         match &self.end {
-            Some((_, End::Ok(answer))) => Some(answer),
-            Some((_, End::Failed | End::Unknown)) | None => None,
+            Some((_, Completion::Ok(answer))) => Some(answer),
+            Some((_, Completion::Failed | Completion::Unknown)) | None => None,
         }
     }
 
     /// Whether it certainly had no effect.
     #[must_use]
     pub fn has_failed(&self) -> bool {
-        matches!(self.end, Some((_, End::Failed)))
+        matches!(self.end, Some((_, Completion::Failed)))
     }
 
     /// Whether it returned before the other operation was invoked.
@@ -149,7 +152,7 @@ impl Observed {
 
     /// The history of a run's clients. Each client is a session. A read that returned siblings gives [`Datum::siblings`].
     #[must_use]
-    pub fn of(history: &History) -> Self {
+    pub fn from_history(history: &History) -> Self {
         let mut observed = Self::new();
         let mut places = vec![0; history.operations().len()];
         for (at, is_end) in history.steps() {
@@ -157,18 +160,19 @@ impl Observed {
             if is_end {
                 observed.now = recorded.end.as_ref().map(|(time, _)| *time);
                 let outcome = recorded.end.as_ref().map(|(_, outcome)| outcome);
-                observed.complete(places[at], end_of(&recorded.operation.update, outcome));
+                observed.complete(places[at], completion_of(&recorded.operation.update, outcome));
             } else {
                 observed.now = Some(recorded.invoked_at);
                 let Operation { key, update } = &recorded.operation;
-                places[at] = observed.invoke(u64::from(recorded.client.0), Some(key.name().clone()), asked(update));
+                places[at] =
+                    observed.invoke(u64::from(recorded.client.0), Some(key.name().clone()), request_of(update));
             }
         }
         observed
     }
 
     /// Sets the time of the events that are added from now on.
-    pub fn pass(&mut self, now: Option<SimTime>) {
+    pub fn set_time(&mut self, now: Option<SimTime>) {
         self.now = now;
     }
 
@@ -179,7 +183,7 @@ impl Observed {
     }
 
     /// Appends an invocation. Returns the operation's index in [`Observed::ops`].
-    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: Ask) -> usize {
+    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: OpRequest) -> usize {
         let at = self.ops.len();
         self.ops.push(ObservedOp { session, key, ask, invoked: self.events.len(), end: None });
         self.events.push(at);
@@ -191,7 +195,7 @@ impl Observed {
     ///
     /// # Panics
     /// When there is no such operation.
-    pub fn complete(&mut self, op: usize, end: End) {
+    pub fn complete(&mut self, op: usize, end: Completion) {
         let event = self.events.len();
         self.ops[op].end.get_or_insert((event, end));
         self.events.push(op);
@@ -199,7 +203,7 @@ impl Observed {
     }
 
     /// Sets an operation's key after its invocation.
-    fn name_key(&mut self, op: usize, key: Arc<str>) {
+    fn set_key(&mut self, op: usize, key: Arc<str>) {
         self.ops[op].key = Some(key);
     }
 
@@ -243,45 +247,49 @@ impl Observed {
     }
 }
 
-/// Converts a client's request in the simulator.
+/// Converts a simulated client's operation to the checkers' form.
 #[must_use]
-pub fn asked(update: &Update) -> Ask {
+pub fn request_of(update: &Update) -> OpRequest {
     let optional = |value: &Option<_>| value.as_ref().map_or(Datum::Nil, Datum::from);
     match update {
-        Update::Read | Update::ReadAt(_) => Ask::Read,
-        Update::Write(value) => Ask::Write(value.into()),
-        Update::CompareAndSet { expect, value } => Ask::CompareAndSet { expect: optional(expect), value: value.into() },
-        Update::Append(element) => Ask::Append(element.into()),
-        Update::Add(amount) => Ask::Add((*amount).into()),
-        Update::Delete => Ask::Delete,
-        Update::Include(element) => Ask::Include(element.into()),
-        Update::Exclude(element) => Ask::Exclude(element.into()),
-        Update::Lock(LockAct::Acquire) => Ask::Acquire,
-        Update::Lock(LockAct::KeepAlive(_)) => Ask::KeepAlive,
-        Update::Lock(LockAct::Release(_) | LockAct::Withdraw(_)) => Ask::Release,
-        Update::Lock(LockAct::Save(token)) => Ask::Save((*token).into()),
+        Update::Read | Update::ReadAt(_) => OpRequest::Read,
+        Update::Write(value) => OpRequest::Write(value.into()),
+        Update::CompareAndSet { expect, value } => {
+            OpRequest::CompareAndSet { expect: optional(expect), value: value.into() }
+        }
+        Update::Append(element) => OpRequest::Append(element.into()),
+        Update::Add(amount) => OpRequest::Add((*amount).into()),
+        Update::Delete => OpRequest::Delete,
+        Update::Include(element) => OpRequest::Include(element.into()),
+        Update::Exclude(element) => OpRequest::Exclude(element.into()),
+        Update::Lock(LockOp::Acquire) => OpRequest::Acquire,
+        Update::Lock(LockOp::KeepAlive(_)) => OpRequest::KeepAlive,
+        Update::Lock(LockOp::Release(_) | LockOp::Withdraw(_)) => OpRequest::Release,
+        Update::Lock(LockOp::Save(token)) => OpRequest::Save((*token).into()),
     }
 }
 
-/// Converts an outcome in the simulator. Without one, the outcome is unknown.
+/// Converts a simulated operation's outcome to the checkers' form. A missing outcome counts as unknown.
 #[must_use]
-pub fn end_of(update: &Update, outcome: Option<&Outcome>) -> End {
+pub fn completion_of(update: &Update, outcome: Option<&Outcome>) -> Completion {
     match outcome {
-        Some(Outcome::Ok { values, .. }) if update.is_read() => End::Ok(Answer::Value(Datum::siblings(values))),
+        Some(Outcome::Ok { values, .. }) if update.is_read() => {
+            Completion::Ok(OpResponse::Value(Datum::siblings(values)))
+        }
         Some(Outcome::Ok { swapped: false, .. }) if matches!(update, Update::CompareAndSet { .. }) => {
-            End::Ok(Answer::Mismatch)
+            Completion::Ok(OpResponse::Mismatch)
         }
-        Some(Outcome::Ok { swapped: false, .. }) if update.lock().is_some() => End::Failed,
-        Some(Outcome::Ok { values, .. }) if update.lock() == Some(LockAct::Acquire) => {
-            End::Ok(Answer::Value(Datum::siblings(values)))
+        Some(Outcome::Ok { swapped: false, .. }) if update.lock().is_some() => Completion::Failed,
+        Some(Outcome::Ok { values, .. }) if update.lock() == Some(LockOp::Acquire) => {
+            Completion::Ok(OpResponse::Value(Datum::siblings(values)))
         }
-        Some(Outcome::Ok { .. }) => End::Ok(Answer::Done),
-        Some(Outcome::Failed(_)) => End::Failed,
-        Some(Outcome::Unknown) | None => End::Unknown,
+        Some(Outcome::Ok { .. }) => Completion::Ok(OpResponse::Done),
+        Some(Outcome::Failed(_)) => Completion::Failed,
+        Some(Outcome::Unknown) | None => Completion::Unknown,
     }
 }
 
-impl fmt::Display for Ask {
+impl fmt::Display for OpRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read => f.write_str("read"),
@@ -301,7 +309,7 @@ impl fmt::Display for Ask {
     }
 }
 
-/// The operation and its answer in short: `read on x: returned 3`, `cas 1 -> 2 on x: found another value`.
+/// The operation and its response in short: `read on x: returned 3`, `cas 1 -> 2 on x: found another value`.
 impl fmt::Display for ObservedOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.ask.fmt(f)?;
@@ -310,13 +318,13 @@ impl fmt::Display for ObservedOp {
         }
         match &self.end {
             None => f.write_str(": open"),
-            Some((_, End::Failed)) => f.write_str(": failed"),
-            Some((_, End::Unknown)) => f.write_str(": unknown"),
-            Some((_, End::Ok(Answer::Done))) => f.write_str(": ok"),
-            Some((_, End::Ok(Answer::Value(value)))) => write!(f, ": returned {value}"),
-            Some((_, End::Ok(Answer::Unsaid))) => f.write_str(": ok, value not said"),
-            Some((_, End::Ok(Answer::Mismatch))) => f.write_str(": found another value"),
-            Some((_, End::Ok(Answer::Transacted(accesses)))) => {
+            Some((_, Completion::Failed)) => f.write_str(": failed"),
+            Some((_, Completion::Unknown)) => f.write_str(": unknown"),
+            Some((_, Completion::Ok(OpResponse::Done))) => f.write_str(": ok"),
+            Some((_, Completion::Ok(OpResponse::Value(value)))) => write!(f, ": returned {value}"),
+            Some((_, Completion::Ok(OpResponse::Unsaid))) => f.write_str(": ok, value not said"),
+            Some((_, Completion::Ok(OpResponse::Mismatch))) => f.write_str(": found another value"),
+            Some((_, Completion::Ok(OpResponse::Transacted(accesses)))) => {
                 for (at, access) in accesses.iter().enumerate() {
                     let (name, word, value) = match access {
                         Access::Read(name, value) => (name, "read", value.as_ref()),

@@ -4,9 +4,9 @@
 //! overlap.
 
 mod live;
-mod lows;
+mod range_counter;
 
-pub use live::{Age, LiveRegisters, Sight};
+pub use live::{LiveRegisters, ReadAge, ReadFreshness};
 
 use super::linearizable::linearizable;
 use super::observed::Observed;
@@ -18,9 +18,9 @@ use super::verdict::{Undecided, Verdict};
 pub enum RegisterLevel {
     /// A read that overlaps no write returns what a regular register would; another may return anything.
     Safe,
-    /// A read returns the value of a write that overlaps it, or of one that had ended before it with no other write entirely
-    /// between the two; or the initial value, if no write had ended before the read began. A write without an answer overlaps
-    /// everything later.
+    /// A read returns the value of a write that overlaps it, or of one that had ended before it with no other write
+    /// entirely between the two; or the initial value, if no write had ended before the read began. A write without a
+    /// response overlaps everything later.
     Regular,
     /// Linearizable.
     Atomic,
@@ -40,19 +40,19 @@ impl RegisterLevel {
 #[must_use]
 pub fn register(observed: &Observed, level: RegisterLevel, setup: &Setup) -> Verdict {
     match level {
-        RegisterLevel::Atomic => linearizable(observed, setup).plain(),
-        RegisterLevel::Safe | RegisterLevel::Regular => followed(observed, setup).verdict(level),
+        RegisterLevel::Atomic => linearizable(observed, setup).without_witness(),
+        RegisterLevel::Safe | RegisterLevel::Regular => replay_registers(observed, setup).verdict(level),
     }
 }
 
 /// Determines how stale every read of a history was.
-pub(super) fn followed(observed: &Observed, setup: &Setup) -> LiveRegisters {
+pub(super) fn replay_registers(observed: &Observed, setup: &Setup) -> LiveRegisters {
     let mut live = LiveRegisters::new(setup.clone());
-    live.read(observed);
+    live.replay(observed);
     live
 }
 
 /// The verdict if nothing is wrong: undecided if some key was skipped.
-pub(super) const fn green(has_others: bool) -> Verdict {
-    if has_others { Verdict::Undecided(Undecided::NotARegister) } else { Verdict::Satisfied(()) }
+pub(super) const fn passing_verdict(has_non_registers: bool) -> Verdict {
+    if has_non_registers { Verdict::Undecided(Undecided::NotARegister) } else { Verdict::Satisfied(()) }
 }

@@ -1,84 +1,100 @@
-//! Searches for a linearization: an order of operations in which each is possible in the state that the earlier ones leave.
-//! Knows lanes and steps; the caller decides what they stand for.
+//! Searches for a linearization: an order of operations in which each is possible in the state that the earlier ones
+//! leave. Real-time order is enforced only within a *lane*. The caller decides what a lane is: the whole history for
+//! linearizability, one session for sequential consistency.
 //!
 //! A depth-first search over configurations (the operations done, and the state) that visits each once: Wing and Gong,
-//! "Testing and Verifying Concurrent Objects" (JPDC 1993), section 5, with the memo of Lowe, "Testing for Linearizability"
-//! (CCPE 2017), section 4. Read-only operations are done as soon as they are possible: if an order exists, one exists that
-//! does so.
+//! "Testing and Verifying Concurrent Objects" (JPDC 1993), section 5, with the memo of Lowe, "Testing for
+//! Linearizability" (CCPE 2017), section 4. Read-only operations are done as soon as they are possible: if an order
+//! exists, one exists that does so.
 
 mod links;
 mod memo;
 mod problem;
 mod states;
 
-use links::Rings;
+use links::DancingLinks;
 use memo::Memo;
-use problem::{NEVER, Op, Problem};
+use problem::{NEVER, PreparedOp, Problem};
 
-pub(super) use problem::{Task, TaskOp};
+pub(super) use problem::{SearchInput, SearchOp};
 
 use super::model::is_prefix;
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum SearchResult {
     /// An order, by the ids that the caller gave the operations.
     Order(Vec<usize>),
     /// There is no order.
-    Nothing {
+    NoOrder {
         /// The event of the earliest end that no order got past.
         reached: u32,
         /// The id of the operation that the longest partial order could not include.
         stuck: usize,
     },
     /// The step budget ran out.
-    Spent,
+    OutOfBudget,
 }
 
-/// How many mandatory operations ahead a lane is checked for needed states that can no longer arise.
+/// How many upcoming mandatory operations per lane are checked for a required state that can no longer arise.
 const LOOKAHEAD: usize = 6;
 
 /// Searches for an order within a step budget. A step is one configuration, or one operation tried in it.
-pub(super) fn search(task: &Task, budget: u64) -> Found {
+pub(super) fn search(task: &SearchInput, budget: u64) -> SearchResult {
     let mut search = Search::new(task);
     loop {
-        search.settle();
-        if search.left == 0 {
-            return Found::Order(search.trail.iter().map(|&(op, _)| search.problem.ops[op as usize].id).collect());
+        search.apply_read_only_ops();
+        if search.remaining == 0 {
+            return SearchResult::Order(
+                search.trail.iter().map(|&(op, _)| search.problem.ops[op as usize].id).collect(),
+            );
         }
-        search.note_progress();
+        search.record_progress();
         if search.steps > budget {
-            return Found::Spent;
+            return SearchResult::OutOfBudget;
         }
-        if search.is_new() && search.is_hopeful() {
-            search.open_choices();
+        if search.is_new() && search.is_feasible() {
+            search.push_choices();
         }
         if !search.next_choice() {
             let stuck = search.problem.ops[search.stuck as usize].id;
-            return Found::Nothing { reached: search.reached, stuck };
+            return SearchResult::NoOrder { reached: search.reached, stuck };
         }
     }
 }
 
+/// The state of the depth-first search for a linearization.
 struct Search {
     problem: Problem,
-    /// Each lane's remaining operations by invocation, and the mandatory ones among them by end.
-    calls: Rings,
-    ends: Rings,
+    /// Each lane's remaining operations, in order of invocation.
+    calls: DancingLinks,
+    /// Each lane's remaining mandatory operations, in order of completion.
+    ends: DancingLinks,
+    /// The number of lanes: groups of operations within which real-time order applies.
     lanes: usize,
+    /// The current state of each object, as an interned number.
     state: Vec<u32>,
+    /// Bit set of the mandatory operations that have been linearized.
     done: Vec<u64>,
-    used: Vec<u64>,
-    left: usize,
+    /// Bit set of the optional operations (those with an unknown outcome) that have been linearized.
+    done_optional: Vec<u64>,
+    /// How many mandatory operations are not yet linearized.
+    remaining: usize,
     /// The operations done, each with the state of its object before it.
     trail: Vec<(u32, u32)>,
+    /// The untried choices of all frames: an operation and the state that it leads to.
     choices: Vec<(u32, u32)>,
     frames: Vec<Frame>,
     memo: Memo,
+    /// Scratch buffer for the memo key of the current configuration.
     key: Vec<u64>,
+    /// Steps charged against the budget so far.
     steps: u64,
+    /// The event of the earliest completion that no partial order has got past. Only kept for a single lane.
     reached: u32,
+    /// One more than the length of the longest partial order so far.
     longest: usize,
+    /// The operation that the longest partial order could not include.
     stuck: u32,
 }
 
@@ -90,12 +106,13 @@ struct Frame {
     first: usize,
 }
 
+/// The word index and the mask of a bit in a bit set.
 fn bit(at: u32) -> (usize, u64) {
     (at as usize / 64, 1 << (at % 64))
 }
 
 impl Search {
-    fn new(task: &Task) -> Self {
+    fn new(task: &SearchInput) -> Self {
         let mut problem = Problem::new(task);
         let (mandatory, count) = (problem.mandatory, problem.ops.len());
         let mut by_end = vec![Vec::new(); task.lanes];
@@ -110,15 +127,15 @@ impl Search {
             netsplit_sim::base::sort_by_key(lane, |&at| problem.ops[at as usize].call);
         }
         let initial = task.initial.iter().enumerate();
-        let state = initial.map(|(object, value)| problem.states.number(object, value)).collect();
+        let state = initial.map(|(object, value)| problem.states.intern_state(object, value)).collect();
         Self {
-            calls: Rings::new(count, &by_call),
-            ends: Rings::new(count, &by_end),
+            calls: DancingLinks::new(count, &by_call),
+            ends: DancingLinks::new(count, &by_end),
             lanes: task.lanes,
             state,
             done: vec![0; mandatory.div_ceil(64)],
-            used: vec![0; (count - mandatory).div_ceil(64)],
-            left: mandatory,
+            done_optional: vec![0; (count - mandatory).div_ceil(64)],
+            remaining: mandatory,
             trail: Vec::with_capacity(count),
             choices: Vec::new(),
             frames: Vec::new(),
@@ -132,33 +149,34 @@ impl Search {
         }
     }
 
-    fn op(&self, at: u32) -> &Op {
+    fn op(&self, at: u32) -> &PreparedOp {
         &self.problem.ops[at as usize]
     }
 
     fn is_done(&self, at: u32) -> bool {
         let mandatory = self.problem.mandatory as u32;
-        let (words, at) = if at < mandatory { (&self.done, at) } else { (&self.used, at - mandatory) };
+        let (words, at) = if at < mandatory { (&self.done, at) } else { (&self.done_optional, at - mandatory) };
         let (word, mask) = bit(at);
         words[word] & mask != 0
     }
 
-    fn flip(&mut self, at: u32) {
+    fn toggle_done(&mut self, at: u32) {
         let mandatory = self.problem.mandatory as u32;
-        let (words, at) = if at < mandatory { (&mut self.done, at) } else { (&mut self.used, at - mandatory) };
+        let (words, at) = if at < mandatory { (&mut self.done, at) } else { (&mut self.done_optional, at - mandatory) };
         let (word, mask) = bit(at);
         words[word] ^= mask;
     }
 
+    /// Appends an operation to the order and sets its object's state to `next`.
     fn perform(&mut self, at: u32, next: u32) {
         let object = self.op(at).object;
         self.trail.push((at, self.state[object]));
         self.state[object] = next;
-        self.flip(at);
-        self.calls.take(at);
+        self.toggle_done(at);
+        self.calls.remove(at);
         if (at as usize) < self.problem.mandatory {
-            self.ends.take(at);
-            self.left -= 1;
+            self.ends.remove(at);
+            self.remaining -= 1;
         }
     }
 
@@ -166,11 +184,11 @@ impl Search {
         while self.trail.len() > mark {
             let (at, before) = self.trail.pop().expect("the trail is longer than the mark");
             if (at as usize) < self.problem.mandatory {
-                self.ends.put_back(at);
-                self.left += 1;
+                self.ends.restore(at);
+                self.remaining += 1;
             }
-            self.calls.put_back(at);
-            self.flip(at);
+            self.calls.restore(at);
+            self.toggle_done(at);
             let object = self.op(at).object;
             self.state[object] = before;
         }
@@ -181,14 +199,15 @@ impl Search {
         self.ends.first(lane).map_or(NEVER, |at| self.op(at).returned)
     }
 
+    /// The state after applying an operation, if it is possible now. Costs one step of the budget.
     fn step(&mut self, at: u32) -> Option<u32> {
         self.steps += 1;
-        let Op { object, action, .. } = *self.op(at);
+        let PreparedOp { object, action, .. } = *self.op(at);
         self.problem.states.step(self.state[object], action)
     }
 
     /// Does all read-only operations that are possible.
-    fn settle(&mut self) {
+    fn apply_read_only_ops(&mut self) {
         for lane in 0..self.lanes {
             let mut bound = self.bound(lane);
             let mut next = self.calls.first(lane);
@@ -206,7 +225,8 @@ impl Search {
         }
     }
 
-    fn note_progress(&mut self) {
+    /// Remembers how far the search has got, for the report if no order exists.
+    fn record_progress(&mut self) {
         self.steps += 1;
         if self.lanes == 1 {
             self.reached = self.reached.max(self.bound(0));
@@ -234,20 +254,20 @@ impl Search {
         } else {
             self.key.extend_from_slice(&self.done);
         }
-        self.memo.insert(&self.key, &self.used)
+        self.memo.insert(&self.key, &self.done_optional)
     }
 
     /// Whether the next operations of each lane can still get the states that they need. If not, prune the configuration.
-    fn is_hopeful(&self) -> bool {
+    fn is_feasible(&self) -> bool {
         (0..self.lanes).all(|lane| {
             let ends = std::iter::successors(self.ends.first(lane), |&at| self.ends.after(at));
-            ends.take(LOOKAHEAD).all(|at| self.can_get(at))
+            ends.take(LOOKAHEAD).all(|at| self.can_reach_required_state(at))
         })
     }
 
-    fn can_get(&self, at: u32) -> bool {
+    fn can_reach_required_state(&self, at: u32) -> bool {
         let op = self.op(at);
-        let Some((need, place)) = op.need else { return true };
+        let Some((need, place)) = op.required else { return true };
         let state = self.state[op.object];
         if state == need {
             return true;
@@ -259,12 +279,12 @@ impl Search {
             return true;
         }
         let sources = &self.problem.sources[place as usize];
-        let can_precede = |source: &Op| source.lane != op.lane || source.call < op.returned;
+        let can_precede = |source: &PreparedOp| source.lane != op.lane || source.call < op.returned;
         sources.iter().rev().any(|&source| source != at && can_precede(self.op(source)) && !self.is_done(source))
     }
 
     /// Lists the operations that are possible next. The one that ends first comes last, and is tried first.
-    fn open_choices(&mut self) {
+    fn push_choices(&mut self) {
         let first = self.choices.len();
         // Never overwrite an optional operation at once: an order without that operation does the same.
         let was_optional = self.trail.last().filter(|(at, _)| *at as usize >= self.problem.mandatory);

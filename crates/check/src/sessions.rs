@@ -44,7 +44,7 @@ impl Guarantee {
 #[must_use]
 pub fn session_guarantee(observed: &Observed, guarantee: Guarantee, setup: &Setup) -> Verdict {
     let registers = Registers::new(observed, setup);
-    let mut report = Report { first: None, is_ambiguous: false };
+    let mut report = SessionFindings { first: None, is_ambiguous: false };
     match guarantee {
         Guarantee::ReadYourWrites => own::read_your_writes(&registers, &mut report),
         Guarantee::MonotonicReads => own::monotonic_reads(&registers, &mut report),
@@ -53,20 +53,20 @@ pub fn session_guarantee(observed: &Observed, guarantee: Guarantee, setup: &Setu
     }
     match report.first {
         Some(violation) => Verdict::Violated(violation),
-        None if registers.has_others => Verdict::Undecided(Undecided::NotARegister),
+        None if registers.has_non_registers => Verdict::Undecided(Undecided::NotARegister),
         None if report.is_ambiguous => Verdict::Undecided(Undecided::RepeatedValues),
         None => Verdict::Satisfied(()),
     }
 }
 
 /// The findings of a check.
-struct Report {
+struct SessionFindings {
     first: Option<Violation>,
     /// Whether several writes can explain some read.
     is_ambiguous: bool,
 }
 
-impl Report {
+impl SessionFindings {
     /// Adds a violation. Keeps only the one that ended first.
     fn add(&mut self, operation: usize, event: usize, against: Vec<usize>) {
         if self.first.as_ref().is_none_or(|first| event < first.event) {

@@ -7,34 +7,34 @@ use std::sync::Arc;
 
 use netsplit_sim::base::SimDuration;
 
-use super::observed::{Ask, Datum, Observed, ObservedOp};
-use super::setup::{Object, Setup, objects};
+use super::observed::{Datum, Observed, ObservedOp, OpRequest};
+use super::setup::{KeyOps, Setup, ops_by_key};
 use super::verdict::{Undecided, Verdict, Violation};
 
 /// An element: the key of its set, and its value.
-pub type Member = (Option<Arc<str>>, Datum);
+pub type SetMember = (Option<Arc<str>>, Datum);
 
-/// The fates of all elements that clients asked to include.
+/// The outcomes of all elements that clients tried to add.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SetFull {
-    /// Every read that began after some point shows it.
-    pub stable: Vec<Fate>,
-    /// It was acknowledged or seen, but the last read, which began after that, does not show it.
-    pub lost: Vec<Fate>,
-    /// Neither stable nor lost: it was never acknowledged nor seen, or no read began after it was.
-    pub never_read: Vec<Member>,
-    /// Shown more than once by one read: with the first such read.
-    pub duplicated: BTreeMap<Member, usize>,
-    /// Shown by a read though no client had asked to include it: with the first such read.
-    pub unexpected: BTreeMap<Member, usize>,
-    /// Why something was skipped: a key is no set, elements may have been removed, or the step budget ran out.
+    /// The stable elements: from some point on, every read shows them.
+    pub stable: Vec<ElementOutcome>,
+    /// The lost elements: acknowledged or seen, but missing from the last read, which began after that.
+    pub lost: Vec<ElementOutcome>,
+    /// The elements that are neither stable nor lost: never acknowledged or seen, or no read began afterwards.
+    pub never_read: Vec<SetMember>,
+    /// The elements that one read showed more than once, each with the first such read.
+    pub duplicated: BTreeMap<SetMember, usize>,
+    /// The elements that a read showed although no client had added them, each with the first such read.
+    pub unexpected: BTreeMap<SetMember, usize>,
+    /// Why something was skipped: a key isn't a set, elements may have been removed, or the step budget ran out.
     pub undecided: Option<Undecided>,
 }
 
 /// A stable or lost element.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fate {
-    pub member: Member,
+pub struct ElementOutcome {
+    pub member: SetMember,
     /// The operation that first made it known: its inclusion, or a read.
     pub known: usize,
     /// For a stable element the last read that missed it, for a lost one the last read that showed it, by invocation. `None` if
@@ -50,41 +50,42 @@ pub struct Fate {
 }
 
 /// An element while the history is replayed.
-struct Element {
+struct ElementState {
     /// The operation that made it known, and the event at which it did.
     known: Option<(usize, usize)>,
-    /// The last read that showed it and the last that missed it, each after its invocation event.
+    /// The last read that showed it, as its invocation event and its index.
     present: Option<(usize, usize)>,
+    /// The last read that missed it, as its invocation event and its index.
     absent: Option<(usize, usize)>,
 }
 
-/// Determines the fate of all elements of all sets.
+/// Classifies all elements of all sets as stable, lost or never read.
 #[must_use]
 pub fn set_full(observed: &Observed, setup: &Setup) -> SetFull {
     let mut found = SetFull::default();
     let mut steps = setup.budget;
-    for object in objects(observed) {
-        let has = |is: fn(&Ask) -> bool| object.ops.iter().any(|&op| is(&observed.ops()[op].ask));
-        let is_set = !has(|ask| !matches!(ask, Ask::Read | Ask::Include(_) | Ask::Exclude(_)));
+    for object in ops_by_key(observed) {
+        let has = |is: fn(&OpRequest) -> bool| object.ops.iter().any(|&op| is(&observed.ops()[op].ask));
+        let is_set = !has(|ask| !matches!(ask, OpRequest::Read | OpRequest::Include(_) | OpRequest::Exclude(_)));
         let initial = setup.initial(object.key);
         if !is_set || !(initial.is_empty() || matches!(initial, Datum::List(_))) {
             found.undecided.get_or_insert(Undecided::NotASet);
             continue;
         }
         // Each read is compared with every possible element.
-        let reads = object.ops.iter().filter(|&&op| observed.ops()[op].ask == Ask::Read).count() as u64;
+        let reads = object.ops.iter().filter(|&&op| observed.ops()[op].ask == OpRequest::Read).count() as u64;
         let Some(left) = steps.checked_sub(reads * (object.ops.len() as u64 - reads)) else {
             found.undecided = Some(Undecided::Budget(setup.budget));
             continue;
         };
         steps = left;
-        found.follow(observed, &object, &initial);
+        found.check_set(observed, &object, &initial);
     }
     found
 }
 
 impl SetFull {
-    fn follow(&mut self, observed: &Observed, object: &Object<'_>, initial: &Datum) {
+    fn check_set(&mut self, observed: &Observed, object: &KeyOps<'_>, initial: &Datum) {
         let op = |at: usize| &observed.ops()[at];
         let mut events: Vec<(usize, usize)> = object.ops.iter().map(|&at| (op(at).invoked, at)).collect();
         events.extend(object.ops.iter().filter_map(|&at| op(at).returned().map(|returned| (returned, at))));
@@ -93,41 +94,43 @@ impl SetFull {
             .ops
             .iter()
             .filter_map(|&at| match &op(at).ask {
-                Ask::Exclude(member) if !op(at).has_failed() => Some(member),
+                OpRequest::Exclude(member) if !op(at).has_failed() => Some(member),
                 _ => None,
             })
             .collect();
         self.undecided = self.undecided.or((!excluded.is_empty()).then_some(Undecided::NotASet));
-        let mut elements: BTreeMap<&Datum, Element> = BTreeMap::new();
+        let mut elements: BTreeMap<&Datum, ElementState> = BTreeMap::new();
         let left_out: BTreeSet<&Datum> = excluded.into_iter().chain(members(initial)).collect();
         for (event, at) in events {
             let is_end = event != op(at).invoked;
             match &op(at).ask {
-                Ask::Include(member) if !left_out.contains(member) => {
+                OpRequest::Include(member) if !left_out.contains(member) => {
                     let element =
-                        elements.entry(member).or_insert(Element { known: None, present: None, absent: None });
+                        elements.entry(member).or_insert(ElementState { known: None, present: None, absent: None });
                     if is_end {
                         element.known.get_or_insert((at, event));
                     }
                 }
-                Ask::Read if is_end => self.read(at, op(at), event, &mut elements, (object.key, &left_out)),
+                OpRequest::Read if is_end => {
+                    self.record_read(at, op(at), event, &mut elements, (object.key, &left_out))
+                }
                 _ => {}
             }
         }
         for (member, element) in elements {
-            self.judge(observed, (object.key.cloned(), member.clone()), &element);
+            self.classify(observed, (object.key.cloned(), member.clone()), &element);
         }
     }
 
-    fn read(
+    fn record_read(
         &mut self,
         at: usize,
         op: &ObservedOp,
         event: usize,
-        elements: &mut BTreeMap<&Datum, Element>,
+        elements: &mut BTreeMap<&Datum, ElementState>,
         (key, left_out): (Option<&Arc<str>>, &BTreeSet<&Datum>),
     ) {
-        let Some(value) = op.saw() else { return };
+        let Some(value) = op.value_read() else { return };
         let mut shown: BTreeMap<&Datum, usize> = BTreeMap::new();
         for one in value.alternatives() {
             let mut times: BTreeMap<&Datum, usize> = BTreeMap::new();
@@ -157,11 +160,11 @@ impl SetFull {
         }
     }
 
-    fn judge(&mut self, observed: &Observed, member: Member, element: &Element) {
-        let Element { known, present, absent } = *element;
-        let fate = |(op, event): (usize, usize), (_, last): (usize, usize), other: Option<(usize, usize)>| {
+    fn classify(&mut self, observed: &Observed, member: SetMember, element: &ElementState) {
+        let ElementState { known, present, absent } = *element;
+        let outcome = |(op, event): (usize, usize), (_, last): (usize, usize), other: Option<(usize, usize)>| {
             let length = |(began, _)| Some(observed.time(began)?.since(observed.time(event)?));
-            Fate {
+            ElementOutcome {
                 member: member.clone(),
                 known: op,
                 last_other: other.map(|(_, at)| at),
@@ -174,23 +177,23 @@ impl SetFull {
             }
         };
         match (known, present, absent) {
-            (Some(known), Some(last), _) if absent < present => self.stable.push(fate(known, last, absent)),
+            (Some(known), Some(last), _) if absent < present => self.stable.push(outcome(known, last, absent)),
             (Some(known), _, Some(last)) if present < absent && known.1 < last.0 => {
-                self.lost.push(fate(known, last, present));
+                self.lost.push(outcome(known, last, present));
             }
             _ => self.never_read.push(member),
         }
     }
 
     /// The stable elements that a read missed although it began after they were known.
-    pub fn stale(&self) -> impl Iterator<Item = &Fate> {
-        self.stable.iter().filter(|fate| fate.is_late)
+    pub fn stale(&self) -> impl Iterator<Item = &ElementOutcome> {
+        self.stable.iter().filter(|outcome| outcome.is_late)
     }
 
     /// How long the stable elements took until every read showed them, in ascending order.
     #[must_use]
     pub fn latencies(&self) -> Vec<SimDuration> {
-        let mut all: Vec<SimDuration> = self.stable.iter().filter_map(|fate| fate.latency).collect();
+        let mut all: Vec<SimDuration> = self.stable.iter().filter_map(|outcome| outcome.latency).collect();
         netsplit_sim::base::sort(&mut all);
         all
     }
@@ -198,7 +201,7 @@ impl SetFull {
     /// The result as a verdict: a violation if an element is lost, duplicated or unexpected. Undecided if no element is stable.
     #[must_use]
     pub fn verdict(&self, observed: &Observed) -> Verdict {
-        let lost = self.lost.iter().map(|fate| (fate.last, [Some(fate.known), fate.last_other]));
+        let lost = self.lost.iter().map(|outcome| (outcome.last, [Some(outcome.known), outcome.last_other]));
         let odd = self.duplicated.values().chain(self.unexpected.values()).map(|read| (*read, [None, None]));
         let event = |op: usize| observed.ops()[op].returned().unwrap_or(observed.len());
         if let Some((operation, against)) = lost.chain(odd).min_by_key(|(op, _)| event(*op)) {

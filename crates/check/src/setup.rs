@@ -7,7 +7,7 @@ use netsplit_sim::base::SimDuration;
 
 use super::model::Model;
 use super::observed::{Datum, Observed, ObservedOp};
-use super::search::TaskOp;
+use super::search::SearchOp;
 
 /// How to check a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Setup {
     /// Enough for histories from real use. A search that needs more still ends within seconds.
     pub const BUDGET: u64 = 5_000_000;
 
-    /// Within this time, messages that are sent once a second have been sent and have arrived.
+    /// The default settling time: long enough for messages that are sent once a second to be sent and delivered.
     pub const SETTLE: SimDuration = SimDuration::from_secs(2);
 
     /// A setup for one kind of object, with the kind's own initial value.
@@ -51,36 +51,36 @@ impl Setup {
     }
 }
 
-/// The operations on one object.
+/// The operations on one key.
 #[derive(Clone, Debug)]
-pub(super) struct Object<'o> {
+pub(super) struct KeyOps<'o> {
     pub(super) key: Option<&'o Arc<str>>,
     /// Indexes in the history, in the order of invocations.
     pub(super) ops: Vec<usize>,
 }
 
-/// The objects of a history, sorted by key.
-pub(super) fn objects(observed: &Observed) -> Vec<Object<'_>> {
-    let mut all: BTreeMap<Option<&Arc<str>>, Object<'_>> = BTreeMap::new();
+/// Groups a history's operations by key, sorted by key.
+pub(super) fn ops_by_key(observed: &Observed) -> Vec<KeyOps<'_>> {
+    let mut all: BTreeMap<Option<&Arc<str>>, KeyOps<'_>> = BTreeMap::new();
     for (at, op) in observed.ops().iter().enumerate() {
         let key = op.key.as_ref();
-        let object = all.entry(key).or_insert_with(|| Object { key, ops: Vec::new() });
+        let object = all.entry(key).or_insert_with(|| KeyOps { key, ops: Vec::new() });
         object.ops.push(at);
     }
     all.into_values().collect()
 }
 
 /// Prepares an operation for a search over the first `events` events; `None` if the search can ignore it.
-pub(super) fn task_op(op: &ObservedOp, model: Model, events: usize) -> Option<TaskOp> {
+pub(super) fn search_op(op: &ObservedOp, model: Model, events: usize) -> Option<SearchOp> {
     let end = op.end.as_ref().filter(|(at, _)| *at < events);
     if op.invoked >= events || (end.is_some() && op.has_failed()) {
         return None;
     }
-    let answer = end.and(op.answer());
+    let answer = end.and(op.response());
     let action = model.canonical_action(&op.ask, answer);
-    if action.is_idle() {
+    if action.is_uninformative() {
         return None;
     }
     let returned = answer.and(op.returned()).map(|at| at as u32);
-    Some(TaskOp { id: 0, lane: 0, object: 0, action, call: op.invoked as u32, returned })
+    Some(SearchOp { id: 0, lane: 0, object: 0, action, call: op.invoked as u32, returned })
 }

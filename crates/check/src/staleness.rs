@@ -4,7 +4,7 @@
 use netsplit_sim::base::{SimDuration, sort_by_key};
 
 use super::observed::Observed;
-use super::registers::{Age, LiveRegisters, followed, green};
+use super::registers::{LiveRegisters, ReadAge, passing_verdict, replay_registers};
 use super::setup::Setup;
 use super::verdict::{Verdict, Violation};
 
@@ -29,7 +29,7 @@ pub struct StaleRead {
     /// How many acknowledged writes were newer than the value. A read within `k` versions (section 3.1 there) has fewer than
     /// `k`.
     pub versions: usize,
-    /// The one of them that was acknowledged first.
+    /// The newer write that was acknowledged first, as an index in [`Observed::ops`].
     pub missed: usize,
     /// How long before the read began that write was acknowledged. This time was too short for it to become visible
     /// (t-visibility, section 3.3 there). `None` if the history has no timestamps.
@@ -38,28 +38,28 @@ pub struct StaleRead {
 
 /// Finds the stale reads of a history.
 ///
-/// A write is newer than another if it began after the other was acknowledged. It counts only once it is acknowledged itself.
-/// A write without an answer is never stale, since it may have taken effect at any time. If values repeat, a read is assumed
-/// to have returned the newest write that can explain it. So every figure is a lower bound; it is exact if writes do not
-/// overlap and no value is written twice.
+/// A write is newer than another if it began after the other was acknowledged. It counts only once it is acknowledged
+/// itself. A write without a response is never stale, since it may have taken effect at any time. If values repeat, a
+/// read is assumed to have returned the newest write that can explain it. So every figure is a lower bound; it is exact
+/// if writes do not overlap and no value is written twice.
 #[must_use]
 pub fn staleness(observed: &Observed, setup: &Setup) -> Staleness {
-    Staleness::of(&followed(observed, setup), observed)
+    Staleness::from_registers(&replay_registers(observed, setup), observed)
 }
 
 impl Staleness {
     /// The result from registers that have already seen the whole history.
     #[must_use]
-    pub fn of(live: &LiveRegisters, observed: &Observed) -> Self {
-        let mut found = Self { has_others: live.has_others(), ..Self::default() };
-        for sight in live.sights() {
+    pub fn from_registers(live: &LiveRegisters, observed: &Observed) -> Self {
+        let mut found = Self { has_others: live.has_non_registers(), ..Self::default() };
+        for freshness in live.reads() {
             found.reads += 1;
-            match sight.age {
-                Age::Fresh => {}
-                Age::Nowhere => found.from_nowhere.push(sight.op),
-                Age::Behind { versions, missed, .. } => {
-                    let behind = behind(observed, sight.op, missed);
-                    found.stale.push(StaleRead { op: sight.op, versions, missed, behind });
+            match freshness.age {
+                ReadAge::Fresh => {}
+                ReadAge::Nowhere => found.from_nowhere.push(freshness.op),
+                ReadAge::Behind { versions, missed, .. } => {
+                    let behind = time_behind(observed, freshness.op, missed);
+                    found.stale.push(StaleRead { op: freshness.op, versions, missed, behind });
                 }
             }
         }
@@ -96,12 +96,12 @@ impl Staleness {
         let event = |op: usize| observed.ops()[op].returned().unwrap_or(observed.len());
         match stale.into_iter().chain(nowhere).min_by_key(|(op, _)| event(*op)) {
             Some((operation, against)) => Verdict::Violated(Violation { operation, event: event(operation), against }),
-            None => green(self.has_others),
+            None => passing_verdict(self.has_others),
         }
     }
 }
 
-fn behind(observed: &Observed, read: usize, missed: usize) -> Option<SimDuration> {
+fn time_behind(observed: &Observed, read: usize, missed: usize) -> Option<SimDuration> {
     let began = observed.time(observed.ops()[read].invoked)?;
     let acknowledged = observed.time(observed.ops()[missed].returned()?)?;
     Some(began.since(acknowledged))

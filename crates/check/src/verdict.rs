@@ -47,7 +47,7 @@ pub enum Undecided {
     NoTimes,
     /// The history has no operations.
     NoOperations,
-    /// Nobody asks for a lock.
+    /// No client acquires a lock.
     NoLocks,
     /// The history has no tokens, or an acquisition without one.
     NoTokens,
@@ -55,7 +55,7 @@ pub enum Undecided {
 
 impl<W> Verdict<W> {
     /// The verdict without its witness.
-    pub fn plain(self) -> Verdict {
+    pub fn without_witness(self) -> Verdict {
         self.map(|_| ())
     }
 

@@ -1,20 +1,20 @@
 //! Convergence as clients see it.
 
-use netsplit_check::{Answer, Datum, End, Model, Setup, Undecided, Verdict, convergence};
+use netsplit_check::{Completion, Datum, Model, OpResponse, Setup, Undecided, Verdict, convergence};
 use netsplit_sim::base::SimDuration;
 
-use crate::histories::{setup, told};
+use crate::histories::{parse_history, setup};
 
-fn within(events: &[&str], ms: u64) -> Verdict {
+fn verdict_settling_within(events: &[&str], ms: u64) -> Verdict {
     let setup = Setup { settle: SimDuration::from_millis(ms), ..setup(Model::Any, "nil") };
-    convergence(&told(events), &setup)
+    convergence(&parse_history(events), &setup)
 }
 
 const WRITTEN: [&str; 8] = ["@0", "0 w x 1", "@5", "1 w x 2", "@10", "0 ok", "@20", "1 ok"];
 
 #[test]
 fn all_late_reads_agree() {
-    let reads = |events: &[&'static str]| within(&[&WRITTEN[..], events].concat(), 100);
+    let reads = |events: &[&'static str]| verdict_settling_within(&[&WRITTEN[..], events].concat(), 100);
     let early = ["@60", "2 r x", "2 ok 1", "@120", "2 r x", "2 ok 2", "@130", "3 r x", "3 ok 2"];
     assert!(reads(&early).is_satisfied(), "the first came too early to count");
     let verdict = reads(&["@120", "2 r x", "2 ok 2", "@130", "3 r x", "3 ok 1"]);
@@ -26,30 +26,40 @@ fn all_late_reads_agree() {
 }
 
 #[test]
-fn what_has_not_settled_is_not_judged() {
+fn keys_that_have_not_settled_are_undecided() {
     let unsettled = Verdict::Undecided(Undecided::NotSettled);
-    assert_eq!(within(&[&WRITTEN[..], &["@120", "2 r x", "2 ok 2"]].concat(), 100), unsettled, "one read");
-    assert_eq!(within(&[&WRITTEN[..], &["@40", "2 r x", "2 ok 2", "2 r x", "2 ok 1"]].concat(), 100), unsettled);
+    assert_eq!(
+        verdict_settling_within(&[&WRITTEN[..], &["@120", "2 r x", "2 ok 2"]].concat(), 100),
+        unsettled,
+        "one read"
+    );
+    assert_eq!(
+        verdict_settling_within(&[&WRITTEN[..], &["@40", "2 r x", "2 ok 2", "2 r x", "2 ok 1"]].concat(), 100),
+        unsettled
+    );
     let open = ["@0", "0 w x 1", "@500", "2 r x", "2 ok 1", "2 r x", "2 ok nil"];
-    assert_eq!(within(&open, 100), unsettled, "the write has never ended");
+    assert_eq!(verdict_settling_within(&open, 100), unsettled, "the write has never ended");
     let unknown = ["@0", "0 w x 1", "@5", "0 info", "@500", "2 r x", "2 ok 1", "2 r x", "2 ok nil"];
-    assert!(within(&unknown, 100).is_violated(), "the client gave up long ago");
+    assert!(verdict_settling_within(&unknown, 100).is_violated(), "the client gave up long ago");
     let failed = ["@0", "0 w x 1", "@499", "0 fail", "@500", "2 r x", "2 ok nil", "2 r x", "2 ok nil"];
-    assert!(within(&failed, 100).is_satisfied(), "nothing was written");
+    assert!(verdict_settling_within(&failed, 100).is_satisfied(), "nothing was written");
 }
 
 #[test]
-fn times_are_needed_only_where_one_must_wait() {
+fn timestamps_are_needed_only_with_a_settling_time() {
     let events = ["0 w x 1", "0 ok", "1 r x", "1 ok 1", "1 r x", "1 ok nil"];
-    assert_eq!(within(&events, 1), Verdict::Undecided(Undecided::NoTimes));
-    assert!(within(&events, 0).is_violated());
-    assert!(within(&events[..4].iter().chain(&["2 r x", "2 ok 1"]).copied().collect::<Vec<_>>(), 0).is_satisfied());
+    assert_eq!(verdict_settling_within(&events, 1), Verdict::Undecided(Undecided::NoTimes));
+    assert!(verdict_settling_within(&events, 0).is_violated());
+    assert!(
+        verdict_settling_within(&events[..4].iter().chain(&["2 r x", "2 ok 1"]).copied().collect::<Vec<_>>(), 0)
+            .is_satisfied()
+    );
 }
 
 #[test]
-fn values_side_by_side_have_no_order() {
-    let read = |json: &str| End::Ok(Answer::Value(serde_json::from_str::<Datum>(json).expect("it is JSON")));
-    let mut observed = told(&["0 w x 1", "1 w x 2", "0 ok", "1 ok", "2 r x", "3 r x"]);
+fn the_order_of_siblings_is_ignored() {
+    let read = |json: &str| Completion::Ok(OpResponse::Value(serde_json::from_str::<Datum>(json).expect("it is JSON")));
+    let mut observed = parse_history(&["0 w x 1", "1 w x 2", "0 ok", "1 ok", "2 r x", "3 r x"]);
     observed.complete(2, read("{\"siblings\":[1,2]}"));
     let mut other = observed.clone();
     observed.complete(3, read("{\"siblings\":[2,1]}"));

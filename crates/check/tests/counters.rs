@@ -1,16 +1,17 @@
-//! Counters within their bounds.
+//! The counter checker: each read must lie between its lower and upper bound.
 
 use netsplit_check::{
-    Answer, Ask, CounterRead, Datum, End, LiveCounters, Model, Observed, Undecided, Verdict, counter_bounds,
+    Completion, CounterRead, Datum, LiveCounters, Model, Observed, OpRequest, OpResponse, Undecided, Verdict,
+    counter_bounds,
 };
 use proptest::prelude::*;
 
-use crate::histories::{registers, setup, told};
+use crate::histories::{parse_history, registers, setup};
 use crate::sets::cases;
 
-/// Each read with its bounds, and which is the first that is out of them.
+/// Each read as lower bound, value and upper bound, and the first operation that is out of bounds.
 fn bounds(events: &[&str], initial: &str) -> (Vec<[i128; 3]>, Option<usize>) {
-    let found = counter_bounds(&told(events), &setup(Model::Any, initial));
+    let found = counter_bounds(&parse_history(events), &setup(Model::Any, initial));
     let verdict = found.verdict();
     assert!(!matches!(verdict, Verdict::Undecided(_)), "{verdict:?}");
     let reads = found.reads().map(|read| [read.lower, read.value.expect("it is a number"), read.upper]);
@@ -18,8 +19,8 @@ fn bounds(events: &[&str], initial: &str) -> (Vec<[i128; 3]>, Option<usize>) {
 }
 
 #[test]
-fn a_read_lies_between_what_is_sure_and_what_may_be() {
-    // W12: two nodes read 5 and write 6. A counter that merges has 7.
+fn a_read_lies_between_the_acknowledged_and_the_possible_sum() {
+    // A lost update: two nodes read 5 and both write 6. A CRDT counter would reach 7.
     let both = ["0 add n 1", "1 add n 1", "0 ok", "1 ok", "2 r n"];
     assert_eq!(bounds(&[&both[..], &["2 ok 6"]].concat(), "5"), (vec![[7, 6, 7]], Some(2)));
     assert_eq!(bounds(&[&both[..], &["2 ok 7"]].concat(), "5"), (vec![[7, 7, 7]], None));
@@ -42,16 +43,17 @@ fn additions_of_both_signs_have_their_bounds_too() {
 }
 
 #[test]
-fn an_addition_that_fails_in_the_end_was_never_there() {
+fn an_addition_that_later_fails_explains_no_read() {
     let events = ["0 add n 1", "1 r n", "1 ok 1", "0 fail"];
-    let verdict = counter_bounds(&told(&events), &setup(Model::Any, "nil")).verdict();
+    let verdict = counter_bounds(&parse_history(&events), &setup(Model::Any, "nil")).verdict();
     let violation = verdict.violation().expect("nobody had added it");
     assert_eq!((violation.operation, violation.event), (1, 3));
 }
 
 #[test]
-fn what_is_no_counter_is_left_out() {
-    let verdict = |events: &[&str], initial| counter_bounds(&told(events), &setup(Model::Any, initial)).verdict();
+fn keys_that_are_not_counters_are_skipped() {
+    let verdict =
+        |events: &[&str], initial| counter_bounds(&parse_history(events), &setup(Model::Any, initial)).verdict();
     let undecided = Verdict::Undecided(Undecided::NotACounter);
     assert_eq!(verdict(&["0 w x 1", "0 ok", "1 r x", "1 ok 7"], "nil"), undecided);
     assert_eq!(verdict(&["0 add n 1", "0 ok"], "a"), undecided, "it begins as text");
@@ -72,38 +74,39 @@ fn jepsen_s_counters_get_their_verdicts() {
     }
 }
 
-/// The same history with additions for writes.
+/// The same history with its writes turned into additions.
 fn counting(observed: &Observed) -> Observed {
     let mut other = Observed::new();
     for (op, is_end) in observed.events() {
         let seen = &observed.ops()[op];
         if is_end {
             let end = match seen.end.clone().expect("it ends").1 {
-                End::Ok(Answer::Mismatch) => End::Ok(Answer::Done),
+                Completion::Ok(OpResponse::Mismatch) => Completion::Ok(OpResponse::Done),
                 same => same,
             };
             other.complete(op, end);
             continue;
         }
         let ask = match &seen.ask {
-            Ask::Read => Ask::Read,
-            Ask::Write(Datum::Int(amount)) => Ask::Add(*amount),
-            Ask::CompareAndSet { .. } => Ask::Add(2),
-            _ => Ask::Add(-1),
+            OpRequest::Read => OpRequest::Read,
+            OpRequest::Write(Datum::Int(amount)) => OpRequest::Add(*amount),
+            OpRequest::CompareAndSet { .. } => OpRequest::Add(2),
+            _ => OpRequest::Add(-1),
         };
         other.invoke(seen.session, seen.key.clone(), ask);
     }
     other
 }
 
-/// By trying every part of what may have been added: is there one sum below and one above? For each read alone.
+/// Brute force: for each read separately, tries every subset of the additions that may have taken effect, and looks for
+/// one sum at most and one at least the value read.
 fn naive(observed: &Observed) -> bool {
     observed.ops().iter().all(|read| {
-        let (Ask::Read, Some(Answer::Value(value))) = (&read.ask, read.answer()) else { return true };
+        let (OpRequest::Read, Some(OpResponse::Value(value))) = (&read.ask, read.response()) else { return true };
         let value = if let Datum::Int(number) = value { *number } else { 0 };
         let mut sums = vec![0];
         for op in observed.ops().iter().filter(|op| op.key == read.key && !op.has_failed()) {
-            let Ask::Add(amount) = op.ask else { continue };
+            let OpRequest::Add(amount) = op.ask else { continue };
             if op.precedes(read) {
                 sums.iter_mut().for_each(|sum| *sum += amount);
             } else if !read.precedes(op) {
@@ -118,7 +121,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(2_000) })]
 
     #[test]
-    fn bounds_are_what_all_sums_say_at_every_prefix(observed in registers(12, 2)) {
+    fn bounds_agree_with_brute_force_at_every_prefix(observed in registers(12, 2)) {
         let observed = counting(&observed);
         let setup = setup(Model::Any, "0");
         let mut live = LiveCounters::new(setup.clone());

@@ -1,37 +1,41 @@
-//! Histories for tests: written in a few words, drawn at random, or recorded elsewhere; and how an order is replayed.
+//! Test histories, written in a compact notation, generated at random or loaded from recordings, and a replayer that
+//! validates a witness order.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use netsplit_check::{Answer, Ask, Datum, End, EventLine, LineReader, Model, Observed, Reading, Setup};
+use netsplit_check::{
+    Completion, Datum, EventLine, HistoryDialect, LineReader, Model, Observed, OpRequest, OpResponse, Setup,
+};
 use netsplit_sim::base::SimTime;
 use proptest::prelude::*;
 use serde::Deserialize;
 
-/// A history in words, one event each: `0 w x 1` begins a write of 1 to x by process 0, `0 ok` ends it; `0 r x`,
-/// `0 ok 1` read, `nil` for nothing; `0 cas x 1 2`, `0 app x a`, `0 add x 2`, `0 del x`; `0 no` is a mismatch, `0 fail`
-/// and `0 info` are what they are. `@5` says that 5 ms have passed since the start.
-pub(crate) fn told(events: &[&str]) -> Observed {
+/// Parses a history with one event in each string. `0 w x 1` invokes a write of 1 to x by process 0, and `0 ok`
+/// completes it. `0 r x` and `0 ok 1` are a read, with `nil` for no value. There are also `0 cas x 1 2`, `0 app x a`,
+/// `0 add x 2` and `0 del x`. `0 no` is a compare-and-set mismatch, and `0 fail` and `0 info` mean what they do in
+/// Jepsen. `@5` sets the time to 5 ms.
+pub(crate) fn parse_history(events: &[&str]) -> Observed {
     let mut observed = Observed::new();
     let mut open: BTreeMap<u64, usize> = BTreeMap::new();
     for event in events {
         if let Some(ms) = event.strip_prefix('@') {
-            observed.pass(Some(SimTime::from_millis(ms.parse().expect("a time is a number"))));
+            observed.set_time(Some(SimTime::from_millis(ms.parse().expect("a time is a number"))));
             continue;
         }
         let words: Vec<&str> = event.split(' ').collect();
         let process: u64 = words[0].parse().expect("a process is a number");
         let ask = match words[1] {
-            "r" => Ask::Read,
-            "w" => Ask::Write(datum(words[3])),
-            "cas" => Ask::CompareAndSet { expect: datum(words[3]), value: datum(words[4]) },
-            "app" => Ask::Append(datum(words[3])),
-            "add" => Ask::Add(words[3].parse().expect("an amount is a number")),
-            "del" => Ask::Delete,
-            "inc" => Ask::Include(datum(words[3])),
-            "exc" => Ask::Exclude(datum(words[3])),
+            "r" => OpRequest::Read,
+            "w" => OpRequest::Write(datum(words[3])),
+            "cas" => OpRequest::CompareAndSet { expect: datum(words[3]), value: datum(words[4]) },
+            "app" => OpRequest::Append(datum(words[3])),
+            "add" => OpRequest::Add(words[3].parse().expect("an amount is a number")),
+            "del" => OpRequest::Delete,
+            "inc" => OpRequest::Include(datum(words[3])),
+            "exc" => OpRequest::Exclude(datum(words[3])),
             end => {
                 let op = open.remove(&process).expect("what ends has begun");
                 observed.complete(op, end_of(end, words.get(2)));
@@ -43,18 +47,18 @@ pub(crate) fn told(events: &[&str]) -> Observed {
     observed
 }
 
-fn end_of(word: &str, value: Option<&&str>) -> End {
+fn end_of(word: &str, value: Option<&&str>) -> Completion {
     match (word, value) {
-        ("ok", None) => End::Ok(Answer::Done),
-        ("ok", Some(value)) => End::Ok(Answer::Value(datum(value))),
-        ("no", _) => End::Ok(Answer::Mismatch),
-        ("fail", _) => End::Failed,
-        ("info", _) => End::Unknown,
+        ("ok", None) => Completion::Ok(OpResponse::Done),
+        ("ok", Some(value)) => Completion::Ok(OpResponse::Value(datum(value))),
+        ("no", _) => Completion::Ok(OpResponse::Mismatch),
+        ("fail", _) => Completion::Failed,
+        ("info", _) => Completion::Unknown,
         other => panic!("{other:?} is no end"),
     }
 }
 
-/// `nil`, a number, several of them with commas for a list, or text.
+/// Parses `nil`, a number, a comma-separated list, or text.
 pub(crate) fn datum(word: &str) -> Datum {
     match (word, word.parse::<i64>()) {
         ("nil", _) => Datum::Nil,
@@ -68,18 +72,18 @@ pub(crate) fn setup(model: Model, initial: &str) -> Setup {
     Setup::new(model).with_initial(datum(initial))
 }
 
-/// A history from a file of one event a line.
-pub(crate) fn load(path: &Path, model: Model, reading: Reading) -> Observed {
+/// Loads a history from a file with one event a line.
+pub(crate) fn load(path: &Path, model: Model, reading: HistoryDialect) -> Observed {
     let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let mut reader = LineReader::new(model, reading);
     for (at, line) in text.lines().enumerate() {
         let line: EventLine = serde_json::from_str(line).expect("each line is an event");
-        reader.take(at + 1, line).unwrap_or_else(|error| panic!("{}:{}: {error}", path.display(), at + 1));
+        reader.add_line(at + 1, line).unwrap_or_else(|error| panic!("{}:{}: {error}", path.display(), at + 1));
     }
     reader.finish().0
 }
 
-/// One case of a file of cases, one a line.
+/// A test vector: one line of a file of test cases.
 #[derive(Deserialize)]
 pub(crate) struct Vector {
     pub(crate) id: String,
@@ -102,16 +106,16 @@ impl Vector {
     }
 
     pub(crate) fn observed(&self, model: Model) -> Observed {
-        let mut reader = LineReader::new(model, Reading::Porcupine);
+        let mut reader = LineReader::new(model, HistoryDialect::Porcupine);
         for (at, line) in self.history.iter().enumerate() {
-            reader.take(at + 1, line.clone()).unwrap_or_else(|error| panic!("{}: {error}", self.id));
+            reader.add_line(at + 1, line.clone()).unwrap_or_else(|error| panic!("{}: {error}", self.id));
         }
         reader.finish().0
     }
 }
 
-/// Does the operations of an order one after another, and says what is wrong with it. Each one's answer must be right,
-/// everything that was answered must be there once, and what must come first must come first.
+/// Validates a witness order by executing it sequentially. Each response must be correct, every completed operation
+/// must appear exactly once, and the order must respect `is_first`.
 pub(crate) fn replay(
     observed: &Observed,
     setup: &Setup,
@@ -124,7 +128,7 @@ pub(crate) fn replay(
         return Err("something is done twice".to_owned());
     }
     for (at, op) in ops.iter().enumerate() {
-        let is_unsaid = matches!(op.answer(), Some(Answer::Unsaid));
+        let is_unsaid = matches!(op.response(), Some(OpResponse::Unsaid));
         if op.returned().is_some() && !is_unsaid && !distinct.contains(&at) {
             return Err(format!("{op} is left out"));
         }
@@ -140,28 +144,31 @@ pub(crate) fn replay(
         }
         let start = || setup.initial.clone().unwrap_or_else(|| setup.model.initial());
         let state = states.entry(op.key.clone()).or_insert_with(start);
-        *state = after(setup.model, state, &op.ask, op.answer()).ok_or_else(|| format!("{op} finds {state}"))?;
+        *state = next_state(setup.model, state, &op.ask, op.response()).ok_or_else(|| format!("{op} finds {state}"))?;
     }
     Ok(())
 }
 
-/// The naive meaning of an operation, written anew for tests.
-pub(crate) fn after(model: Model, state: &Datum, ask: &Ask, answer: Option<&Answer>) -> Option<Datum> {
+/// The state after an operation, or `None` if the response is impossible. This is an independent implementation of the
+/// models, for tests.
+pub(crate) fn next_state(model: Model, state: &Datum, ask: &OpRequest, answer: Option<&OpResponse>) -> Option<Datum> {
     let is_same = |a: &Datum, b: &Datum| a == b || (model == Model::Append && a.is_empty() && b.is_empty());
     match (ask, answer) {
-        (Ask::Read, Some(Answer::Value(value))) => is_same(value, state).then(|| state.clone()),
-        (Ask::CompareAndSet { expect, .. }, Some(Answer::Mismatch)) => (!is_same(expect, state)).then(|| state.clone()),
-        (Ask::CompareAndSet { expect, value }, _) => is_same(expect, state).then(|| value.clone()),
-        (Ask::Write(value), _) => Some(value.clone()),
-        (Ask::Delete, _) => Some(Datum::Nil),
-        (Ask::Append(more), _) => match (state, more) {
+        (OpRequest::Read, Some(OpResponse::Value(value))) => is_same(value, state).then(|| state.clone()),
+        (OpRequest::CompareAndSet { expect, .. }, Some(OpResponse::Mismatch)) => {
+            (!is_same(expect, state)).then(|| state.clone())
+        }
+        (OpRequest::CompareAndSet { expect, value }, _) => is_same(expect, state).then(|| value.clone()),
+        (OpRequest::Write(value), _) => Some(value.clone()),
+        (OpRequest::Delete, _) => Some(Datum::Nil),
+        (OpRequest::Append(more), _) => match (state, more) {
             (empty, Datum::Text(_)) if empty.is_empty() => Some(more.clone()),
             (empty, _) if empty.is_empty() => Some(Datum::list([more.clone()])),
             (Datum::Text(text), Datum::Text(more)) => Some(format!("{text}{more}").as_str().into()),
             (Datum::List(list), _) => Some(Datum::list(list.iter().chain([more]).cloned())),
             _ => None,
         },
-        (Ask::Add(amount), _) => match state {
+        (OpRequest::Add(amount), _) => match state {
             Datum::Nil => Some(Datum::Int(*amount)),
             Datum::Int(number) => Some(Datum::Int(number + amount)),
             _ => None,
@@ -170,13 +177,13 @@ pub(crate) fn after(model: Model, state: &Datum, ask: &Ask, answer: Option<&Answ
     }
 }
 
-/// Whether one operation had ended before another began.
-pub(crate) fn in_time(observed: &Observed) -> impl Fn(usize, usize) -> bool {
+/// The real-time order: whether one operation completed before another was invoked.
+pub(crate) fn real_time_order(observed: &Observed) -> impl Fn(usize, usize) -> bool {
     |first, second| observed.ops()[first].precedes(&observed.ops()[second])
 }
 
-/// The same within one session.
-pub(crate) fn in_session(observed: &Observed) -> impl Fn(usize, usize) -> bool {
+/// The real-time order restricted to operations of the same session.
+pub(crate) fn session_order(observed: &Observed) -> impl Fn(usize, usize) -> bool {
     |first, second| {
         let (first, second) = (&observed.ops()[first], &observed.ops()[second]);
         first.session == second.session && first.precedes(second)
@@ -200,7 +207,7 @@ pub(crate) fn registers(most: usize, keys: usize) -> impl Strategy<Value = Obser
     prop::collection::vec(step, 2..=most * 2).prop_map(move |steps| random(&steps, most))
 }
 
-/// Every step begins an operation of its process, or ends the one that is open.
+/// Each step invokes an operation for its process, or completes the one that is pending.
 fn random(steps: &[Step], most: usize) -> Observed {
     let mut observed = Observed::new();
     let mut open: BTreeMap<u64, usize> = BTreeMap::new();
@@ -211,10 +218,10 @@ fn random(steps: &[Step], most: usize) -> Observed {
             observed.complete(op, random_end(&ask, step.end, first));
         } else if observed.ops().len() < most {
             let ask = match step.ask {
-                0..4 => Ask::Read,
-                4 | 5 => Ask::Write(first.into()),
-                6 => Ask::CompareAndSet { expect: first.into(), value: second.into() },
-                _ => Ask::Delete,
+                0..4 => OpRequest::Read,
+                4 | 5 => OpRequest::Write(first.into()),
+                6 => OpRequest::CompareAndSet { expect: first.into(), value: second.into() },
+                _ => OpRequest::Delete,
             };
             let key = ["x", "y"][step.key];
             open.insert(step.process, observed.invoke(step.process, Some(key.into()), ask));
@@ -223,14 +230,14 @@ fn random(steps: &[Step], most: usize) -> Observed {
     observed
 }
 
-fn random_end(ask: &Ask, end: usize, value: i64) -> End {
+fn random_end(ask: &OpRequest, end: usize, value: i64) -> Completion {
     match (ask, end) {
-        (_, 0) => End::Failed,
-        (_, 1 | 2) => End::Unknown,
-        (Ask::Read, 3) => End::Ok(Answer::Value(Datum::Nil)),
-        (Ask::Read, 4) => End::Ok(Answer::Unsaid),
-        (Ask::Read, _) => End::Ok(Answer::Value(value.into())),
-        (Ask::CompareAndSet { .. }, 3..8) => End::Ok(Answer::Mismatch),
-        _ => End::Ok(Answer::Done),
+        (_, 0) => Completion::Failed,
+        (_, 1 | 2) => Completion::Unknown,
+        (OpRequest::Read, 3) => Completion::Ok(OpResponse::Value(Datum::Nil)),
+        (OpRequest::Read, 4) => Completion::Ok(OpResponse::Unsaid),
+        (OpRequest::Read, _) => Completion::Ok(OpResponse::Value(value.into())),
+        (OpRequest::CompareAndSet { .. }, 3..8) => Completion::Ok(OpResponse::Mismatch),
+        _ => Completion::Ok(OpResponse::Done),
     }
 }

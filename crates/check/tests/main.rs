@@ -1,4 +1,5 @@
-//! The checkers: against recorded verdicts of other checkers, against a naive one, and against what must hold of any.
+//! Tests of the consistency checkers: against the recorded verdicts of other checkers, against brute force, and against
+//! properties that any checker must have.
 
 mod causal;
 mod convergence;

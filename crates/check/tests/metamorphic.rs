@@ -1,18 +1,18 @@
-//! What must hold of the checkers whatever a history is: no labels are needed.
+//! Metamorphic tests: properties that the checkers must have for any history, so that no expected verdicts are needed.
 
 use netsplit_check::{
-    Answer, Ask, CausalLevel, Consistency, Datum, End, Guarantee, Model, Observed, RegisterLevel, Setup, Verdict,
-    causality, linearizable, lost_writes, register, sequential, sequential_by_search, session_guarantee, set_full,
-    staleness,
+    CausalLevel, Completion, Consistency, Datum, Guarantee, Model, Observed, OpRequest, OpResponse, RegisterLevel,
+    Setup, Verdict, causality, linearizable, lost_writes, register, sequential, sequential_by_search,
+    session_guarantee, set_full, staleness,
 };
 use netsplit_sim::base::SimDuration;
 use proptest::prelude::*;
 
-use crate::causal::with_own_values;
+use crate::causal::with_unique_values;
 use crate::histories::{registers, setup};
 use crate::oracles::{Case, generated, knossos, porcupine};
 
-/// Histories with what they start from: the recorded ones of registers, and the generated ones.
+/// The recorded and generated histories, each with its name and setup.
 fn recorded() -> Vec<(String, Observed, Setup)> {
     let listed = |case: Case| (case.name, case.observed, case.setup);
     let logs = porcupine().into_iter().chain(knossos()).map(listed);
@@ -23,7 +23,8 @@ fn recorded() -> Vec<(String, Observed, Setup)> {
     logs.chain(vectors).collect()
 }
 
-/// The same events in another order. What belongs to what is by operation; a process may then do two things at once.
+/// The same events in another order. Invocations and completions stay paired by operation, so a process may end up with
+/// two operations pending.
 fn reordered(observed: &Observed, events: &[(usize, bool)]) -> Observed {
     let mut other = Observed::new();
     let mut places = vec![0; observed.ops().len()];
@@ -46,16 +47,16 @@ fn renamed(observed: &Observed, process: impl Fn(u64) -> u64, value: &impl Fn(&D
         let seen = &observed.ops()[op];
         if is_end {
             let end = match seen.end.clone().expect("it ends").1 {
-                End::Ok(Answer::Value(read)) => End::Ok(Answer::Value(value(&read))),
+                Completion::Ok(OpResponse::Value(read)) => Completion::Ok(OpResponse::Value(value(&read))),
                 same => same,
             };
             other.complete(op, end);
             continue;
         }
         let ask = match &seen.ask {
-            Ask::Write(written) => Ask::Write(value(written)),
-            Ask::CompareAndSet { expect, value: new } => {
-                Ask::CompareAndSet { expect: value(expect), value: value(new) }
+            OpRequest::Write(written) => OpRequest::Write(value(written)),
+            OpRequest::CompareAndSet { expect, value: new } => {
+                OpRequest::CompareAndSet { expect: value(expect), value: value(new) }
             }
             same => same.clone(),
         };
@@ -64,7 +65,8 @@ fn renamed(observed: &Observed, process: impl Fn(u64) -> u64, value: &impl Fn(&D
     other
 }
 
-/// Linearizable, then sequentially consistent, then no session sees anything wrong and nothing is lost.
+/// Asserts the hierarchy of models: linearizability implies sequential consistency, which implies the session
+/// guarantees. A linearizable history also loses no write.
 fn implications(name: &str, observed: &Observed, setup: &Setup) {
     let is_linearizable = linearizable(observed, setup).is_satisfied();
     let is_sequential = sequential(observed, setup).is_satisfied();
@@ -81,7 +83,7 @@ fn implications(name: &str, observed: &Observed, setup: &Setup) {
         assert!(!(verdict.is_satisfied() && causal[0].is_violated()), "{name}: causal is the weakest");
     }
     for guarantee in Guarantee::ALL {
-        // Reads that go back are causal only where each read may order writes anew.
+        // Only the weakest causal level lets each read order the writes differently, and so allows non-monotonic reads.
         let stronger = if guarantee == Guarantee::MonotonicReads { &causal[1..] } else { &causal[..] };
         let is_broken = session_guarantee(observed, guarantee, setup).is_violated();
         assert!(!(is_broken && stronger.iter().any(Verdict::is_satisfied)), "{name}: {guarantee:?}");
@@ -99,7 +101,7 @@ fn implications(name: &str, observed: &Observed, setup: &Setup) {
 #[test]
 fn the_stronger_implies_the_weaker_on_recorded_histories() {
     for (name, observed, setup) in recorded() {
-        // What is not linearizable is looked through for an order at length only where it is short.
+        // Limit the search for a sequential order on long histories.
         let budget = if observed.len() > 30 { 20_000 } else { setup.budget };
         implications(&name, &observed, &Setup { budget, ..setup });
     }
@@ -123,7 +125,7 @@ fn recorded_histories_keep_their_verdicts_under_other_names() {
         if matches!(setup.model, Model::Append | Model::MultiRegister) {
             continue;
         }
-        // Other numbers, in another order; nothing stays nothing.
+        // A renaming that reverses the order of the numbers and leaves nil alone.
         let value = |value: &Datum| match value {
             Datum::Nil => Datum::Nil,
             Datum::Int(number) => Datum::Text(format!("v{}", 1_000 - number).into()),
@@ -135,7 +137,8 @@ fn recorded_histories_keep_their_verdicts_under_other_names() {
         assert_eq!(before.violation(), after.violation(), "{name}");
         assert_eq!(before.is_satisfied(), after.is_satisfied(), "{name}");
         for consistency in Consistency::ALL {
-            // The two searches come by themselves; and other names for numbers are no numbers.
+            // The two search-based checkers are tested separately, and renamed numbers are no longer valid for a
+            // counter.
             let is_other = [Consistency::Linearizable, Consistency::Sequential, Consistency::CounterBounds];
             if is_other.contains(&consistency) {
                 continue;
@@ -163,7 +166,7 @@ fn stretched(observed: &Observed) -> impl Iterator<Item = Observed> {
         let mut events = events.clone();
         let (op, is_end) = events.remove(at);
         let to = if is_end { (at + 3).min(events.len()) } else { at.saturating_sub(3) };
-        // Its own other end stays on its side.
+        // An invocation must stay before its own completion.
         let own = events.iter().position(|(other, _)| *other == op);
         let to = match own {
             Some(own) if is_end => to.max(own + 1),
@@ -176,7 +179,7 @@ fn stretched(observed: &Observed) -> impl Iterator<Item = Observed> {
 }
 
 #[test]
-fn cut_off_or_stretched_linearizable_histories_stay_so() {
+fn truncating_or_stretching_preserves_linearizability() {
     for (name, observed, setup) in recorded() {
         if !linearizable(&observed, &setup).is_satisfied() {
             continue;
@@ -191,27 +194,30 @@ fn cut_off_or_stretched_linearizable_histories_stay_so() {
     }
 }
 
-/// The same history with inclusions for writes, and reads of what the bits of a number say.
+/// Turns a register history into a set history: writes add an element, and the bits of a read's value select the
+/// elements that it returns.
 fn including(observed: &Observed, member: impl Fn(i64) -> Datum) -> Observed {
     let mut other = Observed::new();
     for (op, is_end) in observed.events() {
         let seen = &observed.ops()[op];
         if is_end {
             let end = match seen.end.clone().expect("it ends").1 {
-                End::Ok(Answer::Value(read)) => {
+                Completion::Ok(OpResponse::Value(read)) => {
                     let bits = if let Datum::Int(number) = read { number + 1 } else { 0 };
-                    End::Ok(Answer::Value(Datum::list((0..3).filter(|bit| bits >> bit & 1 == 1).map(&member))))
+                    Completion::Ok(OpResponse::Value(Datum::list(
+                        (0..3).filter(|bit| bits >> bit & 1 == 1).map(&member),
+                    )))
                 }
-                End::Ok(Answer::Mismatch) => End::Ok(Answer::Done),
+                Completion::Ok(OpResponse::Mismatch) => Completion::Ok(OpResponse::Done),
                 same => same,
             };
             other.complete(op, end);
             continue;
         }
         let ask = match &seen.ask {
-            Ask::Read => Ask::Read,
-            Ask::Write(Datum::Int(number)) => Ask::Include(member((number % 3) as i64)),
-            _ => Ask::Include(member(1)),
+            OpRequest::Read => OpRequest::Read,
+            OpRequest::Write(Datum::Int(number)) => OpRequest::Include(member((number % 3) as i64)),
+            _ => OpRequest::Include(member(1)),
         };
         other.invoke(seen.session, seen.key.clone(), ask);
     }
@@ -227,8 +233,8 @@ proptest! {
     }
 
     #[test]
-    fn other_names_change_no_verdict(observed in registers(10, 2), is_own in any::<bool>()) {
-        let observed = if is_own { with_own_values(&observed) } else { observed };
+    fn renaming_changes_no_verdict(observed in registers(10, 2), is_own in any::<bool>()) {
+        let observed = if is_own { with_unique_values(&observed) } else { observed };
         let value = |value: &Datum| match value {
             Datum::Nil => Datum::Nil,
             Datum::Int(number) => Datum::Text(format!("v{}", 1_000 - number).into()),
@@ -237,7 +243,7 @@ proptest! {
         let other = renamed(&observed, |process| 977 - process, &value);
         let before = Setup { settle: SimDuration::ZERO, ..setup(Model::Any, "0") };
         let after = Setup { initial: Some(value(&0.into())), ..before.clone() };
-        // Other names for numbers are no numbers.
+        // Renamed numbers are no longer valid for a counter.
         for consistency in Consistency::ALL.into_iter().filter(|it| *it != Consistency::CounterBounds) {
             let (one, two) = (consistency.check(&observed, &before), consistency.check(&other, &after));
             prop_assert_eq!(one.is_satisfied(), two.is_satisfied(), "{:?}", consistency);
@@ -248,7 +254,7 @@ proptest! {
     }
 
     #[test]
-    fn other_names_change_nothing_of_sets_and_counters(observed in registers(12, 2)) {
+    fn renaming_changes_no_verdict_on_sets_and_counters(observed in registers(12, 2)) {
         let before = Setup { settle: SimDuration::ZERO, ..Setup::new(Model::Set) };
         let sets = including(&observed, |number| number.into());
         let other = including(&renamed(&observed, |process| 977 - process, &Datum::clone), |number| {
@@ -269,7 +275,7 @@ proptest! {
     }
 
     #[test]
-    fn cut_off_or_stretched_random_histories_stay_linearizable(observed in registers(8, 1)) {
+    fn truncating_or_stretching_random_histories_preserves_linearizability(observed in registers(8, 1)) {
         let setup = setup(Model::Any, "0");
         if linearizable(&observed, &setup).is_satisfied() {
             for events in 0..observed.len() {

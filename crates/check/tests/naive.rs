@@ -1,17 +1,17 @@
-//! The checkers against one that tries every order of a tiny history.
+//! Compares the checkers with a brute-force checker that tries every order of a tiny history.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use netsplit_check::{
-    Answer, Ask, Datum, Model, Observed, Setup, Verdict, linearizable, sequential, sequential_by_search,
+    Datum, Model, Observed, OpRequest, OpResponse, Setup, Verdict, linearizable, sequential, sequential_by_search,
 };
 use proptest::prelude::*;
 
-use crate::histories::{after, in_session, in_time, registers, replay, setup};
+use crate::histories::{next_state, real_time_order, registers, replay, session_order, setup};
 
-/// Whether some order of some of the operations, with all that were answered, explains the history.
-fn exists(observed: &Observed, setup: &Setup, is_first: &dyn Fn(usize, usize) -> bool) -> bool {
+/// Whether some order of the completed operations, plus any subset of the incomplete ones, explains the history.
+fn has_valid_order(observed: &Observed, setup: &Setup, is_first: &dyn Fn(usize, usize) -> bool) -> bool {
     extend(observed, setup, is_first, &mut Vec::new(), &BTreeMap::new())
 }
 
@@ -35,7 +35,7 @@ fn extend(
             continue;
         }
         let state = states.get(&op.key).cloned().or(setup.initial.clone()).unwrap_or_default();
-        let Some(state) = after(setup.model, &state, &op.ask, op.answer()) else { continue };
+        let Some(state) = next_state(setup.model, &state, &op.ask, op.response()) else { continue };
         let mut states = states.clone();
         states.insert(op.key.clone(), state);
         done.push(next);
@@ -47,13 +47,13 @@ fn extend(
     false
 }
 
-fn agree(
+fn assert_agrees_with_brute_force(
     found: Verdict<Vec<usize>>,
     observed: &Observed,
     setup: &Setup,
     is_first: &dyn Fn(usize, usize) -> bool,
 ) -> Result<(), TestCaseError> {
-    let expected = exists(observed, setup, is_first);
+    let expected = has_valid_order(observed, setup, is_first);
     prop_assert_eq!(found.is_satisfied(), expected, "{:?}", &found);
     prop_assert_eq!(found.is_violated(), !expected);
     if let Verdict::Satisfied(order) = found {
@@ -77,16 +77,18 @@ fn appending(observed: &Observed) -> Observed {
         let seen = &observed.ops()[op];
         if is_end {
             let mut end = seen.end.clone().expect("it ends").1;
-            if let netsplit_check::End::Ok(Answer::Value(value)) = &mut end {
+            if let netsplit_check::Completion::Ok(OpResponse::Value(value)) = &mut end {
                 *value = text(value);
             }
             other.complete(places[op], end);
             continue;
         }
         let ask = match &seen.ask {
-            Ask::Write(value) if *value == Datum::Int(0) => Ask::Write("a".into()),
-            Ask::Write(value) => Ask::Append(text(value)),
-            Ask::CompareAndSet { expect, value } => Ask::CompareAndSet { expect: text(expect), value: text(value) },
+            OpRequest::Write(value) if *value == Datum::Int(0) => OpRequest::Write("a".into()),
+            OpRequest::Write(value) => OpRequest::Append(text(value)),
+            OpRequest::CompareAndSet { expect, value } => {
+                OpRequest::CompareAndSet { expect: text(expect), value: text(value) }
+            }
             same => same.clone(),
         };
         places[op] = other.invoke(seen.session, seen.key.clone(), ask);
@@ -100,34 +102,34 @@ proptest! {
     #[test]
     fn linearizability_is_what_the_naive_checker_says(observed in registers(7, 1)) {
         let setup = setup(Model::Any, "0");
-        agree(linearizable(&observed, &setup), &observed, &setup, &in_time(&observed))?;
+        assert_agrees_with_brute_force(linearizable(&observed, &setup), &observed, &setup, &real_time_order(&observed))?;
     }
 
     #[test]
     fn linearizability_of_two_keys_is_what_the_naive_checker_says(observed in registers(7, 2)) {
         let setup = setup(Model::Any, "1");
-        agree(linearizable(&observed, &setup), &observed, &setup, &in_time(&observed))?;
+        assert_agrees_with_brute_force(linearizable(&observed, &setup), &observed, &setup, &real_time_order(&observed))?;
     }
 
     #[test]
     fn linearizability_of_appends_is_what_the_naive_checker_says(observed in registers(7, 1)) {
         let (observed, setup) = (appending(&observed), setup(Model::Append, ""));
-        agree(linearizable(&observed, &setup), &observed, &setup, &in_time(&observed))?;
+        assert_agrees_with_brute_force(linearizable(&observed, &setup), &observed, &setup, &real_time_order(&observed))?;
     }
 
     #[test]
     fn sequential_consistency_is_what_the_naive_checker_says(observed in registers(6, 2)) {
         let setup = setup(Model::Any, "0");
-        agree(sequential_by_search(&observed, &setup), &observed, &setup, &in_session(&observed))?;
-        agree(sequential(&observed, &setup), &observed, &setup, &in_session(&observed))?;
+        assert_agrees_with_brute_force(sequential_by_search(&observed, &setup), &observed, &setup, &session_order(&observed))?;
+        assert_agrees_with_brute_force(sequential(&observed, &setup), &observed, &setup, &session_order(&observed))?;
     }
 
     #[test]
-    fn the_first_wrong_end_is_where_the_naive_checker_first_says_no(observed in registers(6, 2)) {
+    fn the_first_violating_event_matches_the_naive_checker(observed in registers(6, 2)) {
         let setup = setup(Model::Any, "0");
         let is_wrong = |events: &usize| {
             let prefix = observed.prefix(*events);
-            !exists(&prefix, &setup, &in_time(&prefix))
+            !has_valid_order(&prefix, &setup, &real_time_order(&prefix))
         };
         let expected = (0..=observed.len()).find(is_wrong).map(|events| events - 1);
         let found = linearizable(&observed, &setup).violation().map(|violation| violation.event);

@@ -1,16 +1,17 @@
-//! Recorded histories with verdicts that others gave: Porcupine, Knossos, Stateright.
+//! Recorded histories with verdicts from other checkers: Porcupine, Knossos and Stateright.
 
 use std::fs;
 use std::path::Path;
 
 use netsplit_check::{
-    LiveLinearizability, Model, Observed, Reading, Setup, Verdict, linearizable, sequential, sequential_by_search,
+    HistoryDialect, LiveLinearizability, Model, Observed, Setup, Verdict, linearizable, sequential,
+    sequential_by_search,
 };
 use netsplit_test_support::oracle;
 
-use crate::histories::{Vector, datum, in_session, in_time, load, replay};
+use crate::histories::{Vector, datum, load, real_time_order, replay, session_order};
 
-/// A history from a list of verdicts.
+/// A recorded history with its expected verdict.
 pub(crate) struct Case {
     pub(crate) name: String,
     pub(crate) observed: Observed,
@@ -19,8 +20,9 @@ pub(crate) struct Case {
     first_impossible: Option<usize>,
 }
 
-/// The histories of a list of verdicts: file, normalised file, model, initial value, verdict, and more by column.
-fn listed(folder: &Path, reading: Reading, column: Option<usize>) -> Vec<Case> {
+/// Loads the histories in a folder's verdict table. Its columns are file, normalised file, model, initial value and
+/// verdict. `column` is the optional one with the first impossible event.
+fn listed(folder: &Path, reading: HistoryDialect, column: Option<usize>) -> Vec<Case> {
     let list = fs::read_to_string(folder.join("verdicts.dev.tsv")).expect("the verdicts are there");
     let case = |line: &str| {
         let fields: Vec<&str> = line.split('\t').collect();
@@ -47,11 +49,11 @@ fn listed(folder: &Path, reading: Reading, column: Option<usize>) -> Vec<Case> {
 }
 
 pub(crate) fn porcupine() -> Vec<Case> {
-    listed(&oracle("porcupine"), Reading::Porcupine, None)
+    listed(&oracle("porcupine"), HistoryDialect::Porcupine, None)
 }
 
 pub(crate) fn knossos() -> Vec<Case> {
-    listed(&oracle("knossos"), Reading::Jepsen, Some(5))
+    listed(&oracle("knossos"), HistoryDialect::Jepsen, Some(5))
 }
 
 pub(crate) fn generated() -> Vec<Vector> {
@@ -65,7 +67,7 @@ fn check(case: &Case) {
     match &verdict {
         Verdict::Satisfied(order) => {
             assert!(case.is_linearizable, "{name} is not linearizable");
-            replay(&case.observed, &case.setup, order, in_time(&case.observed))
+            replay(&case.observed, &case.setup, order, real_time_order(&case.observed))
                 .unwrap_or_else(|e| panic!("{name}: {e}"));
         }
         Verdict::Violated(violation) => {
@@ -80,7 +82,7 @@ fn check(case: &Case) {
     }
     let mut live = LiveLinearizability::new(Setup { budget: LiveLinearizability::BUDGET, ..case.setup.clone() });
     let last = live.follow(&case.observed).last().unwrap_or(Verdict::Satisfied(()));
-    assert_eq!(last, verdict.plain(), "{name}, live");
+    assert_eq!(last, verdict.without_witness(), "{name}, live");
 }
 
 #[test]
@@ -132,7 +134,8 @@ fn check_vector(vector: &Vector, model: Model) {
         Verdict::Satisfied(order) => {
             assert!(vector.expect.linearizable, "{id} is not linearizable");
             if model != Model::Set {
-                replay(&observed, &setup, &order, in_time(&observed)).unwrap_or_else(|error| panic!("{id}: {error}"));
+                replay(&observed, &setup, &order, real_time_order(&observed))
+                    .unwrap_or_else(|error| panic!("{id}: {error}"));
             }
         }
         Verdict::Violated(_) => assert!(!vector.expect.linearizable, "{id} is linearizable"),
@@ -143,7 +146,7 @@ fn check_vector(vector: &Vector, model: Model) {
             (_, None) => {}
             (Verdict::Satisfied(order), Some(expected)) => {
                 assert!(expected, "{id} is not sequentially consistent");
-                replay(&observed, &setup, &order, in_session(&observed)).unwrap_or_else(|e| panic!("{id}: {e}"));
+                replay(&observed, &setup, &order, session_order(&observed)).unwrap_or_else(|e| panic!("{id}: {e}"));
             }
             (Verdict::Violated(_), Some(expected)) => assert!(!expected, "{id} is sequentially consistent"),
             (Verdict::Undecided(why), _) => panic!("{id}: {why}"),

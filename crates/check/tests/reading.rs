@@ -1,18 +1,20 @@
-//! Histories from lines: the dialects, and what is wrong with a line.
+//! Parsing histories line by line: the dialects, and the errors for bad lines.
 
-use netsplit_check::{Answer, Ask, BadLine, Datum, End, EventLine, LineReader, Model, Observed, Reading};
+use netsplit_check::{
+    BadLine, Completion, Datum, EventLine, HistoryDialect, LineReader, Model, Observed, OpRequest, OpResponse,
+};
 
-fn read(model: Model, reading: Reading, lines: &[&str]) -> Result<Observed, (usize, BadLine)> {
+fn read(model: Model, reading: HistoryDialect, lines: &[&str]) -> Result<Observed, (usize, BadLine)> {
     let mut reader = LineReader::new(model, reading);
     for (at, line) in lines.iter().enumerate() {
         let line: EventLine = serde_json::from_str(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-        reader.take(at + 1, line).map_err(|problem| (at + 1, problem))?;
+        reader.add_line(at + 1, line).map_err(|problem| (at + 1, problem))?;
     }
     Ok(reader.finish().0)
 }
 
-/// How the one operation of these two lines ended.
-fn end(reading: Reading, begin: &str, end: &str) -> Option<End> {
+/// The outcome of the single operation in these two lines.
+fn end(reading: HistoryDialect, begin: &str, end: &str) -> Option<Completion> {
     let observed = read(Model::Any, reading, &[begin, end]).expect("the lines are good");
     observed.ops()[0].end.clone().map(|(_, end)| end)
 }
@@ -21,48 +23,48 @@ const CAS: &str = r#"{"process":1,"type":"invoke","f":"cas","value":[1,2]}"#;
 const READ: &str = r#"{"process":1,"type":"invoke","f":"read","value":null}"#;
 
 #[test]
-fn a_failed_compare_and_set_is_what_the_dialect_means() {
+fn the_meaning_of_a_failed_compare_and_set_depends_on_the_dialect() {
     let failed = r#"{"process":1,"type":"fail","f":"cas","value":[1,2]}"#;
-    assert_eq!(end(Reading::Jepsen, CAS, failed), Some(End::Failed));
-    assert_eq!(end(Reading::Porcupine, CAS, failed), Some(End::Ok(Answer::Mismatch)));
-    assert_eq!(end(Reading::Plain, CAS, failed), Some(End::Failed));
+    assert_eq!(end(HistoryDialect::Jepsen, CAS, failed), Some(Completion::Failed));
+    assert_eq!(end(HistoryDialect::Porcupine, CAS, failed), Some(Completion::Ok(OpResponse::Mismatch)));
+    assert_eq!(end(HistoryDialect::Plain, CAS, failed), Some(Completion::Failed));
     let refused = r#"{"process":1,"type":"fail","f":"cas","value":[1,2],"error":"unavailable"}"#;
-    assert_eq!(end(Reading::Porcupine, CAS, refused), Some(End::Failed), "something else was the reason");
+    assert_eq!(end(HistoryDialect::Porcupine, CAS, refused), Some(Completion::Failed), "something else was the reason");
     let mismatch = r#"{"process":1,"type":"fail","f":"cas","value":[1,2],"error":"mismatch"}"#;
-    assert_eq!(end(Reading::Porcupine, CAS, mismatch), Some(End::Ok(Answer::Mismatch)));
-    assert_eq!(end(Reading::Jepsen, CAS, mismatch), Some(End::Failed));
+    assert_eq!(end(HistoryDialect::Porcupine, CAS, mismatch), Some(Completion::Ok(OpResponse::Mismatch)));
+    assert_eq!(end(HistoryDialect::Jepsen, CAS, mismatch), Some(Completion::Failed));
     let unswapped = r#"{"process":1,"type":"ok","f":"cas","value":[1,2],"swapped":false}"#;
-    assert_eq!(end(Reading::Plain, CAS, unswapped), Some(End::Ok(Answer::Mismatch)));
+    assert_eq!(end(HistoryDialect::Plain, CAS, unswapped), Some(Completion::Ok(OpResponse::Mismatch)));
     let unknown = r#"{"process":1,"type":"info","f":"cas","value":":timed-out"}"#;
-    assert_eq!(end(Reading::Porcupine, CAS, unknown), Some(End::Unknown));
+    assert_eq!(end(HistoryDialect::Porcupine, CAS, unknown), Some(Completion::Unknown));
 }
 
 #[test]
-fn a_null_that_was_read_is_what_the_dialect_means() {
+fn the_meaning_of_a_null_read_depends_on_the_dialect() {
     let null = r#"{"process":1,"type":"ok","f":"read","value":null}"#;
-    assert_eq!(end(Reading::Jepsen, READ, null), Some(End::Ok(Answer::Unsaid)));
-    assert_eq!(end(Reading::Porcupine, READ, null), Some(End::Ok(Answer::Value(Datum::Nil))));
-    assert_eq!(end(Reading::Plain, READ, null), Some(End::Ok(Answer::Value(Datum::Nil))));
+    assert_eq!(end(HistoryDialect::Jepsen, READ, null), Some(Completion::Ok(OpResponse::Unsaid)));
+    assert_eq!(end(HistoryDialect::Porcupine, READ, null), Some(Completion::Ok(OpResponse::Value(Datum::Nil))));
+    assert_eq!(end(HistoryDialect::Plain, READ, null), Some(Completion::Ok(OpResponse::Value(Datum::Nil))));
     let absent = r#"{"process":1,"type":"ok","f":"read","value":null,"absent":true}"#;
-    assert_eq!(end(Reading::Jepsen, READ, absent), Some(End::Ok(Answer::Value(Datum::Nil))));
+    assert_eq!(end(HistoryDialect::Jepsen, READ, absent), Some(Completion::Ok(OpResponse::Value(Datum::Nil))));
     let failed = r#"{"process":1,"type":"fail","f":"read","value":":timed-out"}"#;
-    assert_eq!(end(Reading::Porcupine, READ, failed), Some(End::Failed));
+    assert_eq!(end(HistoryDialect::Porcupine, READ, failed), Some(Completion::Failed));
 }
 
 #[test]
-fn the_nemesis_does_no_operation() {
+fn nemesis_events_are_not_operations() {
     let lines = [
         r#"{"process":"nemesis","type":"info","f":"start","value":"cut"}"#,
         READ,
         r#"{"process":"nemesis","type":"info","value":["n1"]}"#,
         r#"{"process":1,"type":"ok","f":"read","value":3,"time":12,"index":7}"#,
     ];
-    let observed = read(Model::Register, Reading::Jepsen, &lines).expect("the lines are good");
+    let observed = read(Model::Register, HistoryDialect::Jepsen, &lines).expect("the lines are good");
     assert_eq!((observed.ops().len(), observed.len()), (1, 2));
 }
 
 #[test]
-fn values_of_any_shape_are_values() {
+fn values_may_have_any_json_shape() {
     let shapes = [
         "true",
         "-7",
@@ -76,8 +78,8 @@ fn values_of_any_shape_are_values() {
     ];
     for shape in shapes {
         let write = format!("{{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":{shape}}}");
-        let observed = read(Model::Register, Reading::Jepsen, &[&write]).expect(shape);
-        let Ask::Write(value) = &observed.ops()[0].ask else { panic!("it is a write") };
+        let observed = read(Model::Register, HistoryDialect::Jepsen, &[&write]).expect(shape);
+        let OpRequest::Write(value) = &observed.ops()[0].ask else { panic!("it is a write") };
         assert!(!value.to_string().is_empty());
     }
     let value = |text: &str| serde_json::from_str::<Datum>(text);
@@ -89,9 +91,9 @@ fn values_of_any_shape_are_values() {
 }
 
 #[test]
-fn what_is_wrong_with_a_line_is_said() {
+fn a_bad_line_gets_a_specific_error() {
     let wrong = |model, lines: &[&str]| {
-        let (line, problem) = read(model, Reading::Jepsen, lines).expect_err("a line is wrong");
+        let (line, problem) = read(model, HistoryDialect::Jepsen, lines).expect_err("a line is wrong");
         format!("{line}: {problem}")
     };
     let ok = r#"{"process":1,"type":"ok","f":"read","value":1}"#;
@@ -113,8 +115,8 @@ fn what_is_wrong_with_a_line_is_said() {
 }
 
 #[test]
-fn after_unknown_a_process_may_go_on() {
+fn a_process_may_continue_after_an_unknown_outcome() {
     let info = r#"{"process":1,"type":"info","f":"read"}"#;
-    let observed = read(Model::Any, Reading::Jepsen, &[READ, info, READ]).expect("the lines are good");
+    let observed = read(Model::Any, HistoryDialect::Jepsen, &[READ, info, READ]).expect("the lines are good");
     assert_eq!(observed.ops().len(), 2);
 }

@@ -1,19 +1,20 @@
-//! Safe and regular registers, and how stale their reads are: stories, a naive checker, and event by event.
+//! Safe and regular registers and read staleness: hand-written examples, a brute-force reference, and incremental
+//! checking.
 
 use RegisterLevel::{Atomic, Regular, Safe};
 use netsplit_check::{
-    Age, Answer, Ask, Datum, End, LiveRegisters, Model, Observed, ObservedOp, RegisterLevel, Setup, StaleRead,
-    Staleness, Undecided, Verdict, register, staleness,
+    Completion, Datum, LiveRegisters, Model, Observed, ObservedOp, OpRequest, OpResponse, ReadAge, RegisterLevel,
+    Setup, StaleRead, Staleness, Undecided, Verdict, register, staleness,
 };
 use netsplit_sim::base::SimDuration;
 use proptest::prelude::*;
 
-use crate::histories::{registers, setup, told};
+use crate::histories::{parse_history, registers, setup};
 
-/// The operations that break safe, regular and atomic.
+/// The first operation that violates each of safe, regular and atomic.
 fn broken_by(events: &[&str]) -> [Option<usize>; 3] {
     RegisterLevel::ALL.map(|level| {
-        let verdict = register(&told(events), level, &setup(Model::Any, "nil"));
+        let verdict = register(&parse_history(events), level, &setup(Model::Any, "nil"));
         assert!(!matches!(verdict, Verdict::Undecided(_)), "{verdict:?}");
         verdict.violation().map(|violation| violation.operation)
     })
@@ -21,7 +22,7 @@ fn broken_by(events: &[&str]) -> [Option<usize>; 3] {
 
 #[test]
 fn a_regular_register_need_not_be_atomic() {
-    // W3: a write that is under way is seen by one read, and not by the next.
+    // A new-old inversion: one read sees a write in progress, and the next read does not.
     let start = ["9 w x 1", "9 ok", "0 w x 2", "1 r x", "1 ok 2", "2 r x"];
     let then = |read: &'static str| [&start[..], &[read, "0 ok"]].concat();
     assert_eq!(broken_by(&then("2 ok 1")), [None, None, Some(3)]);
@@ -37,10 +38,11 @@ fn a_read_returns_the_last_write_or_one_that_overlaps_it() {
     assert_eq!(then(&["1 r x", "1 ok 7"]), [Some(2); 3], "from nowhere");
     assert_eq!(then(&["1 r x", "1 ok 2"]), [None; 3]);
     assert_eq!(then(&["1 r x", "0 w x 3", "1 ok 3", "0 ok"]), [None; 3]);
-    // Beside a write, a safe register may return anything, and a regular one the last before or this.
+    // Concurrently with a write, a safe register may return anything, and a regular one either the previous value or
+    // the new one.
     assert_eq!(then(&["1 r x", "0 w x 3", "1 ok 1", "0 ok"]), [None, Some(2), Some(2)]);
     assert_eq!(then(&["1 r x", "0 w x 3", "1 ok 7", "0 ok"]), [None, Some(2), Some(2)]);
-    // Two writes at once: nobody says which is the last.
+    // Either of two concurrent writes may count as the last.
     let beside = ["0 w x 1", "1 w x 2", "0 ok", "1 ok", "2 r x", "2 ok 1", "2 r x", "2 ok 2", "2 r x", "2 ok 1"];
     assert_eq!(broken_by(&beside), [None, None, Some(3)], "each read by itself");
     assert_eq!(then(&["0 del x", "0 ok", "1 r x", "1 ok nil"]), [None; 3]);
@@ -63,7 +65,7 @@ fn an_unknown_write_overlaps_for_ever() {
 #[test]
 fn a_write_that_fails_in_the_end_explains_nothing() {
     let events = ["0 w x 1", "1 r x", "1 ok 1", "0 fail", "2 r x", "2 ok nil"];
-    let verdict = register(&told(&events), Regular, &setup(Model::Any, "nil"));
+    let verdict = register(&parse_history(&events), Regular, &setup(Model::Any, "nil"));
     let violation = verdict.violation().expect("it is wrong");
     assert_eq!((violation.operation, violation.event), (1, 3), "certain as soon as the write has failed");
     assert_eq!(broken_by(&events)[0], Some(1), "and then the read is alone");
@@ -72,7 +74,7 @@ fn a_write_that_fails_in_the_end_explains_nothing() {
 #[test]
 fn keys_of_another_kind_are_left_out() {
     let beside = ["0 app l a", "0 ok", "0 w x 1", "0 ok", "1 r x", "1 ok 1"];
-    let verdict = |events: &[&str]| register(&told(events), Regular, &setup(Model::Any, "nil"));
+    let verdict = |events: &[&str]| register(&parse_history(events), Regular, &setup(Model::Any, "nil"));
     assert_eq!(verdict(&beside), Verdict::Undecided(Undecided::NotARegister));
     assert!(verdict(&[&beside[..], &["1 r x", "1 ok 2"]].concat()).is_violated());
     let later = ["0 w x 1", "0 ok", "1 r x", "1 ok 7", "0 app x a", "0 ok"];
@@ -81,14 +83,14 @@ fn keys_of_another_kind_are_left_out() {
 }
 
 #[test]
-fn nothing_and_an_empty_text_are_one_where_the_model_says_so() {
+fn nil_equals_the_empty_string_in_the_append_model() {
     let events = ["0 r x", "0 ok ", "0 app x a", "0 ok"];
-    let staleness = |model| staleness(&told(&events), &Setup::new(model)).from_nowhere;
+    let staleness = |model| staleness(&parse_history(&events), &Setup::new(model)).from_nowhere;
     assert_eq!([Model::Append, Model::Any].map(staleness), [vec![], vec![0]]);
 }
 
 fn measured(events: &[&str]) -> Staleness {
-    staleness(&told(events), &setup(Model::Any, "nil"))
+    staleness(&parse_history(events), &setup(Model::Any, "nil"))
 }
 
 #[test]
@@ -108,20 +110,20 @@ fn staleness_is_counted_in_versions_and_in_time() {
 }
 
 #[test]
-fn the_newest_missed_write_is_the_one_confirmed_last() {
+fn the_newest_missed_write_is_the_one_acknowledged_last() {
     let newest = |read: &str| {
         let overlap = ["0 w x 1", "0 ok", "1 w x 2", "2 w x 3", "2 ok", "1 ok", "0 w x 4", "3 r x", read, "0 ok"];
         let mut live = LiveRegisters::new(setup(Model::Any, "nil"));
-        live.read(&told(&overlap));
-        live.sights().map(|sight| sight.age).collect::<Vec<_>>()
+        live.replay(&parse_history(&overlap));
+        live.reads().map(|sight| sight.age).collect::<Vec<_>>()
     };
-    assert_eq!(newest("3 ok 1"), [Age::Behind { versions: 2, missed: 2, newest: 1 }]);
-    assert_eq!(newest("3 ok nil"), [Age::Behind { versions: 3, missed: 0, newest: 1 }]);
-    assert_eq!(newest("3 ok 2"), [Age::Fresh], "one of two at once may be the last");
+    assert_eq!(newest("3 ok 1"), [ReadAge::Behind { versions: 2, missed: 2, newest: 1 }]);
+    assert_eq!(newest("3 ok nil"), [ReadAge::Behind { versions: 3, missed: 0, newest: 1 }]);
+    assert_eq!(newest("3 ok 2"), [ReadAge::Fresh], "one of two at once may be the last");
 }
 
 #[test]
-fn what_is_unknown_makes_nothing_stale() {
+fn writes_with_unknown_outcome_make_no_read_stale() {
     let unknown = ["0 w x 1", "0 ok", "0 w x 2", "0 info", "1 r x", "1 ok 1"];
     assert_eq!(measured(&unknown).stale, [], "it may never have taken effect");
     let late = ["0 w x 1", "0 info", "1 w x 2", "1 ok", "1 w x 3", "1 ok", "1 r x", "1 ok 1"];
@@ -132,20 +134,21 @@ fn what_is_unknown_makes_nothing_stale() {
     let found = measured(&beside);
     assert_eq!((found.versions_max(), found.stale[0].missed), (1, 2), "one of two at once may be the last");
     assert_eq!(found.stale[0].behind, None, "nobody said when");
-    assert!(found.verdict(&told(&beside)).is_violated());
+    assert!(found.verdict(&parse_history(&beside)).is_violated());
 }
 
-/// The definition, word for word: is the read explained, and by how many writes is the newest explanation behind?
+/// Staleness straight from the definition: how many versions behind the newest write that explains the read is, or
+/// `None` if no write explains it.
 fn naive(observed: &Observed, setup: &Setup, read: &ObservedOp) -> Option<usize> {
     let own = |op: &ObservedOp| op.invoked == read.invoked;
     let made = |op: &ObservedOp| match (&op.ask, &op.end) {
-        (_, Some((_, End::Failed))) => None,
-        (Ask::CompareAndSet { .. }, _) if op.answer() == Some(&Answer::Mismatch) => None,
-        (Ask::Write(value) | Ask::CompareAndSet { value, .. }, _) => Some(value.clone()),
-        (Ask::Delete, _) => Some(Datum::Nil),
+        (_, Some((_, Completion::Failed))) => None,
+        (OpRequest::CompareAndSet { .. }, _) if op.response() == Some(&OpResponse::Mismatch) => None,
+        (OpRequest::Write(value) | OpRequest::CompareAndSet { value, .. }, _) => Some(value.clone()),
+        (OpRequest::Delete, _) => Some(Datum::Nil),
         _ => None,
     };
-    let value = seen(read).expect("it is a read");
+    let value = value_read(read).expect("it is a read");
     let writes = || observed.ops().iter().filter(|op| op.key == read.key && made(op).is_some());
     let newer = |than: Option<&ObservedOp>| {
         writes().filter(|op| op.precedes(read) && than.is_none_or(|than| than.precedes(op))).count()
@@ -156,17 +159,18 @@ fn naive(observed: &Observed, setup: &Setup, read: &ObservedOp) -> Option<usize>
     explaining.map(|op| newer(Some(op))).chain(initial).min()
 }
 
-fn seen(op: &ObservedOp) -> Option<Datum> {
-    match (&op.ask, op.answer()) {
-        (Ask::Read, Some(Answer::Value(value))) => Some(value.clone()),
-        (Ask::CompareAndSet { expect, .. }, Some(Answer::Done)) => Some(expect.clone()),
+fn value_read(op: &ObservedOp) -> Option<Datum> {
+    match (&op.ask, op.response()) {
+        (OpRequest::Read, Some(OpResponse::Value(value))) => Some(value.clone()),
+        (OpRequest::CompareAndSet { expect, .. }, Some(OpResponse::Done)) => Some(expect.clone()),
         _ => None,
     }
 }
 
 fn naive_holds(observed: &Observed, setup: &Setup, level: RegisterLevel) -> bool {
-    let writes = |op: &ObservedOp| !op.has_failed() && op.ask != Ask::Read && op.answer() != Some(&Answer::Mismatch);
-    observed.ops().iter().filter(|op| seen(op).is_some()).all(|read| {
+    let writes =
+        |op: &ObservedOp| !op.has_failed() && op.ask != OpRequest::Read && op.response() != Some(&OpResponse::Mismatch);
+    observed.ops().iter().filter(|op| value_read(op).is_some()).all(|read| {
         let overlaps = |op: &&ObservedOp| {
             op.key == read.key && op.invoked != read.invoked && writes(op) && !op.precedes(read) && !read.precedes(op)
         };
@@ -175,19 +179,20 @@ fn naive_holds(observed: &Observed, setup: &Setup, level: RegisterLevel) -> bool
     })
 }
 
-/// Many operations at once, each ended by its process's next step, and every write acknowledged: reads are behind by much.
-fn long(steps: &[(u64, i64, bool)]) -> Observed {
+/// A highly concurrent history in which every write is acknowledged, so that reads are many versions behind. Each
+/// process's next step completes its pending operation.
+fn long_history(steps: &[(u64, i64, bool)]) -> Observed {
     let mut observed = Observed::new();
     let mut open: [Option<usize>; 12] = [None; 12];
     for &(process, value, is_write) in steps {
         let place = &mut open[usize::try_from(process).expect("it is small")];
         *place = match place.take() {
-            None if is_write => Some(observed.invoke(process, None, Ask::Write(value.into()))),
-            None => Some(observed.invoke(process, None, Ask::Read)),
+            None if is_write => Some(observed.invoke(process, None, OpRequest::Write(value.into()))),
+            None => Some(observed.invoke(process, None, OpRequest::Read)),
             Some(op) => {
-                let is_read = observed.ops()[op].ask == Ask::Read;
-                let answer = if is_read { Answer::Value(value.into()) } else { Answer::Done };
-                observed.complete(op, End::Ok(answer));
+                let is_read = observed.ops()[op].ask == OpRequest::Read;
+                let answer = if is_read { OpResponse::Value(value.into()) } else { OpResponse::Done };
+                observed.complete(op, Completion::Ok(answer));
                 None
             }
         };
@@ -202,10 +207,10 @@ proptest! {
     fn long_histories_are_as_stale_as_the_naive_count_says(
         steps in prop::collection::vec((0..12_u64, 0..25_i64, prop::bool::weighted(0.7)), 900)
     ) {
-        let (observed, setup) = (long(&steps), setup(Model::Any, "0"));
+        let (observed, setup) = (long_history(&steps), setup(Model::Any, "0"));
         let found = staleness(&observed, &setup);
         prop_assert!(found.versions_max() > 16, "so many are not counted one by one");
-        for (at, op) in observed.ops().iter().enumerate().filter(|(_, op)| seen(op).is_some()) {
+        for (at, op) in observed.ops().iter().enumerate().filter(|(_, op)| value_read(op).is_some()) {
             let stale = found.stale.iter().find(|read| read.op == at).map(|read| read.versions);
             prop_assert_eq!(stale, naive(&observed, &setup, op).filter(|versions| *versions > 0));
         }
@@ -236,7 +241,7 @@ proptest! {
         let setup = setup(Model::Any, "0");
         let found = staleness(&observed, &setup);
         let expected: Vec<(usize, Option<usize>)> = observed.ops().iter().enumerate()
-            .filter(|(_, op)| seen(op).is_some())
+            .filter(|(_, op)| value_read(op).is_some())
             .map(|(at, op)| (at, naive(&observed, &setup, op)))
             .collect();
         prop_assert_eq!(found.reads, expected.len());
@@ -248,11 +253,11 @@ proptest! {
     }
 
     #[test]
-    fn each_level_has_what_the_weaker_ones_have(observed in registers(10, 2)) {
+    fn each_level_implies_the_weaker_ones(observed in registers(10, 2)) {
         let setup = setup(Model::Any, "0");
         let holds = RegisterLevel::ALL.map(|level| register(&observed, level, &setup).is_satisfied());
         prop_assert!(holds[0] || !holds[1]);
         prop_assert!(holds[1] || !holds[2]);
-        prop_assert_eq!(register(&observed, Atomic, &setup), netsplit_check::linearizable(&observed, &setup).plain());
+        prop_assert_eq!(register(&observed, Atomic, &setup), netsplit_check::linearizable(&observed, &setup).without_witness());
     }
 }

@@ -1,30 +1,31 @@
-//! The session guarantees on histories that anybody can follow: each with one that breaks it and one that does not.
+//! The four session guarantees on small histories, each with an example that violates it and one that does not.
 
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 use netsplit_check::{Guarantee, Model, Undecided, Verdict, session_guarantee};
 
-use crate::histories::{setup, told};
+use crate::histories::{parse_history, setup};
 
 /// The operation that breaks the guarantee.
 fn broken_by(guarantee: Guarantee, events: &[&str]) -> Option<usize> {
-    let verdict = session_guarantee(&told(events), guarantee, &setup(Model::Any, "nil"));
+    let verdict = session_guarantee(&parse_history(events), guarantee, &setup(Model::Any, "nil"));
     assert!(!matches!(verdict, Verdict::Undecided(_)), "{verdict:?}");
     verdict.violation().map(|violation| violation.operation)
 }
 
 /// Which of the four hold.
 fn holding(events: &[&str]) -> [bool; 4] {
-    Guarantee::ALL
-        .map(|guarantee| session_guarantee(&told(events), guarantee, &setup(Model::Any, "nil")).violation().is_none())
+    Guarantee::ALL.map(|guarantee| {
+        session_guarantee(&parse_history(events), guarantee, &setup(Model::Any, "nil")).violation().is_none()
+    })
 }
 
 #[test]
 fn a_session_reads_its_own_write() {
-    // W33: writes through one node, reads from another before it has come there.
+    // The session writes through one node and reads from another before the write has replicated.
     assert_eq!(broken_by(ReadYourWrites, &["0 w x 1", "0 ok", "0 r x", "0 ok nil"]), Some(1));
     assert_eq!(broken_by(ReadYourWrites, &["0 w x 1", "0 ok", "0 r x", "0 ok 1"]), None);
     assert_eq!(broken_by(ReadYourWrites, &["0 w x 1", "0 ok", "1 r x", "1 ok nil"]), None, "another session");
-    // W1: the later of two own writes loses.
+    // The later of a session's two writes loses, as under last-writer-wins with clock skew.
     let two = ["0 w x 1", "0 ok", "0 w x 2", "0 ok", "0 r x", "0 ok 1"];
     assert_eq!(broken_by(ReadYourWrites, &two), Some(2));
     assert_eq!(broken_by(ReadYourWrites, &["0 w x 1", "0 ok", "0 w y 2", "0 ok", "0 r x", "0 ok 1"]), None);
@@ -35,7 +36,7 @@ fn a_session_reads_its_own_write() {
 }
 
 #[test]
-fn what_may_explain_a_read_is_no_violation() {
+fn a_read_that_some_write_may_explain_is_no_violation() {
     let other = ["1 w x 5", "1 ok", "0 w x 1", "0 ok", "0 r x", "0 ok 5"];
     assert_eq!(broken_by(ReadYourWrites, &other), None, "another's write may come after");
     let unknown = ["0 w x 1", "0 info", "0 w x 2", "0 ok", "0 r x", "0 ok 1"];
@@ -76,7 +77,7 @@ fn a_value_that_was_written_twice_may_be_seen_twice() {
 
 #[test]
 fn writes_are_seen_in_the_order_of_their_session() {
-    // W33: a through one node, then b through another; a third shows b without a.
+    // A session writes x through one node and then y through another. A third node shows y without x.
     let across = ["0 w x 1", "0 ok", "0 w y 2", "0 ok", "1 r y", "1 ok 2", "1 r x", "1 ok nil"];
     assert_eq!(broken_by(MonotonicWrites, &across), Some(3));
     let good = ["2 r z", "2 ok nil", "0 w x 1", "0 ok", "0 w y 2", "0 ok", "1 r y", "1 ok 2", "1 r x", "1 ok 1"];
@@ -96,7 +97,7 @@ fn writes_are_seen_in_the_order_of_their_session() {
 
 #[test]
 fn writes_follow_what_their_session_had_read() {
-    // W33: reads a, writes b; a third session sees b without a.
+    // One session reads x and then writes y. A third session sees the write to y but not the write to x.
     let across = |last: &'static str| {
         ["0 w x 1", "0 ok", "1 r x", "1 ok 1", "1 w y 2", "1 ok", "2 r y", "2 ok 2", "2 r x", last]
     };
@@ -115,14 +116,14 @@ fn writes_follow_what_their_session_had_read() {
 }
 
 #[test]
-fn who_knows_too_little_says_so() {
+fn the_verdict_is_undecided_where_the_checker_cannot_tell() {
     let twice = ["0 w x 1", "0 ok", "2 w x 1", "2 ok", "1 r x", "1 ok 1"];
     for guarantee in [MonotonicWrites, WritesFollowReads] {
-        let verdict = session_guarantee(&told(&twice), guarantee, &setup(Model::Any, "nil"));
+        let verdict = session_guarantee(&parse_history(&twice), guarantee, &setup(Model::Any, "nil"));
         assert_eq!(verdict, Verdict::Undecided(Undecided::RepeatedValues), "{guarantee:?}");
     }
     for guarantee in Guarantee::ALL {
-        let verdict = session_guarantee(&told(&["0 app x 1", "0 ok"]), guarantee, &setup(Model::Any, "nil"));
+        let verdict = session_guarantee(&parse_history(&["0 app x 1", "0 ok"]), guarantee, &setup(Model::Any, "nil"));
         assert_eq!(verdict, Verdict::Undecided(Undecided::NotARegister));
     }
     let beside = ["0 app l 1", "0 ok", "0 w x 1", "0 ok", "0 r x", "0 ok nil"];
@@ -132,7 +133,7 @@ fn who_knows_too_little_says_so() {
 #[test]
 fn a_violation_names_what_it_contradicts() {
     let events = ["0 w x 1", "0 ok", "0 w y 2", "0 ok", "1 r y", "1 ok 2", "1 r x", "1 ok nil"];
-    let verdict = session_guarantee(&told(&events), MonotonicWrites, &setup(Model::Any, "nil"));
+    let verdict = session_guarantee(&parse_history(&events), MonotonicWrites, &setup(Model::Any, "nil"));
     let violation = verdict.violation().expect("it is broken");
     assert_eq!((violation.event, &violation.against[..]), (7, &[0, 1, 2][..]));
 }

@@ -1,31 +1,31 @@
-//! Elements of sets that only grow: those that stay, those that are lost, those that nobody reads.
+//! The grow-only set checkers: elements that are stable, lost or never read.
 
 use std::fs;
 
 use netsplit_check::{
-    Datum, EventLine, Fate, LineReader, Member, Model, Observed, Reading, SetFull, Setup, Undecided, Verdict,
-    causal_reverse, set_full,
+    Datum, ElementOutcome, EventLine, HistoryDialect, LineReader, Model, Observed, SetFull, SetMember, Setup,
+    Undecided, Verdict, causal_reverse, set_full,
 };
 use netsplit_sim::base::SimDuration;
 use netsplit_test_support::oracle;
 use serde_json::Value;
 
-use crate::histories::{setup, told};
+use crate::histories::{parse_history, setup};
 
-fn found(observed: &Observed) -> SetFull {
+fn check_set_full(observed: &Observed) -> SetFull {
     set_full(observed, &setup(Model::Set, "nil"))
 }
 
-fn elements<'f>(fates: impl IntoIterator<Item = &'f Fate>) -> Vec<Datum> {
+fn elements<'f>(fates: impl IntoIterator<Item = &'f ElementOutcome>) -> Vec<Datum> {
     fates.into_iter().map(|fate| fate.member.1.clone()).collect()
 }
 
-fn names<'m>(members: impl IntoIterator<Item = &'m Member>) -> Vec<Datum> {
+fn names<'m>(members: impl IntoIterator<Item = &'m SetMember>) -> Vec<Datum> {
     members.into_iter().map(|(_, member)| member.clone()).collect()
 }
 
 #[test]
-fn each_element_has_its_fate() {
+fn each_element_is_classified_as_stable_lost_or_never_read() {
     let events = [
         "@0",
         "0 inc s 1",
@@ -48,8 +48,8 @@ fn each_element_has_its_fate() {
         "@21",
         "1 ok 2,",
     ];
-    let observed = told(&events);
-    let all = found(&observed);
+    let observed = parse_history(&events);
+    let all = check_set_full(&observed);
     assert_eq!((elements(&all.stable), elements(&all.lost)), (vec![2.into()], vec![1.into()]));
     assert_eq!(names(&all.never_read), [3.into()], "nobody knows that it was ever there");
     let stable = &all.stable[0];
@@ -59,47 +59,47 @@ fn each_element_has_its_fate() {
     let verdict = all.verdict(&observed);
     let violation = verdict.violation().expect("an element is lost");
     assert_eq!((violation.operation, &violation.against[..]), (4, &[0, 3][..]));
-    let good = told(&[&events[..], &["1 r s", "1 ok 1,2"]].concat());
-    assert!(found(&good).verdict(&good).is_satisfied(), "it has come back for good");
+    let good = parse_history(&[&events[..], &["1 r s", "1 ok 1,2"]].concat());
+    assert!(check_set_full(&good).verdict(&good).is_satisfied(), "it has come back for good");
 }
 
 #[test]
-fn what_a_read_makes_known_can_be_lost() {
-    let unknown = told(&["0 inc s 1", "0 info", "1 r s", "1 ok 1,", "1 r s", "1 ok nil"]);
-    assert_eq!(elements(&found(&unknown).lost), [1.into()], "somebody has seen it");
-    let beside = told(&["1 r s", "0 inc s 1", "0 ok", "1 ok nil"]);
-    let all = found(&beside);
+fn an_unacknowledged_element_that_was_read_can_be_lost() {
+    let unknown = parse_history(&["0 inc s 1", "0 info", "1 r s", "1 ok 1,", "1 r s", "1 ok nil"]);
+    assert_eq!(elements(&check_set_full(&unknown).lost), [1.into()], "somebody has seen it");
+    let beside = parse_history(&["1 r s", "0 inc s 1", "0 ok", "1 ok nil"]);
+    let all = check_set_full(&beside);
     assert_eq!(names(&all.never_read), [1.into()], "the read had begun before");
     assert_eq!(all.verdict(&beside), Verdict::Undecided(Undecided::NothingStable));
 }
 
 #[test]
-fn what_is_doubled_or_unheard_of_is_wrong() {
-    let doubled = told(&["0 inc s 1", "0 ok", "1 r s", "1 ok 1,1"]);
-    assert_eq!(names(found(&doubled).duplicated.keys()), [1.into()]);
-    assert!(found(&doubled).verdict(&doubled).is_violated());
-    let odd = told(&["0 inc s 1", "0 ok", "1 r s", "1 ok 1,7"]);
-    assert_eq!(names(found(&odd).unexpected.keys()), [7.into()]);
-    assert!(found(&odd).verdict(&odd).is_violated());
+fn duplicate_and_unexpected_elements_are_violations() {
+    let doubled = parse_history(&["0 inc s 1", "0 ok", "1 r s", "1 ok 1,1"]);
+    assert_eq!(names(check_set_full(&doubled).duplicated.keys()), [1.into()]);
+    assert!(check_set_full(&doubled).verdict(&doubled).is_violated());
+    let odd = parse_history(&["0 inc s 1", "0 ok", "1 r s", "1 ok 1,7"]);
+    assert_eq!(names(check_set_full(&odd).unexpected.keys()), [7.into()]);
+    assert!(check_set_full(&odd).verdict(&odd).is_violated());
     let initial = set_full(&odd, &setup(Model::Set, "7,"));
     assert!(initial.verdict(&odd).is_satisfied(), "it was there at the start");
 }
 
 #[test]
-fn what_may_have_been_taken_out_is_left_out() {
-    let taken = told(&["0 inc s 1", "0 ok", "0 inc s 2", "0 ok", "0 exc s 1", "0 ok", "1 r s", "1 ok 2,"]);
-    let all = found(&taken);
+fn elements_that_may_have_been_removed_are_skipped() {
+    let taken = parse_history(&["0 inc s 1", "0 ok", "0 inc s 2", "0 ok", "0 exc s 1", "0 ok", "1 r s", "1 ok 2,"]);
+    let all = check_set_full(&taken);
     assert_eq!((elements(&all.stable), elements(&all.lost)), (vec![2.into()], vec![]));
     assert_eq!(all.verdict(&taken), Verdict::Undecided(Undecided::NotASet));
-    let register = told(&["0 w x 1", "0 ok"]);
-    assert_eq!(found(&register).verdict(&register), Verdict::Undecided(Undecided::NotASet));
+    let register = parse_history(&["0 w x 1", "0 ok"]);
+    assert_eq!(check_set_full(&register).verdict(&register), Verdict::Undecided(Undecided::NotASet));
     let tight = Setup { budget: 1, ..setup(Model::Set, "nil") };
     assert_eq!(set_full(&taken, &tight).verdict(&taken), Verdict::Undecided(Undecided::Budget(1)));
 }
 
 #[test]
-fn no_element_is_seen_without_one_that_was_there_before() {
-    let reversed = |events: &[&str]| causal_reverse(&told(events), &setup(Model::Set, "nil"));
+fn an_element_seen_without_an_earlier_one_is_a_causal_reverse() {
+    let reversed = |events: &[&str]| causal_reverse(&parse_history(events), &setup(Model::Set, "nil"));
     let two = ["0 inc s 1", "0 ok", "0 inc s 2", "0 ok", "1 r s"];
     let verdict = reversed(&[&two[..], &["1 ok 2,"]].concat());
     let violation = verdict.violation().expect("1 was there before 2");
@@ -113,23 +113,23 @@ fn no_element_is_seen_without_one_that_was_there_before() {
     assert_eq!(reversed(&["0 w x 1", "0 ok"]), Verdict::Undecided(Undecided::NotASet));
 }
 
-/// The cases of a file of Jepsen's tests, each with its id, its history of one set, and what is expected.
+/// The cases in a file of Jepsen's tests: each one's id, history and expected result.
 pub(crate) fn cases(file: &str, model: Model) -> Vec<(String, Observed, Value)> {
     let path = oracle(&format!("jepsen/{file}"));
     let text = fs::read_to_string(path).expect("the cases are there");
     let case = |line: &str| {
         let case: Value = serde_json::from_str(line).expect("it is a case");
-        let mut reader = LineReader::new(model, Reading::Jepsen);
+        let mut reader = LineReader::new(model, HistoryDialect::Jepsen);
         for (at, event) in case["history"].as_array().expect("a history is a list").iter().enumerate() {
             let mut event = event.clone();
             event["time"] = (event["time_ms"].as_u64().expect("a time is a number") * 1_000_000).into();
             if model == Model::Set && event["f"] == "write" {
                 event["f"] = "add".into();
-                // There, one process has several writes open at once.
+                // In these files, one process has several writes pending at once.
                 event["process"] = format!("{}, {}", event["process"], event["value"]).into();
             }
             let line: EventLine = serde_json::from_value(event).expect("it is an event");
-            reader.take(at + 1, line).expect("it fits");
+            reader.add_line(at + 1, line).expect("it fits");
         }
         (case["id"].as_str().expect("an id is text").to_owned(), reader.finish().0, case["expect"].clone())
     };
@@ -145,7 +145,7 @@ fn list(value: &Value) -> Vec<Datum> {
     list
 }
 
-/// Jepsen's percentile of lengths in whole milliseconds.
+/// A percentile of durations as Jepsen computes it, in whole milliseconds.
 fn percentile(lengths: &[SimDuration], share: f64) -> u64 {
     lengths[((lengths.len() as f64 * share) as usize).min(lengths.len() - 1)].0 / 1_000
 }
@@ -153,7 +153,7 @@ fn percentile(lengths: &[SimDuration], share: f64) -> u64 {
 #[test]
 fn jepsen_s_sets_get_their_verdicts() {
     for (id, observed, expect) in cases("set_full_vectors.dev.jsonl", Model::Set) {
-        let all = found(&observed);
+        let all = check_set_full(&observed);
         assert_eq!(elements(&all.lost), list(&expect["lost"]), "{id}");
         assert_eq!(elements(all.stale()), list(&expect["stale"]), "{id}");
         assert_eq!(names(&all.never_read), list(&expect["never_read"]), "{id}");
@@ -177,11 +177,11 @@ fn jepsen_s_sets_get_their_verdicts() {
 #[test]
 fn jepsen_s_last_reads_get_their_verdicts() {
     for (id, observed, expect) in cases("final_set_vectors.jsonl", Model::Set) {
-        let all = found(&observed);
+        let all = check_set_full(&observed);
         assert_eq!(elements(&all.stable), list(&expect["ok"]), "{id}");
         assert_eq!(elements(&all.lost), list(&expect["lost"]), "{id}");
         assert_eq!(names(all.unexpected.keys()), list(&expect["unexpected"]), "{id}");
-        let is_recovered = |fate: &&Fate| observed.ops()[fate.known].ask == netsplit_check::Ask::Read;
+        let is_recovered = |fate: &&ElementOutcome| observed.ops()[fate.known].ask == netsplit_check::OpRequest::Read;
         assert_eq!(elements(all.stable.iter().filter(is_recovered)), list(&expect["recovered"]), "{id}");
         assert_eq!(Value::from(!all.verdict(&observed).is_violated()), expect["valid"], "{id}");
     }

@@ -3,39 +3,39 @@
 use netsplit_session::lesson::{Claim, Predicate, Quantifier};
 use netsplit_sim::base::SimTime;
 
-use super::fact::{PREDICATE, Said};
-use super::keys::{Form, Table};
+use super::fact::{PREDICATE, RawPredicate};
+use super::keys::{Form, TableDef};
 use super::kinds::{Instant, Text};
-use super::store::{In, store_of};
+use super::store::{InStore, store_of};
 
-pub(super) const CLAIM: Table<In<Claim>> = Table {
+pub(super) const CLAIM: TableDef<InStore<Claim>> = TableDef {
     name: "claim",
     heading: "[[claim]]",
     doc: "What a run with the scenario's own seed shows. It is looked at after every event, from `from` to `until`.",
     form: claim,
 };
 
-fn claim(form: &mut Form<'_, '_>) -> Option<In<Claim>> {
+fn claim(form: &mut Form<'_, '_>) -> Option<InStore<Claim>> {
     let store = store_of(form, "About which store it is, where there are several; the first if it is left out.");
     let name = form.required("name", NAME, "What it says, in words.");
-    let said = quantified(form);
-    let from = form.or("from", Instant, "From when on it is watched.", SimTime::ZERO);
+    let said = read_quantified(form);
+    let from = form.with_default("from", Instant, "From when on it is watched.", SimTime::ZERO);
     let until = form.optional("until", Instant, "Until when; without it, to the end of the run.");
     if until.is_some_and(|until| until < from) {
         form.problem("until", "the claim's time is over before it begins");
     }
     let (quantifier, predicate) = said?;
-    Some(In { store, it: Claim { name: name?, quantifier, predicate, from, until } })
+    Some(InStore { store, it: Claim { name: name?, quantifier, predicate, from, until } })
 }
 
-/// A claim in words.
+/// The text that names a claim.
 pub(super) const NAME: Text = Text { min: 1, max: 200 };
 
-/// A predicate and how often it must hold.
-pub(super) fn quantified(form: &mut Form<'_, '_>) -> Option<(Quantifier, Predicate)> {
+/// Reads a predicate and its quantifier.
+pub(super) fn read_quantified(form: &mut Form<'_, '_>) -> Option<(Quantifier, Predicate)> {
     let mut choice = form.choice("a quantifier");
     for (word, quantifier, meaning) in Quantifier::ALL {
-        choice.case(word, PREDICATE, meaning, |said: Said| (quantifier, said.into()));
+        choice.case(word, PREDICATE, meaning, |said: RawPredicate| (quantifier, said.into()));
     }
     let (quantifier, predicate): (Quantifier, Predicate) = choice.end()?;
     if quantifier != Quantifier::Eventually && predicate.is_about_history() {

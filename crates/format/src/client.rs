@@ -2,34 +2,38 @@
 
 use netsplit_sim::base::{ClientId, SimDuration, SimTime};
 use netsplit_sim::protocol::Operation;
-use netsplit_sim::sim::{ClientConfig, Contact, Crowd, Deed, Jitter, Mix, Pace, Retry, ValueKind, Workload};
+use netsplit_sim::sim::{ClientConfig, ClientPool, Contact, Jitter, Mix, Pace, Retry, UserAction, ValueKind, Workload};
 
 use super::holder::HOLDER;
-use super::keys::{Form, Item, Kind, Table};
-use super::kinds::{Each, Flag, Instant, Length, List, Literal, Percent, RegionName, Tempo, Text, Whole, Words};
+use super::keys::{FieldKind, Form, TableDef, TomlItem};
+use super::kinds::{
+    DurationKind, Flag, Instant, Integer, Keywords, LenientList, List, Percent, RegionName, RepeatInterval, Text,
+    ValueLiteral,
+};
 use super::operation::one_operation;
-use super::reader::{Reader, node_number};
-use super::sketch::{Guide, Sketch};
-use super::store::{In, store_of};
+use super::reader::{FileReader, node_number};
+use super::schema_model::{SchemaBuilder, SchemaType};
+use super::store::{InStore, store_of};
 
-pub(super) const CLIENT: Table<In<ClientConfig>> =
-    Table { name: "client entry", heading: "[[client]]", doc: "One client.", form: client };
+pub(super) const CLIENT: TableDef<InStore<ClientConfig>> =
+    TableDef { name: "client entry", heading: "[[client]]", doc: "One client.", form: client };
 
-fn client(form: &mut Form<'_, '_>) -> Option<In<ClientConfig>> {
-    let usual = ClientConfig::default();
+fn client(form: &mut Form<'_, '_>) -> Option<InStore<ClientConfig>> {
+    let defaults = ClientConfig::default();
     let doc = "Its name: letters, digits and `_`, beginning with a letter, and not that of a node.";
     let name = form.required("name", Text { min: 1, max: 32 }, doc);
     if let Some(name) = &name {
-        enter_name(form, name);
+        register_name(form, name);
     }
     let doc = "Which node it talks to: `\"sticky\"`, `\"any\"`, the nearest that answers, such as `\"near n1\"`, for reads alone \
                `\"reads near n1\"`, or only ever one node such as `\"n1\"`.";
-    let contact = form.or("contact", ContactKind, doc, usual.contact);
-    let patience = Length { min: SimDuration::from_millis(1), ..Length::ANY };
-    let timeout = form.or("timeout", patience, "How long it waits for an answer to one attempt.", usual.timeout);
-    let retry = form.or("retry", RETRY, "What it does when an attempt has failed.", usual.retry);
+    let contact = form.with_default("contact", ContactKind, doc, defaults.contact);
+    let patience = DurationKind { min: SimDuration::from_millis(1), ..DurationKind::ANY };
+    let timeout =
+        form.with_default("timeout", patience, "How long it waits for an answer to one attempt.", defaults.timeout);
+    let retry = form.with_default("retry", RETRY, "What it does when an attempt has failed.", defaults.retry);
     let doc = "Whether it keeps a session, so that a retry can be told from a new operation.";
-    let session = form.or("session", Flag, doc, usual.session);
+    let session = form.with_default("session", Flag, doc, defaults.session);
     let region = form.optional("at", RegionName, "The region that it is in, where the nodes are in regions.");
     if let (Some(reader), Some(region)) = (form.reader(), region) {
         let slot = reader.names.clients.len().saturating_sub(1);
@@ -38,11 +42,11 @@ fn client(form: &mut Form<'_, '_>) -> Option<In<ClientConfig>> {
     let workload = form.optional("workload", WORKLOAD, "What it does by itself; without it, it waits for commands.");
     let holder = form.optional("holder", HOLDER, "What it does by itself under a lock.");
     let store = store_of(form, "In which store it does that, where there are several; in the first if it is left out.");
-    Some(In { store, it: ClientConfig { name: name?, contact, timeout, retry, session, workload, holder } })
+    Some(InStore { store, it: ClientConfig { name: name?, contact, timeout, retry, session, workload, holder } })
 }
 
 /// Registers a client's name before its other keys are read, so that later entries can refer to a client that has errors.
-fn enter_name(form: &mut Form<'_, '_>, name: &str) {
+fn register_name(form: &mut Form<'_, '_>, name: &str) {
     let is_word = name.starts_with(char::is_alphabetic)
         && name.chars().all(|character| character.is_alphanumeric() || character == '_');
     if !is_word {
@@ -59,13 +63,13 @@ fn enter_name(form: &mut Form<'_, '_>, name: &str) {
     }
 }
 
-/// `"sticky"`, `"any"`, a node, or `near` and a node, perhaps for reads alone.
+/// `"sticky"`, `"any"`, a node, or `near` and a node, optionally for reads only.
 struct ContactKind;
 
-impl Kind for ContactKind {
+impl FieldKind for ContactKind {
     type Value = Contact;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Contact> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Contact> {
         match reader.text(item, "this is \"sticky\", \"any\", a node such as \"n1\", or \"near n1\"")? {
             name if node_number(name).is_some() => reader.node(name, item.span()).map(Contact::Pinned),
             name if name.starts_with(NEAR) => reader.node(&name[NEAR.len()..], item.span()).map(Contact::Near),
@@ -76,8 +80,12 @@ impl Kind for ContactKind {
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![CONTACTS.sketch(guide), super::kinds::Node.sketch(guide), Sketch::Pattern(NEAR_A_NODE)])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![
+            CONTACTS.describe(schema),
+            super::kinds::NodeName.describe(schema),
+            SchemaType::Pattern(NEAR_A_NODE),
+        ])
     }
 
     fn show(&self, contact: &Contact) -> String {
@@ -89,7 +97,7 @@ const NEAR: &str = "near ";
 const READS_NEAR: &str = "reads near ";
 const NEAR_A_NODE: &str = "^(reads )?near n[1-9][0-9]?$";
 
-const CONTACTS: Words<Contact> = Words {
+const CONTACTS: Keywords<Contact> = Keywords {
     what: "a contact: the name of a node, \"sticky\" or \"any\"",
     words: &[
         ("sticky", Contact::Sticky, "Stays with a node that answers, follows hints, moves on when one fails."),
@@ -97,7 +105,7 @@ const CONTACTS: Words<Contact> = Words {
     ],
 };
 
-const JITTERS: Words<Jitter> = Words {
+const JITTERS: Keywords<Jitter> = Keywords {
     what: "a jitter",
     words: &[
         ("none", Jitter::None, "The whole wait, always."),
@@ -106,139 +114,157 @@ const JITTERS: Words<Jitter> = Words {
     ],
 };
 
-const RETRY: Table<Retry> = Table {
+const RETRY: TableDef<Retry> = TableDef {
     name: "retry",
     heading: "`retry`",
     doc: "What a client does when an attempt has failed.",
     form: |form| {
-        let usual = Retry::default();
-        let attempts = Whole { min: 1, max: 1_000 };
-        let attempts = form.or("attempts", attempts, "How many attempts an operation gets in all.", usual.attempts);
+        let defaults = Retry::default();
+        let attempts = Integer { min: 1, max: 1_000 };
+        let attempts =
+            form.with_default("attempts", attempts, "How many attempts an operation gets in all.", defaults.attempts);
         let doc = "Whether it also tries again after an attempt without an answer; without a session, that may apply it twice.";
-        let after_unknown = form.or("after_unknown", Flag, doc, usual.after_unknown);
-        let backoff = form.or("backoff", Length::ANY, "The first wait between attempts.", usual.backoff);
+        let after_unknown = form.with_default("after_unknown", Flag, doc, defaults.after_unknown);
+        let backoff =
+            form.with_default("backoff", DurationKind::ANY, "The first wait between attempts.", defaults.backoff);
         let doc = "How much longer each further wait is: `\"200%\"` doubles it. Whole per cents.";
-        let growth = form.or("growth", Percent { max_ppm: 100_000_000 }, doc, usual.growth_percent * PPM_IN_PERCENT);
+        let growth = form.with_default(
+            "growth",
+            Percent { max_ppm: 100_000_000 },
+            doc,
+            defaults.growth_percent * PPM_IN_PERCENT,
+        );
         if !growth.is_multiple_of(PPM_IN_PERCENT) {
             form.problem("growth", "this is a whole number of per cents");
         }
-        let backoff_max = form.or("backoff_max", Length::ANY, "No wait is longer.", usual.backoff_max);
-        let jitter = form.or("jitter", JITTERS, "How much of a wait is drawn.", usual.jitter);
+        let backoff_max =
+            form.with_default("backoff_max", DurationKind::ANY, "No wait is longer.", defaults.backoff_max);
+        let jitter = form.with_default("jitter", JITTERS, "How much of a wait is drawn.", defaults.jitter);
         Some(Retry { attempts, after_unknown, backoff, growth_percent: growth / PPM_IN_PERCENT, backoff_max, jitter })
     },
 };
 
 const PPM_IN_PERCENT: u32 = 10_000;
 
-pub(super) const WORKLOAD: Table<Workload> =
-    Table { name: "workload", heading: "[client.workload]", doc: "What a client does by itself.", form: workload };
+pub(super) const WORKLOAD: TableDef<Workload> =
+    TableDef { name: "workload", heading: "[client.workload]", doc: "What a client does by itself.", form: workload };
 
 fn workload(form: &mut Form<'_, '_>) -> Option<Workload> {
-    let usual = Workload::default();
-    let start = form.or("start", Instant, "When it begins.", usual.start);
+    let defaults = Workload::default();
+    let start = form.with_default("start", Instant, "When it begins.", defaults.start);
     let stop = form.optional("stop", Instant, "When it ends; without it, with the run.");
     if stop.is_some_and(|stop: SimTime| stop < start) {
         form.problem("stop", "the workload ends before it begins");
     }
-    let count = Whole { min: 0, max: u32::MAX };
+    let count = Integer { min: 0, max: u32::MAX };
     let operations = form.optional("operations", count, "After how many operations it ends.");
     let mut pace = form.choice("a pace");
     let doc = "Closed loop: so long after the last operation has ended. `\"100ms\"` if neither is there.";
-    pace.case("think", Tempo, doc, |think| Pace::Closed { think });
+    pace.case("think", RepeatInterval, doc, |think| Pace::Closed { think });
     let doc = "Open loop: so long after the last operation was invoked, whatever became of it.";
-    pace.case("every", Tempo, doc, |interval| Pace::Open { interval });
-    let pace = pace.end_optional().unwrap_or(usual.pace);
-    let mix = form.or("mix", MIX, "Which operations, by weight. Without it, reads and writes alike.", usual.mix);
+    pace.case("every", RepeatInterval, doc, |interval| Pace::Open { interval });
+    let pace = pace.end_optional().unwrap_or(defaults.pace);
+    let mix =
+        form.with_default("mix", MIX, "Which operations, by weight. Without it, reads and writes alike.", defaults.mix);
     let doc = "On how many keys, all alike: `k0`, `k1`, ... One key alone is called `x`.";
-    let keys = form.or("keys", Whole { min: 1, max: 100_000 }, doc, usual.keys);
+    let keys = form.with_default("keys", Integer { min: 1, max: 100_000 }, doc, defaults.keys);
     let doc = "What is written: `\"int\"`, or `{ bytes = 64 }` for a payload of that size. Each value is written once.";
-    let values = form.or("values", ValuesKind, doc, usual.values);
+    let values = form.with_default("values", ValuesKind, doc, defaults.values);
     let adds_to_bytes = mix.add > 0 && values != ValueKind::Int;
     if adds_to_bytes {
         form.problem("mix", "additions need `values = \"int\"`");
     }
     let doc = "What it does in place of drawn operations: once, one after the other, as long as each succeeds.";
-    let errand = form.optional("errand", Each(List { of: DEED, min: 1, max: 20 }), doc).unwrap_or_default();
+    let errand =
+        form.optional("errand", LenientList(List { of: SCRIPT_STEP, min: 1, max: 20 }), doc).unwrap_or_default();
     let drawn = ["stop", "operations", "think", "every", "mix", "keys", "values"];
     let given = form.table().and_then(|table| drawn.into_iter().find(|name| table.contains_key(*name)));
     if let Some(name) = given.filter(|_| !errand.is_empty()) {
         form.problem(name, "an errand says itself what is done and when, so this means nothing beside one");
     }
-    let errand: Option<Vec<Deed>> = errand.into_iter().collect();
-    let crowd = form.optional("crowd", CROWD, "Many people who each run the errand, through this one client.");
+    let errand: Option<Vec<UserAction>> = errand.into_iter().collect();
+    let crowd = form.optional("crowd", CLIENT_POOL, "Many people who each run the errand, through this one client.");
     if crowd.is_some() && errand.as_ref().is_some_and(Vec::is_empty) {
         form.problem("crowd", "a crowd needs an `errand`");
     }
     Some(Workload { start, stop, operations, pace, mix, keys, values, errand: errand?, crowd })
 }
 
-const CROWD: Table<Crowd> = Table {
+const CLIENT_POOL: TableDef<ClientPool> = TableDef {
     name: "crowd",
     heading: "`crowd`",
     doc: "People who each run the errand. In a key or a text of its operations, `#` stands for the person's number, from 1.",
     form: |form| {
-        let people =
-            form.required("people", People, "How many there are. In an interview question, also the name of a figure.");
-        let within = form.or("within", Length::ANY, "They come at even distances within this time.", SimDuration(0));
-        let count = Whole { min: 1, max: Crowd::PEOPLE_MAX };
+        let people = form.required(
+            "people",
+            PoolSize,
+            "How many there are. In an interview question, also the name of a figure.",
+        );
+        let within = form.with_default(
+            "within",
+            DurationKind::ANY,
+            "They come at even distances within this time.",
+            SimDuration(0),
+        );
+        let count = Integer { min: 1, max: ClientPool::USERS_MAX };
         let at_once = form.optional("at_once", count, "How many are served at once. The others wait in a line.");
         let doc = "In a key of the errand, `#` stands for the numbers from 1 to this one, in turn.";
-        let keys = form.or("keys", count, doc, 1);
-        Some(Crowd { people: people?, within, at_once, keys })
+        let keys = form.with_default("keys", count, doc, 1);
+        Some(ClientPool { people: people?, within, at_once, keys })
     },
 };
 
-/// A number of people, or a figure of the file that is one.
-struct People;
+/// The size of a client pool: a number, or the name of a figure in an interview question.
+struct PoolSize;
 
-impl People {
-    const NUMBER: Whole<u32> = Whole { min: 1, max: Crowd::PEOPLE_MAX };
+impl PoolSize {
+    const NUMBER: Integer<u32> = Integer { min: 1, max: ClientPool::USERS_MAX };
 }
 
-impl Kind for People {
+impl FieldKind for PoolSize {
     type Value = u32;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<u32> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<u32> {
         let Some(name) = item.get_ref().as_str() else { return Self::NUMBER.read(item, reader) };
-        let most = Crowd::PEOPLE_MAX;
+        let most = ClientPool::USERS_MAX;
         let problem = match reader.figures.iter().find(|(other, _)| other == name) {
             Some((_, figure)) if (1.0..=f64::from(most)).contains(figure) => return Some((figure + 0.5) as u32),
             Some((_, figure)) => format!("`{name}` is {figure}, and a crowd has 1 to {most} people"),
-            None => format!("there is no figure `{}`: write a whole number", Reader::shorten(name)),
+            None => format!("there is no figure `{}`: write a whole number", FileReader::shorten(name)),
         };
         reader.problem(item.span(), problem);
         None
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![Self::NUMBER.sketch(guide), Sketch::Text { min: 1, max: 30 }])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![Self::NUMBER.describe(schema), SchemaType::Text { min: 1, max: 30 }])
     }
 }
 
-const UNDO: Table<Operation> =
-    Table { name: "undo", heading: "`undo`", doc: "An operation that takes a deed back.", form: one_operation };
+const UNDO: TableDef<Operation> =
+    TableDef { name: "undo", heading: "`undo`", doc: "An operation that takes a deed back.", form: one_operation };
 
-const DEED: Table<Deed> = Table {
+const SCRIPT_STEP: TableDef<UserAction> = TableDef {
     name: "deed",
     heading: "`errand`",
     doc: "One operation of an errand.",
     form: |form| {
         let doc = "How long after the operation before it.";
-        let after = form.or("after", Length::ANY, doc, SimDuration(0));
+        let after = form.with_default("after", DurationKind::ANY, doc, SimDuration(0));
         let doc = "What the operation before it must have read; otherwise the errand ends.";
-        let when = form.optional("when", Literal, doc);
+        let when = form.optional("when", ValueLiteral, doc);
         let doc = "What takes it back if the errand later ends with a no, as in a saga. Not after an end without a clear answer.";
         let undo = form.optional("undo", UNDO, doc);
-        Some(Deed { after, when, operation: one_operation(form)?, undo })
+        Some(UserAction { after, when, operation: one_operation(form)?, undo })
     },
 };
 
-const MIX: Table<Mix> = Table {
+const MIX: TableDef<Mix> = TableDef {
     name: "mix",
     heading: "`mix`",
     doc: "Weights of the operations; what is left out weighs 0.",
     form: |form| {
-        let mut weight = |name, doc| form.or(name, Whole { min: 0, max: 1_000_000 }, doc, 0);
+        let mut weight = |name, doc| form.with_default(name, Integer { min: 0, max: 1_000_000 }, doc, 0);
         let read = weight("read", "Reads.");
         let write = weight("write", "Writes of a new value.");
         let cas = weight("cas", "Compare-and-sets from the value that this client last saw.");
@@ -246,7 +272,7 @@ const MIX: Table<Mix> = Table {
         let add = weight("add", "Additions of 1.");
         let mix = Mix { read, write, cas, append, add };
         if mix.total() == 0 {
-            form.lacks("no operation has a weight above 0");
+            form.report_missing("no operation has a weight above 0");
         }
         Some(mix)
     },
@@ -255,24 +281,25 @@ const MIX: Table<Mix> = Table {
 /// `"int"` or `{ bytes = 64 }`.
 struct ValuesKind;
 
-const INT: Words<ValueKind> = Words { what: "a kind of values", words: &[("int", ValueKind::Int, "Whole numbers.")] };
+const INT: Keywords<ValueKind> =
+    Keywords { what: "a kind of values", words: &[("int", ValueKind::Int, "Whole numbers.")] };
 
-const BYTES: Table<ValueKind> = Table {
+const BYTES: TableDef<ValueKind> = TableDef {
     name: "payload",
     heading: "`values`",
     doc: "A payload; its first eight bytes hold a number.",
-    form: |form| form.required("bytes", Whole { min: 8, max: 65_536 }, "Its size.").map(ValueKind::Bytes),
+    form: |form| form.required("bytes", Integer { min: 8, max: 65_536 }, "Its size.").map(ValueKind::Bytes),
 };
 
-impl Kind for ValuesKind {
+impl FieldKind for ValuesKind {
     type Value = ValueKind;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<ValueKind> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<ValueKind> {
         if item.get_ref().is_table() { BYTES.read(item, reader) } else { INT.read(item, reader) }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![INT.sketch(guide), BYTES.sketch(guide)])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![INT.describe(schema), BYTES.describe(schema)])
     }
 
     fn show(&self, values: &ValueKind) -> String {

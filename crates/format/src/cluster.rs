@@ -2,23 +2,23 @@
 
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::NodeId;
-use netsplit_sim::sim::{DiskSettings, Limits, LinkPatch, LinkRule, LinkSettings, NetworkConfig, Wire};
+use netsplit_sim::sim::{DiskSettings, Limits, LinkPatch, LinkRule, LinkSettings, LinkSpec, NetworkConfig};
 
-use super::keys::{Form, Table};
-use super::kinds::{Delay, Flag, Link, List, Percent, RegionName, Whole};
+use super::keys::{Form, TableDef};
+use super::kinds::{Delay, Flag, Integer, LinkName, List, Percent, RegionName};
 
-const DELAY: &str = "How long a message takes, one way.";
-const LOSS: &str = "The chance that a message is lost.";
+const DELAY_DOC: &str = "How long a message takes, one way.";
+const LOSS_DOC: &str = "The chance that a message is lost.";
 
 /// The most `[[network.link]]` entries.
 const RULES_MAX: usize = 500;
 
-pub(super) const CLUSTER: Table<u8> = Table {
+pub(super) const CLUSTER: TableDef<u8> = TableDef {
     name: "cluster",
     heading: "[cluster]",
     doc: "The nodes that start: `n1`, `n2`, ...",
     form: |form| {
-        let nodes = form.required("nodes", Whole { min: 1, max: Scenario::NODES_MAX }, "How many nodes there are.");
+        let nodes = form.required("nodes", Integer { min: 1, max: Scenario::NODES_MAX }, "How many nodes there are.");
         let doc = "The region of each node, in order. Links between regions take half of their published median round trip each way; \
                    `[[network.link]]` overrides that.";
         let regions = List { of: RegionName, min: 1, max: usize::from(Scenario::NODES_MAX) };
@@ -34,92 +34,95 @@ pub(super) const CLUSTER: Table<u8> = Table {
     },
 };
 
-pub(super) const NETWORK: Table<NetworkConfig> = Table {
+pub(super) const NETWORK: TableDef<NetworkConfig> = TableDef {
     name: "network",
     heading: "[network]",
     doc: "The links between all nodes, and between every client and every node.",
     form: |form| {
-        let between_nodes = form.or("between_nodes", LINK_SETTINGS, "Between nodes.", LinkSettings::default());
-        let to_clients = form.or("to_clients", LINK_SETTINGS, "Between a client and a node.", LinkSettings::default());
+        let between_nodes =
+            form.with_default("between_nodes", LINK_SETTINGS, "Between nodes.", LinkSettings::default());
+        let to_clients =
+            form.with_default("to_clients", LINK_SETTINGS, "Between a client and a node.", LinkSettings::default());
         let rules = form.optional("link", RULES, "Exceptions for single links, in order.").unwrap_or_default();
         Some(NetworkConfig { between_nodes, to_clients, rules })
     },
 };
 
-const RULES: List<Table<LinkRule>> = List { of: LINK_RULE, min: 0, max: RULES_MAX };
+const RULES: List<TableDef<LinkRule>> = List { of: LINK_RULE, min: 0, max: RULES_MAX };
 
 /// Changes to the links; settings that are left out stay as they are in the scenario.
-pub(super) const NETWORK_CHANGE: Table<NetworkConfig> = Table {
+pub(super) const NETWORK_CHANGE: TableDef<NetworkConfig> = TableDef {
     name: "network change",
     heading: "`network`",
     doc: "What changes about the links. What is left out stays as it is in the scenario.",
     form: |form| {
-        let base = network_so_far(form);
-        let between_nodes = form.or("between_nodes", BETWEEN_CHANGE, "Between nodes.", base.between_nodes);
-        let to_clients = form.or("to_clients", CLIENTS_CHANGE, "Between a client and a node.", base.to_clients);
+        let base = base_network(form);
+        let between_nodes = form.with_default("between_nodes", NODE_LINKS_CHANGE, "Between nodes.", base.between_nodes);
+        let to_clients =
+            form.with_default("to_clients", CLIENT_LINKS_CHANGE, "Between a client and a node.", base.to_clients);
         let rules = form.optional("link", RULES, "Exceptions for single links, in place of those so far.");
         Some(NetworkConfig { between_nodes, to_clients, rules: rules.unwrap_or(base.rules) })
     },
 };
 
-const BETWEEN_CHANGE: Table<LinkSettings> = Table {
+const NODE_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     form: |form| {
-        let base = network_so_far(form).between_nodes;
+        let base = base_network(form).between_nodes;
         Some(link_settings(form, base))
     },
     ..LINK_SETTINGS
 };
 
-const CLIENTS_CHANGE: Table<LinkSettings> = Table {
+const CLIENT_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     form: |form| {
-        let base = network_so_far(form).to_clients;
+        let base = base_network(form).to_clients;
         Some(link_settings(form, base))
     },
     ..LINK_SETTINGS
 };
 
-fn network_so_far(form: &mut Form<'_, '_>) -> NetworkConfig {
+fn base_network(form: &mut Form<'_, '_>) -> NetworkConfig {
     form.reader().and_then(|reader| reader.names.network.clone()).unwrap_or_default()
 }
 
 /// The network of a scenario without `[network]`.
-pub(super) fn quiet_network() -> NetworkConfig {
+pub(super) fn default_network() -> NetworkConfig {
     NetworkConfig::default()
 }
 
-const LINK_SETTINGS: Table<LinkSettings> = Table {
+const LINK_SETTINGS: TableDef<LinkSettings> = TableDef {
     name: "link settings",
     heading: "the settings of links",
     doc: "How a link treats messages while it is up.",
     form: |form| Some(link_settings(form, LinkSettings::default())),
 };
 
-fn link_settings(form: &mut Form<'_, '_>, usual: LinkSettings) -> LinkSettings {
+fn link_settings(form: &mut Form<'_, '_>, defaults: LinkSettings) -> LinkSettings {
     let doc = "The chance that a message arrives twice.";
     LinkSettings {
-        delay: form.or("delay", Delay, DELAY, usual.delay),
-        loss_ppm: form.or("loss", Percent::CHANCE, LOSS, usual.loss_ppm),
-        duplicate_ppm: form.or("duplicate", Percent::CHANCE, doc, usual.duplicate_ppm),
-        reorder: form.or("reorder", Flag, "Whether a message may overtake an earlier one.", usual.reorder),
+        delay: form.with_default("delay", Delay, DELAY_DOC, defaults.delay),
+        loss_ppm: form.with_default("loss", Percent::CHANCE, LOSS_DOC, defaults.loss_ppm),
+        duplicate_ppm: form.with_default("duplicate", Percent::CHANCE, doc, defaults.duplicate_ppm),
+        reorder: form.with_default("reorder", Flag, "Whether a message may overtake an earlier one.", defaults.reorder),
     }
 }
 
-const LINK_RULE: Table<LinkRule> = Table {
+const LINK_RULE: TableDef<LinkRule> = TableDef {
     name: "link rule",
     heading: "[[network.link]]",
     doc: "An exception for one link; what it does not say stays as it is for all.",
     form: |form| {
-        let (wire, patch) = wire_and_patch(form);
+        let (wire, patch) = link_and_patch(form);
         Some(LinkRule { wire: wire?, patch })
     },
 };
 
 /// A link, and the changes to its settings.
-pub(super) fn wire_and_patch(form: &mut Form<'_, '_>) -> (Option<Wire>, LinkPatch) {
-    let wire = form.required("link", Link, "Which link.");
+pub(super) fn link_and_patch(form: &mut Form<'_, '_>) -> (Option<LinkSpec>, LinkPatch) {
+    let wire = form.required("link", LinkName, "Which link.");
     let patch = LinkPatch {
-        delay: form.optional("delay", Delay, DELAY),
-        loss_ppm: form.optional("loss", Percent::CHANCE, LOSS),
+        delay: form.optional("delay", Delay, DELAY_DOC),
+        loss_ppm: form.optional("loss", Percent::CHANCE, LOSS_DOC),
         duplicate_ppm: form.optional("duplicate", Percent::CHANCE, "The chance that a message arrives twice."),
         reorder: form.optional("reorder", Flag, "Whether a message may overtake an earlier one."),
     };
@@ -132,36 +135,48 @@ pub(super) fn wire_and_patch(form: &mut Form<'_, '_>) -> (Option<Wire>, LinkPatc
     (wire, patch)
 }
 
-pub(super) const DISK: Table<DiskSettings> = Table {
+pub(super) const DISK: TableDef<DiskSettings> = TableDef {
     name: "disk",
     heading: "[disk]",
     doc: "Every node's disk at the start.",
     form: |form| {
-        let usual = DiskSettings::default();
-        Some(DiskSettings { sync: form.or("sync", Delay, "How long it takes to make a write durable.", usual.sync) })
+        let defaults = DiskSettings::default();
+        Some(DiskSettings {
+            sync: form.with_default("sync", Delay, "How long it takes to make a write durable.", defaults.sync),
+        })
     },
 };
 
 /// The limits at which a run halts.
-pub(super) const LIMITS: Table<Limits> = Table {
+pub(super) const LIMITS: TableDef<Limits> = TableDef {
     name: "limits",
     heading: "[limits]",
     doc: "Where a run stops growing. A run that reaches a limit says so and stands still.",
     form: |form| {
         let most = Limits::default();
-        let count = |max| Whole { min: 1_u32, max };
+        let count = |max| Integer { min: 1_u32, max };
         let messages = count(most.messages_in_flight);
         let operations = count(most.open_operations);
         let inputs = count(most.inbox);
-        let bytes = Whole { min: 1, max: most.trace_bytes };
-        let events = Whole { min: 1, max: most.events };
+        let bytes = Integer { min: 1, max: most.trace_bytes };
+        let events = Integer { min: 1, max: most.events };
         let doc = "Inputs that wait at one node; more messages are dropped, as by a full socket buffer.";
         Some(Limits {
-            messages_in_flight: form.or("messages_in_flight", messages, "Messages in flight.", most.messages_in_flight),
-            open_operations: form.or("open_operations", operations, "Operations open at once.", most.open_operations),
-            inbox: form.or("inbox", inputs, doc, most.inbox),
-            trace_bytes: form.or("trace_bytes", bytes, "Bytes of trace.", most.trace_bytes),
-            events: form.or("events", events, "Events.", most.events),
+            messages_in_flight: form.with_default(
+                "messages_in_flight",
+                messages,
+                "Messages in flight.",
+                most.messages_in_flight,
+            ),
+            open_operations: form.with_default(
+                "open_operations",
+                operations,
+                "Operations open at once.",
+                most.open_operations,
+            ),
+            inbox: form.with_default("inbox", inputs, doc, most.inbox),
+            trace_bytes: form.with_default("trace_bytes", bytes, "Bytes of trace.", most.trace_bytes),
+            events: form.with_default("events", events, "Events.", most.events),
         })
     },
 };

@@ -1,26 +1,27 @@
 //! `[[at]]`: commands at fixed times, one in each entry.
 
-use netsplit_session::lesson::{moving, region};
+use netsplit_session::lesson::{move_command, region};
 use netsplit_sim::base::{Drift, Endpoint, NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::{Command, Site};
 
-use super::cluster::wire_and_patch;
-use super::keys::{Choice, Form, Item, Kind, Table};
+use super::cluster::link_and_patch;
+use super::keys::{FieldKind, Form, KeyChoice, TableDef, TomlItem};
 use super::kinds::{
-    Client, Delay, Each, End, Flag, Instant, Length, Link, List, Node, RegionName, Shift, Tempo, Whole, Yes,
+    ClientName, Delay, DurationKind, EndpointName, Flag, Instant, Integer, LenientList, LinkName, List, NodeName,
+    RegionName, RepeatInterval, SignedDuration, TrueOnly,
 };
 use super::operation::{INVOKE, TYPE};
-use super::reader::Reader;
-use super::sketch::{Guide, Sketch};
-use super::store::{In, store_of};
+use super::reader::FileReader;
+use super::schema_model::{SchemaBuilder, SchemaType};
+use super::store::{InStore, store_of};
 
 /// The most `[[at]]` entries.
 pub(super) const ENTRIES_MAX: usize = 1_000;
 
 /// Reads the entries in file order. Checks each command against the nodes that exist at its time.
-pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<In<(SimTime, Command)>> {
-    let list = Each(List { of: AT, min: 0, max: ENTRIES_MAX });
+pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<InStore<(SimTime, Command)>> {
+    let list = LenientList(List { of: TIMED_COMMAND, min: 0, max: ENTRIES_MAX });
     let entries = form.optional("at", list, "Commands at known times. At one time they act in the order of the file.");
     let mut entries = entries.unwrap_or_default();
     let mut order: Vec<(usize, SimTime)> =
@@ -29,11 +30,11 @@ pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<I
     let mut nodes = nodes;
     let mut sites = form.reader().map(|reader| reader.names.sites()).unwrap_or_default();
     for (at, _) in order {
-        let Some(In { it: (time, command), .. }) = &mut entries[at] else { continue };
+        let Some(InStore { it: (time, command), .. }) = &mut entries[at] else { continue };
         if let Command::Move { who, to, .. } = command {
             // Others may have moved before.
             let (who, to) = (*who, to.clone());
-            *command = moving(who, to.clone(), &sites);
+            *command = move_command(who, to.clone(), &sites);
             sites.retain(|(other, _)| *other != who);
             sites.push((who, to));
         }
@@ -47,7 +48,7 @@ pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<I
     entries.into_iter().flatten().collect()
 }
 
-const AT: Table<In<(SimTime, Command)>> = Table {
+const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
     name: "at entry",
     heading: "[[at]]",
     doc: "One command, and when it is carried out.",
@@ -57,176 +58,177 @@ const AT: Table<In<(SimTime, Command)>> = Table {
                    clocks happens to all of them.";
         let store = store_of(form, doc);
         let mut choice = form.choice("a command");
-        all(&mut choice);
+        add_commands(&mut choice);
         let command = choice.end();
-        let is_asked = command.as_ref().is_none_or(Command::is_asked);
+        let is_asked = command.as_ref().is_none_or(Command::is_store_request);
         if !is_asked && form.table().is_some_and(|table| table.get("store").is_some()) {
             form.problem("store", "this happens to the servers, and so to every store on them: leave `store` out");
         }
-        Some(In { store, it: (time?, command?) })
+        Some(InStore { store, it: (time?, command?) })
     },
 };
 
 /// Adds every command to a choice.
-pub(super) fn all(choice: &mut Choice<'_, '_, '_, Command>) {
-    links(choice);
-    processes(choice);
-    nodes(choice);
-    clients(choice);
-    orders(choice);
+pub(super) fn add_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
+    add_link_commands(choice);
+    add_process_commands(choice);
+    add_node_commands(choice);
+    add_client_commands(choice);
+    add_admin_commands(choice);
 }
 
-fn links(choice: &mut Choice<'_, '_, '_, Command>) {
+fn add_link_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let doc = "Cuts a link: messages in flight on it die, later ones die on the way, and nobody is told.";
-    choice.case("cut", Link, doc, Command::Cut);
+    choice.case("cut", LinkName, doc, Command::Cut);
     let doc = "Cuts several links at once, as a knife does.";
-    choice.case("cut_many", List { of: Link, min: 1, max: 200 }, doc, Command::CutMany);
-    choice.case("heal", Link, "Heals a link, and stops its flapping.", Command::Heal);
+    choice.case("cut_many", List { of: LinkName, min: 1, max: 200 }, doc, Command::CutMany);
+    choice.case("heal", LinkName, "Heals a link, and stops its flapping.", Command::Heal);
     let doc = "Heals several links at once, and stops their flapping.";
-    choice.case("heal_many", List { of: Link, min: 1, max: 200 }, doc, Command::HealMany);
+    choice.case("heal_many", List { of: LinkName, min: 1, max: 200 }, doc, Command::HealMany);
     let doc = "Sets every link between the nodes and clients named: cut between groups, whole within one.";
-    choice.case("partition", Groups, doc, |groups| Command::Partition { groups });
-    choice.case("heal_all", Yes, "Heals every link that was cut, and stops every flapping.", |()| Command::HealAll);
-    choice.case("isolate", End, "Cuts every link of one node or client.", Command::Isolate);
+    choice.case("partition", PartitionKind, doc, |groups| Command::Partition { groups });
+    choice
+        .case("heal_all", TrueOnly, "Heals every link that was cut, and stops every flapping.", |()| Command::HealAll);
+    choice.case("isolate", EndpointName, "Cuts every link of one node or client.", Command::Isolate);
     choice.case("set_link", SET_LINK, "Changes some settings of a link.", |command| command);
     let doc = "Moves a node or client to another region: its links take the published round trips from there.";
     choice.case("move", MOVE, doc, |command| command);
     choice.case("flap", FLAP, "Lets a link go down and up by itself; `heal` ends it.", |command| command);
 }
 
-fn processes(choice: &mut Choice<'_, '_, '_, Command>) {
+fn add_process_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let doc = "Stops a process at once; its disk keeps what it has made durable. `\"n3\"`, or a table.";
     choice.case("crash", CrashKind, doc, |command| command);
-    choice.case("restart", Node, "Starts a process that is down, with what its disk holds.", Command::Restart);
-    choice.case("wipe", Node, "Stops a process and erases its disk.", Command::Wipe);
-    choice.case("pause", Node, "Freezes a process: it keeps its role, and what arrives waits.", Command::Pause);
-    choice.case("resume", Node, "Lets a frozen process go on.", Command::Resume);
+    choice.case("restart", NodeName, "Starts a process that is down, with what its disk holds.", Command::Restart);
+    choice.case("wipe", NodeName, "Stops a process and erases its disk.", Command::Wipe);
+    choice.case("pause", NodeName, "Freezes a process: it keeps its role, and what arrives waits.", Command::Pause);
+    choice.case("resume", NodeName, "Lets a frozen process go on.", Command::Resume);
     let doc = "Starts a new process with an empty disk, under the next free name.";
-    choice.case("add_node", Yes, doc, |()| Command::AddNode);
+    choice.case("add_node", TrueOnly, doc, |()| Command::AddNode);
 }
 
-fn nodes(choice: &mut Choice<'_, '_, '_, Command>) {
+fn add_node_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("set_service", SET_SERVICE, "Sets how long a node takes over each input.", |command| command);
     choice.case("set_sync", SET_SYNC, "Sets how long a node's disk takes to make a write durable.", |command| command);
     let doc = "Makes a disk lie: it reports a write as durable, and keeps it in a cache that a crash loses.";
     choice.case("lying_disk", LYING_DISK, doc, |command| command);
     let doc = "Makes a disk honest again; what it kept in its cache becomes durable.";
-    choice.case("honest_disk", Node, doc, |node| Command::SetLying { node, flush_after: None });
+    choice.case("honest_disk", NodeName, doc, |node| Command::SetLying { node, flush_after: None });
     choice.case("drift", DRIFT, "Sets how fast a node's clocks run.", |command| command);
     choice.case("step_wall", STEP_WALL, "Steps a node's wall clock, forward or back.", |command| command);
 }
 
-fn clients(choice: &mut Choice<'_, '_, '_, Command>) {
+fn add_client_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("invoke", INVOKE, "Lets a client invoke one operation.", |command| command);
     choice.case("type", TYPE, "Types into a text box at a replica, or deletes there.", |command| command);
     let set = |on| move |client| Command::SetWorkload { client, on };
-    choice.case("start_workload", Client, "Starts a client's workload anew.", set(true));
-    choice.case("stop_workload", Client, "Stops a client's workload.", set(false));
+    choice.case("start_workload", ClientName, "Starts a client's workload anew.", set(true));
+    choice.case("stop_workload", ClientName, "Stops a client's workload.", set(false));
     let sleep = |stops_clock| move |client| Command::Sleep { client, stops_clock };
     let doc =
         "Puts a client to sleep, as a long collection of garbage does: its clock runs on, and what arrives waits.";
-    choice.case("sleep", Client, doc, sleep(false));
-    choice.case("suspend", Client, "The same, as under a laptop's lid: its clock stands still.", sleep(true));
-    choice.case("wake", Client, "Lets a client go on where it was.", Command::Wake);
+    choice.case("sleep", ClientName, doc, sleep(false));
+    choice.case("suspend", ClientName, "The same, as under a laptop's lid: its clock stands still.", sleep(true));
+    choice.case("wake", ClientName, "Lets a client go on where it was.", Command::Wake);
 }
 
-fn orders(choice: &mut Choice<'_, '_, '_, Command>) {
+fn add_admin_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let to_leader = |order| Command::Order { node: None, order };
     let doc = "Asks the leader to hand leadership to this node. A backup is asked itself, and takes over if there is no primary.";
-    choice.case("transfer", Node, doc, move |to| to_leader(Order::Transfer { to }));
+    choice.case("transfer", NodeName, doc, move |to| to_leader(AdminCommand::Transfer { to }));
     let doc = "Asks the leader to take this node into the cluster; it votes once it has caught up.";
-    choice.case("add_server", Node, doc, move |node| to_leader(Order::AddServer(node)));
+    choice.case("add_server", NodeName, doc, move |node| to_leader(AdminCommand::AddServer(node)));
     let doc = "Asks the leader to let this node have the data, without a vote.";
-    choice.case("add_learner", Node, doc, move |node| to_leader(Order::AddLearner(node)));
+    choice.case("add_learner", NodeName, doc, move |node| to_leader(AdminCommand::AddLearner(node)));
     let doc = "Asks the leader to take this node out of the cluster.";
-    choice.case("remove_server", Node, doc, move |node| to_leader(Order::RemoveServer(node)));
+    choice.case("remove_server", NodeName, doc, move |node| to_leader(AdminCommand::RemoveServer(node)));
     choice.case("order", ORDER, "Asks a certain node, leader or not, for one of these.", |command| command);
 }
 
-const ORDER: Table<Command> = Table {
+const ORDER: TableDef<Command> = TableDef {
     name: "order",
     heading: "`order`",
     doc: "What an operator asks of a certain node.",
     form: |form| {
-        let node = form.required("at", Node, "Which node is asked.");
+        let node = form.required("at", NodeName, "Which node is asked.");
         let mut choice = form.choice("an order");
-        choice.case("transfer", Node, "Hand leadership to this node.", |to| Order::Transfer { to });
-        choice.case("add_server", Node, "Take this node into the cluster.", Order::AddServer);
-        choice.case("add_learner", Node, "Let this node have the data, without a vote.", Order::AddLearner);
-        choice.case("remove_server", Node, "Take this node out of the cluster.", Order::RemoveServer);
+        choice.case("transfer", NodeName, "Hand leadership to this node.", |to| AdminCommand::Transfer { to });
+        choice.case("add_server", NodeName, "Take this node into the cluster.", AdminCommand::AddServer);
+        choice.case("add_learner", NodeName, "Let this node have the data, without a vote.", AdminCommand::AddLearner);
+        choice.case("remove_server", NodeName, "Take this node out of the cluster.", AdminCommand::RemoveServer);
         let order = choice.end();
         Some(Command::Order { node: Some(node?), order: order? })
     },
 };
 
 /// The sides of a partition. Each node or client is on one side at most.
-struct Groups;
+struct PartitionKind;
 
 const GROUPS_MAX: usize = 16;
 const MEMBERS_MAX: usize = 64;
 
-impl Kind for Groups {
+impl FieldKind for PartitionKind {
     type Value = Vec<Vec<Endpoint>>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Self::Value> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Self::Value> {
         let mut seen = Vec::new();
         for member in
             item.get_ref().as_array().into_iter().flatten().filter_map(|side| side.get_ref().as_array()).flatten()
         {
             match member.get_ref().as_str() {
                 Some(name) if seen.contains(&name) => {
-                    reader.problem(member.span(), format!("`{}` is in two groups", Reader::shorten(name)));
+                    reader.problem(member.span(), format!("`{}` is in two groups", FileReader::shorten(name)));
                 }
                 Some(name) if seen.len() < GROUPS_MAX * MEMBERS_MAX => seen.push(name),
                 Some(_) | None => {}
             }
         }
-        let side = List { of: End, min: 1, max: MEMBERS_MAX };
+        let side = List { of: EndpointName, min: 1, max: MEMBERS_MAX };
         let groups = List { of: side, min: 2, max: GROUPS_MAX }.read(item, reader)?;
         Some(groups)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        let side = Sketch::List { of: Box::new(End.sketch(guide)), min: 1, max: MEMBERS_MAX };
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        let side = SchemaType::List { of: Box::new(EndpointName.describe(schema)), min: 1, max: MEMBERS_MAX };
         let doc = "The sides of a partition: `[[\"n1\", \"n2\", \"Alice\"], [\"n3\", \"n4\", \"n5\"]]`.";
-        guide.value("groups", doc, Sketch::List { of: Box::new(side), min: 2, max: GROUPS_MAX })
+        schema.define_value("groups", doc, SchemaType::List { of: Box::new(side), min: 2, max: GROUPS_MAX })
     }
 }
 
-const SET_LINK: Table<Command> = Table {
+const SET_LINK: TableDef<Command> = TableDef {
     name: "set_link",
     heading: "`set_link`",
     doc: "What changes about a link; the rest stays.",
     form: |form| {
-        let (wire, patch) = wire_and_patch(form);
+        let (wire, patch) = link_and_patch(form);
         Some(Command::SetLink { wire: wire?, patch })
     },
 };
 
-const MOVE: Table<Command> = Table {
+const MOVE: TableDef<Command> = TableDef {
     name: "move",
     heading: "`move`",
     doc: "Who moves, and to which region. Only where nodes and clients are in regions: see `at` of `[cluster]`.",
     form: |form| {
-        let who = form.required("who", End, "The node or client.");
+        let who = form.required("who", EndpointName, "The node or client.");
         let to: Option<Site> =
             form.required("to", RegionName, "Where it then is.").and_then(|id| Some(region(&id)?.site()));
         let sites = form.reader().map(|reader| reader.names.sites()).unwrap_or_default();
         if sites.is_empty() && form.reader().is_some() {
             form.problem("to", "nobody is in a region yet: `at` of `[cluster]` says where the nodes are");
         }
-        Some(moving(who?, to?, &sites))
+        Some(move_command(who?, to?, &sites))
     },
 };
 
-const FLAP: Table<Command> = Table {
+const FLAP: TableDef<Command> = TableDef {
     name: "flap",
     heading: "`flap`",
     doc: "A link that goes down and up by itself.",
     form: |form| {
-        let wire = form.required("link", Link, "Which link.");
-        let up = form.required("up", Tempo, "How long it stays up.");
-        let down = form.required("down", Tempo, "How long it stays down.");
+        let wire = form.required("link", LinkName, "Which link.");
+        let up = form.required("up", RepeatInterval, "How long it stays up.");
+        let down = form.required("down", RepeatInterval, "How long it stays down.");
         Some(Command::Flap { wire: wire?, up: up?, down: down? })
     },
 };
@@ -234,42 +236,42 @@ const FLAP: Table<Command> = Table {
 /// A node such as `"n3"`, or a table with more options.
 struct CrashKind;
 
-const CRASH: Table<Command> = Table {
+const CRASH: TableDef<Command> = TableDef {
     name: "crash",
     heading: "`crash`",
     doc: "A crash that says what becomes of writes that were under way.",
     form: |form| {
-        let node = form.required("node", Node, "Which node.");
+        let node = form.required("node", NodeName, "Which node.");
         let doc = "Whether a drawn number of the unsynced writes survive, as they may on a real disk.";
-        let keep_some = form.or("keep_some", Flag, doc, false);
+        let keep_some = form.with_default("keep_some", Flag, doc, false);
         Some(Command::Crash { node: node?, keep_some })
     },
 };
 
-impl Kind for CrashKind {
+impl FieldKind for CrashKind {
     type Value = Command;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Command> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Command> {
         if item.get_ref().is_table() {
             return CRASH.read(item, reader);
         }
-        Node.read(item, reader).map(|node| Command::Crash { node, keep_some: false })
+        NodeName.read(item, reader).map(|node| Command::Crash { node, keep_some: false })
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![Node.sketch(guide), CRASH.sketch(guide)])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![NodeName.describe(schema), CRASH.describe(schema)])
     }
 }
 
 /// Defines a command that takes a node and a delay.
 macro_rules! node_and_delay {
     ($name:ident, $key:literal, $heading:literal, $doc:literal, $make:expr) => {
-        const $name: Table<Command> = Table {
+        const $name: TableDef<Command> = TableDef {
             name: $key,
             heading: $heading,
             doc: $doc,
             form: |form| {
-                let node = form.required("node", Node, "Which node.");
+                let node = form.required("node", NodeName, "Which node.");
                 let takes = form.required("takes", Delay, "How long.");
                 let make: fn(NodeId, _) -> Command = $make;
                 Some(make(node?, takes?))
@@ -289,37 +291,37 @@ node_and_delay!(SET_SYNC, "set_sync", "`set_sync`", "How long a disk takes to ma
     Command::SetSync { node, sync }
 });
 
-const LYING_DISK: Table<Command> = Table {
+const LYING_DISK: TableDef<Command> = TableDef {
     name: "lying_disk",
     heading: "`lying_disk`",
     doc: "A disk that lies about syncing. Hostile: no protocol is safe on it.",
     form: |form| {
-        let node = form.required("node", Node, "Which node.");
+        let node = form.required("node", NodeName, "Which node.");
         let doc = "How long a write stays in the cache that a crash loses.";
-        let flush_after = form.required("flush_after", Length::REPEATED, doc);
+        let flush_after = form.required("flush_after", DurationKind::REPEATED, doc);
         Some(Command::SetLying { node: node?, flush_after: Some(flush_after?) })
     },
 };
 
-const DRIFT: Table<Command> = Table {
+const DRIFT: TableDef<Command> = TableDef {
     name: "drift",
     heading: "`drift`",
     doc: "How fast a node's oscillator runs.",
     form: |form| {
-        let node = form.required("node", Node, "Which node.");
-        let ppm = Whole { min: -Drift::MAX_PPM, max: Drift::MAX_PPM };
+        let node = form.required("node", NodeName, "Which node.");
+        let ppm = Integer { min: -Drift::MAX_PPM, max: Drift::MAX_PPM };
         let ppm = form.required("ppm", ppm, "How much faster than true time, in parts per million; minus is slower.");
         Some(Command::SetDrift { node: node?, drift: Drift(ppm?) })
     },
 };
 
-const STEP_WALL: Table<Command> = Table {
+const STEP_WALL: TableDef<Command> = TableDef {
     name: "step_wall",
     heading: "`step_wall`",
     doc: "A step of a node's wall clock.",
     form: |form| {
-        let node = form.required("node", Node, "Which node.");
-        let by = form.required("by", Shift { max: SimDuration::from_secs(86_400) }, "By how much.");
+        let node = form.required("node", NodeName, "Which node.");
+        let by = form.required("by", SignedDuration { max: SimDuration::from_secs(86_400) }, "By how much.");
         Some(Command::StepWall { node: node?, by_us: by? })
     },
 };

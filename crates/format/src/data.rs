@@ -4,34 +4,35 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::protocol::{Key, Value};
 
-use super::keys::{Item, Kind};
-use super::kinds::{Literal, Named};
-use super::reader::Reader;
-use super::sketch::{Guide, Sketch};
+use super::keys::{FieldKind, TomlItem};
+use super::kinds::{MapOf, ValueLiteral};
+use super::reader::FileReader;
+use super::schema_model::{SchemaBuilder, SchemaType};
 
 /// The most keys under `[data]`.
 pub(super) const KEYS_MAX: usize = 10_000;
 /// The longest name of a key, in characters.
 pub(super) const KEY_CHARS: usize = 64;
 
-const NAMED: Named<Literal> = Named { key: "a key", of: Literal, max: KEYS_MAX, key_max: KEY_CHARS };
+const ENTRIES: MapOf<ValueLiteral> = MapOf { key: "a key", of: ValueLiteral, max: KEYS_MAX, key_max: KEY_CHARS };
 
-/// Keys with their values.
-pub(super) struct Data;
+/// Reads a table of keys with their initial values.
+pub(super) struct InitialData;
 
-impl Kind for Data {
+impl FieldKind for InitialData {
     type Value = Vec<(Key, Value)>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Self::Value> {
-        let entries = NAMED.read(item, reader)?;
-        let count: u64 = entries.iter().map(|(name, _)| row(name).map_or(1, |row| row.to - row.from + 1)).sum();
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Self::Value> {
+        let entries = ENTRIES.read(item, reader)?;
+        let count: u64 =
+            entries.iter().map(|(name, _)| parse_key_range(name).map_or(1, |row| row.to - row.from + 1)).sum();
         if count > KEYS_MAX as u64 {
             reader.problem(item.span(), format!("these are {count} keys; there may be {KEYS_MAX}"));
             return None;
         }
         let mut data = Vec::new();
         for (name, value) in entries {
-            match row(&name) {
+            match parse_key_range(&name) {
                 Some(row) => data.extend((row.from..=row.to).map(|number| (row.key(number), value.clone()))),
                 None => data.push((Key::from(name.as_str()), value)),
             }
@@ -44,28 +45,28 @@ impl Kind for Data {
         Some(data)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        NAMED.sketch(guide)
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        ENTRIES.describe(schema)
     }
 }
 
 /// A range of keys that differ only in the number at their end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Row<'a> {
-    stem: &'a str,
+struct KeyRange<'a> {
+    prefix: &'a str,
     digits: usize,
     from: u64,
     to: u64,
 }
 
-impl Row<'_> {
+impl KeyRange<'_> {
     fn key(self, number: u64) -> Key {
-        format!("{}{number:0digits$}", self.stem, digits = self.digits).as_str().into()
+        format!("{}{number:0digits$}", self.prefix, digits = self.digits).as_str().into()
     }
 }
 
-/// Parses a range of keys such as `p00..p99`. Both ends must have the same stem and the same number of digits.
-fn row(name: &str) -> Option<Row<'_>> {
+/// Parses a range of keys such as `p00..p99`. Both ends must have the same prefix and the same number of digits.
+fn parse_key_range(name: &str) -> Option<KeyRange<'_>> {
     let (first, last) = name.split_once("..")?;
     let stem = first.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let (from, to) = (first.strip_prefix(stem)?, last.strip_prefix(stem)?);
@@ -74,7 +75,7 @@ fn row(name: &str) -> Option<Row<'_>> {
     if from.len() != to.len() || !is_number(from) || !is_number(to) {
         return None;
     }
-    let row = Row { stem, digits: from.len(), from: from.parse().ok()?, to: to.parse().ok()? };
+    let row = KeyRange { prefix: stem, digits: from.len(), from: from.parse().ok()?, to: to.parse().ok()? };
     (row.from <= row.to).then_some(row)
 }
 
@@ -83,11 +84,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_row_of_keys_has_one_stem_and_as_many_digits() {
-        let it = row("p08..p11").expect("a row");
+    fn both_ends_of_a_key_range_have_the_same_prefix_and_width() {
+        let it = parse_key_range("p08..p11").expect("a row");
         assert_eq!((it.from, it.to, it.key(9)), (8, 11, "p09".into()));
         for other in ["p1..q2", "p9..p10", "p2..p1", "..", "a..b", "p1", "1..", "v1.2"] {
-            assert_eq!(row(other), None, "{other} is one key");
+            assert_eq!(parse_key_range(other), None, "{other} is one key");
         }
     }
 }

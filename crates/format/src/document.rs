@@ -1,6 +1,6 @@
 //! The top level of a scenario file. The order in which its parts are read matters: names must be known before their uses.
 
-use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, Store, Stores, region_links};
+use netsplit_session::lesson::{ExtraStore, SCENARIO_FORMAT, Scenario, Stores, region_links};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{ClientConfig, Limits, NetworkConfig, WorldConfig};
 
@@ -8,52 +8,52 @@ use super::claim::CLAIM;
 use super::client::CLIENT;
 use super::cluster::{self, CLUSTER, DISK, LIMITS, NETWORK};
 use super::command;
-use super::data::Data;
+use super::data::InitialData;
 use super::faults::FAULTS;
-use super::keys::{Form, Item, Table};
-use super::kinds::{Each, Length, List, Text, Whole};
-use super::reader::Reader;
-use super::store::{self, Said};
+use super::keys::{Form, TableDef, TomlItem};
+use super::kinds::{DurationKind, Integer, LenientList, List, Text};
+use super::reader::FileReader;
+use super::store::{self, StoreEntries};
 use super::story::STORY;
 
 /// The most `[[claim]]` entries.
 pub(super) const CLAIMS_MAX: usize = 100;
 
-pub(super) const SCENARIO: Table<Scenario> =
-    Table { name: "scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
+pub(super) const SCENARIO: TableDef<Scenario> =
+    TableDef { name: "scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
 
 fn scenario(form: &mut Form<'_, '_>) -> Option<Scenario> {
-    let about = about(form);
-    let scenario = world(form);
-    let About { id, title, summary } = about?;
+    let about = read_metadata(form);
+    let scenario = scenario_body(form);
+    let ScenarioMetadata { id, title, summary } = about?;
     Some(Scenario { id, title, summary, ..scenario? })
 }
 
 /// Reads everything but `id`, `title` and `summary`.
 #[doc(hidden)]
-pub fn world(form: &mut Form<'_, '_>) -> Option<Scenario> {
+pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     let time = seed_and_end(form);
     let nodes = form.required("cluster", CLUSTER, "The nodes.");
     if let (Some(reader), Some(nodes)) = (form.reader(), nodes) {
         reader.names.nodes = nodes;
     }
     let stores = store::stores(form);
-    let list = Each(List { of: CLIENT, min: 0, max: Scenario::CLIENTS_MAX });
+    let list = LenientList(List { of: CLIENT, min: 0, max: Scenario::CLIENTS_MAX });
     let clients = form.optional("client", list, "The clients.").unwrap_or_default();
     count_added_nodes(form);
-    let network = form.or("network", NETWORK, "The links.", cluster::quiet_network());
-    let disk = form.or("disk", DISK, "Every node's disk.", Default::default());
+    let network = form.with_default("network", NETWORK, "The links.", cluster::default_network());
+    let disk = form.with_default("disk", DISK, "Every node's disk.", Default::default());
     let doc = "What every disk holds before the first start, by key. Where there are several stores, each has its own.";
-    let data = form.optional("data", Data, doc);
+    let data = form.optional("data", InitialData, doc);
     if data.is_some() && stores.as_ref().is_some_and(|stores| stores.len() > 1) {
         form.problem("data", "each store has data of its own: write `[store.data]` below its `[[store]]`");
     }
-    let limits = form.or("limits", LIMITS, "Where a run stops growing, and stands still.", Limits::default());
+    let limits = form.with_default("limits", LIMITS, "Where a run stops growing, and stands still.", Limits::default());
     let schedule = command::schedule(form, nodes.unwrap_or(NodeId::MAX), clients.len() as u8);
     let faults = form.optional("faults", FAULTS, "Random faults on top, drawn from the seed before the run.");
-    let claims = Each(List { of: CLAIM, min: 0, max: CLAIMS_MAX });
+    let claims = LenientList(List { of: CLAIM, min: 0, max: CLAIMS_MAX });
     let claims = form.optional("claim", claims, "What a run with the scenario's own seed shows.").unwrap_or_default();
-    refuse_twins(form);
+    reject_duplicate_claims(form);
     let story = form.optional("story", STORY, "What the run tells people.").unwrap_or_default();
 
     let regions = form.reader().map(|reader| reader.names.regions.clone()).unwrap_or_default();
@@ -61,14 +61,14 @@ pub fn world(form: &mut Form<'_, '_>) -> Option<Scenario> {
     let network = NetworkConfig { rules: [region_links(&regions), network.rules].concat(), ..network };
 
     let (seed, until) = time?;
-    let said = Said {
+    let said = StoreEntries {
         clients: clients.into_iter().flatten().collect(),
         schedule,
         claims: claims.into_iter().flatten().collect(),
     };
-    let mut stores = said.of_each(stores?).into_iter();
+    let mut stores = said.build_stores(stores?).into_iter();
     let first = stores.next()?;
-    let others: Vec<Store> = stores.collect();
+    let others: Vec<ExtraStore> = stores.collect();
     let stores = (!others.is_empty()).then_some(Stores { first: first.name, others });
     let clients = said.clients.into_iter().zip(first.workloads);
     let world = WorldConfig {
@@ -86,13 +86,13 @@ pub fn world(form: &mut Form<'_, '_>) -> Option<Scenario> {
     Some(Scenario { format, id, title, summary, seed, until, system, world, faults, claims, stores, story })
 }
 
-struct About {
+struct ScenarioMetadata {
     id: String,
     title: String,
     summary: String,
 }
 
-fn about(form: &mut Form<'_, '_>) -> Option<About> {
+fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/scenarios` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
@@ -100,13 +100,13 @@ fn about(form: &mut Form<'_, '_>) -> Option<About> {
     }
     let title = form.required("title", Text { min: 1, max: 120 }, "Its name for people.");
     let summary = form.required("summary", Text { min: 1, max: 1_000 }, "What it is about, in a sentence or two.");
-    Some(About { id: id?, title: title?, summary: summary? })
+    Some(ScenarioMetadata { id: id?, title: title?, summary: summary? })
 }
 
 fn seed_and_end(form: &mut Form<'_, '_>) -> Option<(u32, SimTime)> {
-    let seed = Whole { min: 0, max: u32::MAX };
-    let seed = form.or("seed", seed, "The seed that it is shown with, and that its claims are about.", 1);
-    let bounds = Length { min: SimDuration(1), max: SimDuration(Scenario::UNTIL_MAX.0) };
+    let seed = Integer { min: 0, max: u32::MAX };
+    let seed = form.with_default("seed", seed, "The seed that it is shown with, and that its claims are about.", 1);
+    let bounds = DurationKind { min: SimDuration(1), max: SimDuration(Scenario::UNTIL_MAX.0) };
     let until = form.required("until", bounds, "When a run ends: 24 h at most.").map(|length| SimTime(length.0));
     if let (Some(reader), Some(until)) = (form.reader(), until) {
         reader.names.until = until;
@@ -152,14 +152,14 @@ fn count_added_nodes(form: &mut Form<'_, '_>) {
 }
 
 /// Rejects claims with the same name: a report could not tell them apart.
-fn refuse_twins(form: &mut Form<'_, '_>) {
+fn reject_duplicate_claims(form: &mut Form<'_, '_>) {
     let Some(claims) = form.table().and_then(|table| table.get("claim")?.get_ref().as_array()) else { return };
     let name =
-        |claim: &Item<'_>| claim.get_ref().get("name").and_then(|name| name.get_ref().as_str().map(str::to_owned));
+        |claim: &TomlItem<'_>| claim.get_ref().get("name").and_then(|name| name.get_ref().as_str().map(str::to_owned));
     let names: Vec<Option<String>> = claims.iter().take(CLAIMS_MAX).map(name).collect();
     for (at, name) in names.iter().enumerate() {
         if let Some(name) = name.as_ref().filter(|_| names[..at].contains(name)) {
-            let message = format!("another claim has the name `{}`", Reader::shorten(name));
+            let message = format!("another claim has the name `{}`", FileReader::shorten(name));
             form.problem_of_entry("claim", at, Some("name"), message);
         }
     }

@@ -3,38 +3,42 @@
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 
-use super::keys::{Form, Table};
-use super::kinds::{Delay, Instant, Tempo, Whole};
+use super::keys::{Form, TableDef};
+use super::kinds::{Delay, Instant, Integer, RepeatInterval};
 
-pub(super) const FAULTS: Table<FaultPlan> = Table {
+pub(super) const FAULTS: TableDef<FaultPlan> = TableDef {
     name: "faults",
     heading: "[faults]",
     doc: "Random faults: drawn from the seed before the run, the same for every system. All are healed at `stop`.",
     form: |form| {
-        let usual = FaultPlan::default();
-        let until = form.reader().map_or(usual.stop, |reader| reader.names.until);
-        let start = form.or("start", Instant, "When the first fault may strike.", usual.start.min(until));
+        let defaults = FaultPlan::default();
+        let until = form.reader().map_or(defaults.stop, |reader| reader.names.until);
+        let start = form.with_default("start", Instant, "When the first fault may strike.", defaults.start.min(until));
         let doc = "When every fault is over; without it, at 10 s or the end of the run, whichever comes first.";
-        let stop = form.optional("stop", Instant, doc).unwrap_or_else(|| stop(usual.stop, until));
+        let stop = form.optional("stop", Instant, doc).unwrap_or_else(|| default_stop(defaults.stop, until));
         if stop <= start {
             form.problem("stop", "the faults are over before the first may strike");
         }
-        let every = form.or("every", Tempo, "How long from one fault to the next.", usual.every);
-        let lasts = form.or("lasts", Delay, "How long a fault lasts.", usual.lasts);
+        let every = form.with_default("every", RepeatInterval, "How long from one fault to the next.", defaults.every);
+        let lasts = form.with_default("lasts", Delay, "How long a fault lasts.", defaults.lasts);
         let kinds = form.required("kinds", KINDS, "Which faults, by weight.");
         Some(FaultPlan { start, stop, every, lasts, kinds: kinds? })
     },
 };
 
-fn stop(usual: SimTime, until: SimTime) -> SimTime {
-    usual.min(until)
+fn default_stop(defaults: SimTime, until: SimTime) -> SimTime {
+    defaults.min(until)
 }
 
-const KINDS: Table<FaultKinds> =
-    Table { name: "fault kinds", heading: "[faults.kinds]", doc: "Weights; what is left out weighs 0.", form: kinds };
+const KINDS: TableDef<FaultKinds> = TableDef {
+    name: "fault kinds",
+    heading: "[faults.kinds]",
+    doc: "Weights; what is left out weighs 0.",
+    form: kinds,
+};
 
 fn kinds(form: &mut Form<'_, '_>) -> Option<FaultKinds> {
-    let mut weight = |name, doc| form.or(name, Whole { min: 0, max: 1_000_000 }, doc, 0);
+    let mut weight = |name, doc| form.with_default(name, Integer { min: 0, max: 1_000_000 }, doc, 0);
     let kinds = FaultKinds {
         cut: weight("cut", "One link, both ways."),
         one_way: weight("one_way", "One link, one way."),
@@ -57,7 +61,7 @@ fn kinds(form: &mut Form<'_, '_>) -> Option<FaultKinds> {
         wipe: weight("wipe", "One process stops, its disk is erased, and it returns under its old name; hostile."),
     };
     if kinds.total() == 0 {
-        form.lacks("no kind of fault has a weight above 0");
+        form.report_missing("no kind of fault has a weight above 0");
     }
     Some(kinds)
 }

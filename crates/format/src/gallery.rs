@@ -1,22 +1,23 @@
-//! The gallery: chosen scenarios in groups, as a file lists them. Owns what can be wrong with that file.
+//! Reads and validates the gallery file, which lists featured scenarios in groups.
 
 use std::collections::BTreeSet;
 
-use netsplit_session::lesson::{Asked, Card, Entry, Group, Opens};
+use netsplit_session::lesson::{CommonQuestion, GalleryCard, GalleryGroup, LinkTarget, ScenarioEntry};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
-    groups: Vec<WrittenGroup>,
+struct GalleryFile {
+    groups: Vec<RawGroup>,
     #[serde(default)]
-    questions: Vec<WrittenQuestion>,
+    questions: Vec<RawQuestion>,
 }
 
-/// A question, with the one thing that answers it.
+/// A question, with the one scenario, lesson or system that answers it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct WrittenQuestion {
+struct RawQuestion {
+    /// The text of the question.
     ask: String,
     scenario: Option<String>,
     lesson: Option<String>,
@@ -25,24 +26,26 @@ struct WrittenQuestion {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct WrittenGroup {
+struct RawGroup {
     title: String,
-    cards: Vec<WrittenCard>,
+    cards: Vec<RawCard>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct WrittenCard {
+struct RawCard {
     scenario: String,
+    /// The simulated time that the card's thumbnail shows.
     at: String,
+    /// The card's caption.
     say: String,
 }
 
 /// Reads a gallery of these scenarios. The error lists all problems.
-pub fn parse(text: &str, scenarios: &[Entry]) -> Result<(Vec<Group>, Vec<Asked>), String> {
-    let written: Written = toml::from_str(text).map_err(|error| error.to_string())?;
+pub fn parse(text: &str, scenarios: &[ScenarioEntry]) -> Result<(Vec<GalleryGroup>, Vec<CommonQuestion>), String> {
+    let written: GalleryFile = toml::from_str(text).map_err(|error| error.to_string())?;
     let (mut known, mut problems) = (BTreeSet::new(), Vec::new());
-    let mut card = |it: WrittenCard| {
+    let mut card = |it: RawCard| {
         let at_us = card_time(&it, scenarios).unwrap_or_else(|problem| {
             problems.push(format!("`{}`: {problem}", it.scenario));
             0
@@ -50,27 +53,27 @@ pub fn parse(text: &str, scenarios: &[Entry]) -> Result<(Vec<Group>, Vec<Asked>)
         if !known.insert(it.scenario.clone()) {
             problems.push(format!("`{}`: it is there twice", it.scenario));
         }
-        Card { scenario: it.scenario, at_us, say: it.say }
+        GalleryCard { scenario: it.scenario, at_us, say: it.say }
     };
-    let group = |it: WrittenGroup| Group { title: it.title, cards: it.cards.into_iter().map(&mut card).collect() };
+    let group = |it: RawGroup| GalleryGroup { title: it.title, cards: it.cards.into_iter().map(&mut card).collect() };
     let groups = written.groups.into_iter().map(group).collect();
     let mut questions = Vec::new();
-    for WrittenQuestion { ask, scenario, lesson, system } in written.questions {
-        let ways = [scenario.map(Opens::Scenario), lesson.map(Opens::Lesson), system.map(Opens::System)];
+    for RawQuestion { ask, scenario, lesson, system } in written.questions {
+        let ways = [scenario.map(LinkTarget::Scenario), lesson.map(LinkTarget::Lesson), system.map(LinkTarget::System)];
         let mut ways = ways.into_iter().flatten();
         match (ways.next(), ways.next()) {
-            (Some(Opens::Scenario(id)), None) if !scenarios.iter().any(|entry| entry.id == id) => {
+            (Some(LinkTarget::Scenario(id)), None) if !scenarios.iter().any(|entry| entry.id == id) => {
                 problems.push(format!("“{ask}”: there is no scenario `{id}`"));
             }
-            (Some(open), None) => questions.push(Asked { ask, open }),
+            (Some(open), None) => questions.push(CommonQuestion { ask, open }),
             _ => problems.push(format!("“{ask}”: it needs one `scenario`, `lesson` or `system`")),
         }
     }
     if problems.is_empty() { Ok((groups, questions)) } else { Err(problems.join("\n")) }
 }
 
-/// The moment of a card's picture, which must lie within the run.
-fn card_time(card: &WrittenCard, scenarios: &[Entry]) -> Result<u64, String> {
+/// The simulated time of a card's thumbnail, which must lie within the run.
+fn card_time(card: &RawCard, scenarios: &[ScenarioEntry]) -> Result<u64, String> {
     let Some(entry) = scenarios.iter().find(|entry| entry.id == card.scenario) else {
         return Err("there is no such scenario".to_owned());
     };

@@ -1,20 +1,20 @@
 //! The kinds of values in authors' files. Each defines its parser, its messages and its description.
 
 mod basic;
+mod collections;
 mod decimal;
 mod distribution;
 mod names;
-mod several;
 mod time;
 mod value;
 
 #[doc(hidden)]
-pub use basic::{Flag, Percent, Text, Whole, Words, Yes};
-pub(crate) use distribution::{Delay, Tempo};
-pub(crate) use names::{Client, End, Link, Node, RegionName, StoreName};
+pub use basic::{Flag, Integer, Keywords, Percent, Text, TrueOnly};
 #[doc(hidden)]
-pub use several::{Each, List, Named};
+pub use collections::{LenientList, List, MapOf};
+pub(crate) use distribution::{Delay, RepeatInterval};
+pub(crate) use names::{ClientName, EndpointName, LinkName, NodeName, RegionName, StoreName};
 pub use time::duration;
 #[doc(hidden)]
-pub use time::{Instant, Length, Shift, Span};
-pub(crate) use value::{Literal, Member, Siblings};
+pub use time::{DurationKind, DurationRange, Instant, SignedDuration};
+pub(crate) use value::{ExpectedValues, ListElement, ValueLiteral};

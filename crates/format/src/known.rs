@@ -1,18 +1,20 @@
-//! The authors' format for databases that people know: TOML, read as strictly as scenarios.
+//! The authors' format for well-known databases: TOML, read as strictly as scenarios.
 
 use include_dir::{Dir, include_dir};
-use netsplit_session::lesson::{Fate, Heard, KnownSystem, Published, Remedy, System, UnderCut};
+use netsplit_session::lesson::{
+    KnownSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy, System,
+};
 use netsplit_sim::base::{NodeId, SimDuration};
-use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
 use super::document::check_id;
-use super::keys::{Item, Kind, Table};
-use super::kinds::{Instant, Length, List, Text, Whole, Words};
+use super::keys::{FieldKind, TableDef, TomlItem};
+use super::kinds::{DurationKind, Instant, Integer, Keywords, List, Text};
 use super::nearest::help;
-use super::reader::Reader;
-use super::sketch::{Guide, Sketch};
+use super::reader::FileReader;
+use super::schema_model::{SchemaBuilder, SchemaType};
 use super::system::SYSTEM;
-use super::{Problems, own_tables, parse_table};
+use super::{Problems, extension_tables, parse_table};
 
 /// Parses a known system. `file` is its name in messages; `stem`, if it is known, is what its id must be.
 ///
@@ -29,53 +31,53 @@ pub const FILES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../../assets/s
 #[derive(Clone, Copy)]
 pub(crate) struct KnownSettings;
 
-impl Kind for KnownSettings {
+impl FieldKind for KnownSettings {
     type Value = System;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<System> {
-        Known.read(item, reader).map(|known| known.system)
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<System> {
+        KnownDatabase.read(item, reader).map(|known| known.system)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Known.sketch(guide)
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        KnownDatabase.describe(schema)
     }
 }
 
 /// A known database, by any of its names.
 #[doc(hidden)]
-pub struct Known;
+pub struct KnownDatabase;
 
-impl Kind for Known {
+impl FieldKind for KnownDatabase {
     type Value = KnownSystem;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<KnownSystem> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<KnownSystem> {
         let word = NAME.read(item, reader)?;
         let all: Vec<KnownSystem> = FILES.files().filter_map(|file| parse(file.contents(), "", None).ok()).collect();
         if let Some(it) = all.iter().find(|it| it.is_called(&word)) {
             return Some(it.clone());
         }
         let help = help(&word, all.iter().map(|it| it.id.as_str())).unwrap_or_default();
-        reader.problem_with_help(item.span(), format!("there is no database `{}`", Reader::shorten(&word)), help);
+        reader.problem_with_help(item.span(), format!("there is no database `{}`", FileReader::shorten(&word)), help);
         None
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        NAME.sketch(guide)
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        NAME.describe(schema)
     }
 }
 
-/// The tables of `docs/systems.md`: what the format has besides the keys of scenarios.
+/// The reference tables in `docs/systems.md`: the keys that this format adds to those of scenarios.
 #[must_use]
 pub fn tables() -> String {
-    let mut guide = Guide::default();
-    KNOWN.sketch(&mut guide);
-    own_tables(guide, &[])
+    let mut schema = SchemaBuilder::default();
+    KNOWN.describe(&mut schema);
+    extension_tables(schema, &[])
 }
 
 const NAME: Text = Text { min: 1, max: 60 };
 const SENTENCE: Text = Text { min: 1, max: 300 };
 
-const KNOWN: Table<KnownSystem> = Table {
+const KNOWN: TableDef<KnownSystem> = TableDef {
     name: "known system",
     heading: "the system",
     doc: "The top level of the file.",
@@ -92,8 +94,9 @@ const KNOWN: Table<KnownSystem> = Table {
         let also = form.optional("also", List { of: NAME, min: 1, max: 12 }, "What else people call it.");
         let setup = form.required("setup", SENTENCE, "How it is run here, in a sentence.");
         let doc = "Its place among the buttons below the first story. Others are found by search.";
-        let button = form.optional("button", Whole { min: 1, max: 8 }, doc);
-        let nodes = form.or("nodes", Whole { min: 1, max: NodeId::MAX }, "How many servers it usually has.", 3);
+        let button = form.optional("button", Integer { min: 1, max: 8 }, doc);
+        let nodes =
+            form.with_default("nodes", Integer { min: 1, max: NodeId::MAX }, "How many servers it usually has.", 3);
         if let Some(reader) = form.reader() {
             reader.names.nodes = nodes;
         }
@@ -102,7 +105,7 @@ const KNOWN: Table<KnownSystem> = Table {
             form.problem("system", format!("`{key}` {problem}"));
         }
         let published = form.required("published", PUBLISHED, "Its class of PACELC, as others have it.");
-        let cut = form.required("cut", CUT, "What people meet when the cable is cut.");
+        let cut = form.required("cut", PARTITION_BEHAVIOUR, "What people meet when the cable is cut.");
         let remedy = form.optional("remedy", REMEDY, "The setting that makes the difference.");
         let doc = "What the real one has and this one has not, and which of its times are shorter here.";
         let missing = form.required("missing", List { of: SENTENCE, min: 1, max: 8 }, doc);
@@ -124,7 +127,7 @@ const KNOWN: Table<KnownSystem> = Table {
     },
 };
 
-const PUBLISHED: Table<Published> = Table {
+const PUBLISHED: TableDef<PublishedClass> = TableDef {
     name: "published class",
     heading: "[published]",
     doc: "A class of PACELC that is not measured.",
@@ -136,27 +139,28 @@ const PUBLISHED: Table<Published> = Table {
         if measured.is_some() != why.is_some() {
             form.problem("measured", "`measured` and `why` belong together");
         }
-        Some(Published { class, measured: measured.zip(why), by: by? })
+        Some(PublishedClass { class, measured: measured.zip(why), by: by? })
     },
 };
 
-const CUT: Table<UnderCut> = Table {
+const PARTITION_BEHAVIOUR: TableDef<PartitionBehaviour> = TableDef {
     name: "cut",
     heading: "[cut]",
     doc: "What people meet when the cable is cut. Alice is cut off with n1, which leads, and Bob is with more servers. Both set the price.",
     form: |form| {
         let at = form.required("at", Instant, "When the cable is cut: by then there is a leader.");
-        let lasts = form.required("lasts", Length::ANY, "How long it stays cut: long enough for Bob to be answered.");
+        let lasts =
+            form.required("lasts", DurationKind::ANY, "How long it stays cut: long enough for Bob to be answered.");
         let doc = "How long it then takes until all servers have the same.";
-        let settles = form.or("settles", Length::ANY, doc, SimDuration::from_secs(2));
-        let write = form.required("write", FATE, "What comes of Alice's write.");
+        let settles = form.with_default("settles", DurationKind::ANY, doc, SimDuration::from_secs(2));
+        let write = form.required("write", WRITE_OUTCOMES, "What comes of Alice's write.");
         let doc = "Where she is told ok at first and refused later: after how long, with the times of the real one.";
         let refuses_after = form.optional("refuses_after", NAME, doc);
-        let read = form.required("read", HEARD, "What a read tells her once Bob has written.");
+        let read = form.required("read", READ_OUTCOMES, "What a read tells her once Bob has written.");
         let doc = "How long Bob waits until he is answered again, with the times of the real one. If left out, he does not wait.";
         let others = form.optional("others", NAME, doc);
         let why = form.required("why", Text { min: 1, max: 160 }, "The reason, in a sentence.");
-        Some(UnderCut {
+        Some(PartitionBehaviour {
             at: at?,
             lasts: lasts?,
             settles,
@@ -169,7 +173,7 @@ const CUT: Table<UnderCut> = Table {
     },
 };
 
-const REMEDY: Table<Remedy> = Table {
+const REMEDY: TableDef<Remedy> = TableDef {
     name: "remedy",
     heading: "[remedy]",
     doc: "The setting that makes the difference under a cut, and the same database with it.",
@@ -193,15 +197,15 @@ const REMEDY: Table<Remedy> = Table {
     },
 };
 
-const FATE: Words<Fate> = Words { what: "what comes of a write", words: &Fate::ALL };
-const HEARD: Words<Heard> = Words { what: "what a read tells", words: &Heard::ALL };
+const WRITE_OUTCOMES: Keywords<MinorityWrite> = Keywords { what: "what comes of a write", words: &MinorityWrite::ALL };
+const READ_OUTCOMES: Keywords<MinorityRead> = Keywords { what: "what a read tells", words: &MinorityRead::ALL };
 
-const CLASS: Words<Class> = Words {
+const CLASS: Keywords<Class> = Keywords {
     what: "a class of PACELC",
     words: &[
-        ("PC/EC", Class::new(WhenCut::Refuse, Otherwise::Wait), "Refuses when cut, else waits."),
-        ("PC/EL", Class::new(WhenCut::Refuse, Otherwise::BeFast), "Refuses when cut, else is fast."),
-        ("PA/EC", Class::new(WhenCut::Answer, Otherwise::Wait), "Answers when cut, else waits."),
-        ("PA/EL", Class::new(WhenCut::Answer, Otherwise::BeFast), "Answers when cut, else is fast."),
+        ("PC/EC", Class::new(OnPartition::Refuse, Otherwise::Wait), "Refuses when cut, else waits."),
+        ("PC/EL", Class::new(OnPartition::Refuse, Otherwise::BeFast), "Refuses when cut, else is fast."),
+        ("PA/EC", Class::new(OnPartition::Answer, Otherwise::Wait), "Answers when cut, else waits."),
+        ("PA/EL", Class::new(OnPartition::Answer, Otherwise::BeFast), "Answers when cut, else is fast."),
     ],
 };

@@ -12,21 +12,21 @@ pub mod text;
 use std::ops::Range;
 
 use netsplit_session::lesson::text::{Block, before_and_after, words};
-use netsplit_session::lesson::{LESSON_FORMAT, Lesson, Scenario, Step, StepWord};
+use netsplit_session::lesson::{LESSON_FORMAT, Lesson, LessonStep, Scenario, StepKeyword};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use toml::de::DeTable;
 
-use self::front::{FRONT, Front, Played};
-use self::outline::{Part, outline};
+use self::front::{FRONT_MATTER, FrontMatter, ScenarioSpec};
+use self::outline::{RawStep, outline};
 use self::text::check_words;
 use super::document::is_id;
-use super::keys::{Kind, Table};
+use super::keys::{FieldKind, TableDef};
 use super::nearest::help;
 use super::problem::{Problem, Problems};
-use super::reader::Reader;
-use super::sketch::Guide;
-use super::{own_tables, syntax};
+use super::reader::FileReader;
+use super::schema_model::SchemaBuilder;
+use super::{extension_tables, syntax_problem};
 
 /// The most steps.
 const STEPS_MAX: usize = 40;
@@ -47,16 +47,16 @@ pub struct Library<'l> {
 /// # Errors
 /// All problems of the file, sorted by position; a syntax error is reported alone.
 pub fn parse(source: &[u8], file: &str, stem: Option<&str>, library: &Library<'_>) -> Result<Lesson, Problems> {
-    let source = super::text_of(source, file, "lesson")?;
+    let source = super::decode_source(source, file, "lesson")?;
     let mut outline = outline(source);
-    let mut reader = Reader::new(stem);
+    let mut reader = FileReader::new(stem);
     reader.names.lessons = library.lessons.to_vec();
     reader.problems.append(&mut outline.problems);
     let Some(front_at) = outline.front else { return Err(Problems::new(file, source, reader.problems)) };
     let alone = |problem| Problems::new(file, source, vec![problem]);
-    let (front, minutes_at) = read(source, front_at.clone(), &FRONT, &mut reader).map_err(alone)?;
-    let scenario = front.as_ref().and_then(|front| scenario(front, library, &mut reader));
-    let is_missing = matches!(front.as_ref().map(|front| &front.scenario), Some(Some(Played::Named(..))));
+    let (front, minutes_at) = read_toml_block(source, front_at.clone(), &FRONT_MATTER, &mut reader).map_err(alone)?;
+    let scenario = front.as_ref().and_then(|front| resolve_scenario(front, library, &mut reader));
+    let is_missing = matches!(front.as_ref().map(|front| &front.scenario), Some(Some(ScenarioSpec::Named(..))));
     if is_missing && scenario.is_none() {
         // Without the scenario, the names in the steps cannot be checked: any message about them might be wrong.
         return Err(Problems::new(file, source, reader.problems));
@@ -64,7 +64,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>, library: &Library<'_
     if scenario.as_ref().is_some_and(|scenario| scenario.stores.is_some()) {
         reader.problem(front_at.clone(), "a lesson plays in a scenario with one store, and this one has several");
     }
-    know(scenario.as_ref(), &mut reader);
+    register_names(scenario.as_ref(), &mut reader);
     if outline.steps.len() > STEPS_MAX {
         reader.problem(outline.steps[STEPS_MAX].heading.clone(), format!("a lesson has at most {STEPS_MAX} steps"));
     }
@@ -107,41 +107,44 @@ pub fn id_in(source: &[u8]) -> Option<String> {
 /// The tables of `docs/lessons.md`: what the format for lessons adds to that for scenarios.
 #[must_use]
 pub fn tables() -> String {
-    let mut guide = Guide::default();
-    FRONT.sketch(&mut guide);
-    for (_, word, _) in StepWord::ALL {
-        step::table(word).sketch(&mut guide);
+    let mut schema = SchemaBuilder::default();
+    FRONT_MATTER.describe(&mut schema);
+    for (_, word, _) in StepKeyword::ALL {
+        step::table(word).describe(&mut schema);
     }
-    own_tables(guide, &[("scenario of a lesson", "scenario"), ("raft change", "raft"), ("network change", "network")])
+    extension_tables(
+        schema,
+        &[("scenario of a lesson", "scenario"), ("raft change", "raft"), ("network change", "network")],
+    )
 }
 
 /// Parses a piece of TOML in the file. A syntax error ends the parsing of the whole file.
-fn read<T>(
+fn read_toml_block<T>(
     source: &str,
     piece: Range<usize>,
-    table: &Table<T>,
-    reader: &mut Reader,
+    table: &TableDef<T>,
+    reader: &mut FileReader,
 ) -> Result<(Option<T>, Option<Range<usize>>), Problem> {
     // Pad with spaces, so that all positions are those in the file.
     let padded = " ".repeat(piece.start) + &source[piece.clone()];
-    let document = DeTable::parse(&padded).map_err(|error| syntax(&error, &padded))?;
+    let document = DeTable::parse(&padded).map_err(|error| syntax_problem(&error, &padded))?;
     let value = table.read_table(document.get_ref(), piece, reader);
     Ok((value, document.get_ref().get("minutes").map(toml::Spanned::span)))
 }
 
-fn scenario(front: &Front, library: &Library<'_>, reader: &mut Reader) -> Option<Scenario> {
+fn resolve_scenario(front: &FrontMatter, library: &Library<'_>, reader: &mut FileReader) -> Option<Scenario> {
     match front.scenario.as_ref()? {
-        Played::Inline(scenario) => {
+        ScenarioSpec::Inline(scenario) => {
             let (id, title, summary) = (front.id.clone(), front.title.clone(), front.summary.clone());
             Some(Scenario { id, title, summary, ..Scenario::clone(scenario) })
         }
-        Played::Named(id, span) if !library.scenarios.contains(id) => {
-            let message = format!("there is no scenario `{}`", Reader::shorten(id));
+        ScenarioSpec::Named(id, span) if !library.scenarios.contains(id) => {
+            let message = format!("there is no scenario `{}`", FileReader::shorten(id));
             let help = help(id, library.scenarios.iter().map(String::as_str)).unwrap_or_default();
             reader.problem_with_help(span.clone(), message, help);
             None
         }
-        Played::Named(id, span) => {
+        ScenarioSpec::Named(id, span) => {
             let read = (library.load)(id);
             read.map_err(|why| reader.problem(span.clone(), format!("the scenario `{id}` cannot be read: {why}"))).ok()
         }
@@ -149,7 +152,7 @@ fn scenario(front: &Front, library: &Library<'_>, reader: &mut Reader) -> Option
 }
 
 /// Registers the names that steps may use. Without a scenario, they may name any node.
-fn know(scenario: Option<&Scenario>, reader: &mut Reader) {
+fn register_names(scenario: Option<&Scenario>, reader: &mut FileReader) {
     if let Some(scenario) = scenario {
         let adds = scenario.world.schedule.iter().filter(|(_, command)| matches!(command, Command::AddNode)).count();
         let nodes = usize::from(scenario.world.nodes) + adds;
@@ -162,8 +165,8 @@ fn know(scenario: Option<&Scenario>, reader: &mut Reader) {
     reader.names.nodes_at_start = reader.names.nodes;
 }
 
-fn read_step(source: &str, part: Part, reader: &mut Reader) -> Result<Option<Step>, Problem> {
-    let Part { heading, id, kind, say, said_at, block } = part;
+fn read_step(source: &str, part: RawStep, reader: &mut FileReader) -> Result<Option<LessonStep>, Problem> {
+    let RawStep { heading, id, kind, text: say, text_span: said_at, block } = part;
     if kind.is_empty() {
         return Ok(None);
     }
@@ -173,10 +176,10 @@ fn read_step(source: &str, part: Part, reader: &mut Reader) -> Result<Option<Ste
     } else if reader.names.steps.contains(&id) {
         reader.problem(heading.clone(), format!("another step has the id `{id}`"));
     }
-    let word = StepWord::ALL.iter().find(|(word, _, _)| *word == kind).map(|(_, word, _)| *word);
+    let word = StepKeyword::ALL.iter().find(|(word, _, _)| *word == kind).map(|(_, word, _)| *word);
     if word.is_none() {
-        let message = format!("`{}` is no kind of step", Reader::shorten(&kind));
-        let help = help(&kind, StepWord::ALL.iter().map(|(word, _, _)| *word)).unwrap_or_default();
+        let message = format!("`{}` is no kind of step", FileReader::shorten(&kind));
+        let help = help(&kind, StepKeyword::ALL.iter().map(|(word, _, _)| *word)).unwrap_or_default();
         reader.problem_with_help(heading.clone(), message, help);
     }
     if block.is_none() {
@@ -186,7 +189,7 @@ fn read_step(source: &str, part: Part, reader: &mut Reader) -> Result<Option<Ste
     check_words(words(before), rules::SAY_MAX, said_at.clone(), reader);
     if say.contains(&Block::Break) {
         check_words(words(after), rules::SAY_MAX, said_at.clone(), reader);
-        if word.is_some_and(|word| !word.happens()) {
+        if word.is_some_and(|word| !word.advances_run()) {
             reader.problem(
                 said_at,
                 "only a step `{run}` or `{goal}` has a text below a line `---`: it is read at the end",
@@ -194,16 +197,16 @@ fn read_step(source: &str, part: Part, reader: &mut Reader) -> Result<Option<Ste
         }
     }
     let step = match (word, block) {
-        (Some(word), Some(block)) => read(source, block, &step::table(word), reader)?.0,
+        (Some(word), Some(block)) => read_toml_block(source, block, &step::table(word), reader)?.0,
         _ => None,
     };
     reader.names.steps.push(id.clone());
-    Ok(step.map(|step| Step { id, say, ..step }))
+    Ok(step.map(|step| LessonStep { id, say, ..step }))
 }
 
-fn lesson(front: Front, scenario: Scenario, steps: Vec<Step>) -> Lesson {
-    let Front { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
-    let Front { glossary, sources, topics, seeds, .. } = front;
+fn lesson(front: FrontMatter, scenario: Scenario, steps: Vec<LessonStep>) -> Lesson {
+    let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
+    let FrontMatter { glossary, sources, topics, seeds, .. } = front;
     Lesson {
         format: LESSON_FORMAT,
         id,

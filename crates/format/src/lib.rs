@@ -32,7 +32,7 @@ mod problem;
 pub mod reader;
 mod schema;
 #[doc(hidden)]
-pub mod sketch;
+pub mod schema_model;
 mod store;
 mod story;
 #[doc(hidden)]
@@ -51,10 +51,10 @@ use toml::Spanned;
 use toml::de::DeTable;
 
 use self::document::SCENARIO;
-use self::keys::{Kind, Table};
+use self::keys::{FieldKind, TableDef};
 use self::problem::Problem;
-use self::reader::Reader;
-use self::sketch::Guide;
+use self::reader::FileReader;
+use self::schema_model::SchemaBuilder;
 
 /// The largest file accepted, in bytes.
 pub const SOURCE_MAX: usize = 256 * 1024;
@@ -65,25 +65,30 @@ pub const SOURCE_MAX: usize = 256 * 1024;
 /// All problems of the file, sorted by position; a syntax error is reported alone.
 pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<Scenario, Problems> {
     parse_table(source, file, "scenario", stem, &SCENARIO, |scenario, document| {
-        let at_place =
-            |error: &ScenarioError| Problem { span: place(document, error), message: error.to_string(), help: None };
+        let at_place = |error: &ScenarioError| Problem {
+            span: error_span(document, error),
+            message: error.to_string(),
+            help: None,
+        };
         scenario.problems().iter().map(at_place).collect()
     })
 }
 
-/// Parses a file that is one table. `rest` checks what the forms do not know, if they found no problem.
+/// Parses a file that consists of one table. If its keys are valid, `rest` runs the checks that the forms can't
+/// express.
 #[doc(hidden)]
 pub fn parse_table<T>(
     source: &[u8],
     file: &str,
     what: &str,
     stem: Option<&str>,
-    table: &Table<T>,
+    table: &TableDef<T>,
     rest: impl Fn(&T, &DeTable<'_>) -> Vec<Problem>,
 ) -> Result<T, Problems> {
-    let source = text_of(source, file, what)?;
-    let document = DeTable::parse(source).map_err(|error| Problems::new(file, source, vec![syntax(&error, source)]))?;
-    let mut reader = Reader::new(stem);
+    let source = decode_source(source, file, what)?;
+    let document =
+        DeTable::parse(source).map_err(|error| Problems::new(file, source, vec![syntax_problem(&error, source)]))?;
+    let mut reader = FileReader::new(stem);
     let value = table.read_table(document.get_ref(), 0..0, &mut reader);
     let mut problems = reader.problems;
     if problems.is_empty() {
@@ -98,15 +103,15 @@ pub fn parse_table<T>(
     }
 }
 
-/// The tables of a format that adds to that of scenarios. Those in `alike` have the keys of a table of `docs/scenarios.md`, which
-/// comes second: they are linked there.
+/// The reference tables of a format that extends that of scenarios. Each pair in `alike` names a table of this format
+/// and the table in `docs/scenarios.md` with the same keys, which is linked instead.
 #[doc(hidden)]
-pub fn own_tables(guide: Guide, alike: &[(&str, &str)]) -> String {
-    let mut known = Guide::default();
-    SCENARIO.sketch(&mut known);
+pub fn extension_tables(guide: SchemaBuilder, alike: &[(&str, &str)]) -> String {
+    let mut known = SchemaBuilder::default();
+    SCENARIO.describe(&mut known);
     let known: Vec<&str> = known.into_definitions().iter().map(|definition| definition.name).collect();
     let is_own = |name: &str| !known.contains(&name) && !alike.iter().any(|(other, _)| *other == name);
-    let mut tables = markdown::parts(guide.into_definitions().iter().filter(|it| is_own(it.name)), &known);
+    let mut tables = markdown::render_definitions(guide.into_definitions().iter().filter(|it| is_own(it.name)), &known);
     for (name, there) in alike {
         let own = format!("[{name}](#{})", name.replace(' ', "-"));
         tables = tables.replace(&own, &format!("[{there}](scenarios.md#{there})"));
@@ -116,7 +121,7 @@ pub fn own_tables(guide: Guide, alike: &[(&str, &str)]) -> String {
 
 /// The position of a problem: the setting, or its protocol's table if the file does not name the setting; otherwise the start
 /// of the file.
-fn place(document: &DeTable<'_>, error: &ScenarioError) -> Range<usize> {
+fn error_span(document: &DeTable<'_>, error: &ScenarioError) -> Range<usize> {
     let ScenarioError::Setting { system, key, .. } = error else { return 0..0 };
     let stores = document.get("store").and_then(|stores| stores.get_ref().as_array()).into_iter().flatten();
     let systems = document.get("system").into_iter().chain(stores.filter_map(|store| store.get_ref().get("system")));
@@ -126,7 +131,7 @@ fn place(document: &DeTable<'_>, error: &ScenarioError) -> Range<usize> {
 }
 
 /// Decodes a file as UTF-8, unless it is too large.
-fn text_of<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Problems> {
+fn decode_source<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Problems> {
     if source.len() > SOURCE_MAX {
         let message = format!("the file has {} bytes; a {what} has {SOURCE_MAX} at most", source.len());
         return Err(Problems::new(file, "", vec![Problem { span: 0..0, message, help: None }]));
@@ -143,7 +148,7 @@ fn text_of<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Prob
 }
 
 /// Converts a syntax error of the TOML parser.
-fn syntax(error: &toml::de::Error, source: &str) -> Problem {
+fn syntax_problem(error: &toml::de::Error, source: &str) -> Problem {
     let span = error.span().unwrap_or(0..0);
     let is_too_deep = error.message().contains("recurs");
     let message = if is_too_deep { "tables and lists go too deep into each other" } else { error.message() };

@@ -2,8 +2,9 @@
 
 /// A longer word is not treated as a typo.
 const WORD_MAX: usize = 48;
-/// The similarity by Jaro and Winkler (1 at most) from which names are near in any case. It favours a common beginning.
-const ALIKE: f64 = 0.85;
+/// The Jaro-Winkler similarity (at most 1) above which a name is suggested regardless of edit distance. It favours a
+/// common prefix.
+const SIMILARITY_MIN: f64 = 0.85;
 
 /// The name that was most probably meant, if one is near enough.
 pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Option<&'n str> {
@@ -15,7 +16,7 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
     let best = names.into_iter().map(|name| (slips(name), name)).min_by_key(|(slips, _)| *slips);
     let (slips, name) = best?;
     let few = word.chars().count().max(name.chars().count()) / 3;
-    let is_near = slips <= few.max(1) || strsim::jaro_winkler(&folded, &name.to_lowercase()) >= ALIKE;
+    let is_near = slips <= few.max(1) || strsim::jaro_winkler(&folded, &name.to_lowercase()) >= SIMILARITY_MIN;
     (is_near && !word.is_empty()).then_some(name)
 }
 
@@ -29,7 +30,7 @@ pub(super) fn help<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> 
     }
 }
 
-/// `a`, `b` or `c`.
+/// Formats names as a list of alternatives: `a`, `b` or `c`.
 pub(super) fn one_of(names: &[&str]) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("`{name}`")).collect();
     match quoted.split_last() {
@@ -43,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slips_are_found_and_other_words_are_not() {
+    fn typos_are_matched_and_other_words_are_not() {
         let names = ["heartbeat_interval", "election_timeout", "noop_on_election"];
         assert_eq!(nearest("heartbeet_interval", names), Some("heartbeat_interval"));
         assert_eq!(nearest("heartbeat", names), Some("heartbeat_interval"));

@@ -1,23 +1,23 @@
 //! `invoke`: one operation of a client. `type`: text typed at a replica.
 
-use netsplit_sim::protocol::{Element, Key, Level, LockAct, Operation, Typing, Update, Value};
+use netsplit_sim::protocol::{Element, Key, Level, LockOp, Operation, Typing, Update, Value};
 use netsplit_sim::sim::Command;
 
 use super::data::KEY_CHARS;
-use super::keys::{Form, Kind, Table};
-use super::kinds::{Client, Literal, Member, Node, Text, Whole, Words, Yes};
+use super::keys::{FieldKind, Form, TableDef};
+use super::kinds::{ClientName, Integer, Keywords, ListElement, NodeName, Text, TrueOnly, ValueLiteral};
 
 /// The name of a key.
 #[doc(hidden)]
 pub const KEY: Text = Text { min: 1, max: KEY_CHARS };
 
-pub(crate) const INVOKE: Table<Command> = Table {
+pub(crate) const INVOKE: TableDef<Command> = TableDef {
     name: "invoke",
     heading: "`invoke`",
     doc: "One operation of one client.",
     form: |form| {
-        let client = form.required("client", Client, "Which client.");
-        let contact = form.optional("at", Node, "At which node; without it, the client chooses as always.");
+        let client = form.required("client", ClientName, "Which client.");
+        let contact = form.optional("at", NodeName, "At which node; without it, the client chooses as always.");
         let operation = one_operation(form);
         let level = form.optional("level", LEVELS, "How much a read waits for, if not what the settings say.");
         let operation = level.map_or(operation.clone(), |level| at_level(form, operation, level));
@@ -29,22 +29,22 @@ pub(crate) const INVOKE: Table<Command> = Table {
 pub(super) fn one_operation(form: &mut Form<'_, '_>) -> Option<Operation> {
     let mut choice = form.choice("an operation");
     choice.case("read", KEY, "Reads a key.", |key| operation(&key, Update::Read));
-    choice.case("write", WRITE, "Replaces the value of a key.", with(Update::Write));
+    choice.case("write", WRITE, "Replaces the value of a key.", with_update(Update::Write));
     choice.case("cas", CAS, "Replaces the value of a key if it is the one expected.", |operation| operation);
-    choice.case("append", APPEND, "Appends to a text or a list.", with(Update::Append));
+    choice.case("append", APPEND, "Appends to a text or a list.", with_update(Update::Append));
     choice.case("add", ADD, "Adds to a number.", |(key, by)| operation(&key, Update::Add(by)));
     choice.case("delete", KEY, "Removes the value of a key.", |key| operation(&key, Update::Delete));
-    choice.case("include", INCLUDE, "Puts an element into a set.", with(Update::Include));
-    choice.case("exclude", EXCLUDE, "Takes an element out of a set.", with(Update::Exclude));
+    choice.case("include", INCLUDE, "Puts an element into a set.", with_update(Update::Include));
+    choice.case("exclude", EXCLUDE, "Takes an element out of a set.", with_update(Update::Exclude));
     let lock = |act| move |name: String| operation(&name, Update::Lock(act));
-    choice.case("acquire", KEY, "Takes a lock if it is free, and gets a token.", lock(LockAct::Acquire));
-    choice.case("keep_alive", KEY, "Renews the lease of a lock.", lock(LockAct::KeepAlive(0)));
-    choice.case("release", KEY, "Frees a lock.", lock(LockAct::Release(0)));
-    choice.case("save", KEY, "Saves a file on the storage, with the client's last token.", lock(LockAct::Save(0)));
+    choice.case("acquire", KEY, "Takes a lock if it is free, and gets a token.", lock(LockOp::Acquire));
+    choice.case("keep_alive", KEY, "Renews the lease of a lock.", lock(LockOp::KeepAlive(0)));
+    choice.case("release", KEY, "Frees a lock.", lock(LockOp::Release(0)));
+    choice.case("save", KEY, "Saves a file on the storage, with the client's last token.", lock(LockOp::Save(0)));
     choice.end()
 }
 
-const LEVELS: Words<Level> = Words { what: "a level", words: &Level::ALL };
+const LEVELS: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
 
 fn at_level(form: &mut Form<'_, '_>, operation: Option<Operation>, level: Level) -> Option<Operation> {
     let system = form.reader().and_then(|reader| reader.names.system.clone());
@@ -62,68 +62,73 @@ fn operation(key: &str, update: Update) -> Operation {
     Operation { key: key.into(), update }
 }
 
-fn with<V>(make: fn(V) -> Update) -> impl FnOnce((String, V)) -> Operation {
+fn with_update<V>(make: fn(V) -> Update) -> impl FnOnce((String, V)) -> Operation {
     move |(key, value)| operation(&key, make(value))
 }
 
 /// Text typed into a text box at a node.
-pub(crate) const TYPE: Table<Command> = Table {
+pub(crate) const TYPE: TableDef<Command> = TableDef {
     name: "type",
     heading: "`type`",
     doc: "What somebody types in a text box at a replica. Letters are Unicode code points.",
     form: |form| {
-        let node = form.required("at", Node, "At which node; it must be a replica of the key.");
+        let node = form.required("at", NodeName, "At which node; it must be a replica of the key.");
         let key = form.required("key", KEY, "Which text: a key whose `conflicts` are `\"text\"`.");
-        let count = Whole { min: 0, max: u64::from(u32::MAX) };
-        let at = form.or("place", count, "Behind how many of the letters that this replica shows.", 0);
-        let count = Whole { min: 0, max: u64::from(u32::MAX) };
-        let remove = form.or("remove", count, "How many letters are deleted from there.", 0);
-        let insert = form.or("insert", Text { min: 0, max: Typing::LETTERS_MAX }, "What is typed.", String::new());
+        let count = Integer { min: 0, max: u64::from(u32::MAX) };
+        let at = form.with_default("place", count, "Behind how many of the letters that this replica shows.", 0);
+        let count = Integer { min: 0, max: u64::from(u32::MAX) };
+        let remove = form.with_default("remove", count, "How many letters are deleted from there.", 0);
+        let insert =
+            form.with_default("insert", Text { min: 0, max: Typing::LETTERS_MAX }, "What is typed.", String::new());
         let typing = Typing { key: key?.as_str().into(), at, remove, insert };
         Some(Command::Type { node: node?, typing })
     },
 };
 
 /// A key, and a value of some kind.
-fn key_and<K: Kind>(form: &mut Form<'_, '_>, kind: K) -> Option<(String, K::Value)> {
+fn key_and_value<K: FieldKind>(form: &mut Form<'_, '_>, kind: K) -> Option<(String, K::Value)> {
     let key = form.required("key", KEY, "Which key.");
     let value = form.required("value", kind, "Which value.");
     Some((key?, value?))
 }
 
-const WRITE: Table<(String, Value)> =
-    Table { name: "write", heading: "`write`", doc: "A new value of a key.", form: |form| key_and(form, Literal) };
+const WRITE: TableDef<(String, Value)> = TableDef {
+    name: "write",
+    heading: "`write`",
+    doc: "A new value of a key.",
+    form: |form| key_and_value(form, ValueLiteral),
+};
 
-const fn of_element(name: &'static str, heading: &'static str, doc: &'static str) -> Table<(String, Element)> {
-    Table { name, heading, doc, form: |form| key_and(form, Member) }
+const fn element_table(name: &'static str, heading: &'static str, doc: &'static str) -> TableDef<(String, Element)> {
+    TableDef { name, heading, doc, form: |form| key_and_value(form, ListElement) }
 }
 
-const APPEND: Table<(String, Element)> = of_element("append", "`append`", "An element for a text or a list.");
-const INCLUDE: Table<(String, Element)> = of_element("include", "`include`", "An element for a set.");
-const EXCLUDE: Table<(String, Element)> = of_element("exclude", "`exclude`", "An element out of a set.");
+const APPEND: TableDef<(String, Element)> = element_table("append", "`append`", "An element for a text or a list.");
+const INCLUDE: TableDef<(String, Element)> = element_table("include", "`include`", "An element for a set.");
+const EXCLUDE: TableDef<(String, Element)> = element_table("exclude", "`exclude`", "An element out of a set.");
 
-const ADD: Table<(String, i64)> = Table {
+const ADD: TableDef<(String, i64)> = TableDef {
     name: "add",
     heading: "`add`",
     doc: "An addition; a key that holds nothing counts as 0.",
     form: |form| {
         let key = form.required("key", KEY, "Which key.");
-        let by = form.or("by", Whole { min: i64::MIN, max: i64::MAX }, "How much.", 1);
+        let by = form.with_default("by", Integer { min: i64::MIN, max: i64::MAX }, "How much.", 1);
         Some((key?, by))
     },
 };
 
-const CAS: Table<Operation> = Table {
+const CAS: TableDef<Operation> = TableDef {
     name: "cas",
     heading: "`cas`",
     doc: "A compare-and-set. A mismatch is a good answer: the value was not the one expected.",
     form: |form| {
         let key = form.required("key", KEY, "Which key.");
         let mut expected = form.choice("an expectation");
-        expected.case("expect", Literal, "What the key must hold.", Some);
-        expected.case("expect_absent", Yes, "That it must hold nothing.", |()| None);
+        expected.case("expect", ValueLiteral, "What the key must hold.", Some);
+        expected.case("expect_absent", TrueOnly, "That it must hold nothing.", |()| None);
         let expect = expected.end();
-        let value = form.required("value", Literal, "What it then gets.");
+        let value = form.required("value", ValueLiteral, "What it then gets.");
         let update = Update::CompareAndSet { expect: expect?, value: value? };
         Some(Operation { key: Key::from(key?.as_str()), update })
     },

@@ -107,8 +107,8 @@ fn on_boundary(source: &str, at: usize) -> usize {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Excerpt {
     text: String,
-    caret: usize,
-    carets: usize,
+    caret_column: usize,
+    caret_count: usize,
 }
 
 impl Excerpt {
@@ -121,14 +121,14 @@ impl Excerpt {
         let shown: String = line.chars().skip(skipped).take(EXCERPT_CHARS).map(printable).collect();
         let carets = marked.clamp(1, EXCERPT_CHARS - (column - skipped));
         let (head, tail) = (if before { "... " } else { "" }, if after { " ..." } else { "" });
-        Self { text: format!("{head}{shown}{tail}"), caret: column - skipped + head.len(), carets }
+        Self { text: format!("{head}{shown}{tail}"), caret_column: column - skipped + head.len(), caret_count: carets }
     }
 
     fn show(&self, line: usize, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let gutter = line.to_string().len();
         writeln!(f, "{:gutter$} |", "")?;
         writeln!(f, "{line} | {}", self.text.trim_end())?;
-        writeln!(f, "{:gutter$} | {:caret$}{}", "", "", "^".repeat(self.carets), caret = self.caret)
+        writeln!(f, "{:gutter$} | {:caret$}{}", "", "", "^".repeat(self.caret_count), caret = self.caret_column)
     }
 }
 

@@ -7,18 +7,18 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 use netsplit_sim::sim::{NetworkConfig, Site};
 use toml::de::DeValue;
 
-use super::keys::Item;
+use super::keys::TomlItem;
 use super::nearest::help;
 use super::problem::Problem;
 
 /// The state of the parser for one file.
 #[derive(Debug)]
 #[doc(hidden)]
-pub struct Reader {
+pub struct FileReader {
     #[doc(hidden)]
     pub problems: Vec<Problem>,
     #[doc(hidden)]
-    pub names: Names,
+    pub names: Scope,
     /// What the id must be: the file name without its extension, if it is known.
     pub(crate) stem: Option<String>,
     /// The figures of an interview question, by their names.
@@ -30,7 +30,7 @@ pub struct Reader {
 /// The names that later parts of a file may use.
 #[derive(Debug)]
 #[doc(hidden)]
-pub struct Names {
+pub struct Scope {
     /// The number of nodes, including those that timed commands add.
     pub(crate) nodes: u8,
     /// The number of nodes before any step of a lesson changed it.
@@ -53,10 +53,10 @@ pub struct Names {
     /// The ids of a lesson's steps so far, in order.
     pub(crate) steps: Vec<String>,
     /// The index of the first step that belongs to the current run of the lesson.
-    pub(crate) run_began: usize,
+    pub(crate) run_first_step: usize,
 }
 
-impl Names {
+impl Scope {
     /// Where nodes and clients are at the start.
     pub(crate) fn sites(&self) -> Vec<(Endpoint, Site)> {
         self.regions.iter().filter_map(|(end, id)| Some((*end, region(id)?.site()))).collect()
@@ -68,11 +68,11 @@ const DEPTH_MAX: u32 = 24;
 /// A longer text is shortened in messages.
 const SHOWN_CHARS: usize = 40;
 
-impl Reader {
+impl FileReader {
     /// A reader that accepts any node and any time until the file sets limits.
     #[doc(hidden)]
     pub fn new(stem: Option<&str>) -> Self {
-        let names = Names {
+        let names = Scope {
             nodes: NodeId::MAX,
             nodes_at_start: NodeId::MAX,
             clients: Vec::new(),
@@ -84,7 +84,7 @@ impl Reader {
             lessons: Vec::new(),
             sources: Vec::new(),
             steps: Vec::new(),
-            run_began: 0,
+            run_first_step: 0,
         };
         Self { problems: Vec::new(), names, stem: stem.map(str::to_owned), figures: Vec::new(), depth: 0 }
     }
@@ -102,7 +102,7 @@ impl Reader {
 
     /// Reports that a value has the wrong type.
     #[doc(hidden)]
-    pub fn expect(&mut self, item: &Item<'_>, expected: &str) {
+    pub fn expect(&mut self, item: &TomlItem<'_>, expected: &str) {
         let found = match item.get_ref() {
             DeValue::String(_) => "a text",
             DeValue::Integer(_) => "a whole number",
@@ -116,7 +116,7 @@ impl Reader {
     }
 
     /// The text of a value, if it is one. Otherwise reports the wrong type.
-    pub(crate) fn text<'i>(&mut self, item: &'i Item<'_>, expected: &str) -> Option<&'i str> {
+    pub(crate) fn text<'i>(&mut self, item: &'i TomlItem<'_>, expected: &str) -> Option<&'i str> {
         let text = item.get_ref().as_str();
         if text.is_none() {
             self.expect(item, expected);
@@ -125,7 +125,7 @@ impl Reader {
     }
 
     /// Enters a nested table or list, or reports that it is nested too deep.
-    pub(crate) fn enter(&mut self, item: &Item<'_>) -> Option<()> {
+    pub(crate) fn enter(&mut self, item: &TomlItem<'_>) -> Option<()> {
         if self.depth == DEPTH_MAX {
             self.problem(item.span(), format!("tables and lists within each other go {DEPTH_MAX} levels deep at most"));
             return None;

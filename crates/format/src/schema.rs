@@ -3,14 +3,14 @@
 use serde_json::{Map, Value, json};
 
 use super::document::SCENARIO;
-use super::keys::Kind;
-use super::sketch::{Body, Definition, Field, Group, Guide, Presence, Sketch};
+use super::keys::FieldKind;
+use super::schema_model::{Body, Definition, FieldDef, KeyGroup, Presence, SchemaBuilder, SchemaType};
 
 /// The schema, as the text of `assets/scenario.schema.json`.
 #[must_use]
 pub fn schema() -> String {
-    let mut guide = Guide::default();
-    SCENARIO.sketch(&mut guide);
+    let mut guide = SchemaBuilder::default();
+    SCENARIO.describe(&mut guide);
     let mut definitions = guide.into_definitions().into_iter();
     let root = definitions.next().expect("the scenario is described first");
     let mut schema = Map::new();
@@ -32,7 +32,7 @@ fn slug(name: &str) -> String {
 
 fn definition(definition: &Definition) -> Map<String, Value> {
     let mut out = match &definition.body {
-        Body::Value(sketch) => object(value(sketch)),
+        Body::Value(sketch) => object(type_schema(sketch)),
         Body::Table { fields, groups } => table(fields, groups),
     };
     out.insert("description".into(), definition.doc.into());
@@ -46,7 +46,7 @@ fn object(value: Value) -> Map<String, Value> {
     }
 }
 
-fn table(fields: &[Field], groups: &[Group]) -> Map<String, Value> {
+fn table(fields: &[FieldDef], groups: &[KeyGroup]) -> Map<String, Value> {
     let properties: Map<String, Value> =
         fields.iter().map(|field| (field.name.to_owned(), Value::Object(property(field)))).collect();
     let required = fields.iter().filter(|field| field.presence == Presence::Required);
@@ -55,7 +55,7 @@ fn table(fields: &[Field], groups: &[Group]) -> Map<String, Value> {
     if !required.is_empty() {
         out.insert("required".into(), json!(required));
     }
-    let mut groups: Vec<Value> = groups.iter().map(group).collect();
+    let mut groups: Vec<Value> = groups.iter().map(group_schema).collect();
     match groups.len() {
         0 => {}
         1 => out.extend(object(groups.remove(0))),
@@ -65,7 +65,7 @@ fn table(fields: &[Field], groups: &[Group]) -> Map<String, Value> {
 }
 
 /// Exactly one of some keys, or one at most.
-fn group(group: &Group) -> Value {
+fn group_schema(group: &KeyGroup) -> Value {
     let has = |name: &&str| json!({ "required": [name] });
     let mut cases: Vec<Value> = group.names.iter().map(has).collect();
     if !group.is_required {
@@ -75,8 +75,8 @@ fn group(group: &Group) -> Value {
     json!({ "oneOf": cases })
 }
 
-fn property(field: &Field) -> Map<String, Value> {
-    let mut out = object(value(&field.sketch));
+fn property(field: &FieldDef) -> Map<String, Value> {
+    let mut out = object(type_schema(&field.value_type));
     out.insert("description".into(), field.doc.into());
     // Only defaults that are valid JSON: those of tables are described where the tables are defined.
     if let Presence::Default(shown) = &field.presence
@@ -87,33 +87,34 @@ fn property(field: &Field) -> Map<String, Value> {
     out
 }
 
-fn value(sketch: &Sketch) -> Value {
+fn type_schema(sketch: &SchemaType) -> Value {
     match sketch {
-        Sketch::Flag => json!({ "type": "boolean" }),
-        Sketch::Yes => json!({ "const": true }),
-        Sketch::Whole { min, max } => whole(*min, *max),
-        Sketch::Fraction { min, max } => {
+        SchemaType::Flag => json!({ "type": "boolean" }),
+        SchemaType::TrueOnly => json!({ "const": true }),
+        SchemaType::Integer { min, max } => integer_schema(*min, *max),
+        SchemaType::Fraction { min, max } => {
             json!({ "type": "number", "minimum": f64::from(*min) / 1e3, "maximum": f64::from(*max) / 1e3 })
         }
-        Sketch::Text { min, max } => json!({ "type": "string", "minLength": min, "maxLength": max }),
-        Sketch::Pattern(pattern) => json!({ "type": "string", "pattern": pattern }),
-        Sketch::Words(words) => {
+        SchemaType::Text { min, max } => json!({ "type": "string", "minLength": min, "maxLength": max }),
+        SchemaType::Pattern(pattern) => json!({ "type": "string", "pattern": pattern }),
+        SchemaType::Keywords(words) => {
             let word = |(word, doc): &(&str, &str)| json!({ "const": word, "description": doc });
             json!({ "oneOf": words.iter().map(word).collect::<Vec<_>>() })
         }
-        Sketch::List { of, min, max } => {
-            json!({ "type": "array", "items": value(of), "minItems": min, "maxItems": max })
+        SchemaType::List { of, min, max } => {
+            json!({ "type": "array", "items": type_schema(of), "minItems": min, "maxItems": max })
         }
-        Sketch::Names { of, max, .. } => {
-            json!({ "type": "object", "additionalProperties": value(of), "maxProperties": max })
+        SchemaType::Map { of, max, .. } => {
+            json!({ "type": "object", "additionalProperties": type_schema(of), "maxProperties": max })
         }
-        Sketch::Either(kinds) => json!({ "anyOf": kinds.iter().map(value).collect::<Vec<_>>() }),
-        Sketch::Ref(name) => json!({ "$ref": format!("#/$defs/{}", slug(name)) }),
+        SchemaType::Either(kinds) => json!({ "anyOf": kinds.iter().map(type_schema).collect::<Vec<_>>() }),
+        SchemaType::Ref(name) => json!({ "$ref": format!("#/$defs/{}", slug(name)) }),
     }
 }
 
-/// Leaves out bounds from 2^53 on, which not every JSON parser keeps exact. No author would reach them.
-fn whole(min: i128, max: i128) -> Value {
+/// The schema of an integer. Leaves out bounds from 2^53 up, which not every JSON parser keeps exact, and which no
+/// author would reach.
+fn integer_schema(min: i128, max: i128) -> Value {
     let mut out = object(json!({ "type": "integer" }));
     for (key, bound) in [("minimum", min), ("maximum", max)] {
         if let Ok(bound) = i64::try_from(bound)

@@ -1,41 +1,41 @@
-//! `[[store]]`: several stores on the same servers, and which clients, commands and claims belong to each.
+//! `[[store]]`: several stores on the same nodes, and which clients, commands and claims belong to each.
 
-use netsplit_session::lesson::{Claim, Store, Stores, System};
+use netsplit_session::lesson::{Claim, ExtraStore, Stores, System};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{ClientConfig, Command};
 
-use super::data::Data;
-use super::keys::{Form, Table};
-use super::kinds::{Each, List, StoreName, Text};
+use super::data::InitialData;
+use super::keys::{Form, TableDef};
+use super::kinds::{LenientList, List, StoreName, Text};
 use super::system::SYSTEM;
 
 /// An entry that belongs to one of several stores.
-pub(super) struct In<T> {
+pub(super) struct InStore<T> {
     /// The store's index.
     pub(super) store: usize,
     pub(super) it: T,
 }
 
 /// A store as the file defines it.
-pub(super) struct Named {
+pub(super) struct StoreDef {
     name: String,
     system: Option<System>,
     data: Vec<(Key, Value)>,
 }
 
-const STORE: Table<Named> = Table {
+const STORE: TableDef<StoreDef> = TableDef {
     name: "store entry",
     heading: "[[store]]",
     doc: "One of two stores on the same servers, with the same network, clients and faults.",
     form: |form| {
         let name = form.required("name", Text { min: 1, max: Stores::NAME_MAX }, "Its name.");
         let system = form.required("system", SYSTEM, "Which protocol runs, and its settings.");
-        let data = form.optional("data", Data, "What every disk holds of it before the first start, by key.");
+        let data = form.optional("data", InitialData, "What every disk holds of it before the first start, by key.");
         if let (Some(reader), Some(name)) = (form.reader(), &name) {
             reader.names.stores.push((name.clone(), system.clone()));
         }
-        Some(Named { name: name?, system, data: data.unwrap_or_default() })
+        Some(StoreDef { name: name?, system, data: data.unwrap_or_default() })
     },
 };
 
@@ -51,13 +51,13 @@ pub(super) fn store_of(form: &mut Form<'_, '_>, doc: &'static str) -> usize {
 }
 
 /// Reads the protocol, or several stores with one protocol each.
-pub(super) fn stores(form: &mut Form<'_, '_>) -> Option<Vec<Named>> {
-    let alone = |system| vec![Named { name: String::new(), system: Some(system), data: Vec::new() }];
-    let list = Each(List { of: STORE, min: 2, max: Stores::MAX });
+pub(super) fn stores(form: &mut Form<'_, '_>) -> Option<Vec<StoreDef>> {
+    let alone = |system| vec![StoreDef { name: String::new(), system: Some(system), data: Vec::new() }];
+    let list = LenientList(List { of: STORE, min: 2, max: Stores::MAX });
     let mut choice = form.choice("a protocol, or stores with one each");
     choice.case("system", SYSTEM, "Which protocol runs, and its settings.", |system| Some(alone(system)));
     choice.case("store", list, "Several stores in place of one protocol.", |stores| stores.into_iter().collect());
-    let stores: Vec<Named> = choice.end().flatten()?;
+    let stores: Vec<StoreDef> = choice.end().flatten()?;
     let names: Vec<&str> = stores.iter().map(|store| store.name.as_str()).collect();
     if let Some(at) = (1..names.len()).find(|&at| names[..at].contains(&names[at])) {
         form.problem_of_entry("store", at, Some("name"), format!("another store is called `{}`", names[at]));
@@ -69,23 +69,23 @@ pub(super) fn stores(form: &mut Form<'_, '_>) -> Option<Vec<Named>> {
 }
 
 /// The clients, commands and claims of all stores, in file order.
-pub(super) struct Said {
-    pub(super) clients: Vec<In<ClientConfig>>,
-    pub(super) schedule: Vec<In<(SimTime, Command)>>,
-    pub(super) claims: Vec<In<Claim>>,
+pub(super) struct StoreEntries {
+    pub(super) clients: Vec<InStore<ClientConfig>>,
+    pub(super) schedule: Vec<InStore<(SimTime, Command)>>,
+    pub(super) claims: Vec<InStore<Claim>>,
 }
 
-impl Said {
-    /// The stores, each with its own part of these.
-    pub(super) fn of_each(&self, stores: Vec<Named>) -> Vec<Store> {
-        stores.into_iter().enumerate().filter_map(|(at, store)| self.of(at, store)).collect()
+impl StoreEntries {
+    /// Builds the stores, each with the entries that belong to it.
+    pub(super) fn build_stores(&self, stores: Vec<StoreDef>) -> Vec<ExtraStore> {
+        stores.into_iter().enumerate().filter_map(|(at, store)| self.build_store(at, store)).collect()
     }
 
-    fn of(&self, at: usize, store: Named) -> Option<Store> {
-        let Named { name, system, data } = store;
-        let workload = |client: &In<ClientConfig>| client.it.workload.clone().filter(|_| client.store == at);
-        let is_here = |entry: &&In<(SimTime, Command)>| entry.store == at || !entry.it.1.is_asked();
-        Some(Store {
+    fn build_store(&self, at: usize, store: StoreDef) -> Option<ExtraStore> {
+        let StoreDef { name, system, data } = store;
+        let workload = |client: &InStore<ClientConfig>| client.it.workload.clone().filter(|_| client.store == at);
+        let is_here = |entry: &&InStore<(SimTime, Command)>| entry.store == at || !entry.it.1.is_store_request();
+        Some(ExtraStore {
             name,
             system: system?,
             data,

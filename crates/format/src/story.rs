@@ -1,37 +1,38 @@
-//! `[story]`: what a run tells people, beside what happens in it.
+//! `[story]`: the narration that accompanies a run.
 
-use netsplit_session::lesson::{Answer, Bet, Next, Opens, Story};
+use netsplit_session::lesson::{FollowUpLink, LinkTarget, PredictionChoice, Story, StoryPrediction};
 use netsplit_sim::protocol::Key;
 
 use super::data::KEY_CHARS;
 use super::fact::PREDICATE;
-use super::keys::Table;
-use super::kinds::{Client, Flag, Instant, List, Named, Text};
+use super::keys::TableDef;
+use super::kinds::{ClientName, Flag, Instant, List, MapOf, Text};
 use super::store::store_of;
 
-/// A sentence under the stage: more does not fit beside a run.
+/// A sentence shown below the stage. A longer one wouldn't fit.
 const SENTENCE: Text = Text { min: 1, max: 160 };
 const ID: Text = Text { min: 1, max: 60 };
 
-pub(super) const STORY: Table<Story> = Table {
+pub(super) const STORY: TableDef<Story> = TableDef {
     name: "story",
     heading: "[story]",
     doc: "What the run tells. It changes nothing that happens.",
     form: |form| {
-        let things = Named { key: "a key", of: Text { min: 1, max: 32 }, max: 32, key_max: KEY_CHARS };
+        let things = MapOf { key: "a key", of: Text { min: 1, max: 32 }, max: 32, key_max: KEY_CHARS };
         let doc = "What keys are to people: with `x = \"price\"` they set the price to 7.";
         let things = form.optional("things", things, doc).unwrap_or_default();
         let doc = "What the run is about happens at this time, and the page opens it shortly before. If left out, that is the first \
                    fault, or else the first wrong or missing answer.";
         let event = form.optional("event", Instant, doc);
-        let bet = form.optional("bet", BET, "A question that is asked before the run answers it.");
-        let next = form.optional("next", List { of: NEXT, min: 2, max: 2 }, "Two ways on, once it has been told.");
+        let bet = form.optional("bet", PREDICTION, "A question that is asked before the run answers it.");
+        let next =
+            form.optional("next", List { of: FOLLOW_UP_LINK, min: 2, max: 2 }, "Two ways on, once it has been told.");
         let things = things.into_iter().map(|(key, thing)| (Key::from(key.as_str()), thing)).collect();
         Some(Story { things, event, bet, next: next.unwrap_or_default() })
     },
 };
 
-const BET: Table<Bet> = Table {
+const PREDICTION: TableDef<StoryPrediction> = TableDef {
     name: "bet",
     heading: "[story.bet]",
     doc: "A question that is asked before the run answers it.",
@@ -45,12 +46,12 @@ const BET: Table<Bet> = Table {
         let answers = form.required("answers", answers, "The answers. The first that holds in the run is right.");
         let decided = form.required("decided", Instant, "When the run is asked which answer is right.");
         let doc = "Whether an answer also mends the network. From then on, the clients do nothing new by themselves.";
-        let mends = form.or("mends", Flag, doc, false);
+        let mends = form.with_default("mends", Flag, doc, false);
         let why = form.optional("why", SENTENCE, "The reason for what came of it, whichever answer was right.");
         if at.zip(decided).is_some_and(|(at, decided)| decided <= at) {
             form.problem("decided", "the bet is decided before it is made");
         }
-        Some(Bet {
+        Some(StoryPrediction {
             at: at?,
             say: say?,
             ask: ask?,
@@ -63,30 +64,30 @@ const BET: Table<Bet> = Table {
     },
 };
 
-const ANSWER: Table<Answer> = Table {
+const ANSWER: TableDef<PredictionChoice> = TableDef {
     name: "answer",
     heading: "an answer",
     doc: "An answer to a bet, and when it is right.",
     form: |form| {
         let say = form.required("say", Text { min: 1, max: 40 }, "The answer in a word or two.");
-        let client = form.optional("client", Client, "Whose value stands beside it.");
+        let client = form.optional("client", ClientName, "Whose value stands beside it.");
         let when = form.required("when", PREDICATE, "It is right if this holds when the bet is decided.");
         let then = form.required("then", SENTENCE, "What has come of the run if it is right, in a sentence.");
-        Some(Answer { say: say?, client, when: when?.into(), then: then? })
+        Some(PredictionChoice { say: say?, client, when: when?.into(), then: then? })
     },
 };
 
-const NEXT: Table<Next> = Table {
+const FOLLOW_UP_LINK: TableDef<FollowUpLink> = TableDef {
     name: "way on",
     heading: "a way on",
     doc: "A scenario, a lesson or a database that goes on from here.",
     form: |form| {
         let say = form.required("say", Text { min: 1, max: 60 }, "What it offers, in a few words.");
         let mut choice = form.choice("where it leads");
-        choice.case("scenario", ID, "The id of a scenario.", Opens::Scenario);
-        choice.case("lesson", ID, "The id of a lesson.", Opens::Lesson);
-        choice.case("system", ID, "The id of a database: its own run, under a cut.", Opens::System);
+        choice.case("scenario", ID, "The id of a scenario.", LinkTarget::Scenario);
+        choice.case("lesson", ID, "The id of a lesson.", LinkTarget::Lesson);
+        choice.case("system", ID, "The id of a database: its own run, under a cut.", LinkTarget::System);
         let open = choice.end();
-        Some(Next { say: say?, open: open? })
+        Some(FollowUpLink { say: say?, open: open? })
     },
 };

@@ -1,12 +1,11 @@
-//! Lessons: each that comes with the program reads, and what it says is so; each rule has a lesson that breaks it, with
-//! what is said of it, word for word; and a walk comes to the same place whichever way it is made.
-//! `UPDATE_GOLDEN=1 cargo test lessons::` writes the expected files anew; whoever commits that has
-//! read them.
+//! Lessons: every built-in lesson parses and its claims hold, every validation rule has a fixture with the exact error
+//! message, and every way of walking through a lesson reaches the same state. `UPDATE_GOLDEN=1 cargo test lessons::`
+//! regenerates the expected files; review them before committing.
 
 use std::fs;
 
 use netsplit_format::lesson::{Library, parse, tables};
-use netsplit_session::lesson::StepWord;
+use netsplit_session::lesson::StepKeyword;
 use netsplit_session::session::proof::prove;
 use netsplit_test_assets::{id_of, load_scenario, read_lesson};
 use netsplit_test_support::{files_in, root, updates_golden};
@@ -14,13 +13,13 @@ use netsplit_test_support::{files_in, root, updates_golden};
 #[test]
 fn every_kind_of_step_is_documented() {
     let documented = fs::read_to_string(root().join("docs/lessons.md")).expect("the documentation is there");
-    for (word, _, _) in StepWord::ALL {
+    for (word, _, _) in StepKeyword::ALL {
         assert!(documented.contains(&format!("\n| `{word}` | ")), "docs/lessons.md does not say what `{word}` is");
     }
 }
 
 #[test]
-fn what_is_said_of_every_wrong_lesson_is_as_written() {
+fn errors_for_bad_lessons_match_the_golden_files() {
     let mut differing = Vec::new();
     for path in files_in("crates/format/tests/lessons", "md") {
         let said = match read_lesson(&path) {

@@ -1,6 +1,6 @@
-//! The author's form of scenarios: what is said of bad files, word for word; that every key and every variant can be
-//! written; and that no input makes it panic. `UPDATE_GOLDEN=1 cargo test format::` writes the
-//! expected messages anew; whoever commits that has read them.
+//! The scenario file format: the exact error messages for bad files, coverage of every key and variant, and robustness
+//! against arbitrary input. `UPDATE_GOLDEN=1 cargo test format::` regenerates the expected messages; review them before
+//! committing.
 
 mod coverage;
 mod hostile;
@@ -19,7 +19,7 @@ fn fixtures() -> Vec<PathBuf> {
     files
 }
 
-fn said_of(path: &Path) -> String {
+fn parse_report(path: &Path) -> String {
     let stem = path.file_stem().and_then(|stem| stem.to_str()).expect("a fixture's name is text");
     let source = fs::read(path).expect("a fixture can be read");
     match format::parse(&source, &format!("{stem}.toml"), Some(stem)) {
@@ -30,11 +30,11 @@ fn said_of(path: &Path) -> String {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn every_message_is_as_written() {
+fn error_messages_match_the_golden_files() {
     let update = std::env::var_os("UPDATE_GOLDEN").is_some();
     let mut differing = Vec::new();
     for path in fixtures() {
-        let (beside, said) = (path.with_extension("txt"), said_of(&path));
+        let (beside, said) = (path.with_extension("txt"), parse_report(&path));
         if update {
             fs::write(&beside, &said).expect("an expected message can be written");
         } else if fs::read_to_string(&beside).unwrap_or_default() != said {
@@ -45,7 +45,7 @@ fn every_message_is_as_written() {
 }
 
 #[test]
-fn problems_are_in_the_order_of_their_places() {
+fn problems_are_sorted_by_position() {
     for path in fixtures() {
         let source = fs::read(&path).expect("a fixture can be read");
         if let Err(problems) = format::parse(&source, "a.toml", None) {

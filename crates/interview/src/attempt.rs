@@ -1,23 +1,27 @@
-//! Where a candidate is in a question, and all that they have chosen there. It is kept as lines of text that name things by their ids,
-//! so that what still fits is kept when a question changes.
+//! A candidate's progress and choices in one question. It is saved as lines of text that refer to things by id, so that
+//! whatever still applies survives a change to the question.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Count, Counts, Interview, RunId};
+use super::{BusinessMetric, Counts, Interview, RunId};
 
-/// The parts of a question, in their order.
+/// The phases of an interview, in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Part {
+pub enum InterviewPhase {
+    /// Asking clarifying questions and making estimates.
     #[default]
     Ask,
     Design,
     FollowUps,
+    /// Self-assessment against the rubric.
     Grade,
+    /// The model answer.
     Model,
+    /// The takeaways.
     Keep,
 }
 
-impl Part {
+impl InterviewPhase {
     pub const ALL: [Self; 6] = [Self::Ask, Self::Design, Self::FollowUps, Self::Grade, Self::Model, Self::Keep];
 
     #[must_use]
@@ -35,25 +39,26 @@ impl Part {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
-    pub part: Part,
+    /// The current phase.
+    pub part: InterviewPhase,
     /// The task that is open.
     pub task: usize,
     /// The clarifying questions that were asked.
     pub asked: BTreeSet<usize>,
-    /// What was typed for each estimate that has been compared.
+    /// What the candidate typed for each estimate that has been checked.
     pub guesses: BTreeMap<usize, String>,
     /// The alternative that is chosen, by decision.
     pub picks: BTreeMap<usize, usize>,
-    /// The runs that came to their end, the latest last.
+    /// The runs that the candidate watched to the end, most recent last.
     pub seen: Vec<RunId>,
-    /// Whether a point of the rubric was made, in the candidate's own judgement.
+    /// For each rubric point, whether the candidate thinks they made it.
     pub grades: BTreeMap<usize, bool>,
-    /// The prices that were changed, in cents, by task.
-    pub prices: BTreeMap<(usize, Count), u64>,
+    /// The prices that the candidate changed, in cents, by task and metric.
+    pub prices: BTreeMap<(usize, BusinessMetric), u64>,
 }
 
 impl Attempt {
-    /// The run of a task as it is designed now; none while a decision is open.
+    /// The run for a task's current design, or `None` while a decision is still open.
     #[must_use]
     pub fn run(&self, question: &Interview, task: usize) -> Option<RunId> {
         let it = &question.tasks[task];
@@ -61,44 +66,48 @@ impl Attempt {
         Some(RunId { task, run: it.runs.iter().position(|run| run.picks == picks)? })
     }
 
-    /// The tasks of a part. A follow-up that goes after a choice stays when that choice is changed in answer to it.
+    /// The tasks of a phase. A follow-up that targets a particular choice stays listed when the candidate changes that
+    /// choice in response.
     #[must_use]
-    pub fn tasks(&self, question: &Interview, part: Part) -> Vec<usize> {
+    pub fn tasks(&self, question: &Interview, part: InterviewPhase) -> Vec<usize> {
         let is_asked = |at: &usize| {
             let task = &question.tasks[*at];
             let is_chosen =
                 |(decision, any): &(usize, Vec<usize>)| self.picks.get(decision).is_some_and(|pick| any.contains(pick));
             let was_asked = self.task == *at || self.seen.iter().any(|id| id.task == *at);
             match part {
-                Part::Design => task.follows.is_none(),
-                Part::FollowUps => task.follows.is_some() && (was_asked || task.only_if.iter().all(is_chosen)),
+                InterviewPhase::Design => task.follows.is_none(),
+                InterviewPhase::FollowUps => {
+                    task.follows.is_some() && (was_asked || task.only_if.iter().all(is_chosen))
+                }
                 _ => false,
             }
         };
         (0..question.tasks.len()).filter(is_asked).collect()
     }
 
-    pub fn see(&mut self, id: RunId) {
+    pub fn mark_seen(&mut self, id: RunId) {
         self.seen.retain(|other| *other != id);
         self.seen.push(id);
     }
 
-    /// The other design of the same task that was seen last.
+    /// The most recently watched other design of the same task.
     #[must_use]
-    pub fn before(&self, id: RunId) -> Option<RunId> {
+    pub fn previous_design(&self, id: RunId) -> Option<RunId> {
         self.seen.iter().rev().copied().find(|other| other.task == id.task && *other != id)
     }
 
-    /// A question is done with a run and a grade. Then: whether at least two thirds of its points were made.
+    /// Whether at least two thirds of the rubric points were made. `None` until the candidate has watched a run and
+    /// graded a point.
     #[must_use]
     pub fn is_good(&self, question: &Interview) -> Option<bool> {
         let made = self.grades.values().filter(|is_made| **is_made).count();
         (!self.seen.is_empty() && !self.grades.is_empty()).then_some(3 * made >= 2 * question.points.len())
     }
 
-    /// What one of a count costs in a task, in cents.
+    /// The unit price of a metric in a task, in cents.
     #[must_use]
-    pub fn price(&self, question: &Interview, task: usize, of: Count) -> u64 {
+    pub fn price(&self, question: &Interview, task: usize, of: BusinessMetric) -> u64 {
         let it = &question.tasks[task];
         let given = || it.prices.iter().find(|price| price.of == of).map_or(0, |price| price.cents);
         self.prices.get(&(task, of)).copied().unwrap_or_else(given)
@@ -126,22 +135,22 @@ impl Attempt {
         lines.join("\n")
     }
 
-    /// A line that does not fit the question is left out.
+    /// Parses the output of `to_text`, ignoring lines that no longer fit the question.
     #[must_use]
     pub fn from_text(question: &Interview, text: &str) -> Self {
         let mut attempt = Self::default();
         for line in text.lines() {
-            attempt.take(question, line);
+            attempt.apply_line(question, line);
         }
         attempt
     }
 
-    fn take(&mut self, question: &Interview, line: &str) -> Option<()> {
+    fn apply_line(&mut self, question: &Interview, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         let (what, which, rest) = (parts.next()?, parts.next()?, parts.next()?);
         let below = |count: usize| which.parse().ok().filter(|at| *at < count);
         match what {
-            "part" => self.part = Part::ALL[below(Part::ALL.len())?],
+            "part" => self.part = InterviewPhase::ALL[below(InterviewPhase::ALL.len())?],
             "task" => self.task = question.tasks.iter().position(|task| task.id == which)?,
             "asked" => _ = self.asked.insert(below(question.clarify.len())?),
             "guess" => _ = self.guesses.insert(below(question.estimates.len())?, rest.to_owned()),
@@ -149,11 +158,11 @@ impl Attempt {
                 let at = below(question.decisions.len())?;
                 self.picks.insert(at, question.decisions[at].alternatives.iter().position(|it| it.id == rest)?);
             }
-            "seen" => self.see(question.run_named(rest)?),
+            "seen" => self.mark_seen(question.run_named(rest)?),
             "grade" => _ = self.grades.insert(below(question.points.len())?, rest == "true"),
             "price" => {
                 let (word, cents) = rest.split_once('=')?;
-                let of = Count::ALL.into_iter().find(|count| count.word() == word)?;
+                let of = BusinessMetric::ALL.into_iter().find(|count| count.word() == word)?;
                 self.prices.insert((below(question.tasks.len())?, of), cents.parse().ok()?);
             }
             _ => {}

@@ -1,16 +1,16 @@
-//! Cards for Anki, as a text file with tabs. Each has an id of its own, so that another import updates it.
+//! Exports flashcards for Anki as a tab-separated file. Each card has a stable id, so importing again updates it.
 
 use std::fmt::Write;
 
-use super::{Card, Interview, Question};
+use super::{Card, Interview, QuestionV1};
 
-/// The file's first lines tell Anki how to read it, whatever its user does with other files.
+/// Header lines that tell Anki how to read the file, regardless of the user's import settings.
 const HEADERS: &str =
     "#separator:tab\n#html:true\n#deck:Netsplit\n#guid column:1\n#tags column:4\n#if matches:update current\n";
 
-/// The note type with a front and a back. Anki names it in the language in which a collection is made, and has no other name for it;
-/// of several that a file names, it takes the last that is there.
-const FRONT_AND_BACK: &str = "Alap, Basies, Basilare, Basique, Basis, Baza, Bunúsach, Bàsica, Básica, Básico, Cơ bản, De bază, Einfach, \
+/// The name of Anki's "Basic" note type in every language. Anki names the type in the language in which a collection
+/// was created, and has no other identifier for it. If a file names several types, Anki uses the last one that exists.
+const BASIC_NOTE_TYPE_NAMES: &str = "Alap, Basies, Basilare, Basique, Basis, Baza, Bunúsach, Bàsica, Básica, Básico, Cơ bản, De bază, Einfach, \
     Elementari, Grundläggande, Grundlæggende, Grunnleggende, Oddiy, Oinarrizkoa, Osnovna, Perusmalli, \
     Podstawowy, Põhimudel, Temel, Základní, Základný, sampu, Βασικό, Базавая, Базовий, Основен, Основно, \
     Простая, Қарапайым, Үндсэн, Հիմնական, בסיסי, עיקרדיק, أساسي, ئاساسى, ମୌଳିକ, พื้นฐาน, 基本, 基本型, 问答题, Basic";
@@ -27,7 +27,7 @@ impl HasCards for Interview {
     }
 }
 
-impl HasCards for Question {
+impl HasCards for QuestionV1 {
     fn cards(&self) -> (&str, &[Card]) {
         (&self.id, &self.cards)
     }
@@ -37,12 +37,12 @@ impl HasCards for Question {
 #[must_use]
 pub fn anki<'q, Q: HasCards + 'q>(questions: impl IntoIterator<Item = &'q Q>) -> String {
     let mut text = HEADERS.to_owned();
-    for name in FRONT_AND_BACK.split(", ") {
+    for name in BASIC_NOTE_TYPE_NAMES.split(", ") {
         writeln!(text, "#notetype:{name}").expect("a string takes any text");
     }
     for (id, cards) in questions.into_iter().map(Q::cards) {
         for card in cards {
-            let (front, back) = (plain(&card.front), plain(&card.back));
+            let (front, back) = (escape_field(&card.front), escape_field(&card.back));
             writeln!(text, "netsplit-{id}-{}\t{front}\t{back}\tnetsplit::{id}", card.id)
                 .expect("a string takes any text");
         }
@@ -50,8 +50,8 @@ pub fn anki<'q, Q: HasCards + 'q>(questions: impl IntoIterator<Item = &'q Q>) ->
     text
 }
 
-/// Text as HTML that shows just that text, in one field of one line.
-fn plain(text: &str) -> String {
+/// Escapes text as HTML, and collapses whitespace so that it fits in one field of one line.
+fn escape_field(text: &str) -> String {
     let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;");
     escaped.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -62,6 +62,6 @@ mod tests {
 
     #[test]
     fn a_card_is_a_line_and_shows_its_text() {
-        assert_eq!(plain("a < b\n\tand \"c\" & d"), "a &lt; b and &quot;c&quot; &amp; d");
+        assert_eq!(escape_field("a < b\n\tand \"c\" & d"), "a &lt; b and &quot;c&quot; &amp; d");
     }
 }

@@ -1,4 +1,4 @@
-//! Runs a scenario to its end, and counts what became of its people and of the things that they wanted.
+//! Runs a scenario to its end, and counts the outcomes for its users and for the items they competed for.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,138 +8,148 @@ use netsplit_session::session::{Cluster, Visit};
 use netsplit_sim::base::{ClientId, OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Element, Key, Protocol, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Kind, Outcome, Workload, World};
-use netsplit_view::chronicle::{Chronicle, OperationBar};
+use netsplit_view::trace_index::{OperationSpan, TraceIndex};
 use serde::{Deserialize, Serialize};
 
 use super::Counts;
-use super::screen_time::moments;
-use super::services::{Row, Service, rows};
+use super::screen_time::key_times;
+use super::services::{Service, ValueTrail, value_trails};
 
-/// How the runs of a task are counted.
+/// How the outcomes of a task's runs are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Counting {
-    /// The clients that are parts of the system. All others that run an errand are people.
+pub struct CountingRules {
+    /// The names of the clients that are components of the system. All other clients that run a script count as users.
     pub machines: Vec<String>,
-    /// Whoever waits longer than this for what they get is counted.
+    /// The latency target. A user who waits longer counts as `slow`.
     pub patience: Option<SimDuration>,
-    /// An old answer is counted only if it had been replaced for longer than this.
+    /// The freshness target. A stale read only counts if its value had been overwritten for longer than this.
     pub fresh_within: Option<SimDuration>,
-    /// How many people can have what they ask for.
+    /// The capacity: how many users can get what they ask for.
     pub places: Option<u64>,
-    /// The keys that begin with this are things that one person can have.
+    /// The key prefix of exclusive items, such as seats, which only one user can own.
     pub things: Option<String>,
-    /// A number that people add to, or a set that they put something into.
+    /// The key of a counter that users add to, or of a set that they insert into.
     pub sum: Option<Key>,
-    /// In a question of format 1: the clients who are people. There an error is a no, and everybody's old answers count.
+    /// For a question in format 1, the indexes of the clients that are users. In that format an error counts as being
+    /// turned away, and stale reads by any client count.
     pub first_format: Option<Vec<usize>>,
     /// The services whose rows are shown.
     #[serde(default)]
     pub services: Vec<Service>,
 }
 
-/// What somebody was told in the end.
+/// The final outcome that a user saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum UserOutcome {
+    /// The user's script succeeded.
     Done,
+    /// The user was turned away, for example because the item was taken.
     Away,
+    /// The user got an error or no response.
     Unclear,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Person {
-    /// "Alice"; of a crowd, "Fans, no. 17".
+pub struct SimulatedUser {
+    /// For example "Alice", or "Fans, no. 17" for a virtual user of a client pool.
     pub name: String,
+    /// When the user arrived.
     pub came: SimTime,
-    /// None if they still wait when the run ends.
+    /// When the user got a final outcome. `None` if they are still waiting when the run ends.
     pub left: Option<SimTime>,
-    pub fate: Fate,
-    /// Whether the last thing that they were told was too old.
+    /// The user's final outcome.
+    pub fate: UserOutcome,
+    /// Whether the user's last operation was a read that missed the freshness target.
     pub is_stale: bool,
-    /// What they have changed, if they are done.
+    /// The keys that the user changed, if their script succeeded.
     pub has: Vec<Key>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Thing {
+pub struct ExclusiveItem {
     pub key: Key,
-    /// Whether it has changed for good, though nobody has it.
+    /// Whether a majority of its replicas show it as taken in the end, although no user owns it.
     pub is_stuck: bool,
 }
 
-/// A run from its beginning to its end.
+/// A completed run, with its counted outcomes.
 #[derive(Clone, Debug)]
-pub struct Played {
+pub struct CountedRun {
     pub scenario: Scenario,
-    pub counting: Counting,
-    pub people: Vec<Person>,
-    pub things: Vec<Thing>,
+    pub counting: CountingRules,
+    /// The simulated users and their outcomes.
+    pub people: Vec<SimulatedUser>,
+    /// The items that only one user can own.
+    pub things: Vec<ExclusiveItem>,
     /// The rows of the services.
-    pub rows: Vec<Row>,
+    pub rows: Vec<ValueTrail>,
     pub counts: Counts,
-    /// When everybody knows where they stand. A sum, and what is stuck, are only known in the end.
+    /// When every user has a final outcome. If there is a sum or a stuck item, this is the end of the run, since
+    /// neither is known earlier.
     pub decided: SimTime,
-    /// When something happens that is to be seen, in order.
-    pub(super) moments: Vec<SimTime>,
+    /// The times of the events worth showing, in order.
+    pub(super) key_times: Vec<SimTime>,
 }
 
-impl Counting {
-    /// Runs a scenario, and the other cells beside it, each with a seed of its own.
+impl CountingRules {
+    /// Runs a scenario and counts its outcomes. Any further cells run without faults, each with its own seed.
     #[must_use]
-    pub fn play(&self, scenario: Scenario, cells: u32) -> Played {
-        let (cluster, chronicle) = run(&scenario, scenario.seed);
-        let mut people = self.people(&scenario, &cluster, &chronicle);
+    pub fn play(&self, scenario: Scenario, cells: u32) -> CountedRun {
+        let (cluster, trace_index) = run(&scenario, scenario.seed);
+        let mut people = self.collect_users(&scenario, &cluster, &trace_index);
         let mut calm = scenario.clone();
         calm.world.schedule.clear();
         for cell in 1..cells {
-            let (cluster, chronicle) = run(&calm, scenario.seed.wrapping_add(cell));
-            people.extend(self.people(&calm, &cluster, &chronicle));
+            let (cluster, trace_index) = run(&calm, scenario.seed.wrapping_add(cell));
+            people.extend(self.collect_users(&calm, &cluster, &trace_index));
         }
-        let things = self.things(&scenario, &cluster, &people);
+        let things = self.collect_items(&scenario, &cluster, &people);
         let last = people.iter().map(|it| it.left.unwrap_or(scenario.until)).max().unwrap_or_default();
         let is_told_late = self.sum.is_some() || things.iter().any(|thing| thing.is_stuck);
         let decided = if is_told_late { scenario.until } else { last };
-        let moments = moments(&scenario, &chronicle, decided);
-        let (rows, counts) = (rows(&self.services, &scenario, &chronicle), Counts::default());
-        let mut played = Played { scenario, counting: self.clone(), people, things, rows, counts, decided, moments };
-        let mut counts = played.told_by(played.scenario.until);
+        let moments = key_times(&scenario, &trace_index, decided);
+        let (rows, counts) = (value_trails(&self.services, &scenario, &trace_index), Counts::default());
+        let mut played =
+            CountedRun { scenario, counting: self.clone(), people, things, rows, counts, decided, key_times: moments };
+        let mut counts = played.count_finished(played.scenario.until);
         counts.unclear += played.people.iter().filter(|it| it.left.is_none()).count() as u64;
         counts.stuck = played.things.iter().filter(|thing| thing.is_stuck).count() as u64;
         if self.first_format.is_some() {
             counts.stale = cluster.stale_reads();
         }
         if let Some(key) = &self.sum {
-            let (lost, twice) = missing_and_extra(key, &played.scenario, &cluster, &chronicle);
+            let (lost, twice) = missing_and_extra(key, &played.scenario, &cluster, &trace_index);
             (counts.lost, counts.twice) = (lost, counts.twice + twice);
         }
         played.counts = counts;
         played
     }
 
-    pub(super) fn is_person(&self, slot: usize, client: &ClientConfig) -> bool {
+    pub(super) fn is_user(&self, slot: usize, client: &ClientConfig) -> bool {
         self.first_format.as_ref().map_or_else(|| !self.machines.contains(&client.name), |all| all.contains(&slot))
     }
 
-    fn people(&self, scenario: &Scenario, cluster: &Cluster, chronicle: &Chronicle) -> Vec<Person> {
-        let (causes, stale) = (cluster.visit(Causes), self.stale(scenario, cluster, chronicle));
+    fn collect_users(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> Vec<SimulatedUser> {
+        let (causes, stale) = (cluster.visit(Causes), self.stale_reads(scenario, cluster, trace_index));
         let mut people = Vec::new();
-        for (slot, client) in scenario.world.clients.iter().enumerate().filter(|(slot, it)| self.is_person(*slot, it)) {
+        for (slot, client) in scenario.world.clients.iter().enumerate().filter(|(slot, it)| self.is_user(*slot, it)) {
             let Some(workload) = client.workload.as_ref().filter(|it| !it.errand.is_empty()) else { continue };
-            let own = chronicle.operations().iter().filter(|bar| bar.client == ClientId(slot as u8));
-            let errands = if workload.as_crowd().is_some() { apart(own, &causes) } else { vec![own.collect()] };
+            let own = trace_index.operations().iter().filter(|bar| bar.client == ClientId(slot as u8));
+            let scripts = if workload.as_pool().is_some() { group_by_user(own, &causes) } else { vec![own.collect()] };
             for number in 0..workload.crowd.map_or(1, |crowd| crowd.people) {
-                let bars = errands.get(number as usize).map_or(&[][..], Vec::as_slice);
+                let bars = scripts.get(number as usize).map_or(&[][..], Vec::as_slice);
                 let (name, came) = match (workload.crowd, bars.first()) {
                     (Some(crowd), _) => {
-                        (format!("{}, no. {}", client.name, number + 1), workload.start + crowd.comes_after(number))
+                        (format!("{}, no. {}", client.name, number + 1), workload.start + crowd.arrival_offset(number))
                     }
                     (None, Some(first)) => (client.name.clone(), first.invoked_at),
                     (None, None) => continue,
                 };
-                let (fate, left) = self.fate(workload, bars);
-                let changes = bars.iter().filter(|bar| fate == Fate::Done && !bar.operation.update.is_read());
+                let (fate, left) = self.script_outcome(workload, bars);
+                let changes = bars.iter().filter(|bar| fate == UserOutcome::Done && !bar.operation.update.is_read());
                 let has = changes.map(|bar| bar.operation.key.clone()).collect();
-                people.push(Person {
+                people.push(SimulatedUser {
                     name,
                     came,
                     left,
@@ -152,71 +162,71 @@ impl Counting {
         people
     }
 
-    /// How an errand ended, and when. Steps that are taken back come after its end.
-    fn fate(&self, workload: &Workload, bars: &[&OperationBar]) -> (Fate, Option<SimTime>) {
+    /// The outcome of a user's script, and when it was known. Compensating steps come after that and don't count.
+    fn script_outcome(&self, workload: &Workload, bars: &[&OperationSpan]) -> (UserOutcome, Option<SimTime>) {
         for (at, bar) in bars.iter().enumerate() {
             let Some((stamp, outcome)) = &bar.ended else { break };
             let fate = match (outcome, workload.errand.get(at + 1)) {
-                (_, Some(next)) if next.follows(outcome) => continue,
-                (Outcome::Ok { swapped: true, .. }, None) => Fate::Done,
-                (Outcome::Ok { .. }, _) => Fate::Away,
-                (Outcome::Failed(_), _) if self.first_format.is_some() => Fate::Away,
-                (Outcome::Failed(_) | Outcome::Unknown, _) => Fate::Unclear,
+                (_, Some(next)) if next.runs_after(outcome) => continue,
+                (Outcome::Ok { swapped: true, .. }, None) => UserOutcome::Done,
+                (Outcome::Ok { .. }, _) => UserOutcome::Away,
+                (Outcome::Failed(_), _) if self.first_format.is_some() => UserOutcome::Away,
+                (Outcome::Failed(_) | Outcome::Unknown, _) => UserOutcome::Unclear,
             };
             return (fate, Some(stamp.at));
         }
-        (Fate::Unclear, None)
+        (UserOutcome::Unclear, None)
     }
 
-    fn stale(&self, scenario: &Scenario, cluster: &Cluster, chronicle: &Chronicle) -> BTreeSet<OpId> {
+    fn stale_reads(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> BTreeSet<OpId> {
         let mut setup = Setup::new(Model::Any);
         setup.data = scenario.world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
-        let reads = staleness(&Observed::of(&cluster.history()), &setup).stale.into_iter();
+        let reads = staleness(&Observed::from_history(&cluster.history()), &setup).stale.into_iter();
         let too_old = reads.filter(|read| self.fresh_within.is_none_or(|most| read.behind > Some(most)));
-        too_old.map(|read| chronicle.operations()[read.op].op).collect()
+        too_old.map(|read| trace_index.operations()[read.op].op).collect()
     }
 
-    fn things(&self, scenario: &Scenario, cluster: &Cluster, people: &[Person]) -> Vec<Thing> {
+    fn collect_items(&self, scenario: &Scenario, cluster: &Cluster, people: &[SimulatedUser]) -> Vec<ExclusiveItem> {
         let Some(begins) = &self.things else { return Vec::new() };
         let had: BTreeSet<&Key> = people.iter().flat_map(|it| &it.has).collect();
         let thing = |(key, first): &(Key, Value)| {
-            let copies: Vec<Vec<Value>> =
+            let replicas: Vec<Vec<Value>> =
                 cluster.nodes().into_iter().filter_map(|node| cluster.values(node, key)).collect();
-            let changed = copies.iter().filter(|copy| **copy != [first.clone()]).count();
-            Thing { key: key.clone(), is_stuck: 2 * changed > copies.len() && !had.contains(key) }
+            let changed = replicas.iter().filter(|replica| **replica != [first.clone()]).count();
+            ExclusiveItem { key: key.clone(), is_stuck: 2 * changed > replicas.len() && !had.contains(key) }
         };
         scenario.world.data.iter().filter(|(key, _)| key.name().starts_with(begins.as_str())).map(thing).collect()
     }
 }
 
-impl Played {
+impl CountedRun {
     /// The counts as far as they are known at a time.
     #[must_use]
     pub fn counts_at(&self, now: SimTime) -> Counts {
-        if now >= self.decided { self.counts } else { self.told_by(now) }
+        if now >= self.decided { self.counts } else { self.count_finished(now) }
     }
 
-    /// Those who were told by a time that they have a thing.
-    pub fn holders<'p>(&'p self, thing: &'p Thing, now: SimTime) -> impl Iterator<Item = &'p Person> {
-        self.told(now).filter(|it| it.has.contains(&thing.key))
+    /// The users who had been told by `now` that they own an item.
+    pub fn holders<'p>(&'p self, thing: &'p ExclusiveItem, now: SimTime) -> impl Iterator<Item = &'p SimulatedUser> {
+        self.finished_users(now).filter(|it| it.has.contains(&thing.key))
     }
 
-    pub(super) fn told(&self, now: SimTime) -> impl Iterator<Item = &Person> {
+    pub(super) fn finished_users(&self, now: SimTime) -> impl Iterator<Item = &SimulatedUser> {
         self.people.iter().filter(move |it| it.left.is_some_and(|left| left <= now))
     }
 
-    fn told_by(&self, now: SimTime) -> Counts {
+    fn count_finished(&self, now: SimTime) -> Counts {
         let mut counts = Counts::default();
         let (mut taken, things) = (BTreeSet::new(), self.things.iter().map(|it| &it.key).collect::<BTreeSet<_>>());
-        for person in self.told(now) {
+        for person in self.finished_users(now) {
             let took = person.left.unwrap_or(now).since(person.came);
             counts.longest = counts.longest.max(took);
             counts.slow += u64::from(self.counting.patience.is_some_and(|patience| took > patience));
-            counts.stale += u64::from(person.is_stale && person.fate == Fate::Done);
+            counts.stale += u64::from(person.is_stale && person.fate == UserOutcome::Done);
             *match person.fate {
-                Fate::Done => &mut counts.done,
-                Fate::Away => &mut counts.away,
-                Fate::Unclear => &mut counts.unclear,
+                UserOutcome::Done => &mut counts.done,
+                UserOutcome::Away => &mut counts.away,
+                UserOutcome::Unclear => &mut counts.unclear,
             } += 1;
             let own: BTreeSet<&Key> = person.has.iter().filter(|key| things.contains(key)).collect();
             counts.twice += u64::from(!own.is_disjoint(&taken));
@@ -227,12 +237,12 @@ impl Played {
     }
 }
 
-fn run(scenario: &Scenario, seed: u32) -> (Cluster, Chronicle) {
+fn run(scenario: &Scenario, seed: u32) -> (Cluster, TraceIndex) {
     let mut cluster = Cluster::new(scenario, seed);
     cluster.advance(scenario.until);
-    let mut chronicle = Chronicle::new();
-    chronicle.read_on(&cluster);
-    (cluster, chronicle)
+    let mut trace_index = TraceIndex::new();
+    trace_index.catch_up(&cluster);
+    (cluster, trace_index)
 }
 
 /// The record that led to each operation, where one did.
@@ -250,37 +260,38 @@ impl Visit for Causes {
     }
 }
 
-/// The operations of a crowd, person by person.
-fn apart<'c>(
-    bars: impl Iterator<Item = &'c OperationBar>,
+/// Groups a client pool's operations by virtual user.
+fn group_by_user<'c>(
+    bars: impl Iterator<Item = &'c OperationSpan>,
     causes: &BTreeMap<OpId, RecordId>,
-) -> Vec<Vec<&'c OperationBar>> {
-    let (mut errands, mut whose) = (Vec::<Vec<&OperationBar>>::new(), BTreeMap::new());
+) -> Vec<Vec<&'c OperationSpan>> {
+    let (mut scripts, mut whose) = (Vec::<Vec<&OperationSpan>>::new(), BTreeMap::new());
     for bar in bars {
-        let person = causes.get(&bar.op).map_or(Some(errands.len()), |cause| whose.get(cause).copied());
+        let person = causes.get(&bar.op).map_or(Some(scripts.len()), |cause| whose.get(cause).copied());
         let Some(person) = person else { continue };
-        errands.resize(errands.len().max(person + 1), Vec::new());
-        errands[person].push(bar);
+        scripts.resize(scripts.len().max(person + 1), Vec::new());
+        scripts[person].push(bar);
         whose.extend(bar.ended.as_ref().map(|(stamp, _)| (stamp.record, person)));
     }
-    errands
+    scripts
 }
 
-/// How much of what was confirmed a number or a set lacks in the end, and how much a number has beyond all that was asked.
-fn missing_and_extra(key: &Key, scenario: &Scenario, cluster: &Cluster, chronicle: &Chronicle) -> (u64, u64) {
-    let of_key = || chronicle.operations().iter().filter(|bar| bar.operation.key == *key);
-    let by = |bar: &OperationBar| if let Update::Add(by) = bar.operation.update { by } else { 0 };
+/// How many acknowledged updates a counter or set is missing in the end, and by how much a counter exceeds the sum of
+/// all requested increments.
+fn missing_and_extra(key: &Key, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> (u64, u64) {
+    let of_key = || trace_index.operations().iter().filter(|bar| bar.operation.key == *key);
+    let by = |bar: &OperationSpan| if let Update::Add(by) = bar.operation.update { by } else { 0 };
     let number = |value: &Value| if let Value::Int(it) = value { *it } else { 0 };
     let before = scenario.world.data.iter().find(|(other, _)| other == key).map_or(0, |(_, value)| number(value));
     let held: Vec<Value> = cluster.nodes().into_iter().filter_map(|node| cluster.values(node, key)).flatten().collect();
     let now = held.iter().map(number).max().unwrap_or(before);
-    let confirmed = || of_key().filter(|bar| bar.is_acknowledged());
+    let acknowledged = || of_key().filter(|bar| bar.is_acknowledged());
     let is_held = |it: &Element| held.iter().any(|value| matches!(value, Value::List(list) if list.contains(it)));
-    let gone = confirmed().filter_map(|bar| match &bar.operation.update {
+    let gone = acknowledged().filter_map(|bar| match &bar.operation.update {
         Update::Include(element) if !is_held(element) => Some(element),
         _ => None,
     });
-    let missing = (before + confirmed().map(by).sum::<i64>() - now).max(0).unsigned_abs();
+    let missing = (before + acknowledged().map(by).sum::<i64>() - now).max(0).unsigned_abs();
     let extra = (now - before - of_key().map(by).sum::<i64>()).max(0).unsigned_abs();
     (missing + gone.collect::<BTreeSet<_>>().len() as u64, extra)
 }

@@ -1,4 +1,4 @@
-//! What is counted in a run of a question.
+//! The business metrics that are counted in a run of an interview question.
 
 use std::fmt;
 
@@ -6,29 +6,29 @@ use netsplit_session::lesson::Comparison;
 use netsplit_sim::base::SimDuration;
 use serde::{Deserialize, Serialize};
 
-/// What is counted in a run. People are counted, not requests.
+/// A business metric of a run. These count users, not requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Count {
-    /// Had what they asked for, as far as they were told.
+pub enum BusinessMetric {
+    /// Users who were told that their request succeeded.
     Done,
-    /// Got it although there was none left.
+    /// Users who got an item although none was left, as in a double sale.
     Twice,
-    /// Were told no.
+    /// Users who were turned away.
     Away,
-    /// Got an error, or no answer.
+    /// Users who got an error or no response.
     Unclear,
-    /// Waited too long, whatever they were told.
+    /// Users who waited longer than the latency target, whatever the outcome.
     Slow,
-    /// Were told something that had been replaced.
+    /// Users who read a stale value.
     Stale,
-    /// Were told ok, and their change is gone.
+    /// Users whose acknowledged write was lost.
     Lost,
-    /// Things that are taken in the end, though nobody was told that they have them.
+    /// Items that are taken in the end, although no user was told that they own them.
     Stuck,
 }
 
-impl Count {
+impl BusinessMetric {
     pub const ALL: [Self; 8] =
         [Self::Done, Self::Twice, Self::Away, Self::Unclear, Self::Slow, Self::Stale, Self::Lost, Self::Stuck];
 
@@ -47,63 +47,71 @@ impl Count {
         }
     }
 
-    /// Whether the business pays for it later. Turning people away costs at once.
+    /// Whether this is a correctness failure, which the business pays for later. Turning users away costs immediately.
     #[must_use]
     pub fn is_wrong(self) -> bool {
         matches!(self, Self::Twice | Self::Stale | Self::Lost | Self::Stuck)
     }
 }
 
-/// The counts of a run, and how long people waited.
+/// The value of every business metric in a run, and the longest wait.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
+    /// Users who were told that their request succeeded.
     pub done: u64,
+    /// Users who got an item although none was left.
     pub twice: u64,
+    /// Users who were turned away.
     pub away: u64,
+    /// Users who got an error or no response.
     pub unclear: u64,
+    /// Users who waited longer than the latency target.
     pub slow: u64,
+    /// Users who read a stale value.
     pub stale: u64,
+    /// Users whose acknowledged write was lost.
     pub lost: u64,
+    /// Items that are taken, but have no owner.
     pub stuck: u64,
-    /// The longest that anybody waited, whatever they were told in the end.
+    /// The longest that any user waited, whatever the outcome.
     pub longest: SimDuration,
 }
 
 impl Counts {
     #[must_use]
-    pub fn of(&self, count: Count) -> u64 {
+    pub fn of(&self, count: BusinessMetric) -> u64 {
         match count {
-            Count::Done => self.done,
-            Count::Twice => self.twice,
-            Count::Away => self.away,
-            Count::Unclear => self.unclear,
-            Count::Slow => self.slow,
-            Count::Stale => self.stale,
-            Count::Lost => self.lost,
-            Count::Stuck => self.stuck,
+            BusinessMetric::Done => self.done,
+            BusinessMetric::Twice => self.twice,
+            BusinessMetric::Away => self.away,
+            BusinessMetric::Unclear => self.unclear,
+            BusinessMetric::Slow => self.slow,
+            BusinessMetric::Stale => self.stale,
+            BusinessMetric::Lost => self.lost,
+            BusinessMetric::Stuck => self.stuck,
         }
     }
 
-    /// The longest wait, as it is said: "240 ms", "4.1 s".
+    /// The longest wait, formatted for display: "240 ms", "4.1 s".
     #[must_use]
     pub fn longest_wait(&self) -> String {
         match self.longest.0.div_ceil(1_000) {
             ms @ ..1_000 => format!("{ms} ms"),
-            ms => format!("{} s", super::grouped(((ms + 50) / 100) as f64 / 10.0)),
+            ms => format!("{} s", super::format_number(((ms + 50) / 100) as f64 / 10.0)),
         }
     }
 
     /// Whether all these bounds hold.
     #[must_use]
-    pub fn fit(&self, bounds: &[(Count, Comparison)]) -> bool {
+    pub fn satisfy(&self, bounds: &[(BusinessMetric, Comparison)]) -> bool {
         bounds.iter().all(|(count, bound)| bound.holds(self.of(*count)))
     }
 }
 
 impl fmt::Display for Counts {
-    /// As a file would state them.
+    /// Formats the counts in the syntax of a question file.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Count::ALL.into_iter().try_for_each(|count| write!(f, "{} = {}, ", count.word(), self.of(count)))?;
+        BusinessMetric::ALL.into_iter().try_for_each(|count| write!(f, "{} = {}, ", count.word(), self.of(count)))?;
         write!(f, "longest {}", self.longest)
     }
 }

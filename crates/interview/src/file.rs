@@ -6,25 +6,30 @@ pub(super) mod shared;
 mod task;
 
 use netsplit_format::document::check_id;
-use netsplit_format::keys::{Form, Kind, Table};
-use netsplit_format::kinds::{Each, Flag, List, Text, Whole, Words};
+use netsplit_format::keys::{FieldKind, Form, TableDef};
+use netsplit_format::kinds::{Flag, Integer, Keywords, LenientList, List, Text};
 use netsplit_format::lesson::text::Prose;
-use netsplit_format::sketch::Guide;
-use netsplit_format::{Problems, own_tables, parse_table};
+use netsplit_format::schema_model::SchemaBuilder;
+use netsplit_format::{Problems, extension_tables, parse_table};
 
-use super::{INTERVIEW_FORMAT, Interview, LEVELS, Passage, Point, Question, format};
-use shared::{CARD, NAME, SENTENCE, TableKeys, bounds};
+use super::{INTERVIEW_FORMAT, Interview, LEVELS, Passage, QuestionV1, RubricPoint, format};
+use shared::{CARD, NAME, PartialScenario, SENTENCE, read_metric_bounds};
 use task::{FOLLOW_UP, ID, IDS, OPERATION};
 
-/// A question in the format in which it was written.
+#[doc(hidden)]
+pub use crate::compat::file::*;
+
+/// A parsed question, in the format version in which it was written.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Written {
-    First(Question),
+pub enum ParsedQuestion {
+    /// A question in format 1.
+    First(QuestionV1),
+    /// A question in format 2.
     Second(Interview),
 }
 
-impl Written {
-    /// As the page gets it.
+impl ParsedQuestion {
+    /// Converts it to the current format, which the page uses.
     #[must_use]
     pub fn to_interview(&self) -> Interview {
         match self {
@@ -38,30 +43,30 @@ impl Written {
 ///
 /// # Errors
 /// All problems of the file, sorted by position; a syntax error is reported alone.
-pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<Written, Problems> {
+pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<ParsedQuestion, Problems> {
     let text = str::from_utf8(source).unwrap_or_default();
-    // Whoever writes keys of format 2 and forgets the version is told that, and not that these keys are unknown.
+    // If an author uses format 2 keys but forgets the version, report the missing version rather than unknown keys.
     let keys = ["format", "point", "estimate", "exercise"];
     if toml::de::DeTable::parse(text).is_ok_and(|table| keys.iter().any(|key| table.get_ref().contains_key(*key))) {
-        parse_table(source, file, "question", stem, &QUESTION, |_, _| Vec::new()).map(Written::Second)
+        parse_table(source, file, "question", stem, &QUESTION, |_, _| Vec::new()).map(ParsedQuestion::Second)
     } else {
-        format::parse(source, file, stem).map(Written::First)
+        format::parse(source, file, stem).map(ParsedQuestion::First)
     }
 }
 
-/// The tables of `docs/interviews.md`: what the format has besides the keys of scenarios.
+/// The reference tables in `docs/interviews.md`: the keys that this format adds to those of scenarios.
 #[must_use]
 pub fn tables() -> String {
-    let mut guide = Guide::default();
-    QUESTION.sketch(&mut guide);
-    own_tables(guide, &[("scenario of a question", "scenario")])
+    let mut guide = SchemaBuilder::default();
+    QUESTION.describe(&mut guide);
+    extension_tables(guide, &[("scenario of a question", "scenario")])
 }
 
-const QUESTION: Table<Interview> =
-    Table { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
+const QUESTION: TableDef<Interview> =
+    TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
 fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
-    let version = Whole { min: INTERVIEW_FORMAT, max: INTERVIEW_FORMAT };
+    let version = Integer { min: INTERVIEW_FORMAT, max: INTERVIEW_FORMAT };
     let _ = form.required("format", version, "The version of the format. A file without this key has format 1.");
     let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
@@ -70,21 +75,25 @@ fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
     }
     let title = form.required("title", NAME, "Its name for people.");
     let doc = "Whether it is only a table of runs to compare, with nothing to answer.";
-    let is_exercise = form.or("exercise", Flag, doc, false);
+    let is_exercise = form.with_default("exercise", Flag, doc, false);
     let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
     let (clarify, estimates) = figures::requirements(form);
-    let _ = form.optional("scenario", TableKeys, "The keys that the scenarios of all operations have.");
-    let operations = form.required("operation", Each(List { of: OPERATION, min: 1, max: 4 }), "What the system does.");
-    let follow_ups =
-        form.optional("follow_up", Each(List { of: FOLLOW_UP, min: 1, max: 8 }), "What the interviewer asks next.");
+    let _ = form.optional("scenario", PartialScenario, "The keys that the scenarios of all operations have.");
+    let operations =
+        form.required("operation", LenientList(List { of: OPERATION, min: 1, max: 4 }), "What the system does.");
+    let follow_ups = form.optional(
+        "follow_up",
+        LenientList(List { of: FOLLOW_UP, min: 1, max: 8 }),
+        "What the interviewer asks next.",
+    );
     let points = form.optional("point", List { of: POINT, min: 1, max: 14 }, "The rubric.").unwrap_or_default();
     let answer =
         form.required("answer", List { of: PASSAGE, min: 1, max: 20 }, "The model answer, passage by passage.");
     let cards =
         form.optional("card", List { of: CARD, min: 1, max: 12 }, "Cards to learn by heart.").unwrap_or_default();
-    shared::refuse_same_cards(form, &cards);
+    shared::reject_duplicate_cards(form, &cards);
     if !is_exercise && form.table().is_some_and(|table| !table.contains_key("point")) {
-        form.lacks("a question needs a rubric: write a `[[point]]`, or `exercise = true`");
+        form.report_missing("a question needs a rubric: write a `[[point]]`, or `exercise = true`");
     }
     let (operations, follow_ups) = (operations?, follow_ups.unwrap_or_default());
     let (operations, follow_ups) =
@@ -106,7 +115,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
         scenarios,
     };
     for (at, (mut passage, named)) in answer?.into_iter().enumerate() {
-        match named.map(|(task, with)| run_of(&it, &task, &with)).transpose() {
+        match named.map(|(task, with)| resolve_run(&it, &task, &with)).transpose() {
             Ok(run) => passage.run = run,
             Err(problem) => form.problem_of_entry("answer", at, Some("run"), problem),
         }
@@ -116,7 +125,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
 }
 
 /// The one run of a task that has all these alternatives.
-fn run_of(question: &Interview, task: &str, with: &[String]) -> Result<super::RunId, String> {
+fn resolve_run(question: &Interview, task: &str, with: &[String]) -> Result<super::RunId, String> {
     if !question.tasks.iter().any(|it| it.id == task) {
         return Err(format!("no operation or follow-up is called `{task}`"));
     }
@@ -134,27 +143,27 @@ fn run_of(question: &Interview, task: &str, with: &[String]) -> Result<super::Ru
     }
 }
 
-const POINT: Table<Point> = Table {
+const POINT: TableDef<RubricPoint> = TableDef {
     name: "point of the rubric",
     heading: "[[point]]",
     doc: "Something that a good answer says.",
     form: |form| {
-        const LEVEL: Words<usize> = Words {
+        const LEVEL: Keywords<usize> = Keywords {
             what: "a level",
             words: &[("mid", 0, LEVELS[0]), ("senior", 1, LEVELS[1]), ("staff", 2, LEVELS[2])],
         };
         let say = form.required("say", SENTENCE, "The point.");
-        let level = form.or("level", LEVEL, "From which level on it is expected.", 0);
+        let level = form.with_default("level", LEVEL, "From which level on it is expected.", 0);
         let doc = "Words, or their beginnings. The page shows the candidate's sentence that has the most of them.";
         let words = form.required("words", List { of: Text { min: 2, max: 40 }, min: 1, max: 20 }, doc);
-        Some(Point { say: say?, level, words: words? })
+        Some(RubricPoint { say: say?, level, words: words? })
     },
 };
 
-/// A passage, with the task and the alternatives by which it names its run.
-type Unresolved = (Passage, Option<(String, Vec<String>)>);
+/// A passage, with the task id and the alternative ids that identify its run.
+type UnresolvedPassage = (Passage, Option<(String, Vec<String>)>);
 
-const PASSAGE: Table<Unresolved> = Table {
+const PASSAGE: TableDef<UnresolvedPassage> = TableDef {
     name: "passage of the answer",
     heading: "[[answer]]",
     doc: "A part of the model answer, with the run that shows what it claims.",
@@ -163,10 +172,10 @@ const PASSAGE: Table<Unresolved> = Table {
         let say = form.required("say", Prose { words: 160 }, "What is said.");
         let task = form.optional("run", ID, "The operation or follow-up whose run shows it.");
         let with = form.optional("with", IDS, "The design of that run: an alternative of each decision.");
-        let counts = bounds(form);
+        let counts = read_metric_bounds(form);
         let has_run = form.table().is_some_and(|table| table.contains_key("run"));
         if has_run == counts.is_empty() {
-            form.lacks("a claim needs both a `run` and a count that it shows, such as `twice = 0`");
+            form.report_missing("a claim needs both a `run` and a count that it shows, such as `twice = 0`");
         }
         Some((Passage { heading, say: say?, run: None, counts }, task.map(|task| (task, with.unwrap_or_default()))))
     },

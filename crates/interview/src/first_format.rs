@@ -1,5 +1,5 @@
-//! Questions of format 1, in which a candidate sets two switches for each operation. Their files are still read and proven; the page
-//! gets them as [`Interview`](super::Interview)s.
+//! Questions in format 1, in which the candidate sets the two PACELC switches for each operation. These files are still
+//! read and proven, and converted to [`Interview`](super::Interview)s for the page.
 
 #[cfg(feature = "files")]
 pub mod format;
@@ -8,126 +8,133 @@ mod play;
 mod proof;
 mod rubric;
 
-pub use play::{Play, Turn};
+pub use play::{CountedRunV1, RunIdV1};
 pub use proof::prove;
 pub use rubric::{Criterion, LEVELS, RUBRIC};
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_session::lesson::text::{Block, Span};
+use netsplit_session::lesson::text::{Block, TextSpan};
 use netsplit_session::lesson::{Comparison, Scenario};
 use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::{Class, Key, Otherwise, WhenCut};
+use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use serde::{Deserialize, Serialize};
 
-use super::{Card, Clarify, Count, Counts};
+use super::{BusinessMetric, Card, ClarifyingQuestion, Counts};
 
 /// The version of this format.
 pub const QUESTION_FORMAT: u32 = 1;
 
-/// All questions, in one file, so that a page that has loaded it needs no network any more.
+/// All format 1 questions in one file, so that the page needs no network once it has loaded it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Questions {
+pub struct QuestionsV1 {
     /// The format version: [`QUESTION_FORMAT`].
     pub format: u32,
-    pub questions: Vec<Question>,
+    pub questions: Vec<QuestionV1>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Question {
+pub struct QuestionV1 {
     /// The id in links: lower-case words with hyphens.
     pub id: String,
     pub title: String,
     /// What the interviewer says.
     pub prompt: Vec<Block>,
-    /// What a candidate may ask back.
-    pub clarify: Vec<Clarify>,
-    pub operations: Vec<Operation>,
+    /// The clarifying questions that the candidate may ask.
+    pub clarify: Vec<ClarifyingQuestion>,
+    pub operations: Vec<OperationV1>,
     pub follow_ups: Vec<FollowUp>,
     /// The model answer. Each of its claims names the run that shows it.
-    pub answer: Vec<Claimed>,
+    pub answer: Vec<AnswerClaim>,
     pub cards: Vec<Card>,
 }
 
 /// An operation of the system, such as taking a seat.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Operation {
+pub struct OperationV1 {
     pub id: String,
     pub name: String,
-    pub about: Vec<Span>,
-    /// The run, as the strictest choice would have it.
+    /// What happens in its run.
+    pub about: Vec<TextSpan>,
+    /// The scenario, configured for the strictest choice.
     pub scenario: Scenario,
-    /// How conflicts may end, if both sides of a cut answer.
+    /// The conflict resolution rules on offer if both sides of a partition stay available.
     pub conflicts: Vec<Conflicts>,
-    /// The people who are counted: indexes of clients. The others are parts of the system.
+    /// The indexes of the clients that count as users. The others are components of the system.
     pub people: Vec<usize>,
-    /// Whoever waits longer than this for what they get is counted.
+    /// The latency target. A user who waits longer counts as `slow`.
     pub patience: Option<SimDuration>,
-    /// How many people can have what they ask for.
+    /// The capacity: how many users can get what they ask for.
     pub places: Option<u64>,
-    /// A number that people add to, one at a time, or a set that they put something into.
+    /// The key of a counter that users increment, or of a set that they insert into.
     pub sum: Option<Key>,
-    /// The business words for the counts that matter here.
-    pub words: Vec<(Count, String)>,
-    pub ends: Vec<End>,
+    /// Business labels for the metrics that matter here.
+    pub words: Vec<(BusinessMetric, String)>,
+    /// The texts for the possible outcomes. The first that matches is shown.
+    pub ends: Vec<EndingV1>,
 }
 
-/// What the page says of a run with these counts.
+/// The text that the page shows for a run whose metrics match.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct End {
-    /// Only for systems that do this. The same counts can have different reasons.
-    pub when_cut: Option<WhenCut>,
+pub struct EndingV1 {
+    /// Restricts the text to this behaviour during a partition, since the same counts can have different causes.
+    pub when_cut: Option<OnPartition>,
+    /// Restricts the text to this behaviour without a partition.
     pub otherwise: Option<Otherwise>,
-    pub counts: Vec<(Count, Comparison)>,
-    pub say: Vec<Span>,
+    pub counts: Vec<(BusinessMetric, Comparison)>,
+    /// The text to show.
+    pub say: Vec<TextSpan>,
 }
 
 /// What the interviewer asks next: the same run with one thing changed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FollowUp {
-    pub ask: Vec<Span>,
+    pub ask: Vec<TextSpan>,
     /// The operation that it is about: an index.
     pub operation: usize,
     pub scenario: Scenario,
-    /// How many people can have what they ask for, if not as many as in the operation's own run.
+    /// The capacity, if it differs from that in the operation's own run.
     pub places: Option<u64>,
-    pub ends: Vec<End>,
+    pub ends: Vec<EndingV1>,
 }
 
 /// A claim of the model answer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Claimed {
-    pub say: Vec<Span>,
-    pub turn: Turn,
-    pub counts: Vec<(Count, Comparison)>,
+pub struct AnswerClaim {
+    /// The text of the claim.
+    pub say: Vec<TextSpan>,
+    /// The run that demonstrates it.
+    pub turn: RunIdV1,
+    pub counts: Vec<(BusinessMetric, Comparison)>,
 }
 
-impl End {
-    /// Whether it is said of a run of this class with these counts.
+impl EndingV1 {
+    /// Whether this text applies to a run of this class with these counts.
     #[must_use]
     pub fn fits(&self, class: Class, counts: &Counts) -> bool {
         self.when_cut.is_none_or(|own| own == class.when_cut)
             && self.otherwise.is_none_or(|own| own == class.otherwise)
-            && counts.fit(&self.counts)
+            && counts.satisfy(&self.counts)
     }
 }
 
-impl Operation {
-    /// What a candidate can choose: each class, and where both sides answer, each way in which conflicts may end.
+impl OperationV1 {
+    /// The candidate's options: each PACELC class, combined with each conflict resolution rule if both sides of a
+    /// partition stay available.
     pub fn choices(&self) -> impl Iterator<Item = (Class, Option<Conflicts>)> + '_ {
         Class::ALL.into_iter().flat_map(move |class| self.rules(class).into_iter().map(move |rule| (class, rule)))
     }
 
-    /// The ways in which conflicts may end in a class: none where one side refuses.
+    /// The conflict resolution rules on offer for a class. Just `None` if one side of a partition rejects requests.
     #[must_use]
     pub fn rules(&self, class: Class) -> Vec<Option<Conflicts>> {
         match class.when_cut {
-            WhenCut::Answer if !self.conflicts.is_empty() => self.conflicts.iter().copied().map(Some).collect(),
+            OnPartition::Answer if !self.conflicts.is_empty() => self.conflicts.iter().copied().map(Some).collect(),
             _ => vec![None],
         }
     }

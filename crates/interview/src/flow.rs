@@ -1,23 +1,24 @@
-//! The decision flow: from what the business needs to the main risk, a choice, and what to tell whom. Each end has a run.
+//! The decision flowchart: from a business need to its main risk, a design choice, and what to tell stakeholders. Each
+//! branch has a run that demonstrates it.
 
 use super::{Interview, RunId};
 
-/// What a business needs, and what follows from that.
+/// A business need, with the design advice that follows from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Need {
+pub struct BusinessNeed {
     pub need: &'static str,
     pub risk: &'static str,
     pub choice: &'static str,
-    /// Known stores with that choice.
+    /// Real databases that make this choice.
     pub stores: &'static str,
-    /// What to tell whom.
+    /// What to tell which stakeholders.
     pub tell: &'static str,
     /// The question whose run shows it, and the name of that run.
     pub question: &'static str,
     pub run: &'static str,
 }
 
-impl Need {
+impl BusinessNeed {
     /// Its run, with the position of the question.
     #[must_use]
     pub fn run<'q>(&self, questions: impl IntoIterator<Item = &'q Interview>) -> Option<(usize, RunId)> {
@@ -26,8 +27,8 @@ impl Need {
     }
 }
 
-pub const NEEDS: [Need; 4] = [
-    Need {
+pub const NEEDS: [BusinessNeed; 4] = [
+    BusinessNeed {
         need: "A wrong answer cannot be taken back: seats, money, access",
         risk: "Two people are promised the same thing.",
         choice: "Refuse when cut, and otherwise wait for a majority.",
@@ -36,7 +37,7 @@ pub const NEEDS: [Need; 4] = [
         question: "concert-seats",
         run: "take: strong, cas, direct",
     },
-    Need {
+    BusinessNeed {
         need: "People leave when it is down, and an old answer harms nobody: views, feeds, carts",
         risk: "Confirmed changes are thrown away when the two sides meet.",
         choice: "Answer always, be fast, and choose a data type that merges.",
@@ -45,7 +46,7 @@ pub const NEEDS: [Need; 4] = [
         question: "view-counter",
         run: "count: counter",
     },
-    Need {
+    BusinessNeed {
         need: "It must stay up, and nothing may be sold twice",
         risk: "One store cannot promise both.",
         choice: "Accept requests on any server. Decide where a majority agrees.",
@@ -54,7 +55,7 @@ pub const NEEDS: [Need; 4] = [
         question: "flash-sale",
         run: "line: set",
     },
-    Need {
+    BusinessNeed {
         need: "It must be quick on every continent, and never oversold",
         risk: "Each agreement across an ocean takes about a tenth of a second or more, and a region that is cut off gets none.",
         choice: "Allot the stock beforehand. Each region decides about its own.",

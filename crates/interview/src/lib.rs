@@ -1,8 +1,10 @@
-//! Interview questions: a system that somebody is asked to design, in a few operations. For each, a candidate makes some decisions: which
-//! store, compare-and-set or not, a queue in front. Every design is a run, counted in business words.
+//! System design interview questions. Each describes a system by a few operations, and for each operation the candidate
+//! makes some decisions: which store, whether to use compare-and-set, whether to put a queue in front. Every design is
+//! simulated, and the outcome is counted in business terms.
 
 mod attempt;
 mod cards;
+mod compat;
 mod counting;
 mod counts;
 #[cfg(feature = "files")]
@@ -17,24 +19,27 @@ mod runs;
 mod screen_time;
 mod services;
 
-pub use attempt::{Attempt, Part};
+pub use attempt::{Attempt, InterviewPhase};
 pub use cards::{HasCards, anki};
-pub use counting::{Counting, Fate, Person, Played, Thing};
-pub use counts::{Count, Counts};
+pub use counting::{CountedRun, CountingRules, ExclusiveItem, SimulatedUser, UserOutcome};
+pub use counts::{BusinessMetric, Counts};
 #[cfg(feature = "files")]
 pub use first_format::format;
 pub use first_format::{
-    Claimed, Criterion, End, FollowUp, LEVELS, Operation, Play, QUESTION_FORMAT, Question, Questions, RUBRIC, Turn,
-    prove,
+    AnswerClaim, CountedRunV1, Criterion, EndingV1, FollowUp, LEVELS, OperationV1, QUESTION_FORMAT, QuestionV1,
+    QuestionsV1, RUBRIC, RunIdV1, prove,
 };
-pub use flow::{NEEDS, Need};
-pub use outcome_picture::{Dots, Waits};
-pub use own_words::{number_in, sentence_with, with_most};
+pub use flow::{BusinessNeed, NEEDS};
+pub use outcome_picture::{DotGrid, WaitChart};
+pub use own_words::{best_keyword_match, number_in, sentence_with};
 pub use proof::{Finding, Proof};
 pub use question::{
-    Alternative, Card, Clarify, Decision, Ending, Estimate, INTERVIEW_FORMAT, Interview, Interviews, Passage, Point,
-    Price, Task, grouped,
+    Alternative, Card, ClarifyingQuestion, Decision, Ending, Estimate, INTERVIEW_FORMAT, Interview, Interviews,
+    Passage, Price, RubricPoint, Task, format_number,
 };
-pub use runs::{Run, RunId, Scenarios, look_then_write};
-pub use screen_time::ON_SCREEN;
-pub use services::{Row, Service};
+pub use runs::{DesignRun, RunId, Scenarios, replace_cas_with_read_then_write};
+pub use screen_time::SCREEN_TIME_MAX;
+pub use services::{Service, ValueTrail};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -1,22 +1,22 @@
-//! The picture of what became of people and things: a dot for each, and a mark for each wait. It is made from the counts, so that the
-//! two cannot differ.
+//! The outcome chart: a dot for each user or item, and a mark for each wait. It is built from the counts, so that the
+//! two can't disagree.
 
 use std::fmt::Write;
 
 use netsplit_sim::base::{SimDuration, SimTime};
 
-use super::{Count, Played, Row};
+use super::{BusinessMetric, CountedRun, ValueTrail};
 
-/// Dots in rows, one unit apart, sorted by what they stand for.
+/// A grid of dots one unit apart, sorted by the outcome that each stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Dots {
+pub struct DotGrid {
     pub columns: u64,
     pub rows: u64,
     /// For each kind: its CSS class, how many there are, and an SVG path with a point for each.
     pub kinds: Vec<(&'static str, u64, String)>,
 }
 
-impl Dots {
+impl DotGrid {
     fn of(kinds: &[(&'static str, u64)]) -> Self {
         let all: u64 = kinds.iter().map(|(_, count)| count).sum();
         let rows = (all / 5).isqrt().max(1);
@@ -37,23 +37,24 @@ impl Dots {
     }
 }
 
-/// How long people waited, on an axis from 0 to 100 that has the target on it.
+/// A chart of how long users waited, on an axis from 0 to 100 that includes the latency target.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waits {
+pub struct WaitChart {
     pub target: SimDuration,
+    /// The target's position on the axis.
     pub target_at: u64,
-    /// Where somebody's wait ends, and whether it was too long.
+    /// Each wait's position on the axis, and whether it exceeded the target.
     pub marks: Vec<(u64, bool)>,
 }
 
-impl Played {
-    /// All people at a time.
+impl CountedRun {
+    /// The dots for all users at `now`, by outcome.
     #[must_use]
-    pub fn people_at(&self, now: SimTime, words: &[(Count, String)]) -> Dots {
+    pub fn user_dots_at(&self, now: SimTime, words: &[(BusinessMetric, String)]) -> DotGrid {
         let counts = self.counts_at(now);
         let mut fine = counts.done;
         let mut kinds = Vec::new();
-        for count in [Count::Twice, Count::Lost, Count::Stale] {
+        for count in [BusinessMetric::Twice, BusinessMetric::Lost, BusinessMetric::Stale] {
             let wrong = if words.iter().any(|(it, _)| *it == count) { counts.of(count).min(fine) } else { 0 };
             fine -= wrong;
             kinds.push((count.word(), wrong));
@@ -63,12 +64,12 @@ impl Played {
         kinds.insert(0, ("done", fine));
         kinds.extend([("away", counts.away), ("unclear", counts.unclear), ("waits", come.saturating_sub(told))]);
         kinds.push(("to-come", self.people.len() as u64 - come.max(told)));
-        Dots::of(&kinds)
+        DotGrid::of(&kinds)
     }
 
-    /// All things at a time: those that one person has, that several have, that are stuck, and that are free.
+    /// The dots for all items at `now`: those with one owner, with several owners, stuck, and free.
     #[must_use]
-    pub fn things_at(&self, now: SimTime) -> Dots {
+    pub fn item_dots_at(&self, now: SimTime) -> DotGrid {
         let mut kinds = [("done", 0), ("twice", 0), ("stuck", 0), ("to-come", 0)];
         for thing in &self.things {
             let at = match self.holders(thing, now).take(2).count() {
@@ -78,26 +79,26 @@ impl Played {
             };
             kinds[at].1 += 1;
         }
-        Dots::of(&kinds)
+        DotGrid::of(&kinds)
     }
 
-    /// The waits that are over at a time, if there is a target.
+    /// The waits that have ended by `now`, if there is a latency target.
     #[must_use]
-    pub fn waits_at(&self, now: SimTime) -> Option<Waits> {
+    pub fn waits_at(&self, now: SimTime) -> Option<WaitChart> {
         let target = self.counting.patience?;
         let end = self.counts.longest.0.max(target.0 + target.0 / 4).max(1);
-        let waits = self.told(now).filter_map(|it| Some(it.left?.since(it.came)));
+        let waits = self.finished_users(now).filter_map(|it| Some(it.left?.since(it.came)));
         let mut marks: Vec<(u64, bool)> = waits.map(|wait| (wait.0 * 100 / end, wait > target)).collect();
         netsplit_sim::base::sort(&mut marks);
         marks.dedup();
-        Some(Waits { target, target_at: target.0 * 100 / end, marks })
+        Some(WaitChart { target, target_at: target.0 * 100 / end, marks })
     }
 
-    /// The last moment up to a time at which the picture has changed.
+    /// The last time, up to `now`, at which the chart changed.
     #[must_use]
     pub fn last_change(&self, now: SimTime) -> SimTime {
         let changes = self.people.iter().flat_map(|it| [Some(it.came), it.left]).flatten().chain([self.decided]);
-        let changes = changes.chain(self.rows.iter().flat_map(Row::changes));
+        let changes = changes.chain(self.rows.iter().flat_map(ValueTrail::changes));
         changes.filter(|at| *at <= now).max().unwrap_or_default()
     }
 }

@@ -1,31 +1,32 @@
-//! Reading what a candidate has typed: the sentence that may carry a point of the rubric, and the number of an estimate.
+//! Analyzes what the candidate typed: finds the sentence that may make a rubric point, and the number in an estimate.
 
-/// The sentence that has the most of these words; of several, the first. A word of the list may be the beginning of a longer one, and
-/// hyphens are spaces: "idempoten" finds "Idempotency", and "compare and set" finds "compare-and-set".
+/// The sentence that contains the most keywords, or the first one in a tie. A keyword may be a prefix, and hyphens
+/// count as spaces: "idempoten" finds "Idempotency", and "compare and set" finds "compare-and-set".
 #[must_use]
 pub fn sentence_with<'t>(text: &'t str, words: &[String]) -> Option<&'t str> {
-    with_most(sentences(text), words)
+    best_keyword_match(sentences(text), words)
 }
 
-/// The same among whole texts.
+/// The text that contains the most keywords, or the first one in a tie. `None` if no text contains any.
 #[must_use]
-pub fn with_most<'t>(texts: Vec<&'t str>, words: &[String]) -> Option<&'t str> {
-    let words: Vec<String> = words.iter().map(|word| spaced(word)).collect();
+pub fn best_keyword_match<'t>(texts: Vec<&'t str>, words: &[String]) -> Option<&'t str> {
+    let words: Vec<String> = words.iter().map(|word| normalize_words(word)).collect();
     let found = |text: &'t str| {
-        let own = spaced(text);
+        let own = normalize_words(text);
         (words.iter().filter(|word| own.contains(word.as_str())).count(), text)
     };
     let most = texts.into_iter().map(found).rev().max_by_key(|(count, _)| *count);
     most.filter(|(count, _)| *count > 0).map(|(_, text)| text)
 }
 
-/// In small letters, with one space before each word and nothing else between them.
-fn spaced(text: &str) -> String {
+/// Lower-cases the text, and keeps only its words, each preceded by one space.
+fn normalize_words(text: &str) -> String {
     let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     words.flat_map(|word| [" ", word]).collect::<String>().to_ascii_lowercase()
 }
 
-/// A sentence ends with its line, or with a stop before a space: not in "99.9".
+/// Splits text into sentences. A sentence ends at a line break, or at `.`, `!` or `?` before a space, so not inside
+/// "99.9".
 fn sentences(text: &str) -> Vec<&str> {
     let (mut all, mut from, mut last) = (Vec::new(), 0, ' ');
     for (at, letter) in text.char_indices() {

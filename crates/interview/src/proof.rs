@@ -1,11 +1,12 @@
-//! Proves a question: every design is run, with every follow-up, and what the page says of each is so.
+//! Proves a question by running every design with every follow-up, and checking that the page's text for each run is
+//! true.
 
 use netsplit_session::session::Session;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::Meter;
+use netsplit_view::readings::ReadingsTracker;
 
-use super::{Count, Interview, Played, RunId};
+use super::{BusinessMetric, CountedRun, Interview, RunId};
 
 /// What a proof found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,7 +16,7 @@ pub struct Proof {
     pub refuted: Vec<Finding>,
 }
 
-/// Something that is not as the file says.
+/// A statement in the file that the simulation refutes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// Which run, or which part of the file.
@@ -35,8 +36,8 @@ impl Proof {
 }
 
 impl Interview {
-    /// Runs everything that a candidate can choose. `each` is shown every run.
-    pub fn prove(&self, mut each: impl FnMut(RunId, &Played)) -> Proof {
+    /// Runs every design that a candidate can choose, and calls `each` with every run.
+    pub fn prove(&self, mut each: impl FnMut(RunId, &CountedRun)) -> Proof {
         let mut proof = Proof::default();
         let mut said = Vec::new();
         for id in self.runs() {
@@ -55,7 +56,7 @@ impl Interview {
                 None => proof.refute(place, format!("no `end` fits what happens: {counts}")),
             }
             let claims = self.answer.iter().enumerate().filter(|(_, it)| it.run == Some(id));
-            for (at, _) in claims.filter(|(_, it)| !counts.fit(&it.counts)) {
+            for (at, _) in claims.filter(|(_, it)| !counts.satisfy(&it.counts)) {
                 proof.refute(format!("answer {}", at + 1), format!("the run shows something else: {counts}"));
             }
         }
@@ -67,23 +68,27 @@ impl Interview {
         proof
     }
 
-    /// What stands beside a headline and says otherwise. A headline need not name all that went wrong, but it must know of something.
-    fn contradictions(&self, task: usize, end: usize, played: &Played) -> Vec<String> {
+    /// The ways in which a run contradicts its outcome text. A headline need not mention everything that went wrong,
+    /// but its conditions must expect at least one of the worst failures.
+    fn contradictions(&self, task: usize, end: usize, played: &CountedRun) -> Vec<String> {
         let (task, counts) = (&self.tasks[task], played.counts);
-        let has_word = |count: &Count| task.words.iter().any(|(it, _)| it == count);
-        let expects = |count: &Count| task.ends[end].counts.iter().any(|(it, bound)| it == count && !bound.holds(0));
-        let happened = || Count::ALL.into_iter().filter(|count| counts.of(*count) > 0);
+        let has_word = |count: &BusinessMetric| task.words.iter().any(|(it, _)| it == count);
+        let expects =
+            |count: &BusinessMetric| task.ends[end].counts.iter().any(|(it, bound)| it == count && !bound.holds(0));
+        let happened = || BusinessMetric::ALL.into_iter().filter(|count| counts.of(*count) > 0);
         let unworded = happened().filter(|count| !has_word(count));
         let mut found: Vec<String> = unworded
             .map(|count| format!("{} = {}, and `words` has none for it", count.word(), counts.of(count)))
             .collect();
-        let wrong: Vec<Count> = happened().filter(|count| count.is_wrong()).collect();
-        let bad: Vec<Count> = happened().filter(|count| matches!(count, Count::Unclear | Count::Slow)).collect();
+        let wrong: Vec<BusinessMetric> = happened().filter(|count| count.is_wrong()).collect();
+        let bad: Vec<BusinessMetric> =
+            happened().filter(|count| matches!(count, BusinessMetric::Unclear | BusinessMetric::Slow)).collect();
         let worst = if wrong.is_empty() { &bad } else { &wrong };
         if let Some(count) = worst.first().filter(|_| !worst.iter().any(expects)) {
             found.push(format!("it would fit a run without `{}` too, and this one has {counts}", count.word()));
         }
-        let is_free = |count: &&Count| !task.prices.is_empty() && !task.prices.iter().any(|price| price.of == **count);
+        let is_free =
+            |count: &&BusinessMetric| !task.prices.is_empty() && !task.prices.iter().any(|price| price.of == **count);
         found.extend(
             worst
                 .iter()
@@ -97,10 +102,10 @@ impl Interview {
     }
 }
 
-fn loses_a_write(played: &Played) -> bool {
+fn loses_a_write(played: &CountedRun) -> bool {
     Session::new(&played.scenario, played.scenario.seed).is_ok_and(|session| {
-        let mut playback = Playback::unwatched(session, Speed::Story { skip_quiet: true });
-        playback.seek(played.shown().1);
-        Meter::default().read(&playback).has_lost()
+        let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
+        playback.seek(played.playback_range().1);
+        ReadingsTracker::default().at_cursor(&playback).has_lost_writes()
     })
 }

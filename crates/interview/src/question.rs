@@ -1,16 +1,16 @@
-//! A question as the page gets it: what is asked, what can be decided, and a run for every design.
+//! A compiled question, as the page uses it: the prompt, the decisions, and a run for every design.
 
 use netsplit_session::lesson::Comparison;
 use netsplit_session::lesson::packed::{PackedError, unpack};
-use netsplit_session::lesson::text::{Block, Span};
+use netsplit_session::lesson::text::{Block, TextSpan};
 use serde::{Deserialize, Serialize};
 
-use super::{Count, Counting, Counts, Questions, Run, RunId, Scenarios};
+use super::{BusinessMetric, CountingRules, Counts, DesignRun, QuestionsV1, RunId, Scenarios};
 
 /// The version of files and of their compiled form. Older versions must stay readable forever.
 pub const INTERVIEW_FORMAT: u32 = 2;
 
-/// All questions, in one file, so that a page that has loaded it needs no network any more.
+/// All questions in one file, so that the page needs no network once it has loaded it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Interviews {
@@ -20,12 +20,9 @@ pub struct Interviews {
 }
 
 impl Interviews {
-    /// Unpacks a list of this format or of the first.
-    ///
-    /// # Errors
-    /// When the bytes are neither.
+    /// Unpacks a question list in the current format or in format 1.
     pub fn unpack(bytes: &[u8]) -> Result<Self, PackedError> {
-        match unpack::<Questions>(bytes) {
+        match unpack::<QuestionsV1>(bytes) {
             Ok(first) if first.format == 1 => Ok(Self::from(&first)),
             _ => unpack(bytes),
         }
@@ -42,14 +39,14 @@ pub struct Interview {
     pub is_exercise: bool,
     /// What the interviewer says.
     pub prompt: Vec<Block>,
-    /// What a candidate may ask back.
-    pub clarify: Vec<Clarify>,
+    /// The clarifying questions that the candidate may ask.
+    pub clarify: Vec<ClarifyingQuestion>,
     pub estimates: Vec<Estimate>,
     pub decisions: Vec<Decision>,
     /// The operations, and after them the follow-ups.
     pub tasks: Vec<Task>,
     /// The rubric.
-    pub points: Vec<Point>,
+    pub points: Vec<RubricPoint>,
     /// The model answer.
     pub answer: Vec<Passage>,
     pub cards: Vec<Card>,
@@ -59,18 +56,19 @@ pub struct Interview {
 /// A question that a candidate may ask the interviewer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Clarify {
-    pub ask: Vec<Span>,
-    pub answer: Vec<Span>,
+pub struct ClarifyingQuestion {
+    /// The candidate's question.
+    pub ask: Vec<TextSpan>,
+    pub answer: Vec<TextSpan>,
     /// Whether the answer changes the design.
     pub is_worth: bool,
 }
 
-/// A card to learn by heart.
+/// A flashcard.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Card {
-    /// Its name within the question, by which Anki knows it again.
+    /// Its id within the question, which Anki uses to recognize it on a later import.
     pub id: String,
     pub front: String,
     pub back: String,
@@ -81,12 +79,14 @@ pub struct Card {
 #[serde(deny_unknown_fields)]
 pub struct Estimate {
     pub id: String,
-    pub ask: Vec<Span>,
+    /// What the candidate is asked to estimate.
+    pub ask: Vec<TextSpan>,
+    /// The correct value.
     pub is: f64,
-    /// The sum that leads to it: "50,000 ÷ 3,600".
+    /// The calculation that leads to it: "50,000 ÷ 3,600".
     pub how: String,
     /// What it means for the design.
-    pub so: Vec<Span>,
+    pub so: Vec<TextSpan>,
 }
 
 impl Estimate {
@@ -101,6 +101,7 @@ impl Estimate {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Decision {
+    /// The question shown above the alternatives.
     pub ask: String,
     pub alternatives: Vec<Alternative>,
 }
@@ -110,61 +111,66 @@ pub struct Decision {
 pub struct Alternative {
     pub id: String,
     pub label: String,
-    /// What its terms mean.
-    pub means: Vec<Span>,
+    /// An explanation of the alternative's terms.
+    pub means: Vec<TextSpan>,
 }
 
-/// An operation of the system, such as taking a seat; or a follow-up, which puts the design of one to another test.
+/// An operation of the system, such as taking a seat, or a follow-up, which tests an operation's design in another
+/// situation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Task {
     pub id: String,
     pub name: String,
-    /// The operation that it follows up: an index.
+    /// For a follow-up, the index of its operation.
     pub follows: Option<usize>,
     /// What happens in its run; in a follow-up, what the interviewer asks.
-    pub about: Vec<Span>,
-    /// The designs that it is asked of: for some decisions, the alternatives of which one must be chosen.
+    pub about: Vec<TextSpan>,
+    /// The designs that this task applies to: for each listed decision, one of the listed alternatives must be chosen.
     pub only_if: Vec<(usize, Vec<usize>)>,
-    /// The decisions that its runs depend on: indexes.
+    /// The indexes of the decisions that its runs depend on.
     pub decisions: Vec<usize>,
-    pub counting: Counting,
-    /// The business words for the counts that matter here.
-    pub words: Vec<(Count, String)>,
+    pub counting: CountingRules,
+    /// Business labels for the metrics that matter here.
+    pub words: Vec<(BusinessMetric, String)>,
     pub prices: Vec<Price>,
+    /// The texts for the possible outcomes. The first that matches is shown.
     pub ends: Vec<Ending>,
-    pub runs: Vec<Run>,
+    pub runs: Vec<DesignRun>,
 }
 
-/// What one of a count costs.
+/// The business cost of one occurrence of a metric, such as one double sale.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Price {
-    pub of: Count,
+    /// The metric that is priced.
+    pub of: BusinessMetric,
     pub cents: u64,
-    /// Without one, it is called an assumption.
+    /// Where the figure comes from. Without a source, the page calls it an assumption.
     pub source: Option<String>,
 }
 
-/// What the page says of a run with these counts. In its texts, `{twice}` and the like stand for the counts.
+/// The headline and explanation for a run whose metrics match. Placeholders such as `{twice}` stand for the counts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ending {
-    /// The runs of its task that it may be said of: the same counts can have different reasons.
+    /// The runs of its task that it applies to, since the same counts can have different causes.
     pub runs: Vec<usize>,
-    pub counts: Vec<(Count, Comparison)>,
+    pub counts: Vec<(BusinessMetric, Comparison)>,
     pub headline: String,
-    pub say: Vec<Span>,
+    /// The explanation below the headline.
+    pub say: Vec<TextSpan>,
 }
 
 /// A point of the rubric.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Point {
+pub struct RubricPoint {
+    /// What a good answer says.
     pub say: String,
     /// From which level on it is expected: an index into [`LEVELS`](super::LEVELS).
     pub level: usize,
-    /// Beginnings of words by which a sentence that makes the point is found.
+    /// Keyword prefixes that find a sentence that makes the point.
     pub words: Vec<String>,
 }
 
@@ -173,37 +179,40 @@ pub struct Point {
 #[serde(deny_unknown_fields)]
 pub struct Passage {
     pub heading: Option<String>,
+    /// The text of the passage.
     pub say: Vec<Block>,
     /// The run that shows what it claims, and the counts that must hold there.
     pub run: Option<RunId>,
-    pub counts: Vec<(Count, Comparison)>,
+    pub counts: Vec<(BusinessMetric, Comparison)>,
 }
 
 impl Task {
     /// The first ending that fits a run.
     #[must_use]
     pub fn ending(&self, run: usize, counts: &Counts) -> Option<usize> {
-        self.ends.iter().position(|end| end.runs.contains(&run) && counts.fit(&end.counts))
+        self.ends.iter().position(|end| end.runs.contains(&run) && counts.satisfy(&end.counts))
     }
 
-    /// The headline of a run and what is said below it, with the numbers filled in.
+    /// The headline and the explanation for a run, with the counts filled in.
     #[must_use]
-    pub fn told(&self, run: usize, counts: &Counts) -> Option<(String, Vec<Span>)> {
+    pub fn outcome_text(&self, run: usize, counts: &Counts) -> Option<(String, Vec<TextSpan>)> {
         let end = &self.ends[self.ending(run, counts)?];
         let filled = |text: &str| {
-            let fill = |text: String, count: Count| {
-                text.replace(&format!("{{{}}}", count.word()), &grouped(counts.of(count) as f64))
+            let fill = |text: String, count: BusinessMetric| {
+                text.replace(&format!("{{{}}}", count.word()), &format_number(counts.of(count) as f64))
             };
-            Count::ALL.into_iter().fold(text.replace("{longest}", &counts.longest_wait()), fill)
+            BusinessMetric::ALL.into_iter().fold(text.replace("{longest}", &counts.longest_wait()), fill)
         };
-        let span = |span: &Span| if let Span::Plain(text) = span { Span::Plain(filled(text)) } else { span.clone() };
+        let span = |span: &TextSpan| {
+            if let TextSpan::Plain(text) = span { TextSpan::Plain(filled(text)) } else { span.clone() }
+        };
         Some((filled(&end.headline), end.say.iter().map(span).collect()))
     }
 }
 
-/// A number as people write it: "50,000", "13.9", "0.05". From 100 on it is whole.
+/// Formats a number with thousands separators: "50,000", "13.9", "0.05". From 100 up it is rounded to an integer.
 #[must_use]
-pub fn grouped(number: f64) -> String {
+pub fn format_number(number: f64) -> String {
     let step = match number {
         100.0.. => 100,
         10.0.. => 10,
@@ -224,7 +233,7 @@ mod tests {
 
     #[test]
     fn numbers_are_written_as_people_write_them() {
-        let written = [0.0, 0.05, 7.0, 13.89, 100.4, 999.6, 50_000.0, 2_000_000.0].map(grouped);
+        let written = [0.0, 0.05, 7.0, 13.89, 100.4, 999.6, 50_000.0, 2_000_000.0].map(format_number);
         assert_eq!(written, ["0", "0.05", "7", "13.9", "100", "1,000", "50,000", "2,000,000"]);
     }
 }

@@ -1,15 +1,15 @@
 //! The runs of a question: one for each design of each task.
 
-use netsplit_session::lesson::text::Span;
+use netsplit_session::lesson::text::TextSpan;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Operation, Update};
-use netsplit_sim::sim::{ClientConfig, Deed};
+use netsplit_sim::sim::{ClientConfig, UserAction};
 use serde::{Deserialize, Serialize};
 
-use super::{Interview, Played};
+use super::{CountedRun, Interview};
 
-/// Which run: indexes of a task, and of a run in it.
+/// Identifies a run by the index of its task and its index within that task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunId {
@@ -17,43 +17,45 @@ pub struct RunId {
     pub run: usize,
 }
 
-/// One design of a task.
+/// The run for one design of a task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Run {
+pub struct DesignRun {
     /// The alternative that is chosen in each decision of the task.
     pub picks: Vec<usize>,
-    /// Where [`Scenarios`] has its system, its clients, and the rest of its scenario.
+    /// The indexes in [`Scenarios`] of its system, its clients, and the rest of its scenario.
     pub scenario: [usize; 3],
-    /// The scenario is one of so many cells. The others have the same people and no faults.
+    /// The number of cells (independent clusters). The scenario is the first, and the others have the same users but no
+    /// faults.
     pub cells: u32,
-    /// Whether the class of its store follows from the design, and says something about it.
+    /// Whether to show the store's PACELC class: it must follow from the design and help to tell designs apart.
     pub has_class: bool,
-    /// What is said of this design, whatever comes of it.
-    pub notes: Vec<Vec<Span>>,
+    /// Notes on this design, shown whatever the outcome.
+    pub notes: Vec<Vec<TextSpan>>,
 }
 
-/// The scenarios of all runs. Most differ from another in one part only, so each part is kept once.
+/// The scenarios of all runs, deduplicated. Most differ from another in only one part, so each part is stored once.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenarios {
     systems: Vec<System>,
     clients: Vec<Vec<ClientConfig>>,
+    /// The remainder of each scenario, without its own system and clients.
     rests: Vec<Scenario>,
 }
 
 impl Scenarios {
     pub(super) fn add(&mut self, mut scenario: Scenario) -> [usize; 3] {
-        fn place<T: PartialEq>(all: &mut Vec<T>, it: T) -> usize {
+        fn intern<T: PartialEq>(all: &mut Vec<T>, it: T) -> usize {
             all.iter().position(|other| *other == it).unwrap_or_else(|| {
                 all.push(it);
                 all.len() - 1
             })
         }
-        let system = place(&mut self.systems, scenario.system.clone());
-        let clients = place(&mut self.clients, std::mem::take(&mut scenario.world.clients));
+        let system = intern(&mut self.systems, scenario.system.clone());
+        let clients = intern(&mut self.clients, std::mem::take(&mut scenario.world.clients));
         scenario.system = self.systems[0].clone();
-        [system, clients, place(&mut self.rests, scenario)]
+        [system, clients, intern(&mut self.rests, scenario)]
     }
 
     fn get(&self, [system, clients, rest]: [usize; 3]) -> Scenario {
@@ -69,7 +71,7 @@ impl Interview {
     }
 
     #[must_use]
-    pub fn run(&self, id: RunId) -> &Run {
+    pub fn run(&self, id: RunId) -> &DesignRun {
         &self.tasks[id.task].runs[id.run]
     }
 
@@ -78,19 +80,19 @@ impl Interview {
         self.scenarios.get(self.run(id).scenario)
     }
 
-    /// Runs one to its end, and counts.
+    /// Simulates a run to its end, and counts the outcomes.
     #[must_use]
-    pub fn play(&self, id: RunId) -> Played {
+    pub fn play(&self, id: RunId) -> CountedRun {
         self.tasks[id.task].counting.play(self.scenario(id), self.run(id).cells)
     }
 
-    /// What is chosen in a run.
+    /// The alternatives chosen in a run.
     pub fn design(&self, id: RunId) -> impl Iterator<Item = &super::Alternative> {
         let picks = self.tasks[id.task].decisions.iter().zip(&self.run(id).picks);
         picks.map(|(decision, pick)| &self.decisions[*decision].alternatives[*pick])
     }
 
-    /// A run by the ids of its file: "take: one, look".
+    /// A run's name, made of the ids in its file: "take: one, look".
     #[must_use]
     pub fn name_of(&self, id: RunId) -> String {
         let design: Vec<&str> = self.design(id).map(|it| it.id.as_str()).collect();
@@ -103,20 +105,20 @@ impl Interview {
     }
 }
 
-/// Makes each compare-and-set what programs do without one: a read, and a write if the value was as expected.
-pub fn look_then_write(scenario: &mut Scenario) {
+/// Replaces each compare-and-set with what programs do without one: a read, then a write if the value was as expected.
+pub fn replace_cas_with_read_then_write(scenario: &mut Scenario) {
     let blindly = |Operation { key, update }| match update {
         Update::CompareAndSet { value, .. } => Operation { key, update: Update::Write(value) },
         update => Operation { key, update },
     };
-    let split = |deed: Deed| {
-        let undo = deed.undo.map(blindly);
-        let Update::CompareAndSet { expect, .. } = deed.operation.update.clone() else {
-            return vec![Deed { undo, ..deed }];
+    let split = |step: UserAction| {
+        let undo = step.undo.map(blindly);
+        let Update::CompareAndSet { expect, .. } = step.operation.update.clone() else {
+            return vec![UserAction { undo, ..step }];
         };
-        let look = Operation { key: deed.operation.key.clone(), update: Update::Read };
-        let write = Deed { after: SimDuration::ZERO, when: expect, operation: blindly(deed.operation), undo };
-        vec![Deed { after: deed.after, when: deed.when, operation: look, undo: None }, write]
+        let read = Operation { key: step.operation.key.clone(), update: Update::Read };
+        let write = UserAction { after: SimDuration::ZERO, when: expect, operation: blindly(step.operation), undo };
+        vec![UserAction { after: step.after, when: step.when, operation: read, undo: None }, write]
     };
     for workload in scenario.world.clients.iter_mut().filter_map(|client| client.workload.as_mut()) {
         workload.errand = std::mem::take(&mut workload.errand).into_iter().flat_map(split).collect();

@@ -1,33 +1,35 @@
-//! How a run is told within a fixed time on screen. The time goes to the stretches in which somebody waits; what only repeats between
-//! them passes quickly.
+//! Paces a run so that it fits a fixed time on screen. Most of the time goes to intervals in which users are waiting,
+//! and the repetitive parts between them pass quickly.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::chronicle::{BeatKind, Chronicle};
-use netsplit_view::pace::{Part, ScreenTime};
+use netsplit_view::pace::{ScreenTime, TimedSegment};
+use netsplit_view::trace_index::{KeyEventKind, TraceIndex};
 
-use super::Played;
+use super::CountedRun;
 
 /// The longest that a run takes on screen.
-pub const ON_SCREEN: ScreenTime = ScreenTime(11_000_000);
+pub const SCREEN_TIME_MAX: ScreenTime = ScreenTime(11_000_000);
 
-/// The longest that a stretch takes in which nobody waits. One in which somebody does takes three times as long.
-const IDLE: u64 = 600_000;
+/// The longest screen time, in microseconds, for an interval in which no user waits. One with waiting users gets three
+/// times as long, or ten times with 20 or more.
+const IDLE_INTERVAL_MAX: u64 = 600_000;
 
 /// How much is shown before the first moment and after the last.
 const MARGIN: SimDuration = SimDuration::from_millis(250);
 
-/// When something happens that is to be seen: faults, requests and their answers, a crowd's first and last, elections.
-pub(super) fn moments(scenario: &Scenario, chronicle: &Chronicle, decided: SimTime) -> Vec<SimTime> {
-    // What only sets the scene is not waited for.
+/// The times of the events worth showing: faults, requests and responses, a client pool's first and last activity, and
+/// elections.
+pub(super) fn key_times(scenario: &Scenario, trace_index: &TraceIndex, decided: SimTime) -> Vec<SimTime> {
+    // Commands that only set the scene get no screen time.
     let is_seen = |command: &Command| {
         !matches!(command, Command::Order { .. } | Command::SetService { .. } | Command::SetLink { .. })
     };
     let mut all: Vec<SimTime> =
         scenario.world.schedule.iter().filter(|(_, it)| is_seen(it)).map(|(at, _)| *at).collect();
     for (slot, client) in scenario.world.clients.iter().enumerate() {
-        let own = chronicle.operations().iter().filter(|bar| bar.client.slot() == slot);
+        let own = trace_index.operations().iter().filter(|bar| bar.client.slot() == slot);
         let times = own.flat_map(|bar| [Some(bar.invoked_at), bar.ended.as_ref().map(|(stamp, _)| stamp.at)]).flatten();
         match &client.workload {
             Some(workload) if workload.crowd.is_none() && !workload.errand.is_empty() => all.extend(times),
@@ -35,9 +37,11 @@ pub(super) fn moments(scenario: &Scenario, chronicle: &Chronicle, decided: SimTi
         }
     }
     let first = all.iter().copied().min().unwrap_or_default().min(decided);
-    let elections =
-        chronicle.beats().iter().filter(|beat| matches!(beat.what, BeatKind::Stands { .. } | BeatKind::Leads { .. }));
-    all.extend(elections.map(|beat| beat.when.at));
+    let elections = trace_index
+        .key_events()
+        .iter()
+        .filter(|event| matches!(event.kind, KeyEventKind::Campaigns { .. } | KeyEventKind::Elected { .. }));
+    all.extend(elections.map(|event| event.when.at));
     all.retain(|at| (first..decided).contains(at));
     all.extend([SimTime(first.0.saturating_sub(MARGIN.0)), decided, (decided + MARGIN).min(scenario.until)]);
     netsplit_sim::base::sort(&mut all);
@@ -45,16 +49,16 @@ pub(super) fn moments(scenario: &Scenario, chronicle: &Chronicle, decided: SimTi
     all
 }
 
-impl Played {
-    /// Where the run opens on the stage, and where it rests.
+impl CountedRun {
+    /// The simulated times at which playback starts and stops.
     #[must_use]
-    pub fn shown(&self) -> (SimTime, SimTime) {
-        (self.moments[0], self.moments[self.moments.len() - 1])
+    pub fn playback_range(&self) -> (SimTime, SimTime) {
+        (self.key_times[0], self.key_times[self.key_times.len() - 1])
     }
 
-    /// The stretches between, each with its time on screen.
+    /// The intervals between the key times, each with its time on screen.
     #[must_use]
-    pub fn parts(&self) -> Vec<Part> {
+    pub fn parts(&self) -> Vec<TimedSegment> {
         let weight = |pair: &[SimTime]| {
             let waits = self.people.iter().filter(|it| it.came < pair[1] && it.left.is_none_or(|left| left > pair[0]));
             match waits.count() {
@@ -63,10 +67,13 @@ impl Played {
                 _ => 10,
             }
         };
-        let weights: Vec<u64> = self.moments.windows(2).map(weight).collect();
-        let unit = IDLE.min(ON_SCREEN.0 / weights.iter().sum::<u64>().max(1));
-        let part =
-            |(until, weight): (&SimTime, u64)| Part { until: *until, within: ScreenTime(unit * weight), is_even: true };
-        self.moments[1..].iter().zip(weights).map(part).collect()
+        let weights: Vec<u64> = self.key_times.windows(2).map(weight).collect();
+        let unit = IDLE_INTERVAL_MAX.min(SCREEN_TIME_MAX.0 / weights.iter().sum::<u64>().max(1));
+        let part = |(until, weight): (&SimTime, u64)| TimedSegment {
+            until: *until,
+            budget: ScreenTime(unit * weight),
+            is_constant_rate: true,
+        };
+        self.key_times[1..].iter().zip(weights).map(part).collect()
     }
 }

@@ -1,15 +1,16 @@
-//! Services that each keep some of the rows, and how these rows change: what a transfer between two of them is about.
+//! Services that each own some keys, and the history of those keys' values, for questions about transfers between
+//! services.
 
 use netsplit_check::Facts;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_view::chronicle::Chronicle;
+use netsplit_view::trace_index::TraceIndex;
 use serde::{Deserialize, Serialize};
 
-/// A trail shows no more values than this.
-const TRAIL: usize = 3;
+/// The maximum number of values shown in a key's history.
+const TRAIL_VALUES_MAX: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -18,21 +19,22 @@ pub struct Service {
     pub keys: Vec<Key>,
 }
 
-/// What a key holds, and since when.
+/// The values that a key has held, each with the time of the change.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct ValueTrail {
     pub key: Key,
     values: Vec<(SimTime, String)>,
 }
 
-impl Row {
-    /// Its values up to a time: "500 → 400 → 500"; of many, the first two and the last.
+impl ValueTrail {
+    /// Its values up to `now`: "500 → 400 → 500". A longer history shows only the first two and the last, or just the
+    /// last if it equals the first.
     #[must_use]
     pub fn trail(&self, now: SimTime) -> String {
         let all: Vec<&str> = self.values.iter().filter(|(at, _)| *at <= now).map(|(_, it)| it.as_str()).collect();
         match all[..] {
-            [first, .., last] if all.len() > TRAIL && first == last => last.to_owned(),
-            [first, second, .., last] if all.len() > TRAIL => format!("{first} → {second} … {last}"),
+            [first, .., last] if all.len() > TRAIL_VALUES_MAX && first == last => last.to_owned(),
+            [first, second, .., last] if all.len() > TRAIL_VALUES_MAX => format!("{first} → {second} … {last}"),
             _ => all.join(" → "),
         }
     }
@@ -42,18 +44,18 @@ impl Row {
     }
 }
 
-/// The rows of some services. Each value is read from the server that confirmed a change, at that moment.
-pub(super) fn rows(services: &[Service], scenario: &Scenario, chronicle: &Chronicle) -> Vec<Row> {
+/// The histories of the services' keys. Each value is read from the node that acknowledged the change, at that moment.
+pub(super) fn value_trails(services: &[Service], scenario: &Scenario, trace_index: &TraceIndex) -> Vec<ValueTrail> {
     if services.is_empty() {
         return Vec::new();
     }
     let row = |key: &Key| {
         let first = scenario.world.data.iter().filter(|(other, _)| other == key);
-        Row { key: key.clone(), values: first.map(|(_, value)| (SimTime::ZERO, bare(value))).collect() }
+        ValueTrail { key: key.clone(), values: first.map(|(_, value)| (SimTime::ZERO, unquoted(value))).collect() }
     };
-    let mut rows: Vec<Row> = services.iter().flat_map(|service| &service.keys).map(row).collect();
-    let confirmed = chronicle.operations().iter().filter(|bar| bar.is_acknowledged());
-    let mut changes: Vec<_> = confirmed
+    let mut rows: Vec<ValueTrail> = services.iter().flat_map(|service| &service.keys).map(row).collect();
+    let acknowledged = trace_index.operations().iter().filter(|bar| bar.is_acknowledged());
+    let mut changes: Vec<_> = acknowledged
         .filter_map(|bar| Some((bar.ended.as_ref()?.0.at, bar.attempts.last()?.to, &bar.operation.key)))
         .collect();
     netsplit_sim::base::sort(&mut changes);
@@ -61,7 +63,7 @@ pub(super) fn rows(services: &[Service], scenario: &Scenario, chronicle: &Chroni
     for (at, node, key) in changes {
         cluster.advance(at);
         let Some(row) = rows.iter_mut().find(|row| row.key == *key) else { continue };
-        let held = cluster.values(node, key).unwrap_or_default().iter().map(bare).collect::<Vec<_>>().join(", ");
+        let held = cluster.values(node, key).unwrap_or_default().iter().map(unquoted).collect::<Vec<_>>().join(", ");
         if row.values.last().is_none_or(|(_, last)| *last != held) {
             row.values.push((at, held));
         }
@@ -69,6 +71,6 @@ pub(super) fn rows(services: &[Service], scenario: &Scenario, chronicle: &Chroni
     rows
 }
 
-fn bare(value: &Value) -> String {
+fn unquoted(value: &Value) -> String {
     if let Value::Text(text) = value { text.to_string() } else { value.to_string() }
 }

@@ -1,37 +1,40 @@
-//! Questions of format 1, as files and compiled: they are proven as they were, and the page gets every run and every word of them.
+//! Backward compatibility for format 1 questions, both source and compiled: they still verify, and the page gets all
+//! their runs and text.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Answer, Ask, Datum, End, Facts, History, Observed};
-use netsplit_interview::{Count, Interview, Interviews, Question, Questions, RunId, Turn, file, format, prove};
+use netsplit_check::{Completion, Datum, Facts, History, Observed, OpRequest, OpResponse};
+use netsplit_interview::{
+    BusinessMetric, Interview, Interviews, QuestionV1, QuestionsV1, RunId, RunIdV1, file, format, prove,
+};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::packed::unpack;
 use netsplit_session::session::{Cluster, Session, Visit};
 use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::{Class, Key, Otherwise, Protocol, Value, WhenCut};
+use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise, Protocol, Value};
 use netsplit_sim::sim::World;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::Meter;
+use netsplit_view::readings::ReadingsTracker;
 
 use super::root;
 
-fn read(path: &Path) -> Question {
+fn read(path: &Path) -> QuestionV1 {
     let stem = path.file_stem().and_then(|stem| stem.to_str());
     let source = fs::read(path).expect("a question can be read");
     format::parse(&source, "the question", stem).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn questions() -> Vec<Question> {
+fn questions() -> Vec<QuestionV1> {
     ["concert-seats", "view-counter"]
         .map(|id| read(&root().join(format!("crates/interview/tests/format-1/{id}.toml"))))
         .to_vec()
 }
 
 #[test]
-fn what_the_page_says_of_every_choice_is_so() {
+fn every_choice_matches_its_description() {
     for question in questions() {
         let proof = prove(&question);
         assert!(proof.is_good(), "{}: {:#?}", question.id, proof.refuted);
@@ -39,14 +42,14 @@ fn what_the_page_says_of_every_choice_is_so() {
     }
 }
 
-/// The history of the clients, whatever protocol ran.
-struct Told;
+/// Extracts the client history from a world of any protocol.
+struct ClientHistory;
 
-impl Visit for Told {
+impl Visit for ClientHistory {
     type Out = Observed;
 
     fn visit<P: Protocol>(self, world: &World<P>) -> Observed {
-        Observed::of(&History::of(world.trace().iter()))
+        Observed::from_history(&History::from_trace(world.trace().iter()))
     }
 }
 
@@ -55,69 +58,77 @@ fn members(value: Value) -> Vec<Datum> {
     if let Value::List(list) = value { list.iter().map(Datum::from).collect() } else { Vec::new() }
 }
 
-/// Counts as a person would with the history on paper: who was told ok to the end, who was told no, who is still in the dark.
-fn by_hand(question: &Question, turn: Turn) -> BTreeMap<Count, u64> {
+/// Recomputes the counts directly from the history: users whose steps were all acknowledged, who were rejected, or
+/// whose outcome is unknown.
+fn by_hand(question: &QuestionV1, turn: RunIdV1) -> BTreeMap<BusinessMetric, u64> {
     let operation = &question.operations[turn.operation];
     let scenario = question.scenario(turn);
     let mut cluster = Cluster::new(&scenario, scenario.seed);
     cluster.advance(scenario.until);
-    let history = cluster.visit(Told);
-    let mut counts: BTreeMap<Count, u64> = BTreeMap::new();
+    let history = cluster.visit(ClientHistory);
+    let mut counts: BTreeMap<BusinessMetric, u64> = BTreeMap::new();
     let mut add = |count, by| *counts.entry(count).or_default() += by;
     for person in &operation.people {
         let errand = scenario.world.clients[*person].workload.as_ref().map_or(0, |workload| workload.errand.len());
         let own: Vec<_> = history.ops().iter().filter(|op| op.session == *person as u64).collect();
-        let is_ok = |end: &End| matches!(end, End::Ok(answer) if !matches!(answer, Answer::Mismatch));
-        let ends: Vec<Option<&End>> = own.iter().map(|op| op.end.as_ref().map(|(_, end)| end)).collect();
+        let is_ok = |end: &Completion| matches!(end, Completion::Ok(answer) if !matches!(answer, OpResponse::Mismatch));
+        let ends: Vec<Option<&Completion>> = own.iter().map(|op| op.end.as_ref().map(|(_, end)| end)).collect();
         let told_ok = ends.iter().flatten().filter(|end| is_ok(end)).count();
-        let is_dark = ends.iter().any(|end| matches!(end, None | Some(End::Unknown)));
+        let is_dark = ends.iter().any(|end| matches!(end, None | Some(Completion::Unknown)));
         add(
             if is_dark {
-                Count::Unclear
+                BusinessMetric::Unclear
             } else if told_ok == errand {
-                Count::Done
+                BusinessMetric::Done
             } else {
-                Count::Away
+                BusinessMetric::Away
             },
             1,
         );
     }
     if let Some(places) = operation.places {
-        let done = counts.get(&Count::Done).copied().unwrap_or_default();
-        *counts.entry(Count::Twice).or_default() += done.saturating_sub(places);
+        let done = counts.get(&BusinessMetric::Done).copied().unwrap_or_default();
+        *counts.entry(BusinessMetric::Twice).or_default() += done.saturating_sub(places);
     }
     if let Some(key) = &operation.sum {
-        let of = |is_meant: &dyn Fn(Option<&End>) -> bool| -> i128 {
+        let of = |is_meant: &dyn Fn(Option<&Completion>) -> bool| -> i128 {
             let adds = history.ops().iter().filter(|op| is_meant(op.end.as_ref().map(|(_, end)| end)));
-            adds.map(|op| if let Ask::Add(by) = op.ask { by } else { 0 }).sum()
+            adds.map(|op| if let OpRequest::Add(by) = op.ask { by } else { 0 }).sum()
         };
         let number = |value: &Value| if let Value::Int(it) = value { i128::from(*it) } else { 0 };
         let start = scenario.world.data.iter().find(|(name, _)| name == key).map_or(0, |(_, value)| number(value));
         let on = |node| cluster.values(node, key).unwrap_or_default();
         let end = cluster.nodes().into_iter().flat_map(on).map(|value| number(&value)).max().unwrap_or(start);
-        let confirmed = of(&|end| matches!(end, Some(End::Ok(_))));
-        *counts.entry(Count::Lost).or_default() += u64::try_from(start + confirmed - end).unwrap_or(0);
+        let confirmed = of(&|end| matches!(end, Some(Completion::Ok(_))));
+        *counts.entry(BusinessMetric::Lost).or_default() += u64::try_from(start + confirmed - end).unwrap_or(0);
         let members: BTreeSet<Datum> = cluster.nodes().into_iter().flat_map(on).flat_map(members).collect();
-        let promised = history.ops().iter().filter(|op| matches!(op.end, Some((_, End::Ok(_)))));
-        let promised: BTreeSet<&Datum> =
-            promised.filter_map(|op| if let Ask::Include(member) = &op.ask { Some(member) } else { None }).collect();
+        let promised = history.ops().iter().filter(|op| matches!(op.end, Some((_, Completion::Ok(_)))));
+        let promised: BTreeSet<&Datum> = promised
+            .filter_map(|op| if let OpRequest::Include(member) = &op.ask { Some(member) } else { None })
+            .collect();
         let missing = promised.into_iter().filter(|member| !members.contains(member)).count();
-        *counts.entry(Count::Lost).or_default() += missing as u64;
-        *counts.entry(Count::Twice).or_default() += u64::try_from(end - start - of(&|_| true)).unwrap_or(0);
+        *counts.entry(BusinessMetric::Lost).or_default() += missing as u64;
+        *counts.entry(BusinessMetric::Twice).or_default() += u64::try_from(end - start - of(&|_| true)).unwrap_or(0);
     }
     counts
 }
 
 #[test]
-fn counts_are_those_that_a_person_counts_in_the_history() {
+fn counts_match_an_independent_count_of_the_history() {
     let mut compared = 0;
     for question in questions() {
         for (at, operation) in question.operations.iter().enumerate() {
             for (class, rule) in operation.choices() {
-                let turn = Turn { operation: at, class, rule, follow_up: None };
+                let turn = RunIdV1 { operation: at, class, rule, follow_up: None };
                 let counts = question.play(turn).counts;
                 let by_hand = by_hand(&question, turn);
-                for count in [Count::Done, Count::Twice, Count::Away, Count::Unclear, Count::Lost] {
+                for count in [
+                    BusinessMetric::Done,
+                    BusinessMetric::Twice,
+                    BusinessMetric::Away,
+                    BusinessMetric::Unclear,
+                    BusinessMetric::Lost,
+                ] {
                     let expected = by_hand.get(&count).copied().unwrap_or_default();
                     assert_eq!(counts.of(count), expected, "{}: {turn:?}: {count:?}", question.id);
                 }
@@ -129,7 +140,7 @@ fn counts_are_those_that_a_person_counts_in_the_history() {
 }
 
 #[test]
-fn a_question_that_says_something_else_than_its_runs_is_refused() {
+fn a_question_that_contradicts_its_runs_is_rejected() {
     let path = root().join("crates/interview/tests/format-1/concert-seats.toml");
     let source = fs::read_to_string(path).expect("it can be read");
     let with = |from: &str, to: &str| {
@@ -149,29 +160,34 @@ fn a_question_that_says_something_else_than_its_runs_is_refused() {
     assert!(twice.to_string().contains("another card has the id `lapsed-hold` too"), "{twice}");
 }
 
-/// Under last-writer-wins, a number that is thrown away takes with it all that was added before.
+/// Under last-writer-wins, a discarded counter value takes all its earlier increments with it.
 #[test]
-fn the_readings_name_each_view_that_the_number_lacks() {
+fn the_readings_report_every_lost_increment() {
     let question = read(&root().join("crates/interview/tests/format-1/view-counter.toml"));
     let views = Key::from("views");
     let at_once = question.follow_ups.len() - 1;
     for (otherwise, follow_up) in
         [(Otherwise::BeFast, None), (Otherwise::BeFast, Some(at_once)), (Otherwise::Wait, Some(at_once))]
     {
-        let class = Class::new(WhenCut::Answer, otherwise);
-        let turn = Turn { operation: 0, class, rule: Some(Conflicts::LastWriterWins), follow_up };
+        let class = Class::new(OnPartition::Answer, otherwise);
+        let turn = RunIdV1 { operation: 0, class, rule: Some(Conflicts::LastWriterWins), follow_up };
         let mut scenario = question.scenario(turn);
         for seed in 1..=10 {
             scenario.seed = seed;
             let session = Session::new(&scenario, seed).expect("it can run");
             let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
             playback.seek(scenario.until);
-            let told = Meter::default().read(&playback).replicas.expect("there are replicas").broken.len();
+            let told = ReadingsTracker::default()
+                .at_cursor(&playback)
+                .convergence
+                .expect("there are replicas")
+                .lost_writes
+                .len();
             let cluster = playback.session().cluster();
             let number = |value: &Value| if let Value::Int(number) = value { *number } else { 0 };
             let held = cluster.nodes().into_iter().filter_map(|node| cluster.values(node, &views)).flatten();
             let now = held.map(|value| number(&value)).max().expect("it is held");
-            let confirmed = playback.chronicle().operations().iter().filter(|bar| bar.is_acknowledged()).count();
+            let confirmed = playback.trace_index().operations().iter().filter(|bar| bar.is_acknowledged()).count();
             let lacks = 1_000 + confirmed as i64 - now;
             assert!(lacks > 0, "somebody loses a view");
             assert_eq!(told as i64, lacks, "{otherwise:?}, {follow_up:?}, seed {seed}");
@@ -180,7 +196,7 @@ fn the_readings_name_each_view_that_the_number_lacks() {
 }
 
 #[test]
-fn an_errand_ends_where_a_step_fails() {
+fn a_script_ends_at_a_failed_step() {
     let scenario = root().join("assets/scenarios/late-payment-checked.toml");
     let source = fs::read(scenario).expect("it can be read");
     let scenario = netsplit_format::parse(&source, "late", None).unwrap_or_else(|problems| panic!("{problems}"));
@@ -189,18 +205,18 @@ fn an_errand_ends_where_a_step_fails() {
     assert!(refused.to_string().contains("an errand says itself"), "{refused}");
     let mut cluster = Cluster::new(&scenario, scenario.seed);
     cluster.advance(SimTime::from_secs(12));
-    let history = cluster.visit(Told);
-    let of_ann: Vec<&Ask> = history.ops().iter().filter(|op| op.session == 0).map(|op| &op.ask).collect();
+    let history = cluster.visit(ClientHistory);
+    let of_ann: Vec<&OpRequest> = history.ops().iter().filter(|op| op.session == 0).map(|op| &op.ask).collect();
     assert!(
-        matches!(of_ann.as_slice(), [Ask::CompareAndSet { .. }]),
+        matches!(of_ann.as_slice(), [OpRequest::CompareAndSet { .. }]),
         "she lost her hold, so she pays nothing: {of_ann:?}"
     );
 }
 
 #[test]
-fn the_page_has_every_run_of_a_list_of_format_1_and_says_the_same_of_it() {
+fn a_compiled_format_1_index_migrates_with_all_runs_and_texts() {
     let bytes = fs::read(root().join("crates/interview/tests/format-1/index.bin")).expect("it is committed");
-    let old: Questions = unpack(&bytes).expect("it can be unpacked");
+    let old: QuestionsV1 = unpack(&bytes).expect("it can be unpacked");
     let new = Interviews::unpack(&bytes).expect("it is migrated");
     assert_eq!((old.questions.len(), new.questions.len()), (6, 6));
     for (old, new) in old.questions.iter().zip(&new.questions) {
@@ -209,12 +225,12 @@ fn the_page_has_every_run_of_a_list_of_format_1_and_says_the_same_of_it() {
         let places = own.chain(old.follow_ups.iter().enumerate().map(|(at, it)| (it.operation, Some(at))));
         for (task, (operation, follow_up)) in places.enumerate() {
             for (class, rule) in old.operations[operation].choices() {
-                let turn = Turn { operation, class, rule, follow_up };
+                let turn = RunIdV1 { operation, class, rule, follow_up };
                 let same = |id: &RunId| id.task == task && new.scenario(*id) == old.scenario(turn);
                 let id = new.runs().find(same).unwrap_or_else(|| panic!("{}: {turn:?} is gone", old.id));
                 let counts = new.play(id).counts;
                 let said = old.end(turn, &counts).unwrap_or_else(|| panic!("{}: {turn:?}: {counts}", old.id));
-                assert_eq!(new.tasks[task].told(id.run, &counts).map(|(_, say)| say).as_ref(), Some(&said.say));
+                assert_eq!(new.tasks[task].outcome_text(id.run, &counts).map(|(_, say)| say).as_ref(), Some(&said.say));
             }
         }
         for (claimed, passage) in old.answer.iter().zip(&new.answer) {
@@ -224,7 +240,7 @@ fn the_page_has_every_run_of_a_list_of_format_1_and_says_the_same_of_it() {
 }
 
 #[test]
-fn a_file_without_a_format_is_of_the_first() {
+fn a_file_without_a_format_key_is_format_1() {
     let path = root().join("crates/interview/tests/format-1/view-counter.toml");
     let written = file::parse(&fs::read(&path).expect("it can be read"), "views", None).expect("it is well written");
     assert_eq!(written.to_interview(), Interview::from(&read(&path)));

@@ -1,5 +1,5 @@
-//! Interview questions: each that comes with the program is proven, its runs are short, its pictures are its counts, and Anki takes its
-//! cards.
+//! The built-in interview questions: their claims are verified by running them, their runs are short, their pictures
+//! match their counts, and Anki imports their cards.
 
 mod first_format;
 mod mistakes;
@@ -9,14 +9,17 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use netsplit_interview::{Attempt, Count, Interview, NEEDS, ON_SCREEN, Part, RunId, anki, file, format, sentence_with};
-use netsplit_session::lesson::text::{Block, plain, words};
+use netsplit_interview::{
+    Attempt, BusinessMetric, Interview, InterviewPhase, NEEDS, RunId, SCREEN_TIME_MAX, anki, file, format,
+    sentence_with,
+};
+use netsplit_session::lesson::text::{Block, plain_text, words};
 use netsplit_session::session::Session;
 use netsplit_test_support::{files_in, root};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 
-/// With the exercises, as the page gets them.
+/// All questions, including the exercises, as the page loads them.
 fn questions() -> Vec<Interview> {
     let parse = |path: &PathBuf| {
         let source = fs::read(path).expect("a question can be read");
@@ -31,28 +34,34 @@ fn named(id: &str) -> Interview {
     questions().into_iter().find(|it| it.id == id).expect("it comes with the program")
 }
 
-/// Without the exercises.
-fn asked() -> Vec<Interview> {
+/// The questions that are not exercises.
+fn full_questions() -> Vec<Interview> {
     let all: Vec<Interview> = questions().into_iter().filter(|it| !it.is_exercise).collect();
     assert_eq!(all.len(), 10);
     all
 }
 
-fn spoken(question: &Interview) -> String {
+fn model_answer_text(question: &Interview) -> String {
     let lines = question.answer.iter().flat_map(|it| &it.say).flat_map(Block::lines);
-    lines.map(|line| plain(line) + "\n").collect()
+    lines.map(|line| plain_text(line) + "\n").collect()
 }
 
 #[test]
-fn what_the_page_says_of_every_design_is_so_and_its_picture_shows_it() {
+fn every_design_matches_its_description_and_its_picture() {
     for question in questions() {
         let proof = question.prove(|id, played| {
             let (place, counts) = (question.name_of(id), played.counts);
-            let dots = played.people_at(played.shown().1, &question.tasks[id.task].words);
+            let dots = played.user_dots_at(played.playback_range().1, &question.tasks[id.task].words);
             let of = |class: &str| dots.kinds.iter().find(|(it, ..)| *it == class).map_or(0, |(_, count, _)| *count);
             let points: usize = dots.kinds.iter().map(|(.., path)| path.matches('M').count()).sum();
             assert_eq!(points, played.people.len(), "{place}: a dot for each person");
-            for count in [Count::Twice, Count::Lost, Count::Stale, Count::Away, Count::Unclear] {
+            for count in [
+                BusinessMetric::Twice,
+                BusinessMetric::Lost,
+                BusinessMetric::Stale,
+                BusinessMetric::Away,
+                BusinessMetric::Unclear,
+            ] {
                 assert_eq!(of(count.word()), counts.of(count), "{place}: {count:?}");
             }
             assert_eq!(counts.done + counts.away + counts.unclear, points as u64, "{place}");
@@ -67,14 +76,14 @@ fn every_run_is_over_within_its_time_on_screen() {
     for question in questions() {
         for id in question.runs() {
             let played = question.play(id);
-            let (begins, ends) = played.shown();
+            let (begins, ends) = played.playback_range();
             let session = Session::new(&played.scenario, played.scenario.seed).expect("it can run");
-            let mut playback = Playback::unwatched(session, Speed::Story { skip_quiet: true });
+            let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
             playback.seek(begins);
-            playback.tell(played.parts(), Vec::new());
+            playback.set_schedule(played.parts(), Vec::new());
             playback.stop_at(Some(ends));
             playback.play();
-            let frames = (1..=ON_SCREEN.0 / FRAME + 2).find(|_| playback.tick(FRAME).has_ended);
+            let frames = (1..=SCREEN_TIME_MAX.0 / FRAME + 2).find(|_| playback.tick(FRAME).has_ended);
             let place = format!("{}, {}", question.id, question.name_of(id));
             assert!(frames.is_some_and(|frames| frames >= 15), "{place}: {frames:?} frames");
             assert_eq!(playback.session().now().time, ends, "{place}");
@@ -83,7 +92,7 @@ fn every_run_is_over_within_its_time_on_screen() {
 }
 
 #[test]
-fn a_thousand_people_who_want_one_seat_are_a_thousand_people() {
+fn a_thousand_users_competing_for_one_seat_are_all_simulated() {
     let question = named("concert-seats");
     let played = question.play(question.run_named("take: strong, cas, direct").expect("it is a design"));
     assert_eq!(question.estimates[0].is, 1_000.0);
@@ -91,8 +100,8 @@ fn a_thousand_people_who_want_one_seat_are_a_thousand_people() {
 }
 
 #[test]
-fn every_design_meets_follow_ups_and_not_all_meet_the_same() {
-    for question in asked() {
+fn every_design_gets_follow_ups_and_they_vary_by_design() {
+    for question in full_questions() {
         let mut attempts = vec![Attempt::default()];
         for &decision in question.tasks.iter().filter(|task| task.follows.is_none()).flat_map(|task| &task.decisions) {
             let with = |attempt: &Attempt, pick| {
@@ -103,34 +112,40 @@ fn every_design_meets_follow_ups_and_not_all_meet_the_same() {
             let picks = 0..question.decisions[decision].alternatives.len();
             attempts = picks.flat_map(|pick| attempts.iter().map(move |it| with(it, pick))).collect();
         }
-        let met: BTreeSet<Vec<usize>> = attempts.iter().map(|it| it.tasks(&question, Part::FollowUps)).collect();
+        let met: BTreeSet<Vec<usize>> =
+            attempts.iter().map(|it| it.tasks(&question, InterviewPhase::FollowUps)).collect();
         assert!(met.len() > 1 && met.iter().all(|it| (2..=4).contains(&it.len())), "{}: {met:?}", question.id);
     }
 }
 
 #[test]
 fn a_model_answer_takes_four_to_six_minutes_and_makes_every_point_of_its_rubric() {
-    for question in asked() {
+    for question in full_questions() {
         let count: usize = question.answer.iter().map(|it| words(&it.say)).sum();
         assert!((440..=720).contains(&count), "{}: {count} words, at about 120 a minute", question.id);
         for point in &question.points {
-            assert!(sentence_with(&spoken(&question), &point.words).is_some(), "{}: {}", question.id, point.say);
+            assert!(
+                sentence_with(&model_answer_text(&question), &point.words).is_some(),
+                "{}: {}",
+                question.id,
+                point.say
+            );
         }
     }
 }
 
 #[test]
-fn an_attempt_is_kept_whole_and_what_no_longer_fits_is_left_out() {
+fn an_attempt_round_trips_and_obsolete_entries_are_ignored() {
     let question = named("concert-seats");
     let id = question.run_named("dies: postgres, cas").expect("it is a design");
-    let mut attempt = Attempt { part: Part::FollowUps, task: id.task, ..Attempt::default() };
+    let mut attempt = Attempt { part: InterviewPhase::FollowUps, task: id.task, ..Attempt::default() };
     attempt.asked.insert(2);
     attempt.guesses.insert(0, "about 1|000 <b>".to_owned());
     attempt.picks.extend([(0, 2), (1, 1)]);
-    attempt.prices.insert((id.task, Count::Twice), 7);
+    attempt.prices.insert((id.task, BusinessMetric::Twice), 7);
     attempt.grades.insert(3, false);
     assert_eq!(attempt.is_good(&question), None, "a grade without a run");
-    attempt.see(id);
+    attempt.mark_seen(id);
     assert_eq!((attempt.run(&question, id.task), attempt.is_good(&question)), (Some(id), Some(false)));
     assert_eq!(attempt.cost(&question, id.task, &question.play(id).counts), 7);
     let text = attempt.to_text(&question);
@@ -167,7 +182,7 @@ fn each_end_of_the_decision_flow_has_a_run_that_goes_well() {
     }
 }
 
-/// Python with the package `anki`, where the set-up has put it.
+/// A Python command with the `anki` package on its path, if `NETSPLIT_ANKI` is set.
 #[expect(clippy::disallowed_methods, reason = "where a tool is, is told by the environment")]
 fn python() -> Command {
     let packages = std::env::var_os("NETSPLIT_ANKI").expect("NETSPLIT_ANKI must name the folder of the package anki");
@@ -206,8 +221,9 @@ fn anki_takes_the_cards_and_updates_them_the_second_time() {
     }
 }
 
-/// The first letters of the words that carry a text's meaning, so that "sold" is not "sell" but "seats" is "seat".
-fn content(text: &str) -> BTreeSet<String> {
+/// The first four letters of each content word, as a crude stemmer: "seats" matches "seat", but "sold" does not match
+/// "sell".
+fn word_stems(text: &str) -> BTreeSet<String> {
     const PLAIN: [&str; 34] = [
         "about", "after", "again", "also", "been", "before", "both", "come", "does", "every", "from", "have", "into",
         "know", "like", "long", "make", "many", "more", "most", "much", "must", "need", "only", "same", "some", "that",
@@ -218,14 +234,14 @@ fn content(text: &str) -> BTreeSet<String> {
     words.map(|word| word.chars().take(4).collect()).collect()
 }
 
-/// A candidate who asks a good question back uses the answer.
+/// A candidate who asks a good clarifying question should use the answer.
 #[test]
-fn the_model_answer_takes_up_what_was_worth_asking() {
-    for question in asked() {
-        let answer = content(&spoken(&question));
+fn the_model_answer_uses_the_useful_clarifications() {
+    for question in full_questions() {
+        let answer = word_stems(&model_answer_text(&question));
         for clarify in question.clarify.iter().filter(|clarify| clarify.is_worth) {
-            let asked = content(&format!("{} {}", plain(&clarify.ask), plain(&clarify.answer)));
-            assert!(!asked.is_disjoint(&answer), "{}: {}", question.id, plain(&clarify.ask));
+            let asked = word_stems(&format!("{} {}", plain_text(&clarify.ask), plain_text(&clarify.answer)));
+            assert!(!asked.is_disjoint(&answer), "{}: {}", question.id, plain_text(&clarify.ask));
         }
     }
 }
@@ -235,7 +251,7 @@ fn the_rows_of_two_services_show_the_lock_and_the_compensation() {
     let question = named("bank-migration");
     let trails = |run: usize| {
         let played = question.play(RunId { task: 0, run });
-        played.rows.iter().map(|row| row.trail(played.shown().1)).collect::<Vec<_>>()
+        played.rows.iter().map(|row| row.trail(played.playback_range().1)).collect::<Vec<_>>()
     };
     assert_eq!(trails(0), ["500 → 400", "free", "0", "free"]);
     assert_eq!(trails(1), ["500", "free → locked → free", "0", "free → locked → free"]);

@@ -1,4 +1,4 @@
-//! What authors get wrong in a question is refused, with its cause.
+//! Authoring mistakes in an interview question are rejected with their cause.
 
 use std::fs;
 
@@ -6,8 +6,8 @@ use netsplit_interview::file;
 
 use super::root;
 
-/// All that is said against the question on concert seats with one text replaced.
-fn against(from: &str, to: &str) -> String {
+/// The errors reported for the concert seats question after replacing `from` with `to`.
+fn errors_after_replacing(from: &str, to: &str) -> String {
     let source = fs::read_to_string(root().join("assets/interviews/concert-seats.toml")).expect("it can be read");
     assert!(source.contains(from), "{from}");
     match file::parse(source.replacen(from, to, 1).as_bytes(), "seats.toml", Some("concert-seats")) {
@@ -35,13 +35,13 @@ fn a_mistake_in_the_file_is_named_once() {
         ("id = \"same-seat\"", "id = \"lapsed-hold\"", "another card has the id"),
     ];
     for (from, to, said) in mistakes {
-        let told = against(from, to);
+        let told = errors_after_replacing(from, to);
         assert_eq!(told.matches(said).count(), 1, "{to}: {told}");
     }
 }
 
 #[test]
-fn a_question_that_says_something_else_than_its_runs_is_refused() {
+fn a_question_that_contradicts_its_runs_is_rejected() {
     let mistakes = [
         ("done = 1\ntwice = 0\n", "done = 2\ntwice = 0\n", "the run shows something else: done = 1"),
         ("twice = { at_least = 2 }\nheadline", "twice = 77\nheadline", "no choice comes to `end` 3"),
@@ -49,7 +49,7 @@ fn a_question_that_says_something_else_than_its_runs_is_refused() {
         (", unclear = \"saw no map\"", "", "unclear = 1000, and `words` has none for it"),
     ];
     for (from, to, said) in mistakes {
-        let told = against(from, to);
+        let told = errors_after_replacing(from, to);
         assert!(told.contains(said), "{to}: {told}");
     }
 }

@@ -9,7 +9,7 @@ use crate::leaderless::node::Leaderless;
 use crate::raft::node::Raft;
 
 /// A protocol family with monitors for its invariants.
-pub trait Watched: Protocol {
+pub trait Monitored: Protocol {
     type Monitors: Monitors<Self>;
 
     /// Selects the family's monitors.
@@ -21,7 +21,7 @@ macro_rules! monitors {
         /// Monitors the invariants of one run of any protocol. It must see every state in order, from the first.
         #[derive(Clone, Debug, Default)]
         pub struct Invariants {
-            $($module: <crate::$module::node::$Family as Watched>::Monitors,)+
+            $($module: <crate::$module::node::$Family as Monitored>::Monitors,)+
         }
 
         impl Invariants {
@@ -39,7 +39,7 @@ macro_rules! monitors {
             }
         }
 
-        $(impl Watched for crate::$module::node::$Family {
+        $(impl Monitored for crate::$module::node::$Family {
             type Monitors = crate::$module::monitors::Monitors;
 
             fn monitors(all: &mut Invariants) -> &mut Self::Monitors {
@@ -53,17 +53,17 @@ families!(monitors);
 
 impl Invariants {
     /// Checks a cluster after an event.
-    pub fn see<P: Watched>(&mut self, world: &World<P>) {
+    pub fn check<P: Monitored>(&mut self, world: &World<P>) {
         P::monitors(self).see(world);
     }
 
     /// Checks a Raft cluster after an event.
-    pub fn see_raft(&mut self, world: &World<Raft>) {
-        self.see(world);
+    pub fn check_raft(&mut self, world: &World<Raft>) {
+        self.check(world);
     }
 
     /// Checks leaderless replicas after an event.
-    pub fn see_leaderless(&mut self, world: &World<Leaderless>) {
-        self.see(world);
+    pub fn check_leaderless(&mut self, world: &World<Leaderless>) {
+        self.check(world);
     }
 }

@@ -6,12 +6,16 @@
 
 pub mod backup;
 pub mod clocked;
+mod compat;
 mod invariants;
 pub mod leaderless;
 pub mod raft;
 pub mod redlock;
 
-pub use invariants::{Invariants, Watched};
+pub use invariants::{Invariants, Monitored};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 /// Passes the list to a macro: for each family its node type, its name in files, its module and its configuration type.
 #[doc(hidden)]

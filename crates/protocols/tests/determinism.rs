@@ -1,4 +1,5 @@
-//! Same seed, same trace: however time is cut into slices, from any copy, and with draws that nobody else's faults move.
+//! The same seed gives the same trace, however time is sliced and from any clone of the world. A fault in one place
+//! does not shift the random draws of another.
 
 use std::collections::BTreeMap;
 
@@ -7,10 +8,10 @@ use netsplit_sim::base::{Distribution, Endpoint, Moment, NodeId, SimDuration, Si
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 use netsplit_sim::sim::{
-    ClientConfig, Command, DropReason, Kind, LinkPatch, LinkRule, Pace, Retry, Wire, Workload, World, WorldConfig,
+    ClientConfig, Command, DropReason, Kind, LinkPatch, LinkRule, LinkSpec, Pace, Retry, Workload, World, WorldConfig,
 };
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{self, Lab, N1, N2, ms, op};
+use netsplit_test_support::lab::{self, N1, N2, TestSim, ms, op};
 use netsplit_test_support::{Gossip, Rounds};
 use proptest::prelude::*;
 
@@ -40,8 +41,8 @@ fn world(seed: u32, plan_seed: u32, kinds: FaultKinds) -> World<Raft> {
     World::new(&setting(plan_seed, kinds), &RaftConfig::default(), seed)
 }
 
-/// All that must be the same.
-fn mark<P: Protocol>(world: &World<P>) -> (u64, u64, Moment) {
+/// Everything that must match between identical runs.
+fn fingerprint<P: Protocol>(world: &World<P>) -> (u64, u64, Moment) {
     (world.trace().hash(), world.trace().len(), world.now())
 }
 
@@ -74,7 +75,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(40))]
 
     #[test]
-    fn slices_of_time_leave_no_mark(
+    fn slicing_time_does_not_change_the_trace(
         seed: u32,
         plan_seed: u32,
         kinds in any_kinds(),
@@ -87,20 +88,20 @@ proptest! {
             let until = sliced.now().time + SimDuration(*slice);
             sliced.advance(until.min(END));
             if at % 3 == 0 {
-                // To ask what comes next is no event.
+                // Peeking at the next event must have no effect.
                 sliced.next_event_at();
             }
         }
         sliced.advance(END);
-        prop_assert_eq!(mark(&sliced), mark(&whole));
+        prop_assert_eq!(fingerprint(&sliced), fingerprint(&whole));
         let mut stepped = world(seed, plan_seed, kinds);
         while stepped.step_until(END) {}
         stepped.advance(END);
-        prop_assert_eq!(mark(&stepped), mark(&whole));
+        prop_assert_eq!(fingerprint(&stepped), fingerprint(&whole));
     }
 
     #[test]
-    fn a_copy_goes_on_as_the_original(
+    fn a_clone_continues_like_the_original(
         seed: u32,
         plan_seed: u32,
         kinds in any_kinds(),
@@ -122,12 +123,12 @@ proptest! {
         original.advance(END);
         for mut copy in copies {
             copy.advance(END);
-            prop_assert_eq!(mark(&copy), mark(&original));
+            prop_assert_eq!(fingerprint(&copy), fingerprint(&original));
         }
     }
 
     #[test]
-    fn a_moment_is_reached_from_any_copy_before_it(
+    fn a_moment_is_reached_from_any_earlier_clone(
         seed: u32,
         plan_seed: u32,
         kinds in any_kinds(),
@@ -143,10 +144,10 @@ proptest! {
         }
         let mut again = world(seed, plan_seed, kinds);
         again.advance_to(first.now());
-        prop_assert_eq!(mark(&again), mark(&first));
+        prop_assert_eq!(fingerprint(&again), fingerprint(&first));
         if let Some(mut earlier) = earlier {
             earlier.advance_to(first.now());
-            prop_assert_eq!(mark(&earlier), mark(&first));
+            prop_assert_eq!(fingerprint(&earlier), fingerprint(&first));
         }
     }
 
@@ -174,7 +175,7 @@ proptest! {
                 world.apply(&command).expect("the nodes exist");
             }
             world.advance(END);
-            mark(&world)
+            fingerprint(&world)
         };
         prop_assert_eq!(run(1_000_000), run(777));
     }
@@ -192,7 +193,8 @@ fn other_seeds_give_other_traces() {
     assert_eq!(hashes.len(), 20);
 }
 
-/// How long the n-th message on each directed link took, by (link, n); only what arrived can say.
+/// The delay of the n-th message on each directed link, keyed by sender, receiver and n. Only delivered messages are
+/// included.
 type Delays = BTreeMap<(Endpoint, Endpoint, usize), SimDuration>;
 
 fn delays(config: &WorldConfig, seed: u32) -> Delays {
@@ -219,7 +221,7 @@ fn delays(config: &WorldConfig, seed: u32) -> Delays {
     delays
 }
 
-/// No link keeps order, so that a message arrives as long after its sending as was drawn for it.
+/// All links may reorder, so each message arrives after exactly its drawn delay.
 fn unordered() -> WorldConfig {
     let mut config = setting(1, FaultKinds::default());
     for link in [&mut config.network.between_nodes, &mut config.network.to_clients] {
@@ -229,7 +231,7 @@ fn unordered() -> WorldConfig {
     config
 }
 
-/// Compares the messages of all links but that between n1 and n2; gives how many there were to compare.
+/// Asserts equal delays on every link except the one between n1 and n2. Returns the number of messages compared.
 fn compare(plain: &Delays, changed: &Delays) -> usize {
     let is_elsewhere = |(from, to, _): &&(Endpoint, Endpoint, usize)| {
         let ends = [*from, *to];
@@ -240,8 +242,8 @@ fn compare(plain: &Delays, changed: &Delays) -> usize {
 }
 
 #[test]
-fn a_fault_on_one_link_moves_no_delay_on_another() {
-    let wire = Wire::both(N1, N2);
+fn a_fault_on_one_link_changes_no_delay_on_another() {
+    let wire = LinkSpec::both(N1, N2);
     let loss = LinkPatch { loss_ppm: Some(400_000), ..LinkPatch::default() };
     let doubles = LinkPatch { duplicate_ppm: Some(400_000), ..LinkPatch::default() };
     let flap = Distribution::Exponential { min: SimDuration(1_000), mean: SimDuration(20_000) };
@@ -263,7 +265,7 @@ fn a_fault_on_one_link_moves_no_delay_on_another() {
 }
 
 #[test]
-fn another_client_moves_no_delay_between_the_others() {
+fn an_extra_client_changes_no_delay_between_the_others() {
     for seed in 1..=5 {
         let mut config = unordered();
         let plain = delays(&config, seed);
@@ -274,18 +276,18 @@ fn another_client_moves_no_delay_between_the_others() {
 
 /// Two nodes, with one exception for what n1 sends to n2.
 fn two_nodes(patch: LinkPatch) -> WorldConfig {
-    let mut config = lab::setting(2);
-    config.network.rules.push(LinkRule { wire: Wire::one_way(N1, N2), patch });
+    let mut config = lab::world_config(2);
+    config.network.rules.push(LinkRule { wire: LinkSpec::one_way(N1, N2), patch });
     config
 }
 
 /// Which of the messages from n1 to n2 were lost, by their number.
 fn lost(patch: &LinkPatch) -> Vec<usize> {
-    let mut lab = Lab::new(&two_nodes(patch.clone()));
-    lab.ask(N1, op("burst", 400)).until(ms(500));
+    let mut sim = TestSim::new(&two_nodes(patch.clone()));
+    sim.ask(N1, op("burst", 400)).until(ms(500));
     let mut numbers = BTreeMap::new();
     let mut lost = Vec::new();
-    for record in lab.world.trace().iter() {
+    for record in sim.world.trace().iter() {
         match (&record.kind, record.cause) {
             (Kind::Sent { from, .. }, _) if *from == N1.into() => {
                 numbers.insert(record.id, numbers.len());
@@ -311,16 +313,16 @@ fn loss_does_not_depend_on_delay_and_duplication() {
     assert_eq!(others, plain);
 }
 
-/// How long each ping from n1 to n2 took, by its number on the link; none for what died.
+/// The delay of each ping from n1 to n2 in sending order, or `None` if it was dropped.
 fn ping_delays(patch: LinkPatch, cut_first: bool) -> Vec<Option<SimDuration>> {
-    let mut lab = Lab::new(&two_nodes(patch));
+    let mut sim = TestSim::new(&two_nodes(patch));
     if cut_first {
-        lab.apply(Command::Cut(Wire::both(N1, N2)));
+        sim.apply(Command::Cut(LinkSpec::both(N1, N2)));
     }
-    lab.ask(N1, op("burst", 200)).until(ms(50)).apply(Command::HealAll).ask(N1, op("burst", 200)).until(ms(500));
+    sim.ask(N1, op("burst", 200)).until(ms(50)).apply(Command::HealAll).ask(N1, op("burst", 200)).until(ms(500));
     let mut sent = BTreeMap::new();
     let mut delays = Vec::new();
-    for record in lab.records() {
+    for record in sim.records() {
         match (&record.kind, record.cause) {
             (Kind::Sent { from, to, .. }, _) if (*from, *to) == (N1.into(), N2.into()) => {
                 sent.insert(record.id, (delays.len(), record.moment.time));
@@ -338,7 +340,7 @@ fn ping_delays(patch: LinkPatch, cut_first: bool) -> Vec<Option<SimDuration>> {
 }
 
 #[test]
-fn what_dies_takes_its_own_draw_and_no_other() {
+fn a_dropped_message_consumes_exactly_its_own_draw() {
     let delay = Some(Distribution::Uniform { min: SimDuration(1_000), max: SimDuration(20_000) });
     let patch = LinkPatch { delay, reorder: Some(true), ..LinkPatch::default() };
     let (plain, after_a_cut) = (ping_delays(patch.clone(), false), ping_delays(patch, true));
@@ -347,20 +349,21 @@ fn what_dies_takes_its_own_draw_and_no_other() {
 }
 
 #[test]
-fn a_message_that_is_lost_is_as_quick_as_any_other() {
+fn loss_is_independent_of_the_drawn_delay() {
     let delay = Some(Distribution::Uniform { min: SimDuration(1_000), max: SimDuration(21_000) });
     let loss_ppm = Some(250_000);
     let patch = LinkPatch { delay, loss_ppm, reorder: Some(true), ..LinkPatch::default() };
     let arrived: Vec<SimDuration> = ping_delays(patch, false).into_iter().flatten().collect();
     let quick = arrived.iter().filter(|delay| delay.0 < 6_000).count();
-    // Of about 300 that arrive, a quarter takes less than 6 ms: binomial, 4 sigma, 75 +- 30. Were one draw for both, none.
+    // Of about 300 that arrive, a quarter take less than 6 ms: 75 +- 30 at 4 sigma. If loss and delay shared one draw,
+    // none would.
     assert!((45..=105).contains(&quick), "{quick} of {}", arrived.len());
 }
 
-/// The lengths of each node's timer, one after another.
+/// The successive timer durations of each node.
 fn rounds(schedule: Vec<(SimTime, Command)>, seed: u32) -> BTreeMap<NodeId, Vec<SimDuration>> {
     let span = TimeSpan { min: SimDuration::from_millis(5), max: SimDuration::from_millis(25) };
-    let config = WorldConfig { schedule, ..lab::setting(4) };
+    let config = WorldConfig { schedule, ..lab::world_config(4) };
     let mut world: World<Gossip> = World::new(&config, &Rounds(Some(span)), seed);
     world.advance(END);
     let mut last: BTreeMap<NodeId, SimTime> = BTreeMap::new();
@@ -375,10 +378,10 @@ fn rounds(schedule: Vec<(SimTime, Command)>, seed: u32) -> BTreeMap<NodeId, Vec<
 }
 
 #[test]
-fn faults_elsewhere_move_no_timer() {
+fn faults_elsewhere_change_no_timer() {
     let loss = LinkPatch { loss_ppm: Some(500_000), duplicate_ppm: Some(500_000), ..LinkPatch::default() };
     let faults = vec![
-        (ms(50), Command::SetLink { wire: Wire::both(N1, N2), patch: loss }),
+        (ms(50), Command::SetLink { wire: LinkSpec::both(N1, N2), patch: loss }),
         (ms(100), Command::Isolate(N1.into())),
         (ms(500), Command::Crash { node: N2, keep_some: true }),
         (ms(900), Command::Pause(N1)),
@@ -399,7 +402,8 @@ fn a_restarted_node_goes_on_with_its_next_draw() {
     let restart = vec![(ms(500), Command::Crash { node: N1, keep_some: false }), (ms(500), Command::Restart(N1))];
     let (plain, struck) = (rounds(Vec::new(), 3), rounds(restart, 3));
     let before = struck[&N1].iter().zip(&plain[&N1]).take_while(|(a, b)| a == b).count();
-    // The draw under way at the crash is spent; after the first ring of the new process all are one further.
+    // The draw in use at the crash is consumed, so after the restarted node's first timer the sequence is shifted by
+    // one.
     let pairs: Vec<_> = struck[&N1][before + 1..].iter().zip(&plain[&N1][before + 2..]).collect();
     assert!(pairs.len() > 100 && pairs.iter().all(|(after, drawn)| after == drawn));
 }

@@ -1,6 +1,6 @@
-//! Raft against data that nobody here wrote: the rule tables, scenarios, quorum cases and interaction logs of etcd's Raft.
-//! They are not part of this project: `NETSPLIT_ORACLES` names the folder that holds them, and without it nothing is
-//! compared, which is said. Where etcd and this Raft differ on purpose, the case is named, with the reason.
+//! Compares our Raft with etcd's test data: its rule tables, scenarios, quorum cases and interaction tests. That data
+//! is not part of this project: `NETSPLIT_ORACLES` names its folder, and without it the tests report that they are
+//! skipped. Each deliberate difference from etcd is listed with its reason.
 
 mod logs;
 mod quorums;

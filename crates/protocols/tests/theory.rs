@@ -1,6 +1,6 @@
-//! Measured against theory: what many runs come to on average must be what arithmetic says of them. Every bound is four
-//! standard deviations of the measured mean or share, so that a right simulator fails one time in sixteen thousand if its
-//! seeds change, and never while they stay.
+//! Compares measurements with theory: averages over many runs must match the analytic results. Every tolerance is four
+//! standard deviations of the measured mean or proportion, so a correct simulator fails a check about one time in
+//! 16,000 when its seeds change, and never while they stay the same.
 
 mod backup_latency;
 mod clocks;

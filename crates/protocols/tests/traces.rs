@@ -1,4 +1,4 @@
-//! The trace: causes, names, decoding, and that nothing is lost from it.
+//! The trace: causal links between records, decoding, lookup, and completeness.
 
 use std::collections::BTreeMap;
 
@@ -7,12 +7,12 @@ use netsplit_sim::base::{Distribution, Moment, RecordId, SimDuration, SimTime, T
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{ClientConfig, Kind, Pace, Record, Trace, TraceRecord, Workload, World, WorldConfig};
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{Lab, ms, op, setting, us};
+use netsplit_test_support::lab::{TestSim, ms, op, us, world_config};
 use netsplit_test_support::{Gossip, Rounds};
 use xxhash_rust::xxh64::xxh64;
 
 /// Raft under every kind of fault, with two busy clients.
-fn stormy(seed: u32) -> World<Raft> {
+fn raft_with_faults(seed: u32) -> World<Raft> {
     let mut config = WorldConfig { nodes: 5, ..WorldConfig::default() };
     for name in ["Alice", "Bob"] {
         let pace = Pace::Open { interval: Distribution::Constant(SimDuration::from_millis(20)) };
@@ -30,7 +30,7 @@ fn stormy(seed: u32) -> World<Raft> {
 
 fn gossip(seed: u32) -> World<Gossip> {
     let span = TimeSpan { min: SimDuration::from_millis(5), max: SimDuration::from_millis(15) };
-    let config = with_faults(&setting(3), &plan(ms(2_000)), seed);
+    let config = with_faults(&world_config(3), &plan(ms(2_000)), seed);
     let mut world = World::new(&config, &Rounds(Some(span)), seed);
     world.advance(ms(2_500));
     world
@@ -47,11 +47,11 @@ fn check_causes<P: Protocol>(world: &World<P>) {
         if let Some(cause) = cause {
             assert!(cause.moment <= record.moment, "{} is before its cause", record.id);
         }
-        check_names::<P>(record, cause);
+        check_cause_matches::<P>(record, cause);
     }
 }
 
-fn check_names<P: Protocol>(record: &TraceRecord<P>, cause: Option<&TraceRecord<P>>) {
+fn check_cause_matches<P: Protocol>(record: &TraceRecord<P>, cause: Option<&TraceRecord<P>>) {
     let ends = match record.kind {
         Kind::Delivered { from, to } | Kind::Held { from, to } | Kind::Dropped { from, to, .. } => (from, to),
         Kind::Persisted { node, token } => {
@@ -72,7 +72,8 @@ fn check_names<P: Protocol>(record: &TraceRecord<P>, cause: Option<&TraceRecord<
     }
 }
 
-/// Every message that was sent or doubled is delivered once, dropped once, held, or still on its way.
+/// Every message that was sent or duplicated is delivered once, dropped once, queued at its receiver, or still in
+/// flight.
 fn check_conservation<P: Protocol>(world: &World<P>) {
     let mut open: BTreeMap<RecordId, &'static str> = BTreeMap::new();
     for record in world.trace().iter() {
@@ -133,32 +134,32 @@ fn check_reading<P: Protocol>(trace: &Trace<P>) {
 }
 
 #[test]
-fn causes_point_backwards_and_every_end_names_its_message() {
-    (1..=10).for_each(|seed| check_causes(&stormy(seed)));
+fn causes_point_backwards_and_every_delivery_or_drop_names_its_message() {
+    (1..=10).for_each(|seed| check_causes(&raft_with_faults(seed)));
     (1..=10).for_each(|seed| check_causes(&gossip(seed)));
 }
 
 #[test]
 fn no_message_is_lost_from_the_trace() {
-    (1..=20).for_each(|seed| check_conservation(&stormy(seed)));
+    (1..=20).for_each(|seed| check_conservation(&raft_with_faults(seed)));
     (1..=20).for_each(|seed| check_conservation(&gossip(seed)));
 }
 
 #[test]
 fn what_is_decoded_is_what_was_hashed() {
-    (1..=3).for_each(|seed| check_hash(stormy(seed).trace()));
+    (1..=3).for_each(|seed| check_hash(raft_with_faults(seed).trace()));
     check_hash(gossip(1).trace());
 }
 
 #[test]
 fn records_can_be_found_by_number_and_by_time() {
-    check_reading(stormy(1).trace());
+    check_reading(raft_with_faults(1).trace());
     check_reading(gossip(2).trace());
 }
 
 #[test]
 fn an_operation_leads_to_its_invocation() {
-    let world = stormy(1);
+    let world = raft_with_faults(1);
     let invoked: Vec<_> = world.trace().iter().filter(|record| matches!(record.kind, Kind::Invoked { .. })).collect();
     assert!(invoked.len() > 100);
     for record in &invoked {
@@ -170,9 +171,9 @@ fn an_operation_leads_to_its_invocation() {
 }
 
 #[test]
-fn a_storm_has_every_kind_of_record() {
+fn runs_with_faults_produce_every_kind_of_record() {
     let kinds: std::collections::BTreeSet<String> = (1..=10)
-        .flat_map(|seed| stormy(seed).trace().iter().map(|record| word(&record.kind)).collect::<Vec<_>>())
+        .flat_map(|seed| raft_with_faults(seed).trace().iter().map(|record| word(&record.kind)).collect::<Vec<_>>())
         .collect();
     for kind in [
         "Command",
@@ -208,7 +209,7 @@ fn word<B: std::fmt::Debug, N: std::fmt::Debug>(kind: &Kind<B, N>) -> String {
 #[test]
 fn the_counters_agree_with_the_trace() {
     for seed in 1..=5 {
-        let world = stormy(seed);
+        let world = raft_with_faults(seed);
         let count = |name: &str| world.trace().iter().filter(|record| word(&record.kind) == name).count() as u64;
         let counters = world.counters();
         assert_eq!((counters.sent, counters.delivered), (count("Sent"), count("Delivered")));
@@ -221,13 +222,13 @@ fn the_counters_agree_with_the_trace() {
 }
 
 #[test]
-fn a_moment_tells_events_of_one_time_apart() {
-    let mut lab = Lab::new(&setting(2));
-    lab.ask(netsplit_sim::base::NodeId(1), op("burst", 3)).until(us(1_999));
-    let before = lab.world.now();
-    assert!(lab.world.step_until(ms(2)) && lab.world.step_until(ms(2)));
-    let between = lab.world.now();
+fn a_moment_distinguishes_events_at_the_same_time() {
+    let mut sim = TestSim::new(&world_config(2));
+    sim.ask(netsplit_sim::base::NodeId(1), op("burst", 3)).until(us(1_999));
+    let before = sim.world.now();
+    assert!(sim.world.step_until(ms(2)) && sim.world.step_until(ms(2)));
+    let between = sim.world.now();
     assert_eq!((between.time, between.events), (ms(2), before.events + 2));
-    lab.until(ms(2));
-    assert!(lab.world.now() > between);
+    sim.until(ms(2));
+    assert!(sim.world.now() > between);
 }

@@ -21,24 +21,28 @@ pub mod text;
 mod topic;
 mod watcher;
 
-pub use catalogue::{Asked, Card, Entry, Group, INDEX_FORMAT, Index};
-pub use change::{Act, Change, Until};
+pub use catalogue::{CommonQuestion, GalleryCard, GalleryGroup, INDEX_FORMAT, ScenarioEntry, ScenarioIndex};
+pub use change::{ScenarioChange, ScriptAction, WaitUntil};
 pub use claim::{
-    Claim, Comparison, Fact, Literal, Named, NodeWord, OutcomeWord, Predicate, Quantifier, Sight, Telling, epoch,
+    Claim, ClaimedOutcome, Comparison, Fact, FactContext, FactDescriber, FactSubjects, Literal, Predicate,
+    ProcessState, Quantifier, highest_term,
 };
 pub use compiled::{
-    GlossaryEntry, LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Level, Section, Source,
+    Citation, GlossaryEntry, LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Level, Section,
 };
-pub use distance::{between, moving, one_way, whereabouts};
-pub use known::{Fate, Heard, KnownSystem, Placed, Published, Remedy, UnderCut};
+pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
+pub use known::{KnownSystem, MeasuredSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy};
 pub use regions::{Region, region, region_links, regions, round_trip};
 pub use scenario::{SCENARIO_FORMAT, Scenario, ScenarioError};
 pub use step::{
-    Choice, Deciding, Happening, Mark, Origin, Panel, Question, Reading, Runs, Setup, Start, Step, StepKind, StepView,
-    StepWord, Tool, Variant, Way,
+    AnswerChoice, ComparisonStart, DecidingRecord, LessonStep, MultipleChoice, Origin, Panel, Reading, RunMode,
+    StageHighlight, StepActivity, StepKeyword, StepKind, StepProperties, StepSetup, StepView, Tool, Variant,
 };
-pub use stores::{Store, Stores};
-pub use story::{Answer, Bet, Next, Opens, Story};
+pub use stores::{ExtraStore, Stores};
+pub use story::{FollowUpLink, LinkTarget, PredictionChoice, Story, StoryPrediction};
 pub use system::{Configures, System};
 pub use topic::{COURSES, Topic};
-pub use watcher::{ClaimVerdict, Watcher};
+pub use watcher::{ClaimMonitor, ClaimVerdict};
+
+#[doc(hidden)]
+pub use crate::compat::lesson::*;

@@ -2,7 +2,8 @@
 
 use netsplit_protocols::families;
 
-macro_rules! matching {
+/// Defines `with_world!` from the list of families. `$d` is a literal `$`, which the nested macro needs.
+macro_rules! define_with_world {
     ($d:tt $($Family:ident $name:literal $module:ident $Config:ident;)+) => {
         /// Evaluates one expression on a cluster's world, whatever its family.
         #[doc(hidden)]
@@ -17,8 +18,9 @@ macro_rules! matching {
     };
 }
 
-families!(matching $);
+families!(define_with_world $);
 
 // Declared last, so that `with_world!` is in scope in them.
+mod compat;
 pub mod lesson;
 pub mod session;

@@ -18,10 +18,13 @@ pub mod under_cut;
 pub mod walk;
 
 pub use branch::{Branch, BranchId};
-pub use checkpoints::Spacing;
+pub use checkpoints::CheckpointSpacing;
 pub use cluster::{Cluster, Visit};
 pub use ensemble::{Difference, Ensemble};
 pub use record::{RECORD_FORMAT, RecordError, RunRecord, ScenarioRef, StoreRun};
 pub use replay::Replay;
 pub use run::{RunReport, run_scenario, run_with};
 pub use steering::{Session, SessionError};
+
+#[doc(hidden)]
+pub use crate::compat::session::*;

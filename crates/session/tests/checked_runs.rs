@@ -1,10 +1,10 @@
-//! Runs of the simulator: what a checker says of a run, it says of the run's exported history too.
+//! A checker gives the same verdict on a simulated run and on that run's exported history.
 
 use std::fs;
 
 use netsplit_check::{
-    Ask, Dialect, End, EventLine, Guarantee, History, LineReader, Model, Observed, Reading, Setup, linearizable,
-    lost_writes, session_guarantee,
+    Completion, Dialect, EventLine, Guarantee, History, HistoryDialect, LineReader, Model, Observed, OpRequest, Setup,
+    linearizable, lost_writes, session_guarantee,
 };
 use netsplit_format as format;
 use netsplit_session::session::run_scenario;
@@ -12,19 +12,19 @@ use netsplit_sim::base::{ClientId, Moment, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Operation, Refusal, Update, Value};
 use netsplit_sim::sim::{Kind, Outcome, Record};
 
-/// The history as it comes back from a file.
-fn reread(history: &History, dialect: Dialect, reading: Reading) -> Observed {
+/// Exports a history as JSON lines and parses it again.
+fn reread(history: &History, dialect: Dialect, reading: HistoryDialect) -> Observed {
     let mut reader = LineReader::new(Model::Any, reading);
     for (at, event) in history.events(dialect, 8).enumerate() {
         let line = serde_json::to_string(&event).expect("an event is JSON");
         let line: EventLine = serde_json::from_str(&line).expect("its line is an event");
-        reader.take(at + 1, line).expect("it fits");
+        reader.add_line(at + 1, line).expect("it fits");
     }
     reader.finish().0
 }
 
-/// Operations with all but the numbers of their sessions, and sessions by who shares one.
-fn essence(observed: &Observed) -> Vec<(usize, String, Option<usize>, usize)> {
+/// The operations in a comparable form, with each session id replaced by the index of the session's first operation.
+fn normalized(observed: &Observed) -> Vec<(usize, String, Option<usize>, usize)> {
     let ops = observed.ops();
     let first = |session: u64| ops.iter().position(|op| op.session == session).unwrap_or(0);
     ops.iter().map(|op| (op.invoked, op.to_string(), op.end.as_ref().map(|end| end.0), first(op.session))).collect()
@@ -39,30 +39,30 @@ fn without_mismatches(observed: &Observed) -> Observed {
             continue;
         }
         let (_, end) = seen.end.clone().expect("it ends");
-        let is_mismatch = end == End::Ok(netsplit_check::Answer::Mismatch);
-        other.complete(op, if is_mismatch { End::Failed } else { end });
+        let is_mismatch = end == Completion::Ok(netsplit_check::OpResponse::Mismatch);
+        other.complete(op, if is_mismatch { Completion::Failed } else { end });
     }
     other
 }
 
 fn compare(history: &History, setup: &Setup) {
-    let own = Observed::of(history);
+    let own = Observed::from_history(history);
     let exact = [
-        reread(history, Dialect::Plain, Reading::Plain),
-        reread(history, Dialect::Plain, Reading::Jepsen),
-        reread(history, Dialect::Jepsen, Reading::Porcupine),
+        reread(history, Dialect::Plain, HistoryDialect::Plain),
+        reread(history, Dialect::Plain, HistoryDialect::Jepsen),
+        reread(history, Dialect::Jepsen, HistoryDialect::Porcupine),
     ];
     for other in &exact {
-        assert_eq!(essence(&own), essence(other));
+        assert_eq!(normalized(&own), normalized(other));
         assert_eq!(linearizable(&own, setup), linearizable(other, setup));
         assert_eq!(lost_writes(&own, setup, None), lost_writes(other, setup, None));
         for guarantee in Guarantee::ALL {
             assert_eq!(session_guarantee(&own, guarantee, setup), session_guarantee(other, guarantee, setup));
         }
     }
-    // As Knossos would read it, a mismatch says nothing.
-    let weaker = reread(history, Dialect::Jepsen, Reading::Jepsen);
-    assert_eq!(essence(&without_mismatches(&own)), essence(&weaker));
+    // Read the way Knossos would, a compare-and-set mismatch carries no information.
+    let weaker = reread(history, Dialect::Jepsen, HistoryDialect::Jepsen);
+    assert_eq!(normalized(&without_mismatches(&own)), normalized(&weaker));
 }
 
 #[test]
@@ -81,9 +81,10 @@ fn a_run_gets_one_verdict_in_memory_and_from_its_file() {
             let history = report.cluster.history();
             assert!(!history.operations().is_empty(), "{id} has clients");
             compare(&history, &setup);
-            let own = Observed::of(&history);
-            mismatches += own.ops().iter().filter(|op| matches!(op.ask, Ask::CompareAndSet { .. })).count();
-            // In the other one a client asks again after it was told nothing, without a session: that can go wrong (W24).
+            let own = Observed::from_history(&history);
+            mismatches += own.ops().iter().filter(|op| matches!(op.ask, OpRequest::CompareAndSet { .. })).count();
+            // In `random-faults`, a client without a session retries after a timeout, so an operation may be applied
+            // twice.
             let verdict = linearizable(&own, &setup);
             assert!(id == "random-faults" || verdict.is_satisfied(), "{id} with seed {seed}: {verdict:?}");
         }
@@ -91,8 +92,8 @@ fn a_run_gets_one_verdict_in_memory_and_from_its_file() {
     assert!(mismatches > 0, "no run had a compare-and-set");
 }
 
-/// The same history, with every end that nobody knows written down as a failure.
-fn hasty(observed: &Observed) -> Observed {
+/// The same history with every unknown outcome recorded as a failure.
+fn unknown_as_failed(observed: &Observed) -> Observed {
     let mut other = Observed::new();
     for (op, is_end) in observed.events() {
         let seen = &observed.ops()[op];
@@ -100,16 +101,15 @@ fn hasty(observed: &Observed) -> Observed {
             None => {
                 other.invoke(seen.session, seen.key.clone(), seen.ask.clone());
             }
-            Some((_, end)) => other.complete(op, if end == End::Unknown { End::Failed } else { end }),
+            Some((_, end)) => other.complete(op, if end == Completion::Unknown { Completion::Failed } else { end }),
         }
     }
     other
 }
 
-/// W4: a write of which its client knows nothing appears later. Whoever writes it down as failed finds a store at fault that
-/// is not.
+/// A write with an unknown outcome may take effect later. Recording it as failed makes a correct store look faulty.
 #[test]
-fn who_records_a_failure_where_nobody_knows_accuses_a_store_that_is_right() {
+fn recording_an_unknown_outcome_as_failed_causes_a_false_violation() {
     let path = format!("{}/../../assets/scenarios/partial-write.toml", env!("CARGO_MANIFEST_DIR"));
     let source = fs::read(&path).expect("the scenario is there");
     let scenario = format::parse(&source, &path, Some("partial-write")).expect("the scenario is good");
@@ -118,15 +118,15 @@ fn who_records_a_failure_where_nobody_knows_accuses_a_store_that_is_right() {
         setup.data.insert(key.name().clone(), value.into());
     }
     let report = run_scenario(&scenario, scenario.seed, scenario.until, |_: SimTime| true);
-    let own = Observed::of(&report.cluster.history());
-    assert!(own.ops().iter().any(|op| matches!(op.end, Some((_, End::Unknown)))), "Ann does not know");
+    let own = Observed::from_history(&report.cluster.history());
+    assert!(own.ops().iter().any(|op| matches!(op.end, Some((_, Completion::Unknown)))), "Ann does not know");
     assert!(linearizable(&own, &setup).is_satisfied());
-    assert!(linearizable(&hasty(&own), &setup).violation().is_some());
+    assert!(linearizable(&unknown_as_failed(&own), &setup).violation().is_some());
 }
 
-/// A history of records that were never of a run.
+/// A history built from synthetic trace records.
 fn history(kinds: Vec<Kind<(), ()>>) -> History {
-    History::of(kinds.into_iter().zip(0..).map(|(kind, at)| {
+    History::from_trace(kinds.into_iter().zip(0..).map(|(kind, at)| {
         let moment = Moment { time: SimTime(at), events: at };
         Record { id: RecordId(at), cause: None, moment, kind }
     }))
@@ -141,7 +141,7 @@ fn ended(op: u32, values: Vec<Value>, swapped: bool) -> Kind<(), ()> {
 }
 
 #[test]
-fn a_wrong_run_is_wrong_from_its_file_too() {
+fn a_violation_survives_export() {
     let cas = Update::CompareAndSet { expect: Some(Value::Int(1)), value: Value::Int(2) };
     let kinds = vec![
         invoked(1, 0, Update::Write(Value::Int(1))),
@@ -155,19 +155,19 @@ fn a_wrong_run_is_wrong_from_its_file_too() {
         invoked(5, 1, cas),
         ended(5, vec![], false),
     ];
-    let (history, setup) = (history(kinds), Setup::new(Model::Any));
+    let (history, setup) = (history(kinds), Setup::new(Model::Any).with_initial(netsplit_check::Datum::Nil));
     compare(&history, &setup);
-    let own = Observed::of(&history);
+    let own = Observed::from_history(&history);
     let violation = |verdict: Option<&netsplit_check::Violation>| verdict.map(|violation| violation.event);
     assert_eq!(violation(linearizable(&own, &setup).violation()), Some(7), "the read found nothing");
     let verdict = session_guarantee(&own, Guarantee::ReadYourWrites, &setup);
     assert_eq!(violation(verdict.violation()), Some(7), "though it is another process of the same client");
-    let jepsen = reread(&history, Dialect::Jepsen, Reading::Jepsen);
+    let jepsen = reread(&history, Dialect::Jepsen, HistoryDialect::Jepsen);
     assert!(linearizable(&jepsen, &setup).is_violated(), "`absent` says what a null does not");
 }
 
 #[test]
-fn siblings_are_no_single_value() {
+fn siblings_are_not_a_single_value() {
     let two = vec![Value::Int(1), Value::Int(2)];
     let kinds = vec![
         invoked(1, 0, Update::Write(Value::Int(1))),
@@ -175,9 +175,9 @@ fn siblings_are_no_single_value() {
         invoked(2, 0, Update::Read),
         ended(2, two, true),
     ];
-    let (history, setup) = (history(kinds), Setup::new(Model::Any));
+    let (history, setup) = (history(kinds), Setup::new(Model::Any).with_initial(netsplit_check::Datum::Nil));
     compare(&history, &setup);
-    let own = Observed::of(&history);
+    let own = Observed::from_history(&history);
     assert!(linearizable(&own, &setup).is_violated());
     assert!(session_guarantee(&own, Guarantee::ReadYourWrites, &setup).is_satisfied(), "its write is one of them");
 }

@@ -1,6 +1,7 @@
-//! Crowds behind one client: each person runs the errand, a queue lets in only so many, and a no takes earlier steps back.
+//! Client pools: each virtual user runs the script, a queue limits how many run at once, and a rejected step undoes the
+//! earlier ones.
 
-use netsplit_check::{Facts, Recorded};
+use netsplit_check::{Facts, RecordedOp};
 use netsplit_format as format;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::packed::{pack, unpack};
@@ -8,7 +9,7 @@ use netsplit_session::session::Cluster;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::Value;
 
-/// One server that answers after 10 ms, and a client that begins at 1 s.
+/// One node with a 10 ms round trip, and a client that starts at 1 s.
 fn scenario(workload: &str, commands: &str) -> Scenario {
     let source = format!(
         r#"id = "crowd"
@@ -26,7 +27,7 @@ fn scenario(workload: &str, commands: &str) -> Scenario {
     format::parse(source.as_bytes(), "crowd", None).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn run(workload: &str, commands: &str) -> (Cluster, Vec<Recorded>) {
+fn run(workload: &str, commands: &str) -> (Cluster, Vec<RecordedOp>) {
     let scenario = scenario(workload, commands);
     assert_eq!(unpack::<Scenario>(&pack(&scenario)).as_ref(), Ok(&scenario), "a link holds it");
     let mut cluster = Cluster::new(&scenario, 1);
@@ -35,12 +36,12 @@ fn run(workload: &str, commands: &str) -> (Cluster, Vec<Recorded>) {
     (cluster, operations)
 }
 
-fn asked(operations: &[Recorded]) -> Vec<String> {
+fn asked(operations: &[RecordedOp]) -> Vec<String> {
     operations.iter().map(|it| it.operation.to_string()).collect()
 }
 
 #[test]
-fn people_come_at_even_distances_each_with_a_number_and_go_on_by_their_own_answers() {
+fn virtual_users_start_evenly_spaced_and_branch_on_their_own_responses() {
     let errand = r#"errand = [{ read = "seat#" }, { when = "free", write = { key = "seat#", value = "fan #" } }]"#;
     let (_, operations) = run(&format!(r#"crowd = {{ people = 4, within = "400ms", keys = 2 }}, {errand}"#), "");
     let expected =
@@ -51,7 +52,7 @@ fn people_come_at_even_distances_each_with_a_number_and_go_on_by_their_own_answe
 }
 
 #[test]
-fn a_queue_serves_everybody_and_never_more_at_once_than_it_may() {
+fn a_queue_serves_every_user_within_its_concurrency_limit() {
     for (at_once, most) in [("", 30), (", at_once = 1", 1), (", at_once = 4", 4)] {
         let (_, operations) = run(
             &format!(r#"crowd = {{ people = 30{at_once} }}, errand = [{{ read = "gate" }}, {{ read = "money" }}]"#),
@@ -71,7 +72,7 @@ const STEPS: &str = r#"{ add = { key = "money", by = -3 }, undo = { add = { key 
     { cas = { key = "seat1", expect = "free", value = "mine" }, undo = { write = { key = "seat1", value = "free" } } }"#;
 
 #[test]
-fn a_no_takes_the_steps_before_it_back_the_latest_first() {
+fn a_rejected_step_undoes_the_earlier_ones_in_reverse_order() {
     let refused = r#"{ cas = { key = "gate", expect = "open", value = "used" }, undo = { delete = "gate" } }"#;
     let unmet = r#"{ read = "gate" }, { when = "open", delete = "gate" }"#;
     for last in [refused, unmet] {
@@ -82,16 +83,16 @@ fn a_no_takes_the_steps_before_it_back_the_latest_first() {
 }
 
 #[test]
-fn nothing_is_taken_back_after_success_or_without_a_clear_answer() {
+fn nothing_is_undone_after_success_or_an_unknown_outcome() {
     assert_eq!(run(&format!("errand = [{STEPS}]"), "").1.len(), 3);
     assert_eq!(run(&format!("errand = [{STEPS}]"), r#"{ time = "1022ms", cut = "n1->Fans" }"#).1.len(), 3);
 }
 
 #[test]
-fn a_crowd_that_sleeps_goes_on_when_it_wakes() {
-    let crowd =
+fn a_sleeping_client_pool_resumes_when_it_wakes() {
+    let pool =
         r#"crowd = { people = 10, within = "1s" }, errand = [{ read = "gate" }, { after = "50ms", read = "money" }]"#;
-    let (_, operations) = run(crowd, r#"{ time = "1230ms", sleep = "Fans" }, { time = "3s", wake = "Fans" }"#);
+    let (_, operations) = run(pool, r#"{ time = "1230ms", sleep = "Fans" }, { time = "3s", wake = "Fans" }"#);
     let early = operations.iter().filter(|it| it.invoked_at < SimTime::from_secs(3)).count();
     assert_eq!((early, operations.len()), (5, 20));
 }

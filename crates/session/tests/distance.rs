@@ -1,4 +1,4 @@
-//! What distance costs: a write waits for the nearest majority, and a read of one copy for the nearest copy.
+//! The cost of distance: a write waits for the nearest majority, and a single-replica read for the nearest replica.
 
 use netsplit_check::History;
 use netsplit_format as format;
@@ -14,11 +14,11 @@ impl Visit for Latencies {
     type Out = Vec<SimDuration>;
 
     fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        History::of(world.trace().iter()).latencies(world.now().time)
+        History::from_trace(world.trace().iter()).latencies(world.now().time)
     }
 }
 
-/// The median latency of the operations of a client who stands beside a server and asks it.
+/// The median latency in milliseconds for a client in the same region as node `beside`.
 fn median(regions: &[&str], beside: usize, system: &str, mix: &str) -> f64 {
     let source = format!(
         "id = \"far\"\ntitle = \"Far\"\nsummary = \"Far.\"\nuntil = \"60s\"\n[cluster]\nnodes = {}\nat = {regions:?}\n\
@@ -48,7 +48,7 @@ fn nearest(regions: &[&str], k: usize) -> f64 {
 const RAFT: &str = "raft = { election_timeout = [\"2s\", \"4s\"], heartbeat_interval = \"1s\", pre_vote = true, leader_stickiness = true }";
 const FIVE: [&str; 5] = ["virginia", "sao-paulo", "frankfurt", "singapore", "sydney"];
 
-fn close(found: f64, expected: f64, what: &str) {
+fn assert_close(found: f64, expected: f64, what: &str) {
     assert!((found / expected - 1.0).abs() < 0.1, "{what}: {found} ms, not {expected} ms");
 }
 
@@ -56,34 +56,34 @@ fn close(found: f64, expected: f64, what: &str) {
 fn a_leader_waits_for_the_nearest_majority() {
     for regions in [&["virginia", "frankfurt", "tokyo"][..], &["tokyo", "virginia", "frankfurt"], &FIVE] {
         let found = median(regions, 1, RAFT, "{ write = 1 }");
-        close(found, nearest(regions, regions.len() / 2) + 1.0, &format!("a write in {regions:?}"));
+        assert_close(found, nearest(regions, regions.len() / 2) + 1.0, &format!("a write in {regions:?}"));
     }
 }
 
 #[test]
-fn leaderless_replicas_wait_for_as_many_as_was_asked() {
+fn leaderless_latency_follows_the_quorum_size() {
     for (count, expected) in [(1, 1.0), (2, nearest(&FIVE, 1) + 1.0), (3, nearest(&FIVE, 2) + 1.0)] {
         let writes = median(&FIVE, 1, &format!("leaderless = {{ n = 5, r = 1, w = {count} }}"), "{ write = 1 }");
-        close(writes, expected, &format!("a write that waits for {count}"));
+        assert_close(writes, expected, &format!("a write that waits for {count}"));
         let reads = median(&FIVE, 1, &format!("leaderless = {{ n = 5, r = {count}, w = 1 }}"), "{ read = 1 }");
-        close(reads, expected, &format!("a read that waits for {count}"));
+        assert_close(reads, expected, &format!("a read that waits for {count}"));
     }
 }
 
 #[test]
-fn a_leader_asks_a_majority_before_it_answers_a_read_or_holds_a_lease() {
+fn a_leader_read_needs_a_majority_round_trip_unless_it_holds_a_lease() {
     let majority = nearest(&FIVE, 2) + 1.0;
     for (path, expected) in [("log", majority), ("read_index", majority), ("lease", 1.0)] {
         let system = RAFT.replace("pre_vote", &format!("reads = \"{path}\", pre_vote"));
-        close(median(&FIVE, 1, &system, "{ read = 1 }"), expected, &format!("a read by {path}"));
+        assert_close(median(&FIVE, 1, &system, "{ read = 1 }"), expected, &format!("a read by {path}"));
     }
 }
 
 #[test]
-fn a_backup_answers_at_once_what_the_primary_answers_after_a_round_trip() {
+fn a_local_backup_read_saves_the_round_trip_to_the_primary() {
     let to_primary = round_trip(FIVE[0], FIVE[2]).expect("they are in the table").0 as f64 / 1_000.0;
     for (reads, expected) in [("any_copy", 1.0), ("primary", to_primary)] {
         let system = format!("backup = {{ reads = \"{reads}\" }}");
-        close(median(&FIVE, 3, &system, "{ read = 1 }"), expected, &format!("a read at {reads}"));
+        assert_close(median(&FIVE, 3, &system, "{ read = 1 }"), expected, &format!("a read at {reads}"));
     }
 }

@@ -1,4 +1,5 @@
-//! Keys with an owner: it alone takes their writes, and gives them an order that no clock and no crash can turn round. n3 owns the price.
+//! Keys with a single owner: only the owner accepts their writes, and orders them in a way that no clock change or
+//! crash can reverse. In these scenarios, n3 owns the key `price`.
 
 use netsplit_check::Facts;
 use netsplit_format::parse;
@@ -10,7 +11,7 @@ use netsplit_sim::protocol::{Key, Value};
 const OWNED: &str = "one_owner = true\nr = 1\nw = 1\n";
 
 /// Three replicas, and Alice, who asks n3.
-fn story(settings: &str, events: &str) -> Scenario {
+fn owner_scenario(settings: &str, events: &str) -> Scenario {
     let source = format!(
         r#"
 id = "owner"
@@ -55,17 +56,17 @@ step_wall = { node = "n3", by = "-1h" }
 time = "3s"
 invoke = { client = "Alice", write = { key = "price", value = 8 } }
 "#;
-    assert_eq!(held(&story(OWNED, events)), vec![vec![Value::Int(8)]; 3]);
+    assert_eq!(held(&owner_scenario(OWNED, events)), vec![vec![Value::Int(8)]; 3]);
     assert_eq!(
-        held(&story("r = 1\nw = 1", events)),
+        held(&owner_scenario("r = 1\nw = 1", events)),
         vec![vec![Value::Int(7)]; 3],
         "by the clock alone, the earlier write stays"
     );
 }
 
-/// n1 is down while the deletion is forgotten. When it is back, it still has it.
+/// n1 is down while the others purge the tombstone, and still has it when it returns.
 #[test]
-fn an_owner_remembers_the_order_of_what_was_deleted_and_forgotten() {
+fn an_owner_keeps_the_write_order_after_a_tombstone_is_purged() {
     let events = r#"
 [[at]]
 time = "500ms"
@@ -87,12 +88,13 @@ time = "3.2s"
 restart = "n1"
 "#;
     let settings = format!("{OWNED}tombstone_grace = \"1s\"\ncompaction_interval = \"100ms\"");
-    assert_eq!(held(&story(&settings, events)), vec![vec![Value::Int(8)]; 3]);
+    assert_eq!(held(&owner_scenario(&settings, events)), vec![vec![Value::Int(8)]; 3]);
 }
 
-/// Found by the swarm: with slow disks, no write was ever acknowledged by other replicas in time.
+/// With slow disks, the other replicas could never acknowledge in time if the owner's own disk write used up their
+/// timeout.
 #[test]
-fn others_have_as_long_for_a_write_as_the_owner_s_own_disk_took() {
+fn the_deadline_leaves_room_for_the_owners_disk_write() {
     let events = r#"
 [disk]
 sync = "300ms"
@@ -101,5 +103,5 @@ time = "1s"
 invoke = { client = "Alice", write = { key = "price", value = 7 } }
 "#;
     let settings = "one_owner = true\nr = 1\nw = 3\nrequest_timeout = \"500ms\"";
-    assert_eq!(held(&story(settings, events)), vec![vec![Value::Int(7)]; 3]);
+    assert_eq!(held(&owner_scenario(settings, events)), vec![vec![Value::Int(7)]; 3]);
 }

@@ -8,7 +8,7 @@ use netsplit_session::session::proof::prove;
 use netsplit_test_assets::lessons;
 
 #[test]
-fn what_every_lesson_says_is_so() {
+fn every_claim_of_every_lesson_holds() {
     let all = lessons();
     assert!(all.len() >= 5, "only {} lessons", all.len());
     for lesson in all {

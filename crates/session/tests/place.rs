@@ -1,13 +1,13 @@
-//! The classes of PACELC: what the settings of a system say about its class is what running it shows.
+//! PACELC classification: the class derived from a system's settings matches the class measured by running it.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use netsplit_protocols::backup::node::{BackupConfig, Failover, Reads};
+use netsplit_protocols::backup::node::{BackupConfig, Failover, ReadRouting};
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
 use netsplit_protocols::raft::node::{FollowerReads, RaftConfig, ReadPath};
 use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit_session::session::pacelc::{Anomaly, Place, PlaceError, place};
+use netsplit_session::session::pacelc::{Anomaly, PacelcError, PacelcMeasurement, measure_pacelc};
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
 use netsplit_sim::sim::{LinkSettings, NetworkConfig, WorldConfig};
 use netsplit_test_assets::scenario as known;
@@ -32,15 +32,15 @@ fn scenario(nodes: u8, system: System) -> Scenario {
     }
 }
 
-fn placed(scenario: &Scenario) -> Result<Place, PlaceError> {
-    match pin!(place(scenario, async || true)).poll(&mut Context::from_waker(Waker::noop())) {
+fn classify(scenario: &Scenario) -> Result<PacelcMeasurement, PacelcError> {
+    match pin!(measure_pacelc(scenario, async || true)).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(found) => found,
         Poll::Pending => unreachable!("nothing waits"),
     }
 }
 
 fn class(nodes: u8, system: System) -> &'static str {
-    placed(&scenario(nodes, system)).expect("it has a class").class.name()
+    classify(&scenario(nodes, system)).expect("it has a class").class.name()
 }
 
 /// Leaderless replicas with quorums, and whatever else is given.
@@ -48,7 +48,7 @@ fn leaderless((n, r, w): (u8, u8, u8), sloppy: bool, rest: LeaderlessConfig) -> 
     System::Leaderless(LeaderlessConfig { n, r, w, sloppy, ..rest })
 }
 
-/// What makes quorums that overlap as good as one copy: reads write back, and writes ask first.
+/// The settings that make overlapping quorums linearizable: reads write back, and writes query the replicas first.
 fn like_one_copy() -> LeaderlessConfig {
     LeaderlessConfig { read_repair: ReadRepair::Blocking, ask_first: true, ..LeaderlessConfig::default() }
 }
@@ -67,24 +67,25 @@ fn raft(follower_reads: FollowerReads) -> System {
     })
 }
 
-fn backup(wait_for_replica_count: u8, reads: Reads, failover: Failover) -> System {
+fn backup(wait_for_replica_count: u8, reads: ReadRouting, failover: Failover) -> System {
     System::Backup(BackupConfig { wait_for_replica_count, reads, failover, ..BackupConfig::default() })
 }
 
-/// A system with a leader for each key, as D. Abadi has `BigTable` in 2012. The others that people know: `tests/systems.rs`.
+/// A system with a leader for each key, the way D. Abadi classified `BigTable` in 2012. `tests/systems.rs` covers the
+/// other real-world systems.
 #[test]
-fn cockroachdb_is_where_such_systems_are_published() {
+fn cockroachdb_matches_the_published_class() {
     let scenario = known("like-cockroachdb");
-    assert_eq!(placed(&scenario).map(|place| place.class.name()), Ok("PC/EC"));
+    assert_eq!(classify(&scenario).map(|place| place.class.name()), Ok("PC/EC"));
     let by_settings = scenario.system.class(scenario.world.nodes);
     assert_eq!(by_settings.map(|class| class.name()), Some("PC/EC"), "by its settings");
 }
 
-/// Systems that have one primary for each key, after the same paper and its reasons. It has `MongoDB` of 2012 as PA/EC: people read at the
-/// primary, and a cut loses what that one had confirmed alone.
+/// Systems with one primary for each key, following the same paper's reasoning. It classifies the `MongoDB` of 2012 as
+/// PA/EC: clients read from the primary, and a partition loses the writes that only the primary had acknowledged.
 #[test]
-fn a_primary_is_where_such_systems_are_published() {
-    let (any, primary) = (Reads::AnyCopy, Reads::Primary);
+fn primary_backup_systems_match_their_published_classes() {
+    let (any, primary) = (ReadRouting::AnyCopy, ReadRouting::Primary);
     for (what, system, published) in [
         ("PNUTS: asynchronous, nobody takes over", backup(0, any, Failover::Off), "PC/EL"),
         ("PostgreSQL, asynchronous with failover", backup(0, any, Failover::Automatic), "PA/EL"),
@@ -99,34 +100,35 @@ fn a_primary_is_where_such_systems_are_published() {
 }
 
 #[test]
-fn quorums_that_overlap_are_not_one_copy() {
-    let place = placed(&scenario(5, leaderless((3, 2, 2), true, LeaderlessConfig::default()))).expect("it has a class");
+fn overlapping_quorums_alone_are_not_linearizable() {
+    let place =
+        classify(&scenario(5, leaderless((3, 2, 2), true, LeaderlessConfig::default()))).expect("it has a class");
     assert_eq!((place.class.name(), place.stale_reads), ("PA/EL", 0), "no read misses a confirmed write");
     assert!(matches!(place.anomaly, Some(Anomaly::DuringWrite | Anomaly::BrokenOff)), "{place:?}");
     let by_clocks = LeaderlessConfig { ask_first: false, ..like_one_copy() };
-    let place = placed(&scenario(5, leaderless((3, 2, 2), true, by_clocks))).expect("it has a class");
+    let place = classify(&scenario(5, leaderless((3, 2, 2), true, by_clocks))).expect("it has a class");
     assert_eq!(place.anomaly, Some(Anomaly::InTurn));
     assert_eq!(class(5, leaderless((3, 2, 2), true, like_one_copy())), "PA/EC");
 }
 
 #[test]
-fn what_a_cut_loses_was_available() {
-    let place = placed(&scenario(3, backup(0, Reads::AnyCopy, Failover::Automatic))).expect("it has a class");
+fn available_systems_lose_writes_or_conflict_in_a_partition() {
+    let place = classify(&scenario(3, backup(0, ReadRouting::AnyCopy, Failover::Automatic))).expect("it has a class");
     assert!(place.lost_when_cut > 0 && place.refused_when_cut > 0, "{place:?}");
     let place =
-        placed(&scenario(3, leaderless((3, 1, 1), false, LeaderlessConfig::default()))).expect("it has a class");
+        classify(&scenario(3, leaderless((3, 1, 1), false, LeaderlessConfig::default()))).expect("it has a class");
     assert!(place.conflicts_when_cut > 0, "{place:?}");
 }
 
-/// What the settings say of the class is what a run shows.
+/// Asserts that the class derived from the settings equals the measured class.
 fn compare(nodes: u8, system: &System) {
-    let measured = placed(&scenario(nodes, system.clone()));
+    let measured = classify(&scenario(nodes, system.clone()));
     let found = measured.as_ref().map(|place| place.class).ok();
     assert_eq!(found, system.class(nodes), "{nodes} servers of {system:?}: {measured:?}");
 }
 
 #[test]
-fn quorums_are_what_their_settings_say() {
+fn quorum_systems_measure_as_their_settings_predict() {
     for (r, w) in [1, 2, 3].into_iter().flat_map(|r| [1, 2, 3].map(|w| (r, w))) {
         for rest in [LeaderlessConfig::default(), like_one_copy()] {
             compare(3, &leaderless((3, r, w), false, rest.clone()));
@@ -140,17 +142,17 @@ fn quorums_are_what_their_settings_say() {
 }
 
 #[test]
-fn leaders_are_what_their_settings_say() {
+fn leader_based_systems_measure_as_their_settings_predict() {
     for reads in [FollowerReads::Refuse, FollowerReads::ReadIndex, FollowerReads::Local, FollowerReads::WithLeader] {
         compare(3, &raft(reads));
         compare(5, &raft(reads));
     }
     for failover in [Failover::Off, Failover::Manual, Failover::Automatic] {
         for copies in [0, 1, 2] {
-            compare(3, &backup(copies, Reads::AnyCopy, failover));
-            compare(3, &backup(copies, Reads::SessionToken, failover));
-            compare(3, &backup(copies, Reads::Primary, failover));
-            compare(5, &backup(copies, Reads::Primary, failover));
+            compare(3, &backup(copies, ReadRouting::AnyCopy, failover));
+            compare(3, &backup(copies, ReadRouting::SessionToken, failover));
+            compare(3, &backup(copies, ReadRouting::Primary, failover));
+            compare(5, &backup(copies, ReadRouting::Primary, failover));
         }
     }
     // The primary gives up waiting for its backup, once before its lease is over and once after.
@@ -163,12 +165,12 @@ fn leaders_are_what_their_settings_say() {
 }
 
 #[test]
-fn what_has_no_class_says_why() {
+fn an_unclassifiable_system_gets_a_reason() {
     assert_eq!(
-        placed(&scenario(1, leaderless((1, 1, 1), false, LeaderlessConfig::default()))),
-        Err(PlaceError::OneNode)
+        classify(&scenario(1, leaderless((1, 1, 1), false, LeaderlessConfig::default()))),
+        Err(PacelcError::OneNode)
     );
     let mut deaf = scenario(3, raft(FollowerReads::Refuse));
     deaf.world.network.between_nodes.loss_ppm = 1_000_000;
-    assert_eq!(placed(&deaf), Err(PlaceError::Unanswered));
+    assert_eq!(classify(&deaf), Err(PacelcError::Unanswered));
 }

@@ -1,14 +1,14 @@
-//! Sessions: whatever a person does with the cursor, the run is the run of its record. Each test compares with a plain
-//! run of the same commands, which knows neither seeks nor checkpoints nor branches.
+//! Sessions: however the user moves the cursor, the run matches its record. Each test compares with a plain run of the
+//! same commands, without seeks, checkpoints or branches.
 
 use netsplit_protocols::Invariants;
 use netsplit_protocols::raft::node::RaftConfig;
 use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit_session::session::{Cluster, Ensemble, RunRecord, ScenarioRef, Session, SessionError, Spacing};
+use netsplit_session::session::{CheckpointSpacing, Cluster, Ensemble, RunRecord, ScenarioRef, Session, SessionError};
 use netsplit_sim::base::{ClientId, Distribution, Moment, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
-use netsplit_sim::sim::{ClientConfig, Command, CommandError, LinkPatch, Wire, Workload, WorldConfig};
+use netsplit_sim::sim::{ClientConfig, Command, CommandError, LinkPatch, LinkSpec, Workload, WorldConfig};
 use proptest::prelude::*;
 
 /// Five nodes, two clients that write and read, and now and then a fault.
@@ -41,7 +41,7 @@ fn session(seed: u32) -> Session {
     Session::new(&scenario(), seed).expect("the scenario can run")
 }
 
-/// What the same commands lead to, by nothing but going forward.
+/// The trace hash of a run that executes the record's commands and only ever moves forward.
 fn plain_hash(record: &RunRecord) -> u64 {
     let mut cluster = Cluster::new(&scenario(), record.seed);
     let mut invariants = Invariants::default();
@@ -57,7 +57,7 @@ fn plain_hash(record: &RunRecord) -> u64 {
 /// Event by event, under the monitors of the system.
 fn advance_to(cluster: &mut Cluster, moment: Moment, invariants: &mut Invariants) {
     while cluster.now().events < moment.events && cluster.step_until(moment.time) {
-        cluster.show(invariants);
+        cluster.check_invariants(invariants);
     }
     cluster.advance_to(moment);
 }
@@ -67,7 +67,7 @@ fn record(session: &Session) -> RunRecord {
 }
 
 fn cut(a: u8, b: u8) -> Command {
-    Command::Cut(Wire::both(NodeId(a), NodeId(b)))
+    Command::Cut(LinkSpec::both(NodeId(a), NodeId(b)))
 }
 
 const fn ms(ms: u64) -> SimTime {
@@ -157,7 +157,7 @@ fn a_new_command_after_an_undo_ends_redo() {
 }
 
 #[test]
-fn a_command_that_names_nothing_changes_nothing() {
+fn an_invalid_command_changes_nothing() {
     let mut session = session(1);
     session.advance(ms(400));
     let (hash, commands) = (session.trace_hash(), record(&session).commands.len());
@@ -166,7 +166,7 @@ fn a_command_that_names_nothing_changes_nothing() {
         (cut(2, 2), CommandError::NoLink(NodeId(2).into(), NodeId(2).into())),
         (
             Command::SetLink {
-                wire: Wire::both(NodeId(1), NodeId(2)),
+                wire: LinkSpec::both(NodeId(1), NodeId(2)),
                 patch: LinkPatch { loss_ppm: Some(1_000_001), ..LinkPatch::default() },
             },
             CommandError::Chance(1_000_001),
@@ -219,7 +219,7 @@ fn a_record_replays_to_its_moment_and_hash_through_its_bytes() {
 }
 
 #[test]
-fn a_record_that_names_what_is_not_there_says_which_command() {
+fn a_record_with_an_invalid_command_reports_which_one() {
     let at = Moment { time: ms(10), events: 5 };
     let record = RunRecord { commands: vec![(at, cut(1, 8))], applied: 1, at, ..record(&session(1)) };
     let error = Session::replay(&scenario(), &record).expect_err("there is no n8");
@@ -241,7 +241,7 @@ fn a_hostile_moment_neither_panics_nor_hangs() {
 
 #[test]
 fn a_long_run_thins_its_checkpoints_out() {
-    let spacing = Spacing { events: 10, most: 16 };
+    let spacing = CheckpointSpacing { events: 10, most: 16 };
     let mut session = Session::with_spacing(&scenario(), 1, spacing).expect("the scenario can run");
     session.advance(SimTime::from_secs(8));
     assert!(session.checkpoints() <= 16, "{} checkpoints", session.checkpoints());
@@ -252,26 +252,26 @@ fn a_long_run_thins_its_checkpoints_out() {
 }
 
 #[test]
-fn twins_are_one_run_up_to_their_one_difference() {
-    let mut twins = Ensemble::new(vec![session(4), session(4)]);
-    twins.advance(ms(1_500));
-    let [first, second] = twins.sessions() else { panic!("there are two") };
+fn comparison_runs_are_identical_up_to_their_first_difference() {
+    let mut runs = Ensemble::new(vec![session(4), session(4)]);
+    runs.advance(ms(1_500));
+    let [first, second] = runs.sessions() else { panic!("there are two") };
     assert_eq!(first.cluster().first_difference(second.cluster()), None);
-    twins.session_mut(1).expect("there is a second").apply(&cut(1, 2)).expect("there is such a link");
-    twins.advance(ms(2_500));
-    let [first, second] = twins.sessions() else { panic!("there are two") };
+    runs.session_mut(1).expect("there is a second").apply(&cut(1, 2)).expect("there is such a link");
+    runs.advance(ms(2_500));
+    let [first, second] = runs.sessions() else { panic!("there are two") };
     let difference = first.cluster().first_difference(second.cluster()).expect("one of them was cut");
     assert_eq!(difference.second, Some(ms(1_500)), "the cut itself is the first difference");
     assert!(difference.first > difference.second);
-    twins.seek(ms(1_400));
-    let [first, second] = twins.sessions() else { panic!("there are two") };
+    runs.seek(ms(1_400));
+    let [first, second] = runs.sessions() else { panic!("there are two") };
     assert_eq!(first.trace_hash(), second.trace_hash(), "before the cut they are one run");
     assert_eq!((first.now().time, second.now().time), (ms(1_400), ms(1_400)));
 }
 
-/// What a person does with a session.
+/// Something that a user does with a session.
 #[derive(Clone, Debug)]
-enum Deed {
+enum UserAction {
     Advance(u64),
     AdvanceSome(u64, u64),
     Seek(u64),
@@ -283,9 +283,9 @@ enum Deed {
     Switch(usize),
 }
 
-fn deeds() -> impl Strategy<Value = Deed> {
+fn any_action() -> impl Strategy<Value = UserAction> {
     let node = || (1_u8..=5).prop_map(NodeId);
-    let wire = || (1_u8..=5, 1_u8..=4).prop_map(|(a, step)| Wire::both(NodeId(a), NodeId((a - 1 + step) % 5 + 1)));
+    let wire = || (1_u8..=5, 1_u8..=4).prop_map(|(a, step)| LinkSpec::both(NodeId(a), NodeId((a - 1 + step) % 5 + 1)));
     let command = prop_oneof![
         wire().prop_map(Command::Cut),
         wire().prop_map(Command::Heal),
@@ -300,40 +300,40 @@ fn deeds() -> impl Strategy<Value = Deed> {
         Just(Command::AddNode),
     ];
     prop_oneof![
-        3 => (0_u64..400).prop_map(Deed::Advance),
-        2 => (0_u64..400, 1_u64..300).prop_map(|(ms, events)| Deed::AdvanceSome(ms, events)),
-        2 => (0_u64..3_000).prop_map(Deed::Seek),
-        1 => Just(Deed::Step),
-        1 => Just(Deed::StepBack),
-        3 => command.prop_map(Deed::Act),
-        1 => Just(Deed::Undo),
-        1 => Just(Deed::Redo),
-        1 => (0_usize..6).prop_map(Deed::Switch),
+        3 => (0_u64..400).prop_map(UserAction::Advance),
+        2 => (0_u64..400, 1_u64..300).prop_map(|(ms, events)| UserAction::AdvanceSome(ms, events)),
+        2 => (0_u64..3_000).prop_map(UserAction::Seek),
+        1 => Just(UserAction::Step),
+        1 => Just(UserAction::StepBack),
+        3 => command.prop_map(UserAction::Act),
+        1 => Just(UserAction::Undo),
+        1 => Just(UserAction::Redo),
+        1 => (0_usize..6).prop_map(UserAction::Switch),
     ]
 }
 
-fn act(session: &mut Session, deed: &Deed) {
+fn act(session: &mut Session, action: &UserAction) {
     let now = session.now().time;
-    match deed {
-        Deed::Advance(length) => session.advance(now + SimDuration::from_millis(*length)),
-        Deed::AdvanceSome(length, events) => {
+    match action {
+        UserAction::Advance(length) => session.advance(now + SimDuration::from_millis(*length)),
+        UserAction::AdvanceSome(length, events) => {
             session.advance_some(now + SimDuration::from_millis(*length), *events);
         }
-        Deed::Seek(at) => session.seek(ms(*at)),
-        Deed::Step => {
+        UserAction::Seek(at) => session.seek(ms(*at)),
+        UserAction::Step => {
             session.step();
         }
-        Deed::StepBack => {
+        UserAction::StepBack => {
             session.step_back();
         }
-        Deed::Act(command) => session.apply(command).expect("the drawn commands name what is there"),
-        Deed::Undo => {
+        UserAction::Act(command) => session.apply(command).expect("the drawn commands name what is there"),
+        UserAction::Undo => {
             let _nothing_is_fine = session.undo();
         }
-        Deed::Redo => {
+        UserAction::Redo => {
             let _nothing_is_fine = session.redo();
         }
-        Deed::Switch(at) => {
+        UserAction::Switch(at) => {
             let branch = session.branches()[at % session.branches().len()].id();
             session.switch_to(branch).expect("the branch is listed");
         }
@@ -344,22 +344,22 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn whatever_is_done_the_hash_is_that_of_the_record(
+    fn after_any_actions_the_hash_matches_a_plain_run_of_the_record(
         seed in 0_u32..50,
         events in 1_u64..600,
         most in 2_usize..40,
-        deeds in proptest::collection::vec(deeds(), 1..25),
+        actions in proptest::collection::vec(any_action(), 1..25),
     ) {
-        let spacing = Spacing { events, most };
+        let spacing = CheckpointSpacing { events, most };
         let mut session = Session::with_spacing(&scenario(), seed, spacing).expect("the scenario can run");
-        for deed in &deeds {
-            act(&mut session, deed);
+        for action in &actions {
+            act(&mut session, action);
             let record = record(&session);
-            prop_assert_eq!(record.hash, plain_hash(&record), "after {:?}", deed);
+            prop_assert_eq!(record.hash, plain_hash(&record), "after {:?}", action);
         }
         // Every branch that was ever left still leads to the run of its own record.
         for branch in 0..session.branches().len() {
-            act(&mut session, &Deed::Switch(branch));
+            act(&mut session, &UserAction::Switch(branch));
             let record = record(&session);
             prop_assert_eq!(record.hash, plain_hash(&record), "branch {}", branch);
         }

@@ -1,5 +1,5 @@
-//! Ids, simulated time, keyed random draws, packing and copy-on-write collections, shared by every layer. Depends on no
-//! other layer.
+//! Ids, simulated time, keyed random draws, binary encoding and copy-on-write collections, shared by every layer.
+//! Depends on no other layer.
 
 mod distribution;
 mod ids;
@@ -12,7 +12,10 @@ mod words;
 
 pub use distribution::Distribution;
 pub use ids::{ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, RequestId, TimerId, WaitId};
-pub use rng::{Place, Purpose, Stream, chance, range};
+pub use rng::{Purpose, Stream, StreamId, chance, range};
 pub use shared::{SharedMap, SharedVec};
 pub use sort::{sort, sort_by, sort_by_key};
 pub use time::{Drift, LocalTime, Moment, Monotonic, PPM, SimDuration, SimTime, TimeSpan, Wall};
+
+#[doc(hidden)]
+pub use crate::compat::base::*;

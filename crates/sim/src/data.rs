@@ -1,5 +1,5 @@
 //! Replicated data types (CRDTs) and their clocks: state that can be merged in any order and any number of times. Also
-//! the failure detector, the hash ring and the hash trees of leaderless replication. Knows nothing of networks, nodes
+//! the failure detector, the hash ring and the Merkle trees of leaderless replication. Knows nothing of networks, nodes
 //! or requests.
 //!
 //! A type is a value with updates and a [`Merge`]. An update takes the id of the replica that makes it
@@ -7,11 +7,10 @@
 //! returns typed notes on what it did, which `view::describe` puts into words. The tests of each type state its laws as
 //! properties, and check that a variant with a broken rule fails them.
 //!
-//! The properties C1 to C7 and their tests: C1 (replicas that have seen the same updates have the same state), C2
-//! (merge is commutative, associative, idempotent and only grows) and the meaning of each type, for all of them, in
-//! `laws.rs` and the tests of each file; C3 (concurrent operations commute, a second delivery has no effect) in
-//! `text.rs` and `causal.rs`; C4 in the counters; C5 in `two_phase_set.rs`; C6 in `or_set.rs` and `opt_or_set.rs`; C7
-//! in `rga.rs`.
+//! `laws.rs` checks for every type that replicas that have seen the same updates have the same state, that merge is
+//! commutative, associative, idempotent and monotonic, and that the state matches the type's specification, which is in
+//! that type's tests. The tests of `text.rs` and `causal.rs` also check that concurrent operations commute and that a
+//! second delivery has no effect.
 
 mod causal;
 mod dotted;
@@ -44,18 +43,21 @@ pub use dvv_set::DvvSet;
 pub use g_counter::GCounter;
 pub use g_set::GSet;
 pub use hlc::{Hlc, HybridClock, TooFarAhead};
-pub use lww::{LwwRegister, Stamp, Stamped};
+pub use lww::{LwwRegister, LwwTimestamp, Stamped};
 pub use lww_map::{LwwMap, Slot};
-pub use merge::{Merge, MergeNote, Wire};
-pub use merkle::{Branch, Change, Comparison, MerkleTree, TreeEntry, TreePlace};
+pub use merge::{Merge, MergeNote, WireSize};
+pub use merkle::{Branch, Comparison, KeyHash, LeafUpdate, MerkleTree, TreeEntry};
 pub use mv_register::MvRegister;
 pub use opt_or_set::OptOrSet;
 pub use or_set::OrSet;
 pub use pn_counter::PnCounter;
-pub use rga::{LetterId, Patch, Range, Rga, RgaError};
-pub use ring::{Position, Ring};
+pub use rga::{LetterId, LetterRange, Patch, Rga, RgaError};
+pub use ring::{Ring, RingPosition};
 pub use server_vector::ServerVectorSiblings;
-pub use suspicion::Suspicion;
+pub use suspicion::PhiAccrualDetector;
 pub use text::{Edit, Received, Text, TextChange};
 pub use two_phase_set::TwoPhaseSet;
 pub use version_vector::{Causality, Dot, VersionVector};
+
+#[doc(hidden)]
+pub use crate::compat::data::*;

@@ -16,10 +16,13 @@ mod switches;
 mod typing;
 
 pub use effect::{Effect, Effects};
-pub use locks::{LockAct, LockTerms, StorageMode};
+pub use locks::{LockOp, LockPolicy, StorageMode};
 pub use node::{Input, Observation, Protocol, Role};
 pub use operation::{Context, Element, Key, Level, Operation, Refusal, Reply, Request, SessionStamp, Update, Value};
-pub use order::Order;
-pub use pacelc::{Class, Otherwise, WhenCut};
-pub use register::Next;
+pub use order::AdminCommand;
+pub use pacelc::{Class, OnPartition, Otherwise};
+pub use register::RegisterChange;
 pub use typing::Typing;
+
+#[doc(hidden)]
+pub use crate::compat::protocol::*;

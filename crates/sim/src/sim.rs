@@ -21,17 +21,20 @@ mod world;
 
 pub use client::{AttemptEnd, ClientView, OpenOperation, Outcome, Tally};
 pub use clock::Clock;
-pub use command::{Command, CommandError, Direction, LinkPatch, Wire};
+pub use command::{Command, CommandError, Direction, LinkPatch, LinkSpec};
 pub use config::{
     ClientConfig, Contact, DiskSettings, Jitter, Limits, LinkRule, LinkSettings, NetworkConfig, Retry, WorldConfig,
 };
 pub use disk::Disk;
-pub use flight::{Fate, Flight};
-pub use holder::{Holder, OwnClock, Tenure};
+pub use flight::{DeliveryOutcome, Flight};
+pub use holder::{ClientClock, HeldLease, LockHolder};
 pub use network::{Link, LinkHealth};
 pub use node::{NodeSlot, NodeStatus};
-pub use record::{DropReason, Kind, Payload, Place, Record};
+pub use record::{DropReason, Kind, Location, Payload, Record};
 pub use site::Site;
 pub use trace::{TRACE_HASH_NAME, Trace, TraceCursor, TraceRecord};
-pub use workload::{Crowd, Deed, Mix, Pace, ValueKind, Workload};
+pub use workload::{ClientPool, Mix, Pace, UserAction, ValueKind, Workload};
 pub use world::{Counters, Halt, World};
+
+#[doc(hidden)]
+pub use crate::compat::sim::*;

@@ -1,5 +1,5 @@
-//! The kernel's meanings as stories: what a cut, a crash, a frozen node, a slow clock or an impatient client does, each
-//! in a small run with round numbers. A message takes 1 ms, a write to disk 2 ms.
+//! The semantics of the simulation kernel and the protocols, shown in small runs: the effect of a partition, a crash, a
+//! paused node, a slow clock or a client timeout. In the kernel tests, a message takes 1 ms and a disk write 2 ms.
 
 mod clocks;
 mod crashes;

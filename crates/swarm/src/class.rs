@@ -7,16 +7,16 @@ use serde::{Deserialize, Serialize};
 /// Which faults may be drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Class {
+pub enum FaultClass {
     /// All but wiped disks, lying disks, and clocks beyond the drift bound: every guarantee must hold.
     Safe,
-    /// The same, and servers whose disks are wiped and that return under a new id: every guarantee must hold.
+    /// Like `Safe`, plus nodes whose disks are wiped and that return under a new id: every guarantee must hold.
     Wipe,
     /// Anything: guarantees are not checked if they depend on an assumption that was broken.
     Hostile,
 }
 
-impl Class {
+impl FaultClass {
     pub const ALL: [Self; 3] = [Self::Safe, Self::Wipe, Self::Hostile];
 
     /// The name on the command line and in all output.
@@ -29,14 +29,14 @@ impl Class {
         }
     }
 
-    /// Whether a new write must be acknowledged once all faults are repaired.
+    /// Whether a new write must be acknowledged once all faults are healed.
     #[must_use]
     pub const fn demands_progress(self) -> bool {
         !matches!(self, Self::Hostile)
     }
 }
 
-impl fmt::Display for Class {
+impl fmt::Display for FaultClass {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }

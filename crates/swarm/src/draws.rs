@@ -1,69 +1,70 @@
-//! Sequential draws for one topic of one seed: an additional draw for one topic changes none of another.
+//! Independent random streams, one per topic and seed, so that an extra draw for one topic changes no draw of another.
 
-use netsplit_sim::base::{Distribution, Place, Purpose, SimDuration, SimTime, Stream, range};
+use netsplit_sim::base::{Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
 use netsplit_sim::sim::DiskSettings;
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 
-use super::class::Class;
+use super::class::FaultClass;
 
-/// What the draws are for. The numbers are part of the key of every draw: never change one, only add.
+/// What a random stream is for. The numbers are part of the key of every draw: never change one, only add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u32)]
-pub(crate) enum Topic {
+pub(crate) enum DrawTopic {
     /// The cluster, its protocol's settings, network and disks.
     Settings = 1,
     Clients = 2,
-    /// Membership changes and wiped servers.
+    /// Membership changes and wiped nodes.
     Members = 3,
     /// Which kinds of fault occur, and how often.
-    Mood = 4,
+    FaultProfile = 4,
     Faults = 5,
     /// Whether disks are slow and crashes frequent.
-    Wear = 6,
+    CrashStress = 6,
     /// Whether replicas keep causal order across keys.
     Causal = 7,
     /// Whether a replica that has lost its disk returns.
-    Return = 8,
+    RestartAfterWipe = 8,
     /// How a primary replicates, and who takes its place.
-    Copies = 9,
-    /// Whether writes ask for the latest timestamp first.
-    Stamps = 10,
-    /// Whether followers answer only while they keep up with their leader.
-    Reads = 11,
-    /// Whether all copies of a write must confirm it.
-    AllCopies = 12,
-    /// Whether a wiped server was one of the few that held the last writes.
-    LastCopies = 13,
+    Replication = 9,
+    /// Whether writes query the latest timestamp first; for clocked groups, the clock errors.
+    Timestamps = 10,
+    /// Whether followers serve reads only while they keep up with their leader.
+    FollowerReads = 11,
+    /// Whether all replicas must acknowledge a write.
+    WriteToAll = 12,
+    /// Whether a wiped node was one of the few that held the last writes.
+    LastReplicas = 13,
     /// Whether leaders write their own disks first.
     OwnDisk = 14,
     /// Whether each key has an owner.
     Owners = 15,
 }
 
+/// A deterministic stream of random draws for one fault class, seed and topic.
 pub(crate) struct Draws {
     stream: Stream,
     next: u64,
 }
 
 impl Draws {
-    pub(crate) fn new(class: Class, seed: u32, topic: Topic) -> Self {
+    pub(crate) fn new(class: FaultClass, seed: u32, topic: DrawTopic) -> Self {
         let class = match class {
-            Class::Safe => 1,
-            Class::Wipe => 2,
-            Class::Hostile => 3,
+            FaultClass::Safe => 1,
+            FaultClass::Wipe => 2,
+            FaultClass::Hostile => 3,
         };
-        Self { stream: Stream::new(seed, Purpose::Swarm, Place(class, topic as u32)), next: 0 }
+        Self { stream: Stream::new(seed, Purpose::Swarm, StreamId(class, topic as u32)), next: 0 }
     }
 
-    fn word(&mut self) -> u64 {
+    fn next_u64(&mut self) -> u64 {
         let n = self.next;
         self.next += 1;
         self.stream.at(n)
     }
 
-    /// A number between two, both inclusive.
+    /// A uniform random number from `min` to `max`, both inclusive.
     pub(crate) fn range(&mut self, min: u64, max: u64) -> u64 {
-        let word = self.word();
+        let word = self.next_u64();
         range(word, min, max.max(min))
     }
 
@@ -77,13 +78,13 @@ impl Draws {
         of[self.range(0, of.len() as u64 - 1) as usize]
     }
 
-    pub(crate) fn length(&mut self, min: SimDuration, max: SimDuration) -> SimDuration {
+    pub(crate) fn duration(&mut self, min: SimDuration, max: SimDuration) -> SimDuration {
         SimDuration(self.range(min.0, max.0))
     }
 
-    /// A duration between two numbers of microseconds. Each power of two is equally likely, so short durations are as
-    /// frequent as long ones.
-    pub(crate) fn any_size(&mut self, min: u64, max: u64) -> SimDuration {
+    /// A log-uniform random duration between two numbers of microseconds: each power of two is equally likely, so short
+    /// durations are as frequent as long ones.
+    pub(crate) fn log_uniform(&mut self, min: u64, max: u64) -> SimDuration {
         let (low, high) = (min.max(1).ilog2(), max.max(1).ilog2());
         let size = self.range(u64::from(low), u64::from(high)) as u32;
         let bottom = (1_u64 << size).max(min);
@@ -96,7 +97,7 @@ impl Draws {
     }
 
     /// A random distribution around a typical duration. None has a tail that outlasts a run.
-    pub(crate) fn lengths(&mut self, typical: SimDuration) -> Distribution {
+    pub(crate) fn distribution(&mut self, typical: SimDuration) -> Distribution {
         let us = typical.0.max(1);
         match self.range(0, 3) {
             0 => Distribution::Constant(SimDuration(us)),
@@ -108,19 +109,19 @@ impl Draws {
 }
 
 /// Draws how long disks take to sync a write.
-pub(crate) fn disk(draws: &mut Draws) -> DiskSettings {
+pub(crate) fn draw_disk(draws: &mut Draws) -> DiskSettings {
     if draws.percent(40) {
         return DiskSettings::default();
     }
     if draws.percent(10) {
         return DiskSettings { sync: Distribution::Constant(SimDuration::ZERO) };
     }
-    let typical = draws.any_size(100, 30_000);
-    DiskSettings { sync: draws.lengths(typical) }
+    let typical = draws.log_uniform(100, 30_000);
+    DiskSettings { sync: draws.distribution(typical) }
 }
 
-/// Faults that only some seeds may have.
-pub(crate) struct Allowed {
+/// Which optional kinds of fault a seed may have.
+pub(crate) struct AllowedFaults {
     /// Clocks that drift and step.
     pub(crate) clocks: bool,
     pub(crate) lying_disks: bool,
@@ -128,9 +129,9 @@ pub(crate) struct Allowed {
     pub(crate) wipes: bool,
 }
 
-/// The random faults of a seed, up to the time at which all are repaired. Each kind is on or off for the whole seed.
-pub(crate) fn faults(mood: &mut Draws, allowed: &Allowed, stop: SimTime) -> FaultPlan {
-    let mut weight = |is_allowed: bool| u32::from(is_allowed && mood.percent(45));
+/// Draws a seed's fault plan, up to the time at which all faults are healed. Each kind is on or off for the whole seed.
+pub(crate) fn draw_fault_plan(profile: &mut Draws, allowed: &AllowedFaults, stop: SimTime) -> FaultPlan {
+    let mut weight = |is_allowed: bool| u32::from(is_allowed && profile.percent(45));
     let kinds = FaultKinds {
         cut: weight(true),
         one_way: weight(true),
@@ -151,7 +152,7 @@ pub(crate) fn faults(mood: &mut Draws, allowed: &Allowed, stop: SimTime) -> Faul
     };
     let mut mean = |min, max| Distribution::Exponential {
         min: SimDuration(min),
-        mean: mood.length(SimDuration(min), SimDuration(max)),
+        mean: profile.duration(SimDuration(min), SimDuration(max)),
     };
     let (every, lasts) = (mean(20_000, 600_000), mean(20_000, 900_000));
     FaultPlan { start: SimTime::from_millis(200), stop, every, lasts, kinds }
@@ -163,17 +164,17 @@ mod tests {
 
     #[test]
     fn sizes_stay_within_their_bounds() {
-        let mut draws = Draws::new(Class::Safe, 1, Topic::Faults);
-        let sizes: Vec<u64> = (0..1_000).map(|_| draws.any_size(300, 5_000).0).collect();
+        let mut draws = Draws::new(FaultClass::Safe, 1, DrawTopic::Faults);
+        let sizes: Vec<u64> = (0..1_000).map(|_| draws.log_uniform(300, 5_000).0).collect();
         assert!(sizes.iter().all(|size| (300..=5_000).contains(size)));
         assert!(sizes.iter().any(|size| *size < 500) && sizes.iter().any(|size| *size > 4_000));
     }
 
     #[test]
-    fn topics_and_classes_draw_apart() {
+    fn topics_and_classes_have_independent_streams() {
         let first = |class, topic| Draws::new(class, 7, topic).range(0, u64::MAX);
-        assert_eq!(first(Class::Safe, Topic::Faults), first(Class::Safe, Topic::Faults));
-        assert_ne!(first(Class::Safe, Topic::Faults), first(Class::Wipe, Topic::Faults));
-        assert_ne!(first(Class::Safe, Topic::Faults), first(Class::Safe, Topic::Clients));
+        assert_eq!(first(FaultClass::Safe, DrawTopic::Faults), first(FaultClass::Safe, DrawTopic::Faults));
+        assert_ne!(first(FaultClass::Safe, DrawTopic::Faults), first(FaultClass::Wipe, DrawTopic::Faults));
+        assert_ne!(first(FaultClass::Safe, DrawTopic::Faults), first(FaultClass::Safe, DrawTopic::Clients));
     }
 }

@@ -3,60 +3,62 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_check::{Answer, Ask, Datum, End, Facts, History, Model, Observed, Setup, Verdict, linearizable};
+use netsplit_check::{
+    Completion, Datum, Facts, History, Model, Observed, OpRequest, OpResponse, Setup, Verdict, linearizable,
+};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::RunReport;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Key;
 
-/// The search for an order is given up after this many steps: a swarm has other seeds.
-const BUDGET: u64 = 300_000;
+/// The linearizability search gives up after this many steps; a swarm has other seeds to try.
+const SEARCH_BUDGET: u64 = 300_000;
 
 /// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Judgement {
-    Explained,
-    /// No order of the operations explains it.
-    Wrong {
+pub(crate) enum HistoryVerdict {
+    Linearizable,
+    /// No linearization of the clients' operations exists.
+    Violated {
         /// When that became certain.
         at: SimTime,
-        /// The operation that cannot be explained, in words.
+        /// A description of the operation that cannot be linearized.
         what: String,
     },
-    /// No order of what was acknowledged explains what the cluster holds in the end.
-    WrongData,
-    /// The search was given up.
+    /// No linearization of the acknowledged operations yields the cluster's final data.
+    WrongFinalData,
+    /// The search ran out of budget.
     Undecided,
 }
 
 /// Checks whether a history, together with the final state of the cluster, is linearizable.
-pub(crate) fn judge(scenario: &Scenario, report: &RunReport, history: &History) -> Judgement {
-    let mut observed = Observed::of(history);
+pub(crate) fn judge(scenario: &Scenario, report: &RunReport, history: &History) -> HistoryVerdict {
+    let mut observed = Observed::from_history(history);
     let keys: BTreeSet<&Key> = history.operations().iter().map(|recorded| &recorded.operation.key).collect();
     for key in keys {
-        let read = observed.invoke(u64::MAX, Some(key.name().clone()), Ask::Read);
-        observed.complete(read, End::Ok(Answer::Value(last_value(report, key))));
+        let read = observed.invoke(u64::MAX, Some(key.name().clone()), OpRequest::Read);
+        observed.complete(read, Completion::Ok(OpResponse::Value(final_value(report, key))));
     }
     let mut setup = Setup::new(Model::Any);
-    setup.budget = BUDGET;
+    setup.budget = SEARCH_BUDGET;
     setup.data = scenario.world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
     match linearizable(&observed, &setup) {
-        Verdict::Satisfied(_) => Judgement::Explained,
-        Verdict::Undecided(_) => Judgement::Undecided,
+        Verdict::Satisfied(_) => HistoryVerdict::Linearizable,
+        Verdict::Undecided(_) => HistoryVerdict::Undecided,
         Verdict::Violated(violation) => match history.operations().get(violation.operation) {
-            Some(recorded) => Judgement::Wrong {
+            Some(recorded) => HistoryVerdict::Violated {
                 at: recorded.end.as_ref().map_or(report.end.time, |(time, _)| *time),
                 what: format!("no order explains the answer to {} ({})", recorded.operation, recorded.id),
             },
-            None => Judgement::WrongData,
+            None => HistoryVerdict::WrongFinalData,
         },
     }
 }
 
-/// The value on the server that has applied the most entries.
-fn last_value(report: &RunReport, key: &Key) -> Datum {
+/// A key's value on the node that has applied the most entries.
+fn final_value(report: &RunReport, key: &Key) -> Datum {
     let cluster = &report.cluster;
-    let applied = |node| cluster.observation(node).map(|seen| (seen.applied_index, node));
+    let applied = |node| cluster.observation(node).map(|observation| (observation.applied_index, node));
     let values = cluster.nodes().into_iter().filter_map(applied).max().and_then(|(_, node)| cluster.values(node, key));
     values.map_or(Datum::Nil, |values| Datum::siblings(&values))
 }

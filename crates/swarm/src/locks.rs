@@ -1,60 +1,68 @@
-//! Random testing of locks, whichever family hands them out: holders that work, sleep and are cut off, and all faults of servers. F1 to
-//! F4 must hold at every event, the history must be that of a fenced lock where the storage checks, and once all is mended, every
-//! server must answer and somebody must get the lock.
+//! Random testing of lock services in any family: lock clients that work, sleep and are partitioned, plus all node
+//! faults. The lock and fencing invariants must hold after every event, and where the storage checks tokens the history
+//! must be that of a fenced lock. After healing, every node must be reachable and a new client must get the lock.
 
-use netsplit_check::{Consistency, Facts, Invariant, Recorded};
+use netsplit_check::{Consistency, Facts, Invariant, RecordedOp};
 use netsplit_session::lesson::{Claim, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System};
 use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::{LockAct, LockTerms, Operation, Refusal, StorageMode, Update};
-use netsplit_sim::sim::fault_plan::Normal;
+use netsplit_sim::protocol::{LockOp, LockPolicy, Operation, Refusal, StorageMode, Update};
+use netsplit_sim::sim::fault_plan::Baseline;
 use netsplit_sim::sim::{
-    ClientConfig, Command, Holder, LinkSettings, NetworkConfig, Outcome, Retry, Wire, WorldConfig,
+    ClientConfig, Command, LinkSettings, LinkSpec, LockHolder, NetworkConfig, Outcome, Retry, WorldConfig,
 };
 
-use super::draws::{self, Allowed, Draws, Topic};
-use super::mending::{has_time, mend};
-use super::{Class, Coverage, Failure, FailureKind, PROBE, ReplicaCoverage, Trial};
+use super::draws::{self, AllowedFaults, DrawTopic, Draws};
+use super::healing::{has_time_to_recover, heal_all};
+use super::{Coverage, Failure, FailureKind, FaultClass, PROBE, ReplicaCoverage, Trial};
 
-/// How long a cluster has after the mending, besides two leases.
-const PATIENCE: SimDuration = SimDuration::from_secs(8);
+/// The recovery time after healing, in addition to two leases.
+const RECOVERY_SLACK: SimDuration = SimDuration::from_secs(8);
 
-const SOON: SimDuration = SimDuration::from_millis(600);
+/// How long the shortened run continues after healing, in addition to one lease.
+const SHORT_RUN_SLACK: SimDuration = SimDuration::from_millis(600);
 
-/// The lease of a seed.
-pub(crate) fn lease(draws: &mut Draws) -> SimDuration {
-    draws.any_size(200_000, 1_200_000)
+/// Draws a seed's lease length.
+pub(crate) fn draw_lease(draws: &mut Draws) -> SimDuration {
+    draws.log_uniform(200_000, 1_200_000)
 }
 
-/// The scenario of a seed around a system with locks, and so many nodes.
-pub(crate) fn draw(class: Class, seed: u32, system: System, nodes: u8, draws: &mut Draws) -> Scenario {
+/// Draws a seed's scenario for a system with locks and the given number of nodes.
+pub(crate) fn draw(class: FaultClass, seed: u32, system: System, nodes: u8, draws: &mut Draws) -> Scenario {
     let terms = system.locks().expect("a swarm of locks has them");
-    let delay = draws.any_size(50, 8_000);
-    let link = LinkSettings { delay: draws.lengths(delay), reorder: draws.percent(40), ..LinkSettings::default() };
-    let (disk, heal_at) = (draws::disk(draws), SimTime(draws.range(2_500_000, 6_000_000)));
-    let people = &mut Draws::new(class, seed, Topic::Clients);
-    let mut clients: Vec<ClientConfig> = (0..people.range(2, 4)).map(|n| client(people, n, terms, &system)).collect();
+    let delay = draws.log_uniform(50, 8_000);
+    let link = LinkSettings { delay: draws.distribution(delay), reorder: draws.percent(40), ..LinkSettings::default() };
+    let (disk, heal_at) = (draws::draw_disk(draws), SimTime(draws.range(2_500_000, 6_000_000)));
+    let client_draws = &mut Draws::new(class, seed, DrawTopic::Clients);
+    let mut clients: Vec<ClientConfig> =
+        (0..client_draws.range(2, 4)).map(|n| draw_client(client_draws, n, terms, &system)).collect();
     let probe = ClientId(clients.len() as u8);
-    let normal = Normal { nodes, link: link.clone(), sync: disk.sync };
-    // With a clock beyond the bound F4 says nothing, so few seeds have one.
-    let allowed =
-        Allowed { clocks: people.percent(15), lying_disks: class == Class::Hostile, wipes: class == Class::Hostile };
-    let mut schedule =
-        draws::faults(&mut Draws::new(class, seed, Topic::Mood), &allowed, heal_at).commands(seed, &normal);
+    let normal = Baseline { nodes, link: link.clone(), sync: disk.sync };
+    // Mutual exclusion is not guaranteed once a clock exceeds its bound, so few seeds allow that.
+    let allowed = AllowedFaults {
+        clocks: client_draws.percent(15),
+        lying_disks: class == FaultClass::Hostile,
+        wipes: class == FaultClass::Hostile,
+    };
+    let mut schedule = draws::draw_fault_plan(&mut Draws::new(class, seed, DrawTopic::FaultProfile), &allowed, heal_at)
+        .commands(seed, &normal);
     for client in (0..probe.0).map(ClientId) {
-        schedule.extend(mishaps(people, client, (terms, nodes), heal_at));
+        schedule.extend(draw_client_faults(client_draws, client, (terms, nodes), heal_at));
         schedule.extend([Command::Wake(client), Command::SetWorkload { client, on: false }].map(|it| (heal_at, it)));
     }
-    schedule.extend(clocks_within(people, terms, nodes));
-    mend(&mut schedule, &normal, heal_at);
-    // The probe asks at once, and from then on by its program.
-    let holder =
-        Holder { start: heal_at + terms.lease, tries_every: SimDuration::from_millis(100), ..Holder::default() };
-    let operation = Operation { key: holder.lock.clone(), update: Update::Lock(LockAct::Acquire) };
+    schedule.extend(draw_bounded_drifts(client_draws, terms, nodes));
+    heal_all(&mut schedule, &normal, heal_at);
+    // The probe requests the lock at once, and from then on follows its script.
+    let holder = LockHolder {
+        start: heal_at + terms.lease,
+        tries_every: SimDuration::from_millis(100),
+        ..LockHolder::default()
+    };
+    let operation = Operation { key: holder.lock.clone(), update: Update::Lock(LockOp::Acquire) };
     schedule.push((heal_at, Command::Invoke { client: probe, operation, contact: None }));
     let timeout = SimDuration(terms.lease.0.min(600_000));
     clients.push(ClientConfig { name: PROBE.to_owned(), timeout, holder: Some(holder), ..ClientConfig::default() });
-    let until = heal_at + patience(terms);
+    let until = heal_at + recovery_time(terms);
     let network = NetworkConfig { between_nodes: link.clone(), to_clients: link, rules: Vec::new() };
     Scenario {
         format: SCENARIO_FORMAT,
@@ -66,38 +74,39 @@ pub(crate) fn draw(class: Class, seed: u32, system: System, nodes: u8, draws: &m
         system,
         world: WorldConfig { nodes, network, disk, clients, schedule, ..WorldConfig::default() },
         faults: None,
-        claims: class.demands_progress().then(|| progress(probe, heal_at, until)).into_iter().collect(),
+        claims: class.demands_progress().then(|| progress_claim(probe, heal_at, until)).into_iter().collect(),
         stores: None,
         story: Default::default(),
     }
 }
 
-fn patience(terms: LockTerms) -> SimDuration {
-    PATIENCE + terms.lease + terms.lease
+fn recovery_time(terms: LockPolicy) -> SimDuration {
+    RECOVERY_SLACK + terms.lease + terms.lease
 }
 
-fn progress(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
+/// The claim that the probe client gets the lock between `from` and `until`.
+fn progress_claim(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
     let predicate = Predicate::All(vec![Literal { holds: true, fact: Fact::Believes(probe) }]);
     let name = "once all is mended, a new client gets the lock".to_owned();
     Claim { name, quantifier: Quantifier::Sometimes, predicate, from, until: Some(until) }
 }
 
-fn client(draws: &mut Draws, number: u64, terms: LockTerms, system: &System) -> ClientConfig {
+fn draw_client(draws: &mut Draws, number: u64, terms: LockPolicy, system: &System) -> ClientConfig {
     let part = |draws: &mut Draws, least: u64, most: u64| SimDuration(terms.lease.0 * draws.range(least, most) / 100);
-    let holder = Holder {
+    let holder = LockHolder {
         file: (terms.storage != StorageMode::None).then(|| "file".into()),
         start: SimTime(draws.range(0, 600_000)),
         tries_every: part(draws, 5, 40),
-        // Some renew at the last moment, when the end of their lease may be on its way.
+        // Some renew at the last moment, when the expiry of their lease may already be in flight.
         renews_every: draws.percent(85).then(|| part(draws, 20, 110)),
         works: part(draws, 5, 50),
         pieces: draws.percent(80).then(|| draws.range(1, 8) as u32),
         rests: Some(part(draws, 5, 60)),
         looks_first: draws.percent(30),
-        ..Holder::default()
+        ..LockHolder::default()
     };
     let retry = Retry { attempts: draws.range(1, 5) as u16, after_unknown: draws.percent(50), ..Retry::default() };
-    let (timeout, session) = (draws.any_size(50_000, 800_000), draws.percent(50) && system.has_sessions());
+    let (timeout, session) = (draws.log_uniform(50_000, 800_000), draws.percent(50) && system.has_sessions());
     ClientConfig {
         name: format!("C{number}"),
         timeout,
@@ -108,30 +117,31 @@ fn client(draws: &mut Draws, number: u64, terms: LockTerms, system: &System) -> 
     }
 }
 
-/// What happens to a client: it sleeps, is cut off from a node or from all, or its saves are slow.
-fn mishaps(
+/// Draws a client's faults: it sleeps, or is cut off from one node or all. The storage may restart just before a fault
+/// ends.
+fn draw_client_faults(
     draws: &mut Draws,
     client: ClientId,
-    (terms, nodes): (LockTerms, u8),
+    (terms, nodes): (LockPolicy, u8),
     stop: SimTime,
 ) -> Vec<(SimTime, Command)> {
     let mut all = Vec::new();
-    let has_lid = draws.percent(10);
+    let sleep_stops_clock = draws.percent(10);
     for _ in 0..draws.range(0, 5) {
         let from = draws.time(SimTime::from_millis(200), SimTime(stop.0 - 1));
         let until = (from + SimDuration(terms.lease.0 * draws.range(10, 300) / 100)).min(SimTime(stop.0 - 1));
-        let wire = Wire::both(client, NodeId(draws.range(1, u64::from(nodes)) as u8));
+        let wire = LinkSpec::both(client, NodeId(draws.range(1, u64::from(nodes)) as u8));
         let (begins, ends) = match draws.range(0, 5) {
             0 => (Command::Cut(wire), Command::Heal(wire)),
             1 => (
                 Command::Isolate(client.into()),
-                Command::HealMany((1..=nodes).map(|it| Wire::both(client, NodeId(it))).collect()),
+                Command::HealMany((1..=nodes).map(|it| LinkSpec::both(client, NodeId(it))).collect()),
             ),
-            _ => (Command::Sleep { client, stops_clock: has_lid }, Command::Wake(client)),
+            _ => (Command::Sleep { client, stops_clock: sleep_stops_clock }, Command::Wake(client)),
         };
         all.extend([(from, begins), (until, ends)]);
-        // A storage that has just restarted meets whoever wakes.
-        if let Some(node) = terms.storage_of(nodes).filter(|_| draws.percent(25)) {
+        // A client that wakes up then finds a storage that has just restarted.
+        if let Some(node) = terms.storage_node(nodes).filter(|_| draws.percent(25)) {
             let at = SimTime(until.0.saturating_sub(draws.range(1, 30_000)));
             all.extend([(at, Command::Crash { node, keep_some: true }), (at, Command::Restart(node))]);
         }
@@ -139,8 +149,8 @@ fn mishaps(
     all
 }
 
-/// Clocks that are as wrong as leases allow for.
-fn clocks_within(draws: &mut Draws, terms: LockTerms, nodes: u8) -> Vec<(SimTime, Command)> {
+/// Draws each node's clock drift as zero or exactly at the bound that leases allow for.
+fn draw_bounded_drifts(draws: &mut Draws, terms: LockPolicy, nodes: u8) -> Vec<(SimTime, Command)> {
     let bound = terms.drift_bound_ppm.cast_signed();
     let drift = |node| {
         (
@@ -151,25 +161,27 @@ fn clocks_within(draws: &mut Draws, terms: LockTerms, nodes: u8) -> Vec<(SimTime
     (1..=nodes).map(drift).collect()
 }
 
-/// One bit: whether no disk lies or is erased.
-pub(crate) fn granted(scenario: &Scenario) -> u32 {
-    let spoils = |it: &Command| matches!(it, Command::Wipe(_) | Command::SetLying { flush_after: Some(_), .. });
-    u32::from(!scenario.world.schedule.iter().any(|(_, command)| spoils(command)))
+/// The safety assumptions that the scenario meets, as one bit: no disk lies about syncing or is erased.
+pub(crate) fn assumption_bits(scenario: &Scenario) -> u32 {
+    let damages_disk = |it: &Command| matches!(it, Command::Wipe(_) | Command::SetLying { flush_after: Some(_), .. });
+    u32::from(!scenario.world.schedule.iter().any(|(_, command)| damages_disk(command)))
 }
 
 /// Runs a scenario and judges it.
 pub(crate) fn judge(scenario: &Scenario) -> Trial {
     // Progress nearly always comes early, and nothing happens after it.
     let run = |until| run_scenario(scenario, scenario.seed, until, |_| true);
-    let soon = scenario
+    let short_end = scenario
         .claims
         .first()
-        .map(|claim| claim.from + SOON + scenario.system.locks().map(|it| it.lease).unwrap_or_default());
-    let early =
-        soon.filter(|soon| *soon < scenario.until).map(run).filter(|it| it.claims.iter().all(|claim| claim.holds));
+        .map(|claim| claim.from + SHORT_RUN_SLACK + scenario.system.locks().map(|it| it.lease).unwrap_or_default());
+    let early = short_end
+        .filter(|short_end| *short_end < scenario.until)
+        .map(run)
+        .filter(|it| it.claims.iter().all(|claim| claim.holds));
     let report = early.unwrap_or_else(|| run(scenario.until));
     let at = report.end.time;
-    let mut failures = if granted(scenario) == 1 { failures(scenario, &report) } else { Vec::new() };
+    let mut failures = if assumption_bits(scenario) == 1 { find_failures(scenario, &report) } else { Vec::new() };
     failures.extend(report.halted.map(|halt| Failure { kind: FailureKind::Halted, at, what: halt.to_string() }));
     Trial {
         seed: scenario.seed,
@@ -178,15 +190,15 @@ pub(crate) fn judge(scenario: &Scenario) -> Trial {
         counters: report.counters,
         coverage: Coverage::default(),
         replicas: ReplicaCoverage::default(),
-        counts: counts(report.cluster.history().operations()),
+        counts: event_counts(report.cluster.history().operations()),
         failures,
         unasked: Vec::new(),
     }
 }
 
-fn failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
+fn find_failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
     let Some(terms) = scenario.system.locks() else { return Vec::new() };
-    // Raft's own leases rest on clocks, and have a swarm of their own.
+    // Raft's own leases depend on clocks, and are tested by Raft's main swarm.
     let broken =
         report.broken.iter().filter(|it| !matches!(it.invariant, Invariant::LeaseSafety | Invariant::ReadSafety));
     let failure = |it: &netsplit_check::InvariantBroken| Failure {
@@ -199,7 +211,7 @@ fn failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
     if terms.storage == StorageMode::Checks && report.cluster.verdict(Consistency::Fenced).is_violated() {
         fail(FailureKind::History, "the history is not that of a fenced lock".to_owned());
     }
-    if let Some(claim) = report.claims.first().filter(|_| has_time(scenario, patience(terms))) {
+    if let Some(claim) = report.claims.first().filter(|_| has_time_to_recover(scenario, recovery_time(terms))) {
         let probe = Endpoint::from(ClientId(scenario.world.clients.len() as u8 - 1));
         let is_apart = |node: &NodeId| !report.cluster.passes(probe, (*node).into());
         if !claim.holds {
@@ -211,15 +223,15 @@ fn failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
     all
 }
 
-/// What happened in a run.
-fn counts(all: &[Recorded]) -> Vec<(&'static str, u64)> {
+/// Coverage counts: how often each notable event happened in the run.
+fn event_counts(all: &[RecordedOp]) -> Vec<(&'static str, u64)> {
     let (mut acquired, mut lost, mut saved, mut fenced) = (0, 0, 0, 0);
     for it in all {
         match (&it.operation.update, it.end.as_ref().map(|(_, outcome)| outcome)) {
-            (Update::Lock(LockAct::Acquire), Some(Outcome::Ok { swapped: true, .. })) => acquired += 1,
-            (Update::Lock(LockAct::KeepAlive(_)), Some(Outcome::Ok { swapped: false, .. })) => lost += 1,
+            (Update::Lock(LockOp::Acquire), Some(Outcome::Ok { swapped: true, .. })) => acquired += 1,
+            (Update::Lock(LockOp::KeepAlive(_)), Some(Outcome::Ok { swapped: false, .. })) => lost += 1,
             (_, Some(Outcome::Failed(Refusal::OldToken { .. }))) => fenced += 1,
-            (Update::Lock(LockAct::Save(_)), Some(Outcome::Ok { .. })) => saved += 1,
+            (Update::Lock(LockOp::Save(_)), Some(Outcome::Ok { .. })) => saved += 1,
             _ => {}
         }
     }

@@ -1,18 +1,18 @@
 //! Reduces a failing scenario: delta debugging (A. Zeller and R. Hildebrandt, "Simplifying and Isolating
-//! Failure-Inducing Input", TSE 2002) over the scheduled commands, then clients, settings and servers. A smaller
-//! scenario is accepted if it shows a failure of the same kind. If that is about what a mended cluster comes to, all faults
-//! must still be mended, and there must be as much time afterwards: any cluster that is stopped half-way looks like that.
+//! Failure-Inducing Input", TSE 2002) over the scheduled commands, then clients, settings and nodes. A smaller scenario
+//! is accepted if it shows a failure of the same kind. For a recovery failure, all faults must still be healed with as
+//! much time left afterwards, since any cluster that is stopped half-way looks unrecovered.
 
-mod without;
+mod renumber;
 
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{DiskSettings, LinkSettings};
 
-use self::without::{renamed, without_client, without_dangling};
-use super::mending::{Down, mended_at, without_lasting_steps};
+use self::renumber::{remove_node_from, without_client, without_dangling};
+use super::healing::{DownNodes, drop_unpaired_clock_steps, healed_at};
 use super::probe_of;
-use super::trial::{Trial, attend, granted, make_plainer, try_scenario};
+use super::trial::{Trial, assumption_bits, schedule_operator_orders, simplify, try_scenario};
 use super::verdict::{Failure, FailureKind};
 
 /// The result of a reduction.
@@ -30,21 +30,21 @@ pub struct Reduced {
 /// Reduces a failing scenario in at most `budget` runs. Returns `None` if it does not show a failure of this kind.
 #[must_use]
 pub fn reduce(scenario: &Scenario, kind: &FailureKind, budget: u32) -> Option<Reduced> {
-    let mended = if kind.is_about_the_end() { Some(Mended::by(scenario)?) } else { None };
-    let granted = granted(scenario);
+    let healing = if kind.is_recovery_failure() { Some(Healing::from_scenario(scenario)?) } else { None };
+    let assumptions = assumption_bits(scenario);
     let best = scenario.clone();
-    let mut reducer = Reducer { kind, granted, mended, best, failure: None, runs: 0, budget };
+    let mut reducer = Reducer { kind, assumptions, healing, best, failure: None, runs: 0, budget };
     if !reducer.accept(scenario.clone()) {
         return None;
     }
     reducer.stop_at_the_failure();
     loop {
         let before = reducer.size();
-        reducer.fewer_commands();
-        reducer.fewer_clients();
-        reducer.plainer_settings();
-        reducer.fewer_nodes();
-        if reducer.size() == before || reducer.is_spent() {
+        reducer.remove_commands();
+        reducer.remove_clients();
+        reducer.simplify_settings();
+        reducer.remove_nodes();
+        if reducer.size() == before || reducer.is_budget_spent() {
             break;
         }
     }
@@ -54,46 +54,46 @@ pub fn reduce(scenario: &Scenario, kind: &FailureKind, budget: u32) -> Option<Re
 
 struct Reducer<'a> {
     kind: &'a FailureKind,
-    /// The assumptions that the original scenario keeps. If a candidate keeps fewer, anything may fail.
-    granted: u32,
-    /// How everything is mended, if the failure is about what the cluster comes to then.
-    mended: Option<Mended>,
+    /// The assumptions that the original scenario meets, as a bit set. If a candidate meets fewer, anything may fail.
+    assumptions: u32,
+    /// The healing that candidates must preserve, if this is a recovery failure.
+    healing: Option<Healing>,
     best: Scenario,
     failure: Option<Failure>,
     runs: u32,
     budget: u32,
 }
 
-/// The end of all faults.
-struct Mended {
+/// The point at which a scenario heals all its faults.
+struct Healing {
     /// The commands from then on must stay.
     at: SimTime,
-    /// The servers that stay down even so.
-    down: Down,
+    /// The nodes that stay down even after healing.
+    down: DownNodes,
 }
 
-impl Mended {
-    fn by(scenario: &Scenario) -> Option<Self> {
-        Some(Self { at: mended_at(scenario)?, down: Down::after(&scenario.world.schedule) })
+impl Healing {
+    fn from_scenario(scenario: &Scenario) -> Option<Self> {
+        Some(Self { at: healed_at(scenario)?, down: DownNodes::after(&scenario.world.schedule) })
     }
 
-    /// Puts right what a removed command has left behind. Returns whether everything is mended then.
-    fn tend(&self, scenario: &mut Scenario) -> bool {
-        without_lasting_steps(scenario);
-        let is_mended = Down::after(&scenario.world.schedule).is_no_more_than(self.down);
-        if is_mended {
-            attend(scenario);
+    /// Repairs what removing commands has left behind. Returns whether the scenario still heals everything.
+    fn repair_candidate(&self, scenario: &mut Scenario) -> bool {
+        drop_unpaired_clock_steps(scenario);
+        let is_healed = DownNodes::after(&scenario.world.schedule).is_no_more_than(self.down);
+        if is_healed {
+            schedule_operator_orders(scenario);
         }
-        is_mended
+        is_healed
     }
 }
 
 impl Reducer<'_> {
-    fn is_spent(&self) -> bool {
+    fn is_budget_spent(&self) -> bool {
         self.runs >= self.budget
     }
 
-    /// What should shrink, to detect when nothing does any more.
+    /// The numbers of commands, clients and nodes, to detect when nothing shrinks any more.
     fn size(&self) -> (usize, usize, u8) {
         let world = &self.best.world;
         (world.schedule.len(), world.clients.len(), world.nodes)
@@ -101,10 +101,13 @@ impl Reducer<'_> {
 
     /// Accepts a candidate if it is valid and fails in the same way.
     fn accept(&mut self, mut candidate: Scenario) -> bool {
-        if self.is_spent() || !candidate.problems().is_empty() || granted(&candidate) & self.granted != self.granted {
+        if self.is_budget_spent()
+            || !candidate.problems().is_empty()
+            || assumption_bits(&candidate) & self.assumptions != self.assumptions
+        {
             return false;
         }
-        if self.mended.as_ref().is_some_and(|mended| !mended.tend(&mut candidate)) {
+        if self.healing.as_ref().is_some_and(|healing| !healing.repair_candidate(&mut candidate)) {
             return false;
         }
         self.runs += 1;
@@ -118,39 +121,39 @@ impl Reducer<'_> {
     /// Removes everything after the failure, which cannot have caused it. A failure that is only detected at the end is
     /// also searched for with earlier ends.
     fn stop_at_the_failure(&mut self) {
-        if self.mended.is_some() {
+        if self.healing.is_some() {
             return;
         }
         let at = self.failure.as_ref().map_or(self.best.until, |failure| failure.at);
         for end in [at, at + SimDuration(100_000), at + SimDuration(1_000_000)] {
-            if end < self.best.until && self.accept(ended(&self.best, end)) {
+            if end < self.best.until && self.accept(truncated_at(&self.best, end)) {
                 break;
             }
         }
         for _ in 0..6 {
             let end = SimTime(self.best.until.0 * 3 / 4);
-            if !self.accept(ended(&self.best, end)) {
+            if !self.accept(truncated_at(&self.best, end)) {
                 break;
             }
         }
     }
 
     /// How many commands, counted from the first, may be removed.
-    fn dispensable(&self) -> usize {
+    fn removable_commands(&self) -> usize {
         let schedule = &self.best.world.schedule;
-        self.mended.as_ref().map_or(schedule.len(), |mended| schedule.partition_point(|(time, _)| *time < mended.at))
+        self.healing.as_ref().map_or(schedule.len(), |healing| schedule.partition_point(|(time, _)| *time < healing.at))
     }
 
-    fn fewer_commands(&mut self) {
+    fn remove_commands(&mut self) {
         let mut parts = 2;
-        while !self.is_spent() && self.dispensable() > 0 {
-            let length = self.dispensable();
+        while !self.is_budget_spent() && self.removable_commands() > 0 {
+            let length = self.removable_commands();
             let size = length.div_ceil(parts);
             let mut is_smaller = false;
             let mut start = 0;
-            while start < self.dispensable() {
+            while start < self.removable_commands() {
                 let mut candidate = self.best.clone();
-                let end = (start + size).min(self.dispensable());
+                let end = (start + size).min(self.removable_commands());
                 candidate.world.schedule.drain(start..end);
                 if self.accept(without_dangling(candidate)) {
                     is_smaller = true;
@@ -167,22 +170,22 @@ impl Reducer<'_> {
         }
     }
 
-    fn fewer_clients(&mut self) {
+    fn remove_clients(&mut self) {
         let mut at = self.best.world.clients.len();
         while at > 0 {
             at -= 1;
-            let is_needed = self.mended.is_some() && probe_of(&self.best.world.clients) == Some(ClientId(at as u8));
+            let is_needed = self.healing.is_some() && probe_of(&self.best.world.clients) == Some(ClientId(at as u8));
             if !is_needed {
                 self.accept(without_client(&self.best, at));
             }
         }
     }
 
-    fn plainer_settings(&mut self) {
+    fn simplify_settings(&mut self) {
         let mut at = 0;
-        while make_plainer(&mut self.best.system.clone(), at) {
+        while simplify(&mut self.best.system.clone(), at) {
             self.try_change(|scenario| {
-                make_plainer(&mut scenario.system, at);
+                simplify(&mut scenario.system, at);
             });
             at += 1;
         }
@@ -199,14 +202,14 @@ impl Reducer<'_> {
         }
     }
 
-    /// Removes the last server for as long as the failure remains. Servers that are added later get other ids, and
-    /// commands that refer to a missing server are dropped.
-    fn fewer_nodes(&mut self) {
+    /// Removes the last node for as long as the failure remains. Nodes that are added later get other ids, and commands
+    /// that refer to a missing node are dropped.
+    fn remove_nodes(&mut self) {
         while self.best.world.nodes > 1 {
-            let gone = NodeId(self.best.world.nodes);
+            let removed = NodeId(self.best.world.nodes);
             let mut candidate = self.best.clone();
             candidate.world.nodes -= 1;
-            candidate.world.schedule.retain_mut(|(_, command)| renamed(command, gone));
+            candidate.world.schedule.retain_mut(|(_, command)| remove_node_from(command, removed));
             if !self.accept(without_dangling(candidate)) {
                 break;
             }
@@ -214,7 +217,7 @@ impl Reducer<'_> {
     }
 }
 
-fn ended(scenario: &Scenario, end: SimTime) -> Scenario {
+fn truncated_at(scenario: &Scenario, end: SimTime) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.until = end;
     scenario.claims.clear();

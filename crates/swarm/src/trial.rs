@@ -3,10 +3,10 @@
 use netsplit_protocols::families;
 use netsplit_session::lesson::{Configures, Scenario, System};
 use netsplit_sim::base::{Moment, SimDuration, TimeSpan};
-use netsplit_sim::protocol::settings::{Number, Unit, Value};
+use netsplit_sim::protocol::settings::{NumberLimits, SettingType, Unit};
 use netsplit_sim::sim::Counters;
 
-use super::class::Class;
+use super::class::FaultClass;
 use super::verdict::Failure;
 use crate::{Coverage, ReplicaCoverage};
 
@@ -14,7 +14,7 @@ use crate::{Coverage, ReplicaCoverage};
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub seed: u32,
-    /// The hash of the trace. It does not depend on where, when and beside what else the seed is run.
+    /// The hash of the trace. It does not depend on where or when the seed is run, or on what runs alongside it.
     pub fingerprint: u64,
     /// When the run ended.
     pub end: Moment,
@@ -27,71 +27,72 @@ pub struct Trial {
     pub counts: Vec<(&'static str, u64)>,
     /// What went wrong, the worst first.
     pub failures: Vec<Failure>,
-    /// What could not be asked of the run, and why.
+    /// The checks that were skipped for this run, each with its reason.
     pub unasked: Vec<String>,
 }
 
-/// What a family provides for swarms.
-pub(crate) trait Swarmed: Configures {
-    /// Steps that simplify its settings, one at a time.
-    const PLAINER: &'static [fn(&mut Self)];
+/// What a protocol family's configuration provides for swarm testing.
+pub(crate) trait Fuzzable: Configures {
+    /// Steps that each simplify one setting, used to reduce a failure.
+    const SIMPLIFICATIONS: &'static [fn(&mut Self)];
 
     /// Draws the scenario of a class and a seed.
-    fn draw(class: Class, seed: u32, like: Like<'_, Self>) -> Scenario;
+    fn draw(class: FaultClass, seed: u32, like: ConfigTemplate<'_, Self>) -> Scenario;
 
-    /// The time to which all others are in proportion.
-    fn pace(&self) -> SimDuration;
+    /// The characteristic duration of these settings, in proportion to which all other durations are scaled.
+    fn time_scale(&self) -> SimDuration;
 
     /// Runs a scenario with its own seed and judges it.
     fn judge(scenario: &Scenario) -> Trial;
 
-    /// The assumptions that a scenario keeps, as a bit set. With fewer of them, anything may fail.
-    fn granted(scenario: &Scenario) -> u32;
+    /// The safety assumptions that a scenario meets, as a bit set. With fewer of them, anything may fail.
+    fn assumption_bits(scenario: &Scenario) -> u32;
 
-    /// Gives the orders that the run needs from an operator once all is mended, in place of any others.
-    fn attend(_: &mut Scenario) {}
+    /// Schedules the operator orders that the run needs after healing, in place of any others.
+    fn schedule_operator_orders(_: &mut Scenario) {}
 }
 
-/// What the settings of a seed are like.
+/// How much of a given configuration a seed's settings take over.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Like<'a, C> {
-    /// Drawn, but the rules that are switched off here are switched off.
-    Rules(&'a C),
-    /// These, as of a known database. Only its times are drawn: hours would be too long for a seed, and all of them stay in proportion.
-    All(&'a C),
+pub(crate) enum ConfigTemplate<'a, C> {
+    /// Only its switched-off rules. Everything else is drawn.
+    BrokenRules(&'a C),
+    /// All its settings, as for a known database. Only the time scale is drawn, since hours would be too long for a
+    /// seed; all durations stay in proportion.
+    AllSettings(&'a C),
 }
 
-impl<C: Swarmed> Like<'_, C> {
-    /// The settings whose rules are switched off.
-    pub(crate) fn rules(&self) -> &C {
-        let (Self::Rules(rules) | Self::All(rules)) = self;
+impl<C: Fuzzable> ConfigTemplate<'_, C> {
+    /// The given configuration, whose switched-off rules apply in either case.
+    pub(crate) fn config(&self) -> &C {
+        let (Self::BrokenRules(rules) | Self::AllSettings(rules)) = self;
         rules
     }
 
-    /// The number of nodes of a seed that has drawn one: at least as many as the settings need.
-    pub(crate) fn nodes(&self, drawn: u8) -> u8 {
+    /// The number of nodes to use: the drawn number, raised to as many as the given settings need.
+    pub(crate) fn node_count(&self, drawn: u8) -> u8 {
         match self {
-            Self::Rules(_) => drawn,
-            Self::All(known) => (drawn..9).find(|nodes| known.problems(*nodes).is_empty()).unwrap_or(9),
+            Self::BrokenRules(_) => drawn,
+            Self::AllSettings(known) => (drawn..9).find(|nodes| known.problems(*nodes).is_empty()).unwrap_or(9),
         }
     }
 
-    /// The settings of a seed that has drawn these.
-    pub(crate) fn settings(&self, drawn: C) -> C {
-        let Self::All(known) = *self else { return drawn };
-        let (from, to) = (known.pace().0.max(1), drawn.pace().0);
-        let scaled = |length: u64, of: &Number| {
+    /// The settings to use: the drawn ones, or the given ones rescaled to the drawn time scale.
+    pub(crate) fn resolve(&self, drawn: C) -> C {
+        let Self::AllSettings(known) = *self else { return drawn };
+        let (from, to) = (known.time_scale().0.max(1), drawn.time_scale().0);
+        let scaled = |length: u64, of: &NumberLimits| {
             ((u128::from(length) * u128::from(to) / u128::from(from)) as u64).clamp(of.min, of.max)
         };
         let mut it = known.clone();
         for setting in C::SECTIONS.iter().flat_map(|section| section.settings) {
             match &setting.value {
-                Value::Number(number, field) if matches!(number.unit, Unit::Milliseconds | Unit::Seconds) => {
+                SettingType::Number(number, field) if matches!(number.unit, Unit::Milliseconds | Unit::Seconds) => {
                     if let Some(length) = (field.get)(known) {
                         (field.set)(&mut it, Some(scaled(length, number)));
                     }
                 }
-                Value::Span(number, field) => {
+                SettingType::Span(number, field) => {
                     let TimeSpan { min, max } = (field.get)(known);
                     let span = [min, max].map(|length| SimDuration(scaled(length.0, number)));
                     (field.set)(&mut it, TimeSpan { min: span[0], max: span[1] });
@@ -103,23 +104,23 @@ impl<C: Swarmed> Like<'_, C> {
     }
 }
 
-macro_rules! swarms {
+macro_rules! define_swarm_dispatch {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
         /// Draws the scenario of a class and a seed. The rules that are switched off in `system` are switched off in
         /// it.
         #[must_use]
-        pub fn draw_for(system: &System, class: Class, seed: u32) -> Scenario {
+        pub fn draw_for(system: &System, class: FaultClass, seed: u32) -> Scenario {
             match system {
-                $(System::$Family(rules) => Swarmed::draw(class, seed, Like::Rules(rules)),)+
+                $(System::$Family(rules) => Fuzzable::draw(class, seed, ConfigTemplate::BrokenRules(rules)),)+
             }
         }
 
-        /// Draws the scenario of a class and a seed with the settings of a known database, whose times are in proportion to those that
-        /// the seed draws.
+        /// Draws the scenario of a class and a seed with the settings of a known database, rescaled to the time scale
+        /// that the seed draws.
         #[must_use]
-        pub fn draw_like(known: &System, class: Class, seed: u32) -> Scenario {
+        pub fn draw_like(known: &System, class: FaultClass, seed: u32) -> Scenario {
             match known {
-                $(System::$Family(known) => Swarmed::draw(class, seed, Like::All(known)),)+
+                $(System::$Family(known) => Fuzzable::draw(class, seed, ConfigTemplate::AllSettings(known)),)+
             }
         }
 
@@ -131,23 +132,24 @@ macro_rules! swarms {
             }
         }
 
-        pub(super) fn granted(scenario: &Scenario) -> u32 {
+        /// The safety assumptions that a scenario meets, as its family's bit set.
+        pub(super) fn assumption_bits(scenario: &Scenario) -> u32 {
             match &scenario.system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::granted(scenario),)+
+                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::assumption_bits(scenario),)+
             }
         }
 
-        pub(super) fn attend(scenario: &mut Scenario) {
+        pub(super) fn schedule_operator_orders(scenario: &mut Scenario) {
             match &scenario.system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::attend(scenario),)+
+                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::schedule_operator_orders(scenario),)+
             }
         }
 
         /// Applies one step that simplifies the settings. Returns false if there are no more steps.
-        pub(super) fn make_plainer(system: &mut System, at: usize) -> bool {
+        pub(super) fn simplify(system: &mut System, at: usize) -> bool {
             match system {
                 $(System::$Family(config) => {
-                    let step = netsplit_protocols::$module::node::$Config::PLAINER.get(at);
+                    let step = netsplit_protocols::$module::node::$Config::SIMPLIFICATIONS.get(at);
                     step.map(|step| step(config)).is_some()
                 })+
             }
@@ -155,12 +157,12 @@ macro_rules! swarms {
     };
 }
 
-families!(swarms);
+families!(define_swarm_dispatch);
 
 /// A number whose sum over many trials identifies them all, whatever their order and however they are distributed: the
 /// sums of the shards add up to the sum of all.
 #[must_use]
-pub fn fingerprint_of(class: Class, trial: &Trial) -> u64 {
+pub fn fingerprint_of(class: FaultClass, trial: &Trial) -> u64 {
     let class = class as u64;
     let mixed = (u64::from(trial.seed) | class << 32).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     (mixed ^ trial.fingerprint).wrapping_mul(0xBF58_476D_1CE4_E5B9)

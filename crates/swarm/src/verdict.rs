@@ -22,24 +22,24 @@ pub enum FailureKind {
     Invariant(String),
     /// The clients' history violates the consistency that the system guarantees.
     History,
-    /// Servers that must agree by now hold different data.
+    /// Nodes that must agree by now hold different data.
     Diverged,
-    /// All faults were repaired, but no write was acknowledged in time.
+    /// All faults were healed, but no write was acknowledged in time.
     NoProgress,
     /// The run was halted at a limit.
     Halted,
-    /// All faults were repaired, but in time some live server was still not heard by the others, or had not caught up.
+    /// All faults were healed, but some live node did not regain contact with the others or catch up in time.
     Apart,
-    /// All faults were repaired, but in time a new write was still not on the disks of all live servers.
+    /// All faults were healed, but a new write did not reach the disks of all live nodes in time.
     TooFewCopies,
-    /// The data of the cluster at the end contradict what clients were told.
+    /// The cluster's final data contradicts the responses that clients got.
     FinalData,
 }
 
 impl FailureKind {
-    /// Whether it is about the state that a cluster comes to once all faults are repaired. Before that, it is no failure.
+    /// Whether it concerns the state that a cluster must reach after healing. Before that, it is not a failure.
     #[must_use]
-    pub fn is_about_the_end(&self) -> bool {
+    pub fn is_recovery_failure(&self) -> bool {
         match self {
             Self::Diverged | Self::NoProgress | Self::Apart | Self::TooFewCopies | Self::FinalData => true,
             Self::Invariant(_) | Self::History | Self::Halted => false,

@@ -1,5 +1,6 @@
-//! The swarm of leaderless replicas over seeds: D2 to D6 hold under any faults, replicas agree once all is mended, and rules that
-//! are switched off are found out.
+//! Swarm testing of leaderless replicas over many seeds. Under any faults, write-back quorums stay atomic, no update is
+//! lost, versions never regress and tombstones get their grace period. Replicas converge once all faults are healed,
+//! and disabled rules are detected.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -7,11 +8,12 @@ use std::thread;
 
 use netsplit_protocols::leaderless::node::{Break, Breaks};
 use netsplit_swarm::{
-    Class, Failure, FailureKind, ReplicaCoverage, Trial, draw_leaderless, reduce, run_leaderless_seed, try_scenario,
+    Failure, FailureKind, FaultClass, ReplicaCoverage, Trial, draw_leaderless, reduce, run_leaderless_seed,
+    try_scenario,
 };
 
-/// Runs seeds on as many threads as there are, and gives what they came to in their order.
-fn run_all(class: Class, seeds: std::ops::RangeInclusive<u32>, breaks: Breaks) -> Vec<Trial> {
+/// Runs the seeds in parallel and returns their results in seed order.
+fn run_all(class: FaultClass, seeds: std::ops::RangeInclusive<u32>, breaks: Breaks) -> Vec<Trial> {
     let threads = thread::available_parallelism().map_or(1, usize::from).min(8);
     let (next, done) = (AtomicU32::new(*seeds.start()), Mutex::new(Vec::new()));
     thread::scope(|scope| {
@@ -33,12 +35,12 @@ fn run_all(class: Class, seeds: std::ops::RangeInclusive<u32>, breaks: Breaks) -
     all
 }
 
-fn named(class: Class, trial: &Trial) -> Option<String> {
+fn describe_failure(class: FaultClass, trial: &Trial) -> Option<String> {
     let Failure { kind, at, what } = trial.failures.first()?;
     Some(format!("{kind} at {at}: {what}; class {class}, seed {}", trial.seed))
 }
 
-fn must_hold(class: Class, seeds: std::ops::RangeInclusive<u32>) {
+fn must_hold(class: FaultClass, seeds: std::ops::RangeInclusive<u32>) {
     let trials = run_all(class, seeds, Breaks::NONE);
     let mut coverage = ReplicaCoverage::default();
     for trial in &trials {
@@ -47,12 +49,12 @@ fn must_hold(class: Class, seeds: std::ops::RangeInclusive<u32>) {
     let events: u64 = trials.iter().map(|trial| trial.end.events).sum();
     let ok: u64 = trials.iter().map(|trial| trial.counters.ok).sum();
     println!("{class}: {} seeds, {events} events, {ok} good operations, {coverage:?}", trials.len());
-    let failed: Vec<String> = trials.iter().filter_map(|trial| named(class, trial)).collect();
+    let failed: Vec<String> = trials.iter().filter_map(|trial| describe_failure(class, trial)).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), trials.len(), failed.join("\n"));
     assert!(ok > 20 * trials.len() as u64, "only {ok} good operations");
     let is_possible = |name: &str| match name {
         // Without a lost disk nobody has anything to catch up on.
-        "caught_up" => class != Class::Safe,
+        "caught_up" => class != FaultClass::Safe,
         "all_alive" | "confirmed_by_all" => class.demands_progress(),
         _ => true,
     };
@@ -62,23 +64,23 @@ fn must_hold(class: Class, seeds: std::ops::RangeInclusive<u32>) {
 }
 
 #[test]
-fn safe_seeds_keep_every_promise_and_agree_in_the_end() {
-    must_hold(Class::Safe, 1..=200);
+fn safe_seeds_keep_every_invariant_and_converge() {
+    must_hold(FaultClass::Safe, 1..=200);
 }
 
 #[test]
-fn seeds_with_a_lost_disk_keep_every_promise() {
-    must_hold(Class::Wipe, 1..=100);
+fn seeds_with_a_lost_disk_keep_every_invariant() {
+    must_hold(FaultClass::Wipe, 1..=100);
 }
 
 #[test]
-fn hostile_seeds_keep_what_they_can() {
-    must_hold(Class::Hostile, 1..=300);
+fn hostile_seeds_keep_the_invariants_that_still_apply() {
+    must_hold(FaultClass::Hostile, 1..=300);
 }
 
 #[test]
-fn what_is_drawn_can_run_and_is_drawn_alike_again() {
-    for class in Class::ALL {
+fn generated_scenarios_are_valid_and_deterministic() {
+    for class in FaultClass::ALL {
         for seed in 0..200 {
             let scenario = draw_leaderless(class, seed, Breaks::NONE);
             assert_eq!(scenario.problems(), [], "{class} {seed}");
@@ -88,14 +90,14 @@ fn what_is_drawn_can_run_and_is_drawn_alike_again() {
 }
 
 #[test]
-fn rules_that_are_switched_off_are_found_out() {
+fn disabled_rules_are_detected() {
     for rule in Break::ALL {
         // No disk is lost in the safe class.
-        let class = if rule == Break::AnswerAfterErasure { Class::Wipe } else { Class::Safe };
-        // Most are found out within ten seeds.
+        let class = if rule == Break::AnswerAfterErasure { FaultClass::Wipe } else { FaultClass::Safe };
+        // Most are detected within ten seeds.
         let found = (1..=800).step_by(10).find_map(|first| {
             let trials = run_all(class, first..=first + 9, Breaks::from(rule));
-            trials.iter().find_map(|trial| named(class, trial))
+            trials.iter().find_map(|trial| describe_failure(class, trial))
         });
         println!("{rule}: {found:?}");
         assert!(found.is_some(), "800 seeds do not find out {rule}");
@@ -103,14 +105,14 @@ fn rules_that_are_switched_off_are_found_out() {
 }
 
 #[test]
-fn a_broken_invariant_is_made_small() {
+fn an_invariant_violation_is_reduced() {
     let breaks = Breaks::from(Break::HintDroppedOnRestart);
     let broken = |seed| {
-        let failures = run_leaderless_seed(Class::Safe, seed, breaks).failures;
+        let failures = run_leaderless_seed(FaultClass::Safe, seed, breaks).failures;
         failures.into_iter().find(|failure| matches!(failure.kind, FailureKind::Invariant(_)))
     };
     let (seed, failure) = (1..=100).find_map(|seed| Some((seed, broken(seed)?))).expect("it is found out");
-    let scenario = draw_leaderless(Class::Safe, seed, breaks);
+    let scenario = draw_leaderless(FaultClass::Safe, seed, breaks);
     let reduced = reduce(&scenario, &failure.kind, 300).expect("it fails");
     let (before, after) = (scenario.world.schedule.len(), reduced.scenario.world.schedule.len());
     println!("seed {seed}: {before} commands to {after} in {} runs: {}", reduced.runs, reduced.failure.what);

@@ -1,5 +1,5 @@
-//! The swarm over seeds: no promise is broken under any faults, every healed cluster goes on, and rules that are switched
-//! off are found out.
+//! Swarm testing of Raft over many seeds: no invariant is violated under any faults, every healed cluster makes
+//! progress, and disabled rules are detected.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -10,11 +10,11 @@ use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_swarm::{
-    Class, Coverage, Failure, FailureKind, Trial, draw, fingerprint_of, reduce, run_seed, try_scenario,
+    Coverage, Failure, FailureKind, FaultClass, Trial, draw, fingerprint_of, reduce, run_seed, try_scenario,
 };
 
-/// Runs jobs on as many threads as there are, and gives what they came to in the order of the jobs.
-fn run_all(jobs: &[(Class, u32)], breaks: Breaks) -> Vec<Trial> {
+/// Runs the jobs in parallel and returns their results sorted by class and seed.
+fn run_all(jobs: &[(FaultClass, u32)], breaks: Breaks) -> Vec<Trial> {
     let threads = thread::available_parallelism().map_or(1, usize::from).min(8);
     let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     thread::scope(|scope| {
@@ -32,11 +32,11 @@ fn run_all(jobs: &[(Class, u32)], breaks: Breaks) -> Vec<Trial> {
     all.into_iter().map(|(_, _, trial)| trial).collect()
 }
 
-fn jobs(class: Class, seeds: std::ops::RangeInclusive<u32>) -> Vec<(Class, u32)> {
+fn jobs(class: FaultClass, seeds: std::ops::RangeInclusive<u32>) -> Vec<(FaultClass, u32)> {
     seeds.map(|seed| (class, seed)).collect()
 }
 
-fn named(class: Class, trial: &Trial) -> Option<String> {
+fn describe_failure(class: FaultClass, trial: &Trial) -> Option<String> {
     let Failure { kind, at, what } = trial.failures.first()?;
     Some(format!("{kind} at {at}: {what}; replay: netsplit swarm --class {class} --seed {}", trial.seed))
 }
@@ -50,15 +50,15 @@ fn sums(trials: &[Trial]) -> (u64, u64, Coverage) {
     (events, trials.iter().map(|trial| trial.counters.ok).sum(), coverage)
 }
 
-/// Nothing fails; and nothing that the class is about was left out.
-fn must_hold(class: Class, seeds: std::ops::RangeInclusive<u32>, absent: &[&str]) {
+/// Asserts that no seed fails, and that every coverage counter is nonzero except those in `absent`.
+fn must_hold(class: FaultClass, seeds: std::ops::RangeInclusive<u32>, absent: &[&str]) {
     let trials = run_all(&jobs(class, seeds), Breaks::NONE);
     let (events, ok, coverage) = sums(&trials);
     println!("{class}: {} seeds, {events} events, {ok} good operations", trials.len());
-    let failed: Vec<String> = trials.iter().filter_map(|trial| named(class, trial)).collect();
+    let failed: Vec<String> = trials.iter().filter_map(|trial| describe_failure(class, trial)).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), trials.len(), failed.join("\n"));
     assert!(ok > 30 * trials.len() as u64, "only {ok} good operations");
-    // Whether a search is ever given up is no matter of what a class is about; it must stay rare.
+    // A checker may run out of budget in any class, but that must stay rare.
     let undecided = coverage.histories_undecided;
     assert!(undecided * 100 <= coverage.histories_explained, "{undecided} histories were not decided");
     for (name, count) in coverage.rows().into_iter().filter(|(name, _)| *name != "histories_undecided") {
@@ -67,32 +67,32 @@ fn must_hold(class: Class, seeds: std::ops::RangeInclusive<u32>, absent: &[&str]
 }
 
 #[test]
-fn safe_seeds_keep_every_promise_and_go_on() {
-    must_hold(Class::Safe, 1..=200, &["wipes"]);
+fn safe_seeds_keep_every_invariant_and_make_progress() {
+    must_hold(FaultClass::Safe, 1..=200, &["wipes"]);
 }
 
 #[test]
-fn seeds_with_replaced_servers_keep_every_promise_and_go_on() {
-    must_hold(Class::Wipe, 1..=150, &[]);
+fn seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
+    must_hold(FaultClass::Wipe, 1..=150, &[]);
 }
 
 #[test]
-fn hostile_seeds_keep_what_they_can() {
-    must_hold(Class::Hostile, 1..=100, &[]);
+fn hostile_seeds_keep_the_invariants_that_still_apply() {
+    must_hold(FaultClass::Hostile, 1..=100, &[]);
 }
 
 #[test]
-fn progress_is_demanded_of_every_cluster_that_was_mended() {
-    for (class, is_demanded) in [(Class::Safe, true), (Class::Wipe, true), (Class::Hostile, false)] {
+fn progress_is_required_of_every_healed_cluster() {
+    for (class, is_demanded) in [(FaultClass::Safe, true), (FaultClass::Wipe, true), (FaultClass::Hostile, false)] {
         let demands = |seed| !draw(class, seed, Breaks::NONE).claims.is_empty();
         assert!((1..=100).all(|seed| demands(seed) == is_demanded), "{class}");
     }
 }
 
-/// The verdict on progress is no empty word: a cluster that is whole, and whose leader cannot be heard, is found out.
+/// The liveness check is not vacuous: it detects a cluster whose nodes stay isolated.
 #[test]
-fn a_cluster_that_is_not_mended_makes_no_progress() {
-    let mut scenario = draw(Class::Safe, 1, Breaks::NONE);
+fn a_cluster_that_is_not_healed_makes_no_progress() {
+    let mut scenario = draw(FaultClass::Safe, 1, Breaks::NONE);
     let asked_at = scenario.claims[0].from;
     let added = scenario.world.schedule.iter().filter(|(_, command)| *command == Command::AddNode).count() as u8;
     for node in 1..=scenario.world.nodes + added {
@@ -108,14 +108,14 @@ fn a_cluster_that_is_not_mended_makes_no_progress() {
     assert!(reduced.scenario.world.schedule.iter().any(|(_, command)| *command == Command::HealAll));
 }
 
-/// The first of so many safe seeds in which a rule that is switched off is found out.
-fn found_out(rule: Break, most: u32) -> Option<(u32, Failure)> {
-    let found = |seed| run_seed(Class::Safe, seed, rule.into()).failures.into_iter().next();
+/// The first of `most` safe seeds that detects a disabled rule, and its failure.
+fn first_failure(rule: Break, most: u32) -> Option<(u32, Failure)> {
+    let found = |seed| run_seed(FaultClass::Safe, seed, rule.into()).failures.into_iter().next();
     (1..=most).find_map(|seed| found(seed).map(|failure| (seed, failure)))
 }
 
 #[test]
-fn rules_that_are_switched_off_are_found_out() {
+fn disabled_rules_are_detected() {
     let rules = [
         Break::VoteWithoutPersisting,
         Break::AcknowledgeBeforePersisting,
@@ -130,28 +130,28 @@ fn rules_that_are_switched_off_are_found_out() {
         Break::NoSessions,
     ];
     for rule in rules {
-        match found_out(rule, 300) {
+        match first_failure(rule, 300) {
             Some((seed, Failure { kind, at, what })) => println!("{rule}: seed {seed}: {kind} at {at}: {what}"),
             None => panic!("{rule} was not found out in 300 seeds"),
         }
     }
 }
 
-/// What goes wrong must go wrong in the run, not in the program.
+/// A disabled rule may break the simulated protocol, but never the simulator.
 #[test]
-fn no_rule_that_is_switched_off_makes_the_program_fall_over() {
+fn no_disabled_rule_causes_a_panic() {
     for rule in Break::ALL {
-        for class in Class::ALL {
+        for class in FaultClass::ALL {
             run_all(&jobs(class, 1..=5), rule.into());
         }
     }
 }
 
 #[test]
-fn a_failure_is_made_small_and_still_fails_when_it_is_read_back() {
+fn a_reduced_failure_still_fails_after_a_round_trip() {
     let breaks = Breaks::from(Break::CountSentAsMatched);
-    let (seed, failure) = found_out(Break::CountSentAsMatched, 300).expect("it is found out");
-    let scenario = draw(Class::Safe, seed, breaks);
+    let (seed, failure) = first_failure(Break::CountSentAsMatched, 300).expect("it is found out");
+    let scenario = draw(FaultClass::Safe, seed, breaks);
     let reduced = reduce(&scenario, &failure.kind, 300).expect("it fails");
     let (before, after) = (scenario.world.schedule.len(), reduced.scenario.world.schedule.len());
     println!("{before} commands to {after} in {} runs: {}", reduced.runs, reduced.failure.what);
@@ -167,14 +167,14 @@ fn a_failure_is_made_small_and_still_fails_when_it_is_read_back() {
 }
 
 #[test]
-fn what_does_not_fail_is_not_made_smaller() {
-    let scenario = draw(Class::Safe, 1, Breaks::NONE);
+fn a_passing_scenario_is_not_reduced() {
+    let scenario = draw(FaultClass::Safe, 1, Breaks::NONE);
     assert!(reduce(&scenario, &FailureKind::Diverged, 10).is_none());
 }
 
 #[test]
-fn a_seed_comes_to_the_same_whatever_runs_beside_it() {
-    let mut all: Vec<(Class, u32)> = Class::ALL.into_iter().flat_map(|class| jobs(class, 1..=20)).collect();
+fn a_seed_gives_the_same_result_whatever_runs_in_parallel() {
+    let mut all: Vec<(FaultClass, u32)> = FaultClass::ALL.into_iter().flat_map(|class| jobs(class, 1..=20)).collect();
     let together = run_all(&all, Breaks::NONE);
     all.reverse();
     let backwards: Vec<Trial> = all.iter().map(|&(class, seed)| run_seed(class, seed, Breaks::NONE)).collect();
@@ -186,9 +186,13 @@ fn a_seed_comes_to_the_same_whatever_runs_beside_it() {
     different.sort_unstable();
     different.dedup();
     assert_eq!(different.len(), expected.len(), "each seed is a run of its own");
-    let sum = |classes: &[Class]| {
-        let of = |class: Class| (1..=20).map(move |seed| fingerprint_of(class, &run_seed(class, seed, Breaks::NONE)));
+    let sum = |classes: &[FaultClass]| {
+        let of =
+            |class: FaultClass| (1..=20).map(move |seed| fingerprint_of(class, &run_seed(class, seed, Breaks::NONE)));
         classes.iter().flat_map(|&class| of(class)).fold(0, u64::wrapping_add)
     };
-    assert_eq!(sum(&[Class::Safe]).wrapping_add(sum(&[Class::Wipe])), sum(&[Class::Wipe, Class::Safe]));
+    assert_eq!(
+        sum(&[FaultClass::Safe]).wrapping_add(sum(&[FaultClass::Wipe])),
+        sum(&[FaultClass::Wipe, FaultClass::Safe])
+    );
 }

@@ -1,18 +1,18 @@
-//! Failures that are made smaller, of every kind that swarms know: the small scenario fails for the reason of the whole one. So all that
-//! was mended still is, and with every rule in force nothing fails.
+//! Reducing swarm failures of every kind: the reduced scenario fails for the same reason as the original. Faults that
+//! were healed stay healed, and with every rule enabled nothing fails.
 
 use netsplit_check::Facts;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::run_scenario;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::{Command, NodeStatus};
-use netsplit_swarm::{Class, Failure, FailureKind, draw_for, reduce, try_scenario};
+use netsplit_swarm::{Failure, FailureKind, FaultClass, draw_for, reduce, try_scenario};
 
 /// How many runs a reduction may take here.
 const RUNS: u32 = 150;
 
 /// The same scenario with all rules in force.
-fn in_force(scenario: &Scenario) -> Scenario {
+fn with_all_rules(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
     match &mut scenario.system {
         System::Raft(config) => config.break_it = Default::default(),
@@ -24,7 +24,7 @@ fn in_force(scenario: &Scenario) -> Scenario {
     scenario
 }
 
-/// The first failures that switched-off rules lead to, one of each kind, with their scenarios.
+/// The first failure of each kind that disabled rules cause, with its scenario.
 fn provoked(family: &str, seeds: std::ops::RangeInclusive<u32>) -> Vec<(Scenario, Failure)> {
     let system = System::named(family).expect("it is listed");
     let mut found: Vec<(Scenario, Failure)> = Vec::new();
@@ -32,7 +32,7 @@ fn provoked(family: &str, seeds: std::ops::RangeInclusive<u32>) -> Vec<(Scenario
         let mut system = system.clone();
         assert!(system.switch_off(rule), "{rule}");
         for seed in seeds.clone() {
-            let scenario = draw_for(&system, Class::Safe, seed);
+            let scenario = draw_for(&system, FaultClass::Safe, seed);
             for failure in try_scenario(&scenario).failures {
                 let is_known = |(_, known): &(Scenario, Failure)| kind(&known.kind) == kind(&failure.kind);
                 if !found.iter().any(is_known) {
@@ -44,13 +44,13 @@ fn provoked(family: &str, seeds: std::ops::RangeInclusive<u32>) -> Vec<(Scenario
     found
 }
 
-/// Which kind it is; all invariants are one.
+/// The name of a failure kind, with all invariant violations counted as one kind.
 fn kind(kind: &FailureKind) -> String {
     if matches!(kind, FailureKind::Invariant(_)) { "invariant".to_owned() } else { kind.to_string() }
 }
 
-/// What is broken in the end of a run, in words.
-fn broken_in_the_end(scenario: &Scenario) -> Vec<String> {
+/// Descriptions of the nodes that are not up and the links that are cut at the end of a run.
+fn unhealed_faults(scenario: &Scenario) -> Vec<String> {
     let cluster = run_scenario(scenario, scenario.seed, scenario.until, |_| true).cluster;
     let nodes = cluster.nodes();
     let clients = (0..scenario.world.clients.len()).map(|client| Endpoint::from(ClientId(client as u8)));
@@ -76,13 +76,13 @@ fn reduces_for_the_same_reason(family: &str, seeds: std::ops::RangeInclusive<u32
         println!("{about}; {before} commands to {after}: {}", reduced.failure.what);
         assert_eq!(reduced.failure.kind, failure.kind, "{about}");
         assert_eq!(
-            try_scenario(&in_force(&reduced.scenario)).failures,
+            try_scenario(&with_all_rules(&reduced.scenario)).failures,
             [],
             "{about}: it fails with every rule in force"
         );
-        if failure.kind.is_about_the_end() {
+        if failure.kind.is_recovery_failure() {
             assert_eq!(reduced.scenario.until, scenario.until, "{about}: there is as much time");
-            let (broken, before) = (broken_in_the_end(&reduced.scenario), broken_in_the_end(scenario));
+            let (broken, before) = (unhealed_faults(&reduced.scenario), unhealed_faults(scenario));
             assert!(broken.len() <= before.len(), "{about}: {broken:?}, and in the whole scenario {before:?}");
         }
     }
@@ -92,24 +92,24 @@ fn reduces_for_the_same_reason(family: &str, seeds: std::ops::RangeInclusive<u32
 }
 
 #[test]
-fn failures_of_raft_stay_what_they_are() {
+fn reduction_preserves_raft_failures() {
     reduces_for_the_same_reason("raft", 1..=12, &["diverged", "history", "invariant"]);
 }
 
 #[test]
-fn failures_of_a_primary_stay_what_they_are() {
+fn reduction_preserves_primary_backup_failures() {
     reduces_for_the_same_reason("backup", 1..=40, &["diverged", "history", "invariant"]);
 }
 
 #[test]
-fn failures_of_leaderless_replicas_stay_what_they_are() {
+fn reduction_preserves_leaderless_failures() {
     reduces_for_the_same_reason("leaderless", 1..=5, &["invariant"]);
 }
 
-/// Few rules that can be switched off keep a server apart for good, so the promise itself is spoiled: one server is cut off after all was
-/// mended. The small scenario has that cut and no other fault.
+/// Few disabled rules keep a node out of sync for good, so this breaks the premise instead: one node is isolated after
+/// all faults are healed. The reduced scenario keeps that partition and no earlier fault.
 #[test]
-fn a_server_that_is_cut_off_in_the_end_is_found_out() {
+fn a_node_that_stays_isolated_is_detected() {
     for family in System::NAMES {
         let system = System::named(family).expect("it is listed");
         let (scenario, failure) = (1..=50).find_map(|seed| cut_off(&system, seed)).expect("50 seeds find it out");
@@ -123,14 +123,14 @@ fn a_server_that_is_cut_off_in_the_end_is_found_out() {
     }
 }
 
-/// A seed whose last server is cut off once all is mended, if that makes it fail.
+/// The seed's scenario with its last node isolated after the final heal, if that makes it fail.
 fn cut_off(system: &System, seed: u32) -> Option<(Scenario, Failure)> {
-    let mut scenario = draw_for(system, Class::Safe, seed);
+    let mut scenario = draw_for(system, FaultClass::Safe, seed);
     let mended_at = scenario.claims[0].from;
     let last = NodeId(scenario.world.nodes);
     let place = scenario.world.schedule.partition_point(|(time, _)| *time <= mended_at);
     scenario.world.schedule.insert(place, (mended_at, Command::Isolate(last.into())));
     let failures = try_scenario(&scenario).failures;
-    let failure = failures.into_iter().find(|failure| failure.kind.is_about_the_end());
+    let failure = failures.into_iter().find(|failure| failure.kind.is_recovery_failure());
     failure.filter(|_| scenario.world.nodes >= 3).map(|failure| (scenario, failure))
 }

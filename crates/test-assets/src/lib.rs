@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 use netsplit_format::lesson::Library;
-use netsplit_session::lesson::{Entry, INDEX_FORMAT, Index, KnownSystem, Lesson, Scenario};
+use netsplit_session::lesson::{INDEX_FORMAT, KnownSystem, Lesson, Scenario, ScenarioEntry, ScenarioIndex};
 use netsplit_test_support::{files_in, root};
 
 /// A file's name without its extension, which is the id of what it holds.
@@ -37,11 +37,11 @@ pub fn scenarios() -> Vec<Scenario> {
 }
 
 /// The index of the bundled scenarios, with the gallery.
-pub fn index() -> Index {
-    let scenarios: Vec<Entry> = scenarios().iter().map(Entry::of).collect();
+pub fn index() -> ScenarioIndex {
+    let scenarios: Vec<ScenarioEntry> = scenarios().iter().map(ScenarioEntry::of).collect();
     let text = fs::read_to_string(root().join("assets/gallery.toml")).expect("the gallery can be read");
     let (gallery, questions) = netsplit_format::gallery::parse(&text, &scenarios).expect("the gallery is valid");
-    Index { format: INDEX_FORMAT, scenarios, gallery, questions }
+    ScenarioIndex { format: INDEX_FORMAT, scenarios, gallery, questions }
 }
 
 /// Parses a lesson file, which may refer to the bundled scenarios and to the lessons in its folder.

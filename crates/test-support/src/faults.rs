@@ -1,10 +1,10 @@
-//! Random fault plans for tests: every kind of fault that Raft must survive, and what is normal around them.
+//! Random fault plans for tests, covering every kind of fault that Raft must tolerate.
 
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
-use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan, Normal};
+use netsplit_sim::sim::fault_plan::{Baseline, FaultKinds, FaultPlan};
 use netsplit_sim::sim::{Command, WorldConfig};
 
-/// All kinds but the hostile ones.
+/// Weights for every kind of fault except lying disks and disk wipes, which violate Raft's assumptions.
 pub const EVERY_KIND: FaultKinds = FaultKinds {
     cut: 2,
     one_way: 2,
@@ -24,7 +24,7 @@ pub const EVERY_KIND: FaultKinds = FaultKinds {
     wipe: 0,
 };
 
-/// Faults from 0.3 s until `stop`, several at once for most of the time.
+/// Faults from 0.3 s until `stop`, usually several at a time.
 pub fn plan(stop: SimTime) -> FaultPlan {
     FaultPlan {
         start: SimTime::from_millis(300),
@@ -35,7 +35,7 @@ pub fn plan(stop: SimTime) -> FaultPlan {
     }
 }
 
-/// The setting with the plan's commands in its schedule.
+/// Returns the configuration with the plan's faults added to its schedule.
 pub fn with_faults(config: &WorldConfig, plan: &FaultPlan, seed: u32) -> WorldConfig {
     let mut config = config.clone();
     config.schedule.extend(commands(&config, plan, seed));
@@ -43,7 +43,8 @@ pub fn with_faults(config: &WorldConfig, plan: &FaultPlan, seed: u32) -> WorldCo
     config
 }
 
+/// The timed commands that the plan expands to for this configuration and seed.
 pub fn commands(config: &WorldConfig, plan: &FaultPlan, seed: u32) -> Vec<(SimTime, Command)> {
     let link = config.network.between_nodes.clone();
-    plan.commands(seed, &Normal { nodes: config.nodes, link, sync: config.disk.sync })
+    plan.commands(seed, &Baseline { nodes: config.nodes, link, sync: config.disk.sync })
 }

@@ -1,6 +1,6 @@
-//! A second protocol, as small as can be: each node keeps the greatest number that it has heard of (a max-register),
-//! writes it to disk and offers it to the others. It shows that the kernel knows no protocol, and since a test can tell
-//! a node what to do by the key of a request, it is the probe for the kernel's meanings.
+//! A minimal second protocol: a max-register. Each node keeps the greatest number that it has seen, persists it and
+//! gossips it to its peers. It shows that the kernel is independent of any protocol. It is also the probe for the
+//! kernel's semantics, because a test can make a node do specific things through the key of a request.
 
 use netsplit_sim::base::{LocalTime, NodeId, NodeSet, PersistToken, RequestId, SimDuration, TimeSpan, TimerId, WaitId};
 use netsplit_sim::protocol::{
@@ -8,42 +8,42 @@ use netsplit_sim::protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Runs out when it is time to offer the value again.
+/// Fires when the next gossip round is due.
 pub const ROUND_TIMER: TimerId = TimerId(0);
-/// Runs out when a test has asked for it.
+/// Fires after the delay given in an `alarm` request.
 pub const ALARM_TIMER: TimerId = TimerId(1);
-/// Runs out when a reply is due that a test has asked to be late.
+/// Fires when a reply that a test asked to delay is due.
 pub const LATE_TIMER: TimerId = TimerId(2);
 
-/// How often nodes offer what they know; none keeps them silent unless asked.
+/// The interval between gossip rounds. With `None`, nodes send only when a request tells them to.
 #[derive(Clone, Debug, Default)]
 pub struct Rounds(pub Option<TimeSpan>);
 
-/// What a disk holds.
+/// A node's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Kept {
+pub struct GossipDurable {
     pub greatest: i64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Word {
+pub enum GossipMessage {
     /// The greatest number known to the sender.
     Offer(i64),
-    /// The receiver's disk holds it.
+    /// Acknowledges an offer, once the receiver's value is durable.
     Taken(i64),
     /// A number that only tests look at.
     Ping(u64),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Fact {
-    /// Started with this number on disk.
+pub enum GossipNote {
+    /// The node started with this number on disk.
     Woke(i64),
-    /// A timer ran out, at this reading of the node's clocks.
+    /// The timer with this id fired at this local time.
     Rang(u8, LocalTime),
-    /// The value has grown.
+    /// The value increased to this number.
     Grew(i64),
-    /// A ping came.
+    /// A ping arrived.
     Pinged(u64),
     /// A write is durable.
     Durable(u64),
@@ -62,10 +62,10 @@ pub struct Gossip {
 
 impl Protocol for Gossip {
     type Config = Rounds;
-    type Durable = Kept;
+    type Durable = GossipDurable;
     type Change = i64;
-    type Message = Word;
-    type Note = Fact;
+    type Message = GossipMessage;
+    type Note = GossipNote;
 
     fn new(id: NodeId, members: NodeSet, rounds: &Rounds) -> Self {
         Self { id, peers: members.without(id), rounds: rounds.clone(), greatest: 0, token: 0, late: None }
@@ -75,18 +75,18 @@ impl Protocol for Gossip {
         match input {
             Input::Start(kept) => {
                 self.greatest = kept.greatest;
-                out.note(Fact::Woke(self.greatest));
+                out.note(GossipNote::Woke(self.greatest));
                 self.next_round(out);
             }
-            Input::Message { from, body } => self.on_word(from, body, out),
+            Input::Message { from, body } => self.on_message(from, body, out),
             Input::Timer(timer) => self.on_timer(timer, now, out),
             Input::Request(request) => self.on_request(&request, out),
             Input::Order(_) | Input::Typed(_) => {}
-            Input::Persisted(PersistToken(token)) => out.note(Fact::Durable(token)),
+            Input::Persisted(PersistToken(token)) => out.note(GossipNote::Durable(token)),
         }
     }
 
-    fn preload(kept: &mut Kept, _: NodeSet, data: &[(Key, Value)]) {
+    fn preload(kept: &mut GossipDurable, _: NodeSet, data: &[(Key, Value)]) {
         for (_, value) in data {
             if let Value::Int(number) = value {
                 kept.greatest = kept.greatest.max(*number);
@@ -94,7 +94,7 @@ impl Protocol for Gossip {
         }
     }
 
-    fn write(kept: &mut Kept, number: i64) {
+    fn write(kept: &mut GossipDurable, number: i64) {
         kept.greatest = number;
     }
 
@@ -107,8 +107,8 @@ impl Protocol for Gossip {
         vec![Value::Int(self.greatest)]
     }
 
-    fn is_heartbeat(word: &Word) -> bool {
-        matches!(word, Word::Offer(_))
+    fn is_heartbeat(word: &GossipMessage) -> bool {
+        matches!(word, GossipMessage::Offer(_))
     }
 }
 
@@ -124,7 +124,7 @@ impl Gossip {
     }
 
     fn on_timer(&mut self, timer: TimerId, now: LocalTime, out: &mut Effects<Self>) {
-        out.note(Fact::Rang(timer.0, now));
+        out.note(GossipNote::Rang(timer.0, now));
         match timer {
             ROUND_TIMER => {
                 self.next_round(out);
@@ -141,25 +141,27 @@ impl Gossip {
 
     fn offer(&mut self, out: &mut Effects<Self>) {
         for peer in self.peers.iter() {
-            out.send(peer, Word::Offer(self.greatest));
+            out.send(peer, GossipMessage::Offer(self.greatest));
         }
     }
 
-    fn on_word(&mut self, from: NodeId, word: Word, out: &mut Effects<Self>) {
+    fn on_message(&mut self, from: NodeId, word: GossipMessage, out: &mut Effects<Self>) {
         match word {
-            Word::Offer(number) => {
-                let token = self.grow(number, out);
-                out.send_after(token, from, Word::Taken(number));
+            GossipMessage::Offer(number) => {
+                let token = self.raise_to(number, out);
+                out.send_after(token, from, GossipMessage::Taken(number));
             }
-            Word::Taken(number) => out.answered(from, value_wait(number)),
-            Word::Ping(number) => out.note(Fact::Pinged(number)),
+            GossipMessage::Taken(number) => out.answered(from, value_wait(number)),
+            GossipMessage::Ping(number) => out.note(GossipNote::Pinged(number)),
         }
     }
 
-    fn grow(&mut self, number: i64, out: &mut Effects<Self>) -> Option<PersistToken> {
+    /// Raises the value to `number` and persists it, if it is greater. Returns the token of the latest disk write, if
+    /// any.
+    fn raise_to(&mut self, number: i64, out: &mut Effects<Self>) -> Option<PersistToken> {
         if number > self.greatest {
             self.greatest = number;
-            out.note(Fact::Grew(number));
+            out.note(GossipNote::Grew(number));
             self.persist(number, out);
         }
         (self.token > 0).then_some(PersistToken(self.token))
@@ -171,7 +173,7 @@ impl Gossip {
         PersistToken(self.token)
     }
 
-    /// `x`: the register itself. Other keys tell the node what to do.
+    /// The key `x` is the register itself. Other keys are instructions from the test.
     fn on_request(&mut self, request: &Request, out: &mut Effects<Self>) {
         let id = request.id;
         let number = match request.operation.update {
@@ -183,9 +185,9 @@ impl Gossip {
             "gate" => self.gate_out_of_order(out),
             "alarm" => out.set_timer_exactly(ALARM_TIMER, SimDuration(number.unsigned_abs())),
             "silence" => return,
-            "late" => return self.answer_later(id, Reply::done(), number, out),
+            "late" => return self.reply_later(id, Reply::done(), number, out),
             "late-no" => {
-                return self.answer_later(id, Reply::Refused(Refusal::Unavailable), number, out);
+                return self.reply_later(id, Reply::Refused(Refusal::Unavailable), number, out);
             }
             "no" => return out.reply(id, Reply::Refused(Refusal::Unavailable), None),
             "try" => {
@@ -198,7 +200,7 @@ impl Gossip {
                 return out.reply(id, Reply::read(Some(Value::Int(self.greatest))), None);
             }
             _ => {
-                let token = self.grow(number, out);
+                let token = self.raise_to(number, out);
                 return out.reply(id, Reply::done(), token);
             }
         }
@@ -207,11 +209,12 @@ impl Gossip {
 
     fn ping_all(&self, number: u64, after: Option<PersistToken>, out: &mut Effects<Self>) {
         for peer in self.peers.iter() {
-            out.send_after(after, peer, Word::Ping(number));
+            out.send_after(after, peer, GossipMessage::Ping(number));
         }
     }
 
-    /// Two writes; what waits for the second is sent first.
+    /// Starts two disk writes and queues a ping behind each, the ping for the second write first. A third ping waits
+    /// for neither.
     fn gate_out_of_order(&mut self, out: &mut Effects<Self>) {
         let first = self.persist(self.greatest, out);
         let second = self.persist(self.greatest, out);
@@ -220,14 +223,14 @@ impl Gossip {
         self.ping_all(0, None, out);
     }
 
-    fn answer_later(&mut self, id: RequestId, reply: Reply, after_us: i64, out: &mut Effects<Self>) {
+    fn reply_later(&mut self, id: RequestId, reply: Reply, after_us: i64, out: &mut Effects<Self>) {
         self.late = Some((id, reply));
         out.set_timer_exactly(LATE_TIMER, SimDuration(after_us.unsigned_abs()));
     }
 
-    /// Takes the number and tells everybody; never answers by itself.
+    /// Stores the number, offers it to every peer and waits for all of them. Never replies to the client.
     fn wait_for_everybody(&mut self, id: RequestId, number: i64, out: &mut Effects<Self>) {
-        self.grow(number, out);
+        self.raise_to(number, out);
         out.wait(value_wait(number), Some(id), self.peers, self.peers.len() as u8);
         self.offer(out);
     }
@@ -237,7 +240,7 @@ impl Gossip {
     }
 }
 
-/// Hands the client's own context back, one byte longer, so that a test sees it go round.
+/// Returns the client's context with one more byte, so that a test can see it make the round trip.
 fn echo(request: &Request) -> Reply {
     let mut bytes = request.context.0.as_deref().unwrap_or_default().to_vec();
     bytes.push(bytes.len() as u8);
@@ -245,6 +248,7 @@ fn echo(request: &Request) -> Reply {
     Reply::Done { values: vec![seen], context: Context(Some(bytes.into())), swapped: true }
 }
 
+/// The id of the wait for the peers to acknowledge `number`.
 fn value_wait(number: i64) -> WaitId {
     WaitId { kind: 0, number: number.unsigned_abs() }
 }

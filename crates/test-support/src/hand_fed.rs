@@ -1,11 +1,11 @@
-//! What every server that a test feeds by hand has in common.
+//! Code shared by all nodes that tests drive by hand.
 
 use std::collections::VecDeque;
 
 use netsplit_sim::base::{LocalTime, PersistToken};
 use netsplit_sim::protocol::{Effect, Effects, Input, Protocol};
 
-/// Gives a server one input, and returns what it does. Its disk writes wait until the test says that the disk is done.
+/// Gives a node one input and returns its effects. Disk writes are queued in `unsynced` until the test completes them.
 pub fn feed<P: Protocol>(
     server: &mut P,
     now: LocalTime,

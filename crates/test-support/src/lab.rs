@@ -1,14 +1,14 @@
-//! A world of gossiping nodes with round numbers everywhere, so that each test can say exactly when something happens:
-//! a message takes 1 ms, a write to disk 2 ms.
+//! A simulated cluster of gossip nodes with fixed, round delays, so that a test can state exactly when something
+//! happens. A message takes 1 ms and a disk write 2 ms.
 
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{
-    AttemptEnd, ClientConfig, Command, DiskSettings, DropReason, Jitter, Kind, LinkPatch, LinkSettings, NetworkConfig,
-    Outcome, Payload, TraceRecord, Wire, World, WorldConfig,
+    AttemptEnd, ClientConfig, Command, DiskSettings, DropReason, Jitter, Kind, LinkPatch, LinkSettings, LinkSpec,
+    NetworkConfig, Outcome, Payload, TraceRecord, World, WorldConfig,
 };
 
-use crate::gossip::{Fact, Gossip, Rounds};
+use crate::gossip::{Gossip, GossipNote, Rounds};
 
 pub const N1: NodeId = NodeId(1);
 pub const N2: NodeId = NodeId(2);
@@ -24,26 +24,26 @@ pub const fn us(us: u64) -> SimTime {
     SimTime(us)
 }
 
-pub const fn always(ms: u64) -> Distribution {
+pub const fn constant_ms(ms: u64) -> Distribution {
     Distribution::Constant(SimDuration::from_millis(ms))
 }
 
-/// So many nodes and one client, Alice, who waits 100 ms for an answer and tries once.
-pub fn setting(nodes: u8) -> WorldConfig {
-    let link = LinkSettings { delay: always(1), ..LinkSettings::default() };
+/// A world with `nodes` nodes and one client, Alice, who makes a single attempt with a 100 ms timeout.
+pub fn world_config(nodes: u8) -> WorldConfig {
+    let link = LinkSettings { delay: constant_ms(1), ..LinkSettings::default() };
     let mut alice = ClientConfig { timeout: SimDuration::from_millis(100), ..ClientConfig::default() };
     alice.retry.attempts = 1;
     alice.retry.jitter = Jitter::None;
     WorldConfig {
         nodes,
         network: NetworkConfig { between_nodes: link.clone(), to_clients: link, rules: Vec::new() },
-        disk: DiskSettings { sync: always(2) },
+        disk: DiskSettings { sync: constant_ms(2) },
         clients: vec![alice],
         ..WorldConfig::default()
     }
 }
 
-/// An operation that tells a node what to do: the key says what, the number how much.
+/// An operation that instructs a gossip node: the key selects the action and the number is its argument.
 pub fn op(key: &str, number: i64) -> Operation {
     Operation { key: key.into(), update: Update::Write(Value::Int(number)) }
 }
@@ -52,17 +52,17 @@ pub fn read(key: &str) -> Operation {
     Operation { key: key.into(), update: Update::Read }
 }
 
-/// A run under test.
-pub struct Lab {
+/// A simulated gossip cluster, with helpers to drive it and to query its trace.
+pub struct TestSim {
     pub world: World<Gossip>,
 }
 
-impl Lab {
+impl TestSim {
     pub fn new(config: &WorldConfig) -> Self {
         Self { world: World::new(config, &Rounds::default(), 1) }
     }
 
-    /// Goes on to a time, that time's events included.
+    /// Advances to `time`, including the events at that time.
     pub fn until(&mut self, time: SimTime) -> &mut Self {
         self.world.advance(time);
         self
@@ -73,18 +73,18 @@ impl Lab {
         self
     }
 
-    /// Alice asks a node, now.
+    /// Has Alice send an operation to `node` now.
     pub fn ask(&mut self, node: NodeId, operation: Operation) -> &mut Self {
         self.apply(Command::Invoke { client: ALICE, operation, contact: Some(node) })
     }
 
-    /// Alice asks whom she would ask by herself.
+    /// Has Alice send an operation to the node that her contact policy picks.
     pub fn ask_anyone(&mut self, operation: Operation) -> &mut Self {
         self.apply(Command::Invoke { client: ALICE, operation, contact: None })
     }
 
     pub fn set_link(&mut self, from: NodeId, to: NodeId, patch: LinkPatch) -> &mut Self {
-        self.apply(Command::SetLink { wire: Wire::one_way(from, to), patch })
+        self.apply(Command::SetLink { wire: LinkSpec::one_way(from, to), patch })
     }
 
     pub fn records(&self) -> Vec<TraceRecord<Gossip>> {
@@ -95,8 +95,8 @@ impl Lab {
         self.world.trace().get(id).expect("a record that another one names is there")
     }
 
-    /// What a node decided, and when.
-    pub fn facts(&self, node: NodeId) -> Vec<(SimTime, Fact)> {
+    /// The trace notes of a node, with their times.
+    pub fn notes(&self, node: NodeId) -> Vec<(SimTime, GossipNote)> {
         let noted = |record: TraceRecord<Gossip>| match record.kind {
             Kind::Note { node: at, note } if at == node => Some((record.moment.time, note)),
             _ => None,
@@ -106,9 +106,9 @@ impl Lab {
 
     /// The pings that a node handled, and when.
     pub fn pings(&self, node: NodeId) -> Vec<(SimTime, u64)> {
-        let pings = self.facts(node).into_iter();
+        let pings = self.notes(node).into_iter();
         pings
-            .filter_map(|(time, fact)| if let Fact::Pinged(number) = fact { Some((time, number)) } else { None })
+            .filter_map(|(time, fact)| if let GossipNote::Pinged(number) = fact { Some((time, number)) } else { None })
             .collect()
     }
 
@@ -116,12 +116,16 @@ impl Lab {
         self.pings(node).into_iter().map(|(_, number)| number).collect()
     }
 
-    /// When a node's timer ran out, in true time.
-    pub fn rings(&self, node: NodeId) -> Vec<SimTime> {
-        self.facts(node).into_iter().filter(|(_, fact)| matches!(fact, Fact::Rang(..))).map(|(time, _)| time).collect()
+    /// The true times at which a node's timers fired.
+    pub fn timer_firings(&self, node: NodeId) -> Vec<SimTime> {
+        self.notes(node)
+            .into_iter()
+            .filter(|(_, fact)| matches!(fact, GossipNote::Rang(..)))
+            .map(|(time, _)| time)
+            .collect()
     }
 
-    /// Messages that died on a directed link, with when and why.
+    /// The messages dropped on a directed link, with the time and the reason.
     pub fn drops(&self, from: impl Into<Endpoint>, to: impl Into<Endpoint>) -> Vec<(SimTime, DropReason)> {
         let (sender, receiver) = (from.into(), to.into());
         let dropped = |record: TraceRecord<Gossip>| match record.kind {
@@ -162,7 +166,7 @@ impl Lab {
     }
 
     /// Every message to a node that was handled, with when and what.
-    pub fn handled(&self, node: NodeId) -> Vec<(SimTime, Payload<super::Word>)> {
+    pub fn handled(&self, node: NodeId) -> Vec<(SimTime, Payload<super::GossipMessage>)> {
         let arrived = |record: TraceRecord<Gossip>| match record.kind {
             Kind::Delivered { to, .. } if to == Endpoint::Node(node) => {
                 Some((record.moment.time, self.payload(record.cause?)))
@@ -172,8 +176,8 @@ impl Lab {
         self.world.trace().iter().filter_map(arrived).collect()
     }
 
-    /// What a message carries, be it an original or a copy.
-    pub fn payload(&self, message: RecordId) -> Payload<super::Word> {
+    /// The payload of a message. For a duplicate, that of its original.
+    pub fn payload(&self, message: RecordId) -> Payload<super::GossipMessage> {
         let record = self.record(message);
         match record.kind {
             Kind::Sent { payload, .. } => payload,
@@ -182,20 +186,22 @@ impl Lab {
         }
     }
 
-    /// What a node holds in memory; none if it is down.
+    /// The value that a node holds in memory, or `None` if it is down.
     pub fn greatest(&self, node: NodeId) -> Option<i64> {
         self.world.node(node)?.process().map(Gossip::greatest)
     }
 
-    pub fn kept(&self, node: NodeId) -> i64 {
+    pub fn durable_value(&self, node: NodeId) -> i64 {
         self.world.node(node).expect("the node is there").disk().durable().greatest
     }
 }
 
+/// The outcome of an acknowledged write.
 pub fn done() -> Outcome {
     Outcome::Ok { values: Vec::new(), swapped: true }
 }
 
+/// A crash that loses all unsynced writes.
 pub fn crash(node: NodeId) -> Command {
     Command::Crash { node, keep_some: false }
 }

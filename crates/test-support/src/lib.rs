@@ -9,4 +9,4 @@ pub mod lab;
 pub mod text_traces;
 
 pub use files::{assert_golden, files_in, oracle, root, updates_golden};
-pub use gossip::{Fact, Gossip, Rounds, Word};
+pub use gossip::{Gossip, GossipMessage, GossipNote, Rounds};

@@ -1,5 +1,6 @@
-//! Editing traces of real documents (Joseph Gentle's and Martin Kleppmann's collections), replayed on our texts: by one editor,
-//! or by several at the very versions at which they wrote. For tests and benchmarks alike.
+//! Replays editing traces of real documents, from Joseph Gentle's and Martin Kleppmann's collections, on the text CRDT.
+//! A trace has either one editor, or several who each edit at exactly the version that they originally saw. Used by
+//! both tests and benchmarks.
 
 use std::fs::File;
 use std::path::Path;
@@ -9,28 +10,28 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::data::{Dot, Text, TextChange, VersionVector};
 use serde::Deserialize;
 
-/// A trace as it lies in its file.
+/// An editing trace in its file format.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Trace {
     #[serde(default)]
     pub start_content: String,
     pub end_content: String,
-    /// How many wrote, if they wrote at once.
+    /// The number of editors in a concurrent trace, or 0 in a sequential one.
     #[serde(default)]
     pub num_agents: usize,
     pub txns: Vec<Transaction>,
 }
 
-/// Edits that were made at once.
+/// A group of edits made together.
 #[derive(Deserialize)]
 pub struct Transaction {
-    /// The transactions that their writer had seen last.
+    /// The indexes of the latest transactions that the editor had seen.
     #[serde(default)]
     pub parents: Vec<usize>,
     #[serde(default)]
     pub agent: usize,
-    /// Where, how many letters go, what comes.
+    /// Each edit's position, number of deleted characters and inserted text.
     pub patches: Vec<(u64, u64, String)>,
 }
 
@@ -48,7 +49,7 @@ impl Trace {
         self.txns.iter().map(|transaction| transaction.patches.len()).sum()
     }
 
-    /// One editor makes all edits: its text, and what it sends.
+    /// Replays all edits on one replica. Returns the text and the changes that the replica would send.
     pub fn typed(&self) -> (Text, Vec<TextChange>) {
         let mut text = Text::new();
         let mut changes: Vec<TextChange> = text.splice(NodeId(1), 0, 0, &self.start_content).into_iter().collect();
@@ -58,12 +59,12 @@ impl Trace {
         (text, changes)
     }
 
-    /// Each editor makes its edits on its own replica, which has then got just what that editor had seen. The replicas, and each
-    /// one's changes.
+    /// Replays each editor's edits on a separate replica, which first receives exactly the changes that the editor had
+    /// seen. Returns the replicas and the changes that each made.
     pub fn together(&self) -> (Vec<Text>, Vec<Vec<TextChange>>) {
         let mut replicas = vec![Text::new(); self.num_agents];
         let mut sent: Vec<Vec<(usize, TextChange)>> = vec![Vec::new(); self.num_agents];
-        // What had been seen after each transaction.
+        // The editor's version vector after each transaction.
         let mut seen: Vec<VersionVector> = Vec::with_capacity(self.txns.len());
         for (number, transaction) in self.txns.iter().enumerate() {
             let mut version = VersionVector::new();
@@ -84,7 +85,7 @@ impl Trace {
     }
 }
 
-/// Hands a replica what it lacks of a version, in the order in which it was written.
+/// Delivers the changes in `version` that the replica is missing, in the order in which they were made.
 fn deliver(replica: &mut Text, version: &VersionVector, sent: &[Vec<(usize, TextChange)>]) {
     let mut missing: Vec<&(usize, TextChange)> = Vec::new();
     for Dot { actor, count } in version.iter() {

@@ -1,23 +1,23 @@
-//! Captions: the most important event at the moment and its reason, in one sentence of at most 14 words. Candidates come
-//! from the chronicle's beats; `display_time` decides which of them are shown, and for how long.
+//! Captions: one sentence of at most 14 words on the most important current event and its cause. Candidates come from
+//! the trace index's key events; `display_time` decides which are shown, and for how long.
 
 mod display_time;
 mod locks;
 mod outcome;
 mod replicas;
 mod routine;
-mod script;
+mod transcript;
 mod wording;
 
-pub use display_time::{Captioner, Line};
+pub use display_time::{CaptionScheduler, TimedCaption};
 pub use routine::Routine;
-pub use script::script;
+pub use transcript::transcript;
 
 use netsplit_check::InvariantBroken;
 use netsplit_sim::base::{OpId, RecordId, SimTime};
 
-use super::chronicle::{Beat, BeatKind, Chronicle, ReplicaBeat, Standing};
 use super::describe::Names;
+use super::trace_index::{KeyEvent, KeyEventKind, LeadershipRole, ReplicaEvent, TraceIndex};
 
 /// The maximum number of words in a caption.
 pub const WORDS_MAX: usize = 14;
@@ -25,18 +25,18 @@ pub const WORDS_MAX: usize = 14;
 /// The priority of a caption, lowest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
-    /// Background activity of the servers: a candidacy, a vote, a comparison of Merkle trees.
+    /// Background activity of the nodes: a candidacy, a vote, a Merkle tree comparison.
     Routine,
-    /// Everything else.
-    Rest,
-    /// An entry is committed, or a client is told that its operation succeeded.
+    /// Any event that no other rank covers.
+    Minor,
+    /// An entry is committed, or an operation is acknowledged to its client.
     Commit,
     /// A majority is lost, regained, or missing for an entry; a client waits because of a cut link; entries are overwritten.
     Quorum,
     /// A leader is elected or steps down.
     Leader,
     /// A client's operation fails, its outcome is unknown, or it read stale data.
-    Outcome,
+    BadOutcome,
     /// An acknowledged write is lost.
     LostWrite,
     /// An invariant is violated.
@@ -44,77 +44,81 @@ pub enum Rank {
 }
 
 impl Rank {
-    /// The name used in caption scripts.
+    /// The rank's name in caption transcripts.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Routine => "routine",
-            Self::Rest => "rest",
+            Self::Minor => "rest",
             Self::Commit => "commit",
             Self::Quorum => "quorum",
             Self::Leader => "leader",
-            Self::Outcome => "outcome",
+            Self::BadOutcome => "outcome",
             Self::LostWrite => "lost write",
             Self::Invariant => "invariant",
         }
     }
 }
 
-/// The subject of a caption, so that the captioner need not parse its text.
+/// The subject of a caption, so that the scheduler need not parse its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum About {
+pub enum CaptionSubject {
     /// An intervention: a command to the run, or a link that flaps.
-    Deed,
-    /// What the client of an operation was told, and why.
+    Intervention,
+    /// The outcome of an operation, and its cause.
     Outcome(OpId),
-    /// Held back: the operation's outcome covers it, if that follows soon.
-    Awaited(OpId),
+    /// Progress of a pending operation. The caption is deferred, because the outcome's caption supersedes it if that
+    /// follows soon.
+    Progress(OpId),
     /// An attempt at an operation. Dropped once the operation is over.
     Attempt(OpId),
     /// Recurring background activity, captioned when it begins.
     Routine(Routine),
-    /// Everything else.
-    Course,
+    /// Any other event in the run.
+    Other,
 }
 
-impl About {
+impl CaptionSubject {
+    /// The client operation that the caption concerns, if any.
     pub(super) fn operation(self) -> Option<OpId> {
         match self {
-            Self::Outcome(op) | Self::Awaited(op) | Self::Attempt(op) => Some(op),
-            Self::Deed | Self::Routine(_) | Self::Course => None,
+            Self::Outcome(op) | Self::Progress(op) | Self::Attempt(op) => Some(op),
+            Self::Intervention | Self::Routine(_) | Self::Other => None,
         }
     }
 
-    fn of(chronicle: &Chronicle, beat: &Beat) -> Self {
-        // After the outcome there is nothing left to wait for.
+    fn of_event(trace_index: &TraceIndex, event: &KeyEvent) -> Self {
+        // Once the operation has ended, there is no outcome left to defer to.
         let awaited = |op: OpId| {
-            let ended = chronicle.operation(op).and_then(|bar| bar.ended.as_ref());
-            let is_over = ended.is_some_and(|(end, _)| end.record < beat.when.record);
-            if is_over { Self::Course } else { Self::Awaited(op) }
+            let ended = trace_index.operation(op).and_then(|op_span| op_span.ended.as_ref());
+            let is_over = ended.is_some_and(|(end, _)| end.record < event.when.record);
+            if is_over { Self::Other } else { Self::Progress(op) }
         };
-        match &beat.what {
-            BeatKind::Clock { what, .. } => what.request().map_or(Self::Course, |request| Self::Attempt(request.op)),
-            BeatKind::Command(_) | BeatKind::Flapped { .. } => Self::Deed,
-            BeatKind::Ended { op, .. } => Self::Outcome(*op),
-            BeatKind::ShortOfAcks { request: Some(request), .. }
-            | BeatKind::Committed { request: Some(request), .. } => awaited(request.op),
-            BeatKind::Unanswered { request, .. } => awaited(request.op),
-            BeatKind::Refused { request, .. } | BeatKind::Unheard { request, .. } => Self::Attempt(request.op),
-            BeatKind::Stands { is_asked: false, .. } => Self::Routine(Routine::Candidacy),
-            BeatKind::StepsDown { was, .. } if *was != Standing::Leader => Self::Routine(Routine::Candidacy),
-            BeatKind::ShortOfVotes { .. } => Self::Routine(Routine::Votes),
-            BeatKind::Replica(ReplicaBeat::TreesDiffer { .. }) => Self::Routine(Routine::Trees),
-            BeatKind::Replica(ReplicaBeat::Suspects { .. }) => Self::Routine(Routine::Suspicion),
-            BeatKind::Replica(ReplicaBeat::Trusts { .. }) => Self::Routine(Routine::Trust),
-            BeatKind::Replica(it) => match it {
-                ReplicaBeat::Stale { op, .. } | ReplicaBeat::ConfirmedInVain { op, .. } => Self::Outcome(*op),
-                ReplicaBeat::Enough { request, .. }
-                | ReplicaBeat::GaveUp { request, .. }
-                | ReplicaBeat::OwnerAway { request, .. }
-                | ReplicaBeat::TooFew { request, .. } => awaited(request.op),
-                _ => Self::Course,
+        match &event.kind {
+            KeyEventKind::Clock { what, .. } => what.request().map_or(Self::Other, |request| Self::Attempt(request.op)),
+            KeyEventKind::Command(_) | KeyEventKind::LinkFlapped { .. } => Self::Intervention,
+            KeyEventKind::OperationEnded { op, .. } => Self::Outcome(*op),
+            KeyEventKind::TooFewAcks { request: Some(request), .. }
+            | KeyEventKind::Committed { request: Some(request), .. } => awaited(request.op),
+            KeyEventKind::AttemptUnanswered { request, .. } => awaited(request.op),
+            KeyEventKind::AttemptRejected { request, .. } | KeyEventKind::ClientMessageDropped { request, .. } => {
+                Self::Attempt(request.op)
+            }
+            KeyEventKind::Campaigns { is_transfer: false, .. } => Self::Routine(Routine::Candidacy),
+            KeyEventKind::StepsDown { was, .. } if *was != LeadershipRole::Leader => Self::Routine(Routine::Candidacy),
+            KeyEventKind::TooFewVotes { .. } => Self::Routine(Routine::TooFewVotes),
+            KeyEventKind::Replica(ReplicaEvent::TreesDiffer { .. }) => Self::Routine(Routine::TreesDiffer),
+            KeyEventKind::Replica(ReplicaEvent::Suspects { .. }) => Self::Routine(Routine::Suspicion),
+            KeyEventKind::Replica(ReplicaEvent::Trusts { .. }) => Self::Routine(Routine::Trust),
+            KeyEventKind::Replica(it) => match it {
+                ReplicaEvent::StaleRead { op, .. } | ReplicaEvent::AckedAfterDiscard { op, .. } => Self::Outcome(*op),
+                ReplicaEvent::WriteQuorum { request, .. }
+                | ReplicaEvent::GaveUp { request, .. }
+                | ReplicaEvent::OwnerUnavailable { request, .. }
+                | ReplicaEvent::TooFewAlive { request, .. } => awaited(request.op),
+                _ => Self::Other,
             },
-            _ => Self::Course,
+            _ => Self::Other,
         }
     }
 }
@@ -124,73 +128,85 @@ impl About {
 pub struct Caption {
     pub rank: Rank,
     pub at: SimTime,
-    /// The trace record that it describes; none for a violated invariant, which no single record shows.
+    /// The trace record that it describes. `None` for an invariant violation, which no single record shows.
     pub record: Option<RecordId>,
-    pub about: About,
+    pub subject: CaptionSubject,
     pub text: String,
 }
 
 impl Caption {
-    /// Whether it is a turning point or a consequence for people. The rest is what servers do among themselves, and answers that
-    /// came as they should.
+    /// Whether the caption marks a turning point or affects clients, as opposed to internal node activity and normal
+    /// responses.
     #[must_use]
-    pub fn is_news(&self) -> bool {
-        self.rank > Rank::Commit || self.about == About::Deed
+    pub fn is_notable(&self) -> bool {
+        self.rank > Rank::Commit || self.subject == CaptionSubject::Intervention
     }
 }
 
-/// The caption of a beat. `None` if there is nothing to say, or if another caption says it better.
+/// The caption of the key event at this index. `None` if there is nothing to say, or if another caption says it better.
 #[must_use]
-pub fn of_beat(chronicle: &Chronicle, names: &Names<'_>, beat: usize) -> Option<Caption> {
-    let beat = chronicle.beats().get(beat)?;
-    let (rank, text) = wording::Teller { chronicle, names }.tell(beat)?;
-    Some(Caption { rank, at: beat.when.at, record: Some(beat.when.record), about: About::of(chronicle, beat), text })
+pub fn for_event(trace_index: &TraceIndex, names: &Names<'_>, event: usize) -> Option<Caption> {
+    let event = trace_index.key_events().get(event)?;
+    let (rank, text) = wording::CaptionWriter { trace_index, names }.event_caption(event)?;
+    Some(Caption {
+        rank,
+        at: event.when.at,
+        record: Some(event.when.record),
+        subject: CaptionSubject::of_event(trace_index, event),
+        text,
+    })
 }
 
 /// The caption of a violated invariant.
 #[must_use]
-pub fn of_broken(broken: &InvariantBroken) -> Caption {
-    wording::invariant(broken)
+pub fn for_violation(violations: &InvariantBroken) -> Caption {
+    wording::violation_caption(violations)
 }
 
-/// The captions of all beats and of violated invariants, in order of time.
+/// The captions of all key events and invariant violations, in time order.
 #[must_use]
-pub fn candidates(chronicle: &Chronicle, names: &Names<'_>, broken: &[InvariantBroken]) -> Vec<Caption> {
-    let beats = (0..chronicle.beats().len()).filter_map(|beat| of_beat(chronicle, names, beat));
-    let mut all: Vec<Caption> = beats.chain(broken.iter().map(wording::invariant)).collect();
+pub fn candidates(trace_index: &TraceIndex, names: &Names<'_>, violations: &[InvariantBroken]) -> Vec<Caption> {
+    let events = (0..trace_index.key_events().len()).filter_map(|event| for_event(trace_index, names, event));
+    let mut all: Vec<Caption> = events.chain(violations.iter().map(wording::violation_caption)).collect();
     netsplit_sim::base::sort_by_key(&mut all, |caption| caption.at);
     all
 }
 
-/// The caption while playback is paused: the latest, or the highest-ranked of those that came together.
+/// The caption to show when playback is paused at `time`: the latest, or the highest-ranked of several simultaneous
+/// ones.
 #[must_use]
-pub fn at(chronicle: &Chronicle, names: &Names<'_>, broken: &[InvariantBroken], time: SimTime) -> Option<Caption> {
-    let end = chronicle.beats().partition_point(|beat| beat.when.at <= time);
-    let latest = (0..end).rev().filter_map(|beat| of_beat(chronicle, names, beat));
+pub fn latest_at(
+    trace_index: &TraceIndex,
+    names: &Names<'_>,
+    violations: &[InvariantBroken],
+    time: SimTime,
+) -> Option<Caption> {
+    let end = trace_index.key_events().partition_point(|event| event.when.at <= time);
+    let latest = (0..end).rev().filter_map(|event| for_event(trace_index, names, event));
     let mut best: Option<Caption> = None;
-    for caption in broken.iter().filter(|broken| broken.at.time <= time).map(wording::invariant) {
+    for caption in violations.iter().filter(|violations| violations.at.time <= time).map(wording::violation_caption) {
         best = best.filter(|best| best.at > caption.at).or(Some(caption));
     }
     for caption in latest {
         match &best {
-            Some(best) if caption.at.0 + TOGETHER < best.at.0 => break,
-            Some(best) if caption.at.0 <= best.at.0 + TOGETHER && caption.rank <= best.rank => {}
+            Some(best) if caption.at.0 + SAME_MOMENT_US < best.at.0 => break,
+            Some(best) if caption.at.0 <= best.at.0 + SAME_MOMENT_US && caption.rank <= best.rank => {}
             Some(_) | None => best = Some(caption),
         }
     }
     best
 }
 
-/// The last news before a number of records, but not from before another.
+/// The last notable caption for the records in `from..seen`.
 #[must_use]
-pub fn news_at(chronicle: &Chronicle, names: &Names<'_>, (from, seen): (u64, u64)) -> Option<Caption> {
-    let beats = chronicle.beats();
-    let place = |record: u64| beats.partition_point(|beat| beat.when.record.0 < record);
-    // A long run has thousands of them between two pieces of news: too many to word at each seek.
-    let teller = wording::Teller { chronicle, names };
-    let others = (place(from)..place(seen)).rev().filter(|beat| !teller.is_plain_success(&beats[*beat]));
-    others.filter_map(|beat| of_beat(chronicle, names, beat)).find(Caption::is_news)
+pub fn last_notable(trace_index: &TraceIndex, names: &Names<'_>, (from, seen): (u64, u64)) -> Option<Caption> {
+    let events = trace_index.key_events();
+    let place = |record: u64| events.partition_point(|event| event.when.record.0 < record);
+    // A long run can have thousands of normal successes between two notable events: too many to format on every seek.
+    let writer = wording::CaptionWriter { trace_index, names };
+    let others = (place(from)..place(seen)).rev().filter(|event| !writer.is_plain_success(&events[*event]));
+    others.filter_map(|event| for_event(trace_index, names, event)).find(Caption::is_notable)
 }
 
 /// Captions at most this far apart, in microseconds, belong to the same moment.
-const TOGETHER: u64 = 1_000;
+const SAME_MOMENT_US: u64 = 1_000;

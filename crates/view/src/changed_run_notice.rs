@@ -1,20 +1,21 @@
-//! The notice on a shared run that takes another course now than when it was shared: which version shared it, and which rule
-//! was corrected since, if the run depends on one.
+//! The notice shown when a shared run replays differently than it did in the version that shared it. It names that
+//! version and, if the run depends on one, the protocol rule that has been corrected since.
 
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::RunRecord;
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
 
-/// The last version before the rules below were corrected.
-const BEFORE: &str = "0.1.0";
+/// The last version released before the protocol rules in `corrected_rule` were fixed.
+const LAST_UNCORRECTED_VERSION: &str = "0.1.0";
 
-/// The notice: why the run differs, as far as that is known, and how many of its commands could not be repeated.
+/// The notice for a shared run that replays differently: the reason, if known, and how many of its commands couldn't be
+/// replayed.
 #[must_use]
-pub fn goes_otherwise(scenario: &Scenario, record: &RunRecord, left_out: usize) -> String {
+pub fn divergence_notice(scenario: &Scenario, record: &RunRecord, left_out: usize) -> String {
     let (then, now) = (&record.engine, env!("CARGO_PKG_VERSION"));
     let mut text = format!("This run was shared from version {then}, and plays differently in version {now}");
-    if let Some(rule) = corrected(scenario, record) {
+    if let Some(rule) = corrected_rule(scenario, record) {
         text += &format!(", because {rule} was corrected");
     }
     text += ". You see how it plays now";
@@ -26,14 +27,14 @@ pub fn goes_otherwise(scenario: &Scenario, record: &RunRecord, left_out: usize) 
     text
 }
 
-/// The corrected rule that a run depends on.
-fn corrected(scenario: &Scenario, record: &RunRecord) -> Option<&'static str> {
-    if record.engine != BEFORE {
+/// The protocol rule that the run depends on and that was corrected after it was recorded, if any.
+fn corrected_rule(scenario: &Scenario, record: &RunRecord) -> Option<&'static str> {
+    if record.engine != LAST_UNCORRECTED_VERSION {
         return None;
     }
     let planned = scenario.world_config(record.seed).schedule;
     let mut commands = planned.iter().map(|(_, command)| command).chain(record.commands.iter().map(|(_, it)| it));
-    let is_change = |order: &Order| !matches!(order, Order::Transfer { .. });
+    let is_change = |order: &AdminCommand| !matches!(order, AdminCommand::Transfer { .. });
     match scenario.system {
         System::Raft(_) => commands
             .any(|command| matches!(command, Command::Order { order, .. } if is_change(order)))
@@ -41,7 +42,7 @@ fn corrected(scenario: &Scenario, record: &RunRecord) -> Option<&'static str> {
         System::Leaderless(_) => commands
             .any(|command| matches!(command, Command::Wipe(_)))
             .then_some("what an erased replica answers before it has recovered its data"),
-        // Families that were added later have not changed their course.
+        // The other families have had no such corrections.
         _ => None,
     }
 }
@@ -89,34 +90,35 @@ mod tests {
     }
 
     #[test]
-    fn a_corrected_rule_is_named_to_those_who_have_met_it() {
+    fn names_the_corrected_rule_only_for_affected_runs() {
         let raft = |planned| scenario(System::Raft(RaftConfig::default()), planned);
         let leaderless = |planned| scenario(System::Leaderless(LeaderlessConfig::default()), planned);
         let order = |order| Command::Order { node: None, order };
-        let (remove, transfer) = (order(Order::RemoveServer(NodeId(1))), order(Order::Transfer { to: NodeId(1) }));
+        let (remove, transfer) =
+            (order(AdminCommand::RemoveServer(NodeId(1))), order(AdminCommand::Transfer { to: NodeId(1) }));
         let wipe = Command::Wipe(NodeId(2));
         let names = |scenario: &Scenario, engine: &str, command: &Command, rule: &str| {
-            goes_otherwise(scenario, &record(engine, command.clone()), 0).contains(rule)
+            divergence_notice(scenario, &record(engine, command.clone()), 0).contains(rule)
         };
         let (members, erased) = ("because the way Raft changes its members was", "because what an erased replica");
-        assert!(names(&raft(None), BEFORE, &remove, members));
-        assert!(names(&raft(Some(remove.clone())), BEFORE, &Command::HealAll, members));
-        assert!(names(&leaderless(None), BEFORE, &wipe, erased));
-        assert!(names(&leaderless(Some(wipe.clone())), BEFORE, &Command::HealAll, erased));
+        assert!(names(&raft(None), LAST_UNCORRECTED_VERSION, &remove, members));
+        assert!(names(&raft(Some(remove.clone())), LAST_UNCORRECTED_VERSION, &Command::HealAll, members));
+        assert!(names(&leaderless(None), LAST_UNCORRECTED_VERSION, &wipe, erased));
+        assert!(names(&leaderless(Some(wipe.clone())), LAST_UNCORRECTED_VERSION, &Command::HealAll, erased));
         for (scenario, engine, command) in [
-            (raft(None), BEFORE, &transfer),
-            (raft(None), BEFORE, &wipe),
+            (raft(None), LAST_UNCORRECTED_VERSION, &transfer),
+            (raft(None), LAST_UNCORRECTED_VERSION, &wipe),
             (raft(None), "9.0.0", &remove),
-            (leaderless(None), BEFORE, &remove),
+            (leaderless(None), LAST_UNCORRECTED_VERSION, &remove),
         ] {
             assert!(!names(&scenario, engine, command, "because"), "{engine} {command:?}");
         }
     }
 
     #[test]
-    fn what_is_left_out_is_told() {
+    fn reports_skipped_commands() {
         let scenario = scenario(System::Raft(RaftConfig::default()), None);
-        let said = |left_out| goes_otherwise(&scenario, &record("0.1.0", Command::HealAll), left_out);
+        let said = |left_out| divergence_notice(&scenario, &record("0.1.0", Command::HealAll), left_out);
         assert!(said(0).ends_with("You see how it plays now"));
         assert!(said(1).ends_with("without one action that is no longer possible"));
         assert!(said(3).ends_with("without 3 actions that are no longer possible"));

@@ -1,96 +1,103 @@
-//! The board of clocks above the sheet, as plain values: each server's time as a bar on one axis, with the stamps that it has chosen.
-//! The axis moves with true time. So bars stand still, and a stamp travels to the left: a write waits until its stamp has left the bar.
+//! The clock board above the stage, as plain values: each node's clock uncertainty as a bar on a shared time axis, with
+//! the timestamps that the node has assigned. The axis moves with true time, so bars stay put while timestamps drift
+//! left. A write waits until its timestamp has left the bar (commit wait).
 
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::Key;
 
-use crate::Pictured;
-use crate::describe::length;
+use crate::ProtocolView;
+use crate::describe::format_duration;
 use crate::stage::SeenBy;
 
-/// The clocks of a cluster at one moment. Times are microseconds after the middle of the axis.
+/// The clocks of a cluster at one moment. Times are in microseconds relative to the centre of the axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClockBoard {
-    /// The servers whose clocks the party that looks can know.
-    pub rows: Vec<Row>,
-    /// Whether a bar is the uncertainty window after a hybrid clock, and not an interval around true time.
+    /// One row for each node whose clock is visible from the current viewpoint.
+    pub rows: Vec<ClockRow>,
+    /// Whether the bars are uncertainty windows ahead of a hybrid logical clock, rather than intervals around true
+    /// time.
     pub is_hybrid: bool,
-    /// Whether the middle of the axis is true time. Only the observer knows that.
-    pub knows_truth: bool,
-    /// How far the axis reaches to each side.
-    pub reach: SimDuration,
+    /// Whether the centre of the axis is true time, which only the omniscient observer knows.
+    pub shows_true_time: bool,
+    /// How far the axis extends on each side of its centre.
+    pub half_range: SimDuration,
 }
 
-/// One server.
+/// One node's row on the clock board.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct ClockRow {
     pub node: NodeId,
-    /// Where there are several groups: the first keys of the scenario's data that it leads.
-    pub leads: Vec<Key>,
-    /// None if it does not run, or does not know the time.
-    pub bar: Option<Bar>,
-    pub pins: Vec<Pin>,
-    /// "±7.0 ms", "waits 12 ms".
-    pub says: String,
+    /// With several replication groups, the first few keys of the scenario's data that this node leads.
+    pub led_keys: Vec<Key>,
+    /// The node's uncertainty interval. `None` if it isn't running or doesn't know the time.
+    pub interval: Option<ClockInterval>,
+    /// The timestamps that the node has assigned to writes and reads.
+    pub timestamps: Vec<TimestampMarker>,
+    /// The row's status text: "±7.0 ms", "waits 12 ms".
+    pub label: String,
 }
 
+/// A clock's uncertainty interval, in microseconds relative to the centre of the axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bar {
+pub struct ClockInterval {
     pub from: i64,
     pub to: i64,
-    /// Whether it shows that the bound does not hold.
-    pub is_wrong: bool,
+    /// Whether the interval shows that the assumed clock error bound is violated.
+    pub violates_bound: bool,
 }
 
-/// A stamp.
+/// A marker on the axis for the timestamp of a write or read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pin {
+pub struct TimestampMarker {
+    /// The timestamp, in microseconds relative to the centre of the axis.
     pub at: i64,
     pub key: Key,
-    pub kind: PinKind,
+    pub kind: TimestampKind,
 }
 
+/// What kind of operation a timestamp belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PinKind {
-    /// Of a write that is not confirmed yet.
-    Open,
-    Confirmed,
+pub enum TimestampKind {
+    /// A write that hasn't been acknowledged yet.
+    PendingWrite,
+    AcknowledgedWrite,
     Read,
 }
 
 impl ClockBoard {
-    /// The board at the cluster's current moment; none if its servers know nothing of their clocks' errors.
+    /// The board at the cluster's current time. `None` if the protocol doesn't track clock uncertainty.
     #[must_use]
-    pub fn of(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
-        with_world!(cluster, world => Pictured::clock_board(world, seen_by))
+    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
+        with_world!(cluster, world => ProtocolView::clock_board(world, seen_by))
     }
 
-    /// The axis grows in steps of 1, 2, 3 and 5, so that a bar is seen to grow on it. Stamps that have left it are dropped.
-    pub(crate) fn new(mut rows: Vec<Row>, least: SimDuration, (is_hybrid, knows_truth): (bool, bool)) -> Self {
-        let ends = rows.iter().filter_map(|row| row.bar).flat_map(|bar| [bar.from, bar.to]);
+    /// Builds the board. The axis range grows in steps of 1, 2, 3 and 5 so that a bar visibly grows within it.
+    /// Timestamps outside the range are dropped, except those of pending writes.
+    pub(crate) fn new(mut rows: Vec<ClockRow>, least: SimDuration, (is_hybrid, knows_truth): (bool, bool)) -> Self {
+        let ends = rows.iter().filter_map(|row| row.interval).flat_map(|bar| [bar.from, bar.to]);
         let furthest = ends.map(i64::unsigned_abs).fold(least.0, u64::max);
         let needed = furthest.saturating_add(furthest / 10).max(1_000);
         let power = 10_u64.pow(needed.ilog10());
         let reach = [1, 2, 3, 5, 10].map(|step| power.saturating_mul(step)).into_iter().find(|step| *step >= needed);
         let reach = SimDuration(reach.unwrap_or(needed));
         for row in &mut rows {
-            row.pins.retain(|pin| pin.kind == PinKind::Open || pin.at.unsigned_abs() <= reach.0);
+            row.timestamps.retain(|pin| pin.kind == TimestampKind::PendingWrite || pin.at.unsigned_abs() <= reach.0);
         }
-        Self { rows, is_hybrid, knows_truth, reach }
+        Self { rows, is_hybrid, shows_true_time: knows_truth, half_range: reach }
     }
 
-    /// Where a time is on the axis, in per cent from its left end.
+    /// The position of a time on the axis, as a percentage from the left end.
     #[must_use]
-    pub fn percent(&self, time: i64) -> f64 {
-        (50.0 + 50.0 * time as f64 / self.reach.0 as f64).clamp(0.0, 100.0)
+    pub fn axis_percent(&self, time: i64) -> f64 {
+        (50.0 + 50.0 * time as f64 / self.half_range.0 as f64).clamp(0.0, 100.0)
     }
 
-    /// What a bar means.
+    /// The legend that explains the bars.
     #[must_use]
     pub fn legend(&self) -> &'static str {
-        let is_wrong = self.rows.iter().any(|row| row.bar.is_some_and(|bar| bar.is_wrong));
+        let is_wrong = self.rows.iter().any(|row| row.interval.is_some_and(|bar| bar.violates_bound));
         match (self.rows.is_empty(), self.is_hybrid) {
             (true, _) => "A client sees no clocks.",
             (false, true) if is_wrong => "✕ This clock is beyond the window of another.",
@@ -100,15 +107,15 @@ impl ClockBoard {
         }
     }
 
-    /// The board in sentences, for users who cannot see it.
+    /// A description of the board for screen readers.
     #[must_use]
     pub fn summary(&self) -> String {
         let mut text = self.legend().to_owned();
-        for Row { node, bar, says, .. } in &self.rows {
+        for ClockRow { node, interval: bar, label: says, .. } in &self.rows {
             text += &format!(" {node}: {says}");
-            if let Some(bar) = bar.filter(|_| self.knows_truth) {
-                let wrong = if bar.is_wrong { ", beyond the bound" } else { "" };
-                text += &format!(", from {} to {}{wrong}", offset(bar.from), offset(bar.to));
+            if let Some(bar) = bar.filter(|_| self.shows_true_time) {
+                let wrong = if bar.violates_bound { ", beyond the bound" } else { "" };
+                text += &format!(", from {} to {}{wrong}", format_offset(bar.from), format_offset(bar.to));
             }
             text += ".";
         }
@@ -116,8 +123,8 @@ impl ClockBoard {
     }
 }
 
-/// "−20 ms", "+7.0 ms".
+/// Formats a signed offset in microseconds: "−20 ms", "+7.0 ms".
 #[must_use]
-pub fn offset(time: i64) -> String {
-    format!("{}{}", if time < 0 { "−" } else { "+" }, length(SimDuration(time.unsigned_abs())))
+pub fn format_offset(time: i64) -> String {
+    format!("{}{}", if time < 0 { "−" } else { "+" }, format_duration(SimDuration(time.unsigned_abs())))
 }

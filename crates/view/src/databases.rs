@@ -1,43 +1,44 @@
-//! The databases that people know, as a list: which are meant by a word, and in which order they stand.
+//! The list of real-world databases: searching it by name, and sorting it.
 
-use netsplit_session::lesson::{Fate, KnownSystem, Placed, Remedy, Scenario};
+use netsplit_session::lesson::{KnownSystem, MeasuredSystem, MinorityWrite, Remedy, Scenario};
 use netsplit_sim::protocol::Class;
 
-use crate::describe::length;
-use crate::settings::like;
+use crate::describe::format_duration;
+use crate::settings::with_system;
 
-/// Those that are meant by some words, or all of them if there are none. Who loses most under a cut comes first.
+/// The databases whose names match all the search words, or all of them if there are no words. Those with the worst
+/// outcome under a partition come first.
 #[must_use]
-pub fn found<'p>(all: &'p [Placed], words: &str) -> Vec<&'p Placed> {
-    let words: Vec<String> = words.split_whitespace().map(str::to_lowercase).collect();
-    let is_meant = |it: &&Placed| {
+pub fn search_databases<'p>(all: &'p [MeasuredSystem], text: &str) -> Vec<&'p MeasuredSystem> {
+    let text: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
+    let is_meant = |it: &&MeasuredSystem| {
         let KnownSystem { id, name, also, .. } = &it.system;
         let names: Vec<String> = [id, name].into_iter().chain(also).map(|name| name.to_lowercase()).collect();
-        words.iter().all(|word| names.iter().any(|name| name.contains(word)))
+        text.iter().all(|word| names.iter().any(|name| name.contains(word)))
     };
-    let mut found: Vec<&Placed> = all.iter().filter(is_meant).collect();
-    netsplit_sim::base::sort_by_key(&mut found, |it| (harm(it.system.cut.write), it.system.name.clone()));
+    let mut found: Vec<&MeasuredSystem> = all.iter().filter(is_meant).collect();
+    netsplit_sim::base::sort_by_key(&mut found, |it| (severity_rank(it.system.cut.write), it.system.name.clone()));
     found
 }
 
-/// What a cut does to somebody who is cut off, the worst first.
-fn harm(write: Fate) -> u8 {
+/// Ranks what happens to the write of a client that is partitioned away. 0 is the worst.
+fn severity_rank(write: MinorityWrite) -> u8 {
     match write {
-        Fate::Lost => 0,
-        Fate::Yields => 1,
-        Fate::Both => 2,
-        Fate::Refused => 3,
-        Fate::NoAnswer => 4,
-        Fate::Kept => 5,
+        MinorityWrite::Lost => 0,
+        MinorityWrite::Yields => 1,
+        MinorityWrite::Both => 2,
+        MinorityWrite::Refused => 3,
+        MinorityWrite::NoAnswer => 4,
+        MinorityWrite::Kept => 5,
     }
 }
 
-/// Those that make the same choice when a cut comes, and otherwise: "As in etcd, Kafka or MongoDB". Three at most: that which
-/// its reader has named, then the best known.
+/// Up to three example databases of a PACELC class: "As in etcd, Kafka or MongoDB". The one that the user named (`own`)
+/// comes first, then the best known.
 #[must_use]
-pub fn as_in(all: &[Placed], class: Class, own: Option<&str>) -> Option<String> {
-    let own = own.and_then(|word| named(all, word)).map(|it| &it.system);
-    // With the other value of its setting, it is still their database.
+pub fn examples_of_class(all: &[MeasuredSystem], class: Class, own: Option<&str>) -> Option<String> {
+    let own = own.and_then(|word| find_by_name(all, word)).map(|it| &it.system);
+    // A variant that differs in one setting still counts as the user's database.
     let is_own = |it: &KnownSystem| {
         own.is_some_and(|own| own.id == it.id || own.remedy.as_ref().is_some_and(|remedy| remedy.system == it.id))
     };
@@ -48,31 +49,36 @@ pub fn as_in(all: &[Placed], class: Class, own: Option<&str>) -> Option<String> 
     Some(if others.is_empty() { format!("As in {last}") } else { format!("As in {} or {last}", others.join(", ")) })
 }
 
-/// The known system that people mean by a word.
+/// The database with this name or alias.
 #[must_use]
-pub fn named<'p>(all: &'p [Placed], word: &str) -> Option<&'p Placed> {
+pub fn find_by_name<'p>(all: &'p [MeasuredSystem], word: &str) -> Option<&'p MeasuredSystem> {
     all.iter().find(|it| it.system.is_called(word))
 }
 
-/// The setting that makes one database the other, if there is one. What it does to the measured times is among what it saves or costs.
+/// The setting that turns one database configuration into the other, if there is one. Its effect on measured latency is
+/// added to the listed benefits or costs.
 #[must_use]
-pub fn remedy(from: &Placed, to: &Placed) -> Option<Remedy> {
+pub fn remedy(from: &MeasuredSystem, to: &MeasuredSystem) -> Option<Remedy> {
     let mut remedy = from.system.remedy.clone().filter(|remedy| remedy.system == to.system.id)?;
     let times = [("write", from.write, to.write), ("read", from.read, to.read)];
-    // Within a tenth, two medians differ by chance.
+    // Medians within 10% of each other differ only by chance.
     if let Some((what, before, after)) =
         times.into_iter().find(|(_, before, after)| before.0.abs_diff(after.0) > before.0 / 10)
     {
         let said = if after > before { &mut remedy.costs } else { &mut remedy.saves };
-        *said += &format!(" Without a cut, a {what} takes {} in this model, not {}.", length(after), length(before));
+        *said += &format!(
+            " Without a cut, a {what} takes {} in this model, not {}.",
+            format_duration(after),
+            format_duration(before)
+        );
     }
     Some(remedy)
 }
 
-/// A scenario on a known system: the same servers, people and faults.
+/// The scenario moved onto a real-world database, with the same nodes, clients and faults.
 #[must_use]
-pub fn on(known: &KnownSystem, scenario: &Scenario) -> Scenario {
-    let mut changed = like(scenario, &known.system);
+pub fn scenario_on_database(known: &KnownSystem, scenario: &Scenario) -> Scenario {
+    let mut changed = with_system(scenario, &known.system);
     changed.title = format!("{}, on {}", changed.title, known.name);
     changed
 }

@@ -1,4 +1,5 @@
-//! The decisive moment that a lesson points at: when it was, what happened, and where on the stage. Knows nothing of lessons.
+//! Describes the decisive moment that a lesson points to: when it was, what happened, and where on the stage.
+//! Independent of the lesson format.
 
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
@@ -7,69 +8,70 @@ use netsplit_sim::sim::{Kind, World};
 
 use super::describe::{Describer, Vocabulary};
 
-/// A decisive moment.
+/// A moment in a run that a lesson draws attention to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Decisive {
+pub struct DecisiveMoment {
     pub at: SimTime,
     /// What happened, as a sentence without its full stop.
-    pub words: String,
-    /// What to look at on the stage.
-    pub about: About,
+    pub description: String,
+    /// What to highlight on the stage.
+    pub subject: MomentSubject,
 }
 
-/// What a record is about.
+/// The thing on the stage that a trace record concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum About {
+pub enum MomentSubject {
     /// A message between two endpoints, by the record of its sending.
     Message { sent: RecordId, from: Endpoint, to: Endpoint },
     /// An operation of a client.
     Operation(OpId),
     /// A node or a client.
-    End(Endpoint),
+    Endpoint(Endpoint),
     /// The whole cluster.
-    All,
+    Cluster,
 }
 
-/// The moment of a record. `None` if the run has no such record.
+/// Describes the moment of a trace record. `None` if the run has no such record.
 #[must_use]
-pub fn decisive(cluster: &Cluster, record: RecordId) -> Option<Decisive> {
-    with_world!(cluster, world => of(world, record))
+pub fn describe_moment(cluster: &Cluster, record: RecordId) -> Option<DecisiveMoment> {
+    with_world!(cluster, world => describe_record(world, record))
 }
 
-/// What an event comes to, from this record on. Timers and disk writes are only how it comes about. `None` if it does nothing else.
+/// Describes the first effect of a simulator event, from this record on, skipping timers and disk writes. `None` if it
+/// has no other effect.
 #[must_use]
-pub fn outcome(cluster: &Cluster, record: RecordId) -> Option<Decisive> {
+pub fn first_effect(cluster: &Cluster, record: RecordId) -> Option<DecisiveMoment> {
     with_world!(cluster, world => {
         let event = world.trace().get(record)?.moment;
         let records = (record.0..).map(RecordId).map_while(|id| Some((id, world.trace().get(id)?)));
         let mut records = records.take_while(|(_, record)| record.moment == event);
-        let is_means =
+        let is_internal =
             |kind: &_| matches!(kind, Kind::TimerFired { .. } | Kind::Persisting { .. } | Kind::Persisted { .. });
-        records.find(|(_, record)| !is_means(&record.kind)).and_then(|(id, _)| of(world, id))
+        records.find(|(_, record)| !is_internal(&record.kind)).and_then(|(id, _)| describe_record(world, id))
     })
 }
 
-fn of<P: Vocabulary>(world: &World<P>, id: RecordId) -> Option<Decisive> {
+fn describe_record<P: Vocabulary>(world: &World<P>, id: RecordId) -> Option<DecisiveMoment> {
     let trace = world.trace();
     let record = trace.get(id)?;
     let words = Describer::new(world.config(), trace).line(&record);
     let about = match record.kind {
-        Kind::Dropped { from, to, .. } => message(record.cause, from, to),
-        // A party waited in vain for an answer: the message that was dropped last is the one it missed.
+        Kind::Dropped { from, to, .. } => message_subject(record.cause, from, to),
+        // A node or client got no response: point to the last message that was dropped.
         Kind::WaitingFor { party, ref drops, .. } => match drops.last().and_then(|drop| trace.get(*drop)) {
             Some(drop) => match drop.kind {
-                Kind::Dropped { from, to, .. } => message(drop.cause, from, to),
-                _ => About::End(party),
+                Kind::Dropped { from, to, .. } => message_subject(drop.cause, from, to),
+                _ => MomentSubject::Endpoint(party),
             },
-            None => About::End(party),
+            None => MomentSubject::Endpoint(party),
         },
-        Kind::Ended { op, .. } => About::Operation(op),
-        Kind::Stopped { node, .. } => About::End(node.into()),
-        _ => About::All,
+        Kind::Ended { op, .. } => MomentSubject::Operation(op),
+        Kind::Stopped { node, .. } => MomentSubject::Endpoint(node.into()),
+        _ => MomentSubject::Cluster,
     };
-    Some(Decisive { at: record.moment.time, words, about })
+    Some(DecisiveMoment { at: record.moment.time, description: words, subject: about })
 }
 
-fn message(sent: Option<RecordId>, from: Endpoint, to: Endpoint) -> About {
-    sent.map_or(About::End(from), |sent| About::Message { sent, from, to })
+fn message_subject(sent: Option<RecordId>, from: Endpoint, to: Endpoint) -> MomentSubject {
+    sent.map_or(MomentSubject::Endpoint(from), |sent| MomentSubject::Message { sent, from, to })
 }

@@ -1,22 +1,26 @@
-//! The describer: a plain-English line for each trace record, and words for what records hold. All text about a run comes
-//! from here: captions, the log, golden scripts. Knows nothing of layout and sizes.
+//! Plain-English descriptions of trace records and their contents. Captions, the event log and golden transcripts all
+//! take their text from here. Independent of layout.
 //!
-//! The simulator's records are described once, for all protocols. A protocol adds the words for its messages, notes, timers
-//! and waits ([`Vocabulary`]).
+//! The simulator's records are described once for all protocols. Each protocol adds descriptions of its messages,
+//! notes, timers and waits ([`Vocabulary`]).
 
 mod command;
 pub mod merge;
 mod names_and_numbers;
-mod what_clients_are_told;
+mod operations;
 
 pub use crate::family::raft::words as raft;
-pub use command::command;
-pub use names_and_numbers::{Names, length, lengths, list, per_cent, seconds, tenths, whose};
-pub(crate) use raft::order_refusal;
-pub use what_clients_are_told::{asked, attempt_end, deed, outcome, payload, told};
-pub use what_clients_are_told::{plain, shown, with_things};
+pub use command::describe_command;
+pub use names_and_numbers::{
+    Names, format_distribution, format_duration, format_percent, format_tenths, format_time, list, possessive,
+};
+pub use operations::{
+    describe_action, describe_attempt_end, describe_operation, describe_payload, long_outcome, short_outcome,
+};
+pub use operations::{format_values, unquoted, with_key_labels};
+pub(crate) use raft::admin_rejection_reason;
 
-pub(crate) use names_and_numbers::{count, rounded};
+pub(crate) use names_and_numbers::{count, round_to_ms};
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, Endpoint, NodeSet, OpId, RecordId, TimerId, WaitId};
@@ -25,30 +29,30 @@ use netsplit_sim::sim::{AttemptEnd, DropReason, Kind, Outcome, Trace, TraceRecor
 
 /// A value that can be described in words.
 pub trait Describe {
-    /// The words. A message is a noun phrase ("vote request for term 3"), a note is what its node does ("stands for
-    /// election in term 3").
+    /// Describes the value. A message is a noun phrase ("vote request for term 3"); a note is a verb phrase with its
+    /// node as the subject ("starts an election in term 3").
     fn describe(&self, names: &Names<'_>) -> String;
 }
 
-/// The words of a protocol.
+/// A protocol whose messages, notes, timers and waits can be described in English.
 pub trait Vocabulary: Protocol<Message: Describe, Note: Describe> {
     /// The name of a timer.
-    fn timer(timer: TimerId) -> &'static str;
+    fn timer_name(timer: TimerId) -> &'static str;
 
-    /// Whether this timer fires all the time, so that its firing means nothing.
-    fn is_routine(timer: TimerId) -> bool;
+    /// Whether this timer fires constantly, so that its firing is not worth showing.
+    fn is_routine_timer(timer: TimerId) -> bool;
 
-    /// What a node waits for.
-    fn wait(wait: WaitId) -> String;
+    /// Describes what a node is waiting for, such as "votes in term 3".
+    fn describe_wait(wait: WaitId) -> String;
 }
 
-/// One record of a cluster's trace as a line. `None` if the trace does not reach that far.
+/// Describes one record of a cluster's trace in one line. `None` if the trace does not reach that far.
 #[must_use]
-pub fn line_of(cluster: &Cluster, record: RecordId) -> Option<String> {
-    with_world!(cluster, world => line_in(world, record))
+pub fn describe_record(cluster: &Cluster, record: RecordId) -> Option<String> {
+    with_world!(cluster, world => describe_record_in(world, record))
 }
 
-fn line_in<P: Vocabulary>(world: &World<P>, record: RecordId) -> Option<String> {
+fn describe_record_in<P: Vocabulary>(world: &World<P>, record: RecordId) -> Option<String> {
     let record = world.trace().get(record)?;
     Some(Describer::new(world.config(), world.trace()).line(&record))
 }
@@ -72,12 +76,13 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         &self.names
     }
 
+    /// Describes a trace record in one line.
     #[must_use]
     pub fn line(&self, record: &TraceRecord<P>) -> String {
         let names = &self.names;
         let cause = record.cause;
         match &record.kind {
-            Kind::Command(it) => command(it, names),
+            Kind::Command(it) => describe_command(it, names),
             Kind::Started { node, incarnation: 1 } => format!("{node} starts"),
             Kind::Started { node, incarnation } => {
                 format!("{node} restarts with what is on its disk (start {incarnation})")
@@ -90,41 +95,50 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
                 )
             }
             Kind::Sent { from, to, payload: it } => {
-                format!("{} sends {}: {}", names.endpoint(*from), names.endpoint(*to), payload(it, names))
+                format!("{} sends {}: {}", names.endpoint(*from), names.endpoint(*to), describe_payload(it, names))
             }
             Kind::Duplicated { from, to } => {
                 let (from, to) = (names.endpoint(*from), names.endpoint(*to));
-                format!("the link duplicates a message from {from} to {to}: {}", self.message(cause))
+                format!("the link duplicates a message from {from} to {to}: {}", self.describe_message(cause))
             }
             Kind::Dropped { from, to, why } => {
                 let (from, to) = (names.endpoint(*from), names.endpoint(*to));
-                format!("a message from {from} to {to} is lost ({}): {}", why_dropped(*why, &to), self.message(cause))
+                format!(
+                    "a message from {from} to {to} is lost ({}): {}",
+                    why_dropped(*why, &to),
+                    self.describe_message(cause)
+                )
             }
             Kind::Held { from, to } => {
                 let (from, to) = (names.endpoint(*from), names.endpoint(*to));
-                format!("{to} is busy, so a message from {from} waits: {}", self.message(cause))
+                format!("{to} is busy, so a message from {from} waits: {}", self.describe_message(cause))
             }
             Kind::Delivered { from, to } => {
-                format!("{} receives from {}: {}", names.endpoint(*to), names.endpoint(*from), self.message(cause))
+                format!(
+                    "{} receives from {}: {}",
+                    names.endpoint(*to),
+                    names.endpoint(*from),
+                    self.describe_message(cause)
+                )
             }
-            Kind::TimerFired { node, timer } => format!("{node}'s {} expires", P::timer(*timer)),
+            Kind::TimerFired { node, timer } => format!("{node}'s {} expires", P::timer_name(*timer)),
             Kind::Persisting { node, token } => format!("{node} starts writing to disk (write {})", token.0),
             Kind::Persisted { node, token } => format!("{node}'s disk reports that write {} is durable", token.0),
             Kind::Note { node, note } => format!("{node} {}", note.describe(names)),
             Kind::Awaits { node, wait, request: _, members, need } => {
-                format!("{node} waits for {need} of {}: {}", list(members.iter()), P::wait(*wait))
+                format!("{node} waits for {need} of {}: {}", list(members.iter()), P::describe_wait(*wait))
             }
-            Kind::Settled { node, wait } => format!("{node} stops waiting for {}", P::wait(*wait)),
-            Kind::WaitingFor { party, members, drops } => self.waiting_for(*party, *members, drops),
+            Kind::Settled { node, wait } => format!("{node} stops waiting for {}", P::describe_wait(*wait)),
+            Kind::WaitingFor { party, members, drops } => self.describe_missing_replies(*party, *members, drops),
             Kind::Invoked { op, client, operation } => format!("{} asks: {operation} ({op})", names.client(*client)),
             Kind::Attempted { request, to } => {
                 format!("{} tries {to} (attempt {} of {})", names.client(request.client), request.attempt, request.op)
             }
             Kind::AttemptEnded { request, end } => {
-                let patience = names.patience(request.client);
-                format!("attempt {} of {}: {}", request.attempt, request.op, attempt_end(*end, patience))
+                let patience = names.timeout(request.client);
+                format!("attempt {} of {}: {}", request.attempt, request.op, describe_attempt_end(*end, patience))
             }
-            Kind::Ended { op, outcome } => self.ended(*op, outcome, cause),
+            Kind::Ended { op, outcome } => self.describe_outcome(*op, outcome, cause),
             Kind::Flapped { from, to, is_up } => {
                 let (from, to) = (names.endpoint(*from), names.endpoint(*to));
                 format!("the flapping link {from}->{to} goes {}", if *is_up { "up" } else { "down" })
@@ -134,17 +148,17 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         }
     }
 
-    /// The message that a record refers to, by its sending or its duplication.
-    fn message(&self, message: Option<RecordId>) -> String {
+    /// Describes a message, given the record that sent or duplicated it.
+    fn describe_message(&self, message: Option<RecordId>) -> String {
         let Some(record) = message.and_then(|id| self.trace.get(id)) else { return "a message".to_owned() };
         match &record.kind {
-            Kind::Sent { payload: it, .. } => payload(it, &self.names),
-            Kind::Duplicated { .. } => format!("{} (second copy)", self.message(record.cause)),
+            Kind::Sent { payload: it, .. } => describe_payload(it, &self.names),
+            Kind::Duplicated { .. } => format!("{} (second copy)", self.describe_message(record.cause)),
             _ => "a message".to_owned(),
         }
     }
 
-    fn waiting_for(&self, party: Endpoint, members: NodeSet, drops: &[RecordId]) -> String {
+    fn describe_missing_replies(&self, party: Endpoint, members: NodeSet, drops: &[RecordId]) -> String {
         let found = format!("{} got no answer from {}", self.names.endpoint(party), list(members.iter()));
         if drops.is_empty() {
             return format!("{found}; no message was lost");
@@ -158,12 +172,12 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
 
     fn drop_reason(&self, drop: RecordId) -> Option<&'static str> {
         match self.trace.get(drop)?.kind {
-            Kind::Dropped { why, .. } => Some(short_reason(why)),
+            Kind::Dropped { why, .. } => Some(short_drop_reason(why)),
             _ => None,
         }
     }
 
-    fn ended(&self, op: OpId, outcome: &Outcome, cause: Option<RecordId>) -> String {
+    fn describe_outcome(&self, op: OpId, outcome: &Outcome, cause: Option<RecordId>) -> String {
         let Some((client, operation)) = self.invocation(op) else {
             return format!("{op} is over");
         };
@@ -171,7 +185,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
             Some(Kind::AttemptEnded { end, .. }) => Some(end),
             _ => None,
         };
-        what_clients_are_told::ended(&self.names, client, &operation, outcome, last)
+        operations::describe_operation_end(&self.names, client, &operation, outcome, last)
     }
 
     /// The client and the operation of an invocation.
@@ -192,7 +206,7 @@ fn why_dropped(why: DropReason, to: &str) -> String {
     }
 }
 
-fn short_reason(why: DropReason) -> &'static str {
+fn short_drop_reason(why: DropReason) -> &'static str {
     match why {
         DropReason::Cut => "the link was cut",
         DropReason::Lost => "the link dropped it",
@@ -201,8 +215,8 @@ fn short_reason(why: DropReason) -> &'static str {
     }
 }
 
-/// Whether an attempt ended without an answer.
-pub(crate) fn is_without_answer(end: AttemptEnd) -> bool {
+/// Whether an attempt ended without a definite response, so that its outcome is unknown.
+pub(crate) fn is_indeterminate(end: AttemptEnd) -> bool {
     matches!(end, AttemptEnd::TimedOut | AttemptEnd::Reset | AttemptEnd::GaveUp)
 }
 

@@ -1,3 +1,3 @@
-//! The page "Explore": its chosen runs with a picture each.
+//! The "Explore" page: a gallery of selected runs, each with a thumbnail.
 
-pub mod sketch;
+pub mod thumbnail;

@@ -4,122 +4,123 @@
 
 mod drawing;
 
-pub use drawing::{Label, Tick, arc, at};
+pub use drawing::{RingLabel, Tick, arc, polar_point};
 
 use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::data::Position;
+use netsplit_sim::data::RingPosition;
 use netsplit_sim::protocol::Key;
 
-use crate::stage::in_view;
+use crate::stage::key_in_view;
 
-/// The most keys that are offered.
-const KEYS: usize = 40;
+/// The maximum number of keys in the key selector.
+const MAX_KEYS: usize = 40;
 
-/// A key on the ring, with its preference list.
+/// A key's position on the hash ring and its preference list, as one node sees them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Preference {
-    /// The node whose view it is. It decides which nodes seem alive.
-    pub by: NodeId,
+pub struct PreferenceList {
+    /// The node whose view this is. Its failure detector decides which nodes count as alive.
+    pub viewer: NodeId,
     pub key: Key,
     /// The keys that can be chosen, this one among them.
-    pub keys: Vec<Key>,
+    pub selectable_keys: Vec<Key>,
     /// The number of replicas of a key.
     pub n: u8,
     /// The position of the key, in millionths of a turn.
-    pub stands_at: u32,
-    /// All positions of all nodes, in the order of the ring, in millionths of a turn.
-    pub places: Vec<(u32, NodeId)>,
-    /// The nodes that the walk from the key meets, in this order.
-    pub stops: Vec<Stop>,
+    pub key_position: u32,
+    /// The ring positions (tokens) of all nodes, in ring order, in millionths of a turn.
+    pub tokens: Vec<(u32, NodeId)>,
+    /// The nodes met when walking clockwise from the key, in order.
+    pub entries: Vec<PreferenceEntry>,
 }
 
-/// A node that the walk meets.
+/// A node in a key's preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stop {
+pub struct PreferenceEntry {
     pub node: NodeId,
-    /// The position at which the walk meets it, in millionths of a turn.
-    pub at: u32,
+    /// The ring position at which the clockwise walk from the key meets the node, in millionths of a turn.
+    pub position: u32,
     /// Its role for the key.
-    pub part: StopPart,
+    pub role: PreferenceRole,
     /// Whether it is suspected of being down.
     pub is_suspected: bool,
 }
 
 /// The role of a node for a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopPart {
-    /// One of the key's own replicas: the first, the second ...
-    Home(u8),
-    /// It takes writes now in place of one of the key's own replicas.
-    StandsInFor(NodeId),
-    /// It may stand in, after those before it.
+pub enum PreferenceRole {
+    /// One of the key's own replicas, with its 1-based rank.
+    Replica(u8),
+    /// Currently takes writes in place of this replica (sloppy quorum).
+    FallbackFor(NodeId),
+    /// Could become a fallback, after the nodes before it.
     Spare,
     /// It has no role for the key, since quorums are strict.
-    Nothing,
+    Unused,
 }
 
 /// The ring as a node sees it, for a key or, if none is named, for the key in view. `None` if there is no ring, the node is
 /// down, or there is no key yet.
 #[must_use]
-pub fn preference(cluster: &Cluster, node: NodeId, key: Option<&Key>) -> Option<Preference> {
+pub fn preference_list(cluster: &Cluster, node: NodeId, key: Option<&Key>) -> Option<PreferenceList> {
     let Cluster::Leaderless(world) = cluster else { return None };
     let replica = world.node(node)?.process()?;
     let mut keys: Vec<Key> = Vec::new();
     for (_, slot) in world.nodes() {
-        keys.extend(slot.process().into_iter().flat_map(|it| it.cells().map(|(key, _)| key.clone()).take(KEYS)));
+        keys.extend(slot.process().into_iter().flat_map(|it| it.cells().map(|(key, _)| key.clone()).take(MAX_KEYS)));
     }
-    let in_view = in_view(world);
+    let in_view = key_in_view(world);
     keys.extend(in_view.clone());
     netsplit_sim::base::sort(&mut keys);
     keys.dedup();
     let shown = key.filter(|key| keys.contains(key)).cloned().or(in_view).or_else(|| keys.first().cloned())?;
     let own = keys.iter().position(|key| *key == shown).unwrap_or(0);
     // The shown key is among those that are offered.
-    let from = (own + 1).saturating_sub(KEYS);
-    let keys = keys.into_iter().skip(from).take(KEYS).collect();
-    Some(of(replica, shown, keys))
+    let from = (own + 1).saturating_sub(MAX_KEYS);
+    let keys = keys.into_iter().skip(from).take(MAX_KEYS).collect();
+    Some(build_preference_list(replica, shown, keys))
 }
 
-fn of(replica: &Leaderless, key: Key, keys: Vec<Key>) -> Preference {
+fn build_preference_list(replica: &Leaderless, key: Key, keys: Vec<Key>) -> PreferenceList {
     let (ring, config) = (replica.ring(), replica.config());
-    let stands_at = Position::of_key(key.as_bytes());
-    let home = replica.home(&key);
+    let stands_at = RingPosition::of_key(key.as_bytes());
+    let home = replica.preference_list(&key);
     let alive: NodeSet = replica.alive();
-    let taken = if config.sloppy { ring.sloppy(key.as_bytes(), home.len(), alive) } else { Vec::new() };
-    let stops = ring.stops(stands_at).map(|(position, node)| {
+    let taken = if config.sloppy { ring.sloppy_quorum(key.as_bytes(), home.len(), alive) } else { Vec::new() };
+    let stops = ring.walk_with_positions(stands_at).map(|(position, node)| {
         let number = home.iter().position(|own| *own == node).map(|at| at as u8 + 1);
         let stands_in = taken.iter().find(|(taker, _)| *taker == node).and_then(|(_, whom)| *whom);
         let part = match (number, stands_in) {
-            (Some(number), _) => StopPart::Home(number),
-            (None, Some(whom)) => StopPart::StandsInFor(whom),
-            (None, None) if config.sloppy => StopPart::Spare,
-            (None, None) => StopPart::Nothing,
+            (Some(number), _) => PreferenceRole::Replica(number),
+            (None, Some(whom)) => PreferenceRole::FallbackFor(whom),
+            (None, None) if config.sloppy => PreferenceRole::Spare,
+            (None, None) => PreferenceRole::Unused,
         };
-        Stop { node, at: turn(position), part, is_suspected: !alive.contains(node) }
+        PreferenceEntry { node, position: turn_ppm(position), role: part, is_suspected: !alive.contains(node) }
     });
-    Preference {
-        by: replica.id(),
+    PreferenceList {
+        viewer: replica.id(),
         n: config.n,
-        stands_at: turn(stands_at),
-        places: ring.places().iter().map(|(position, node)| (turn(*position), *node)).collect(),
-        stops: stops.collect(),
+        key_position: turn_ppm(stands_at),
+        tokens: ring.vnodes().iter().map(|(position, node)| (turn_ppm(*position), *node)).collect(),
+        entries: stops.collect(),
         key,
-        keys,
+        selectable_keys: keys,
     }
 }
 
-fn turn(position: Position) -> u32 {
-    position.turn_ppm() as u32
+/// A ring position in millionths of a turn.
+fn turn_ppm(position: RingPosition) -> u32 {
+    position.fraction_ppm() as u32
 }
 
-impl Preference {
-    /// What the walk does, as the legend of the diagram and for users who do not see it.
+impl PreferenceList {
+    /// A description of the key's placement, used as the diagram's legend and for screen readers.
     #[must_use]
-    pub fn sentence(&self) -> String {
-        let percent = self.stands_at / 10_000;
-        let each = self.places.len() / self.stops.len().max(1);
+    pub fn description(&self) -> String {
+        let percent = self.key_position / 10_000;
+        let each = self.tokens.len() / self.entries.len().max(1);
         format!(
             "{} is {percent} % of the way round. Going clockwise from there, the first {} nodes hold it. Each node has \
              {each} places on the ring.",
@@ -127,17 +128,17 @@ impl Preference {
         )
     }
 
-    /// One node that the walk meets, in words: "1st replica; n3 takes it for dead".
+    /// Describes one node of the preference list: "1st replica; n3 considers it dead".
     #[must_use]
-    pub fn words(&self, stop: &Stop) -> String {
-        let part = match stop.part {
-            StopPart::Home(number) => format!("{} replica", ordinal(number)),
-            StopPart::StandsInFor(whom) => format!("stands in for {whom}"),
-            StopPart::Spare if stop.is_suspected => "passed over".to_owned(),
-            StopPart::Spare => "may stand in".to_owned(),
-            StopPart::Nothing => format!("not a replica of {}", self.key),
+    pub fn describe_entry(&self, stop: &PreferenceEntry) -> String {
+        let part = match stop.role {
+            PreferenceRole::Replica(number) => format!("{} replica", ordinal(number)),
+            PreferenceRole::FallbackFor(whom) => format!("stands in for {whom}"),
+            PreferenceRole::Spare if stop.is_suspected => "passed over".to_owned(),
+            PreferenceRole::Spare => "may stand in".to_owned(),
+            PreferenceRole::Unused => format!("not a replica of {}", self.key),
         };
-        let suspicion = if stop.is_suspected { format!("; {} considers it dead", self.by) } else { String::new() };
+        let suspicion = if stop.is_suspected { format!("; {} considers it dead", self.viewer) } else { String::new() };
         format!("{part}{suspicion}")
     }
 }

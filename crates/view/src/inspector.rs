@@ -4,27 +4,27 @@
 //! It shows what is known at the cursor, and nothing later.
 
 mod client;
+pub(crate) mod context;
 mod link;
 pub(crate) mod machine;
 pub(crate) mod message;
 mod operation;
-pub(crate) mod scene;
 
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
 use netsplit_sim::sim::World;
 
-use crate::Pictured;
-use crate::chronicle::Chronicle;
+use crate::ProtocolView;
 use crate::stage::SeenBy;
-pub(crate) use scene::Scene;
+use crate::trace_index::TraceIndex;
+pub(crate) use context::InspectContext;
 
 /// What can be inspected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum InspectTarget {
     Node(NodeId),
-    /// The link between two endpoints, the lower name first.
+    /// The link between two endpoints, the lower ID first.
     Link(Endpoint, Endpoint),
     Client(ClientId),
     /// A message, by the record of its sending.
@@ -32,119 +32,134 @@ pub enum Target {
     Operation(OpId),
 }
 
-/// A part of a sentence.
+/// A fragment of rich text in the inspector: plain text, a link or a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
+pub enum Inline {
     Text(String),
     /// Text that links to something that can be inspected.
-    Mention(String, Target),
+    Mention(String, InspectTarget),
     /// A time that the user can seek to.
     Moment(SimTime),
 }
 
 /// What the inspector shows of one target.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sheet {
+pub struct InspectorPage {
     /// What it is: "n1, leader of term 6".
     pub title: String,
-    /// Its state.
-    pub groups: Vec<Group>,
-    /// The reasons for it: what happened, and then what led to it, step by step.
-    pub why: Vec<Reason>,
+    /// The target's state, in titled sections.
+    pub sections: Vec<InspectorSection>,
+    /// The causal chain: the latest event first, then what led to it, step by step.
+    pub causes: Vec<CausalStep>,
 }
 
-/// Rows that belong together.
+/// A titled group of rows in the inspector.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Group {
+pub struct InspectorSection {
     pub title: &'static str,
-    pub rows: Vec<Row>,
+    pub rows: Vec<InspectorRow>,
     /// Data with more than two columns.
-    pub table: Option<Table>,
+    pub table: Option<InspectorTable>,
 }
 
 /// A name and a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct InspectorRow {
     /// The name; empty where the value is a sentence of its own.
     pub name: String,
-    pub value: Vec<Piece>,
+    pub value: Vec<Inline>,
 }
 
+/// A table in an inspector section.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Table {
+pub struct InspectorTable {
     /// The column names.
-    pub head: Vec<&'static str>,
+    pub columns: Vec<&'static str>,
     pub rows: Vec<Vec<String>>,
     /// How many more rows there are that are not listed.
-    pub left_out: u64,
+    pub omitted_rows: u64,
 }
 
-/// An event, as a reason.
+/// One event in the causal chain that the inspector shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reason {
+pub struct CausalStep {
     pub at: SimTime,
-    pub words: Vec<Piece>,
+    pub description: Vec<Inline>,
 }
 
-/// The sheet of a target at the cluster's current moment. `None` if there is no such target then.
+/// The inspector page for a target at the cluster's current time. `None` if the target doesn't exist then.
 #[must_use]
-pub fn inspect(cluster: &Cluster, chronicle: &Chronicle, target: Target) -> Option<Sheet> {
-    inspect_as(SeenBy::Observer, cluster, chronicle, target)
+pub fn inspect(cluster: &Cluster, trace_index: &TraceIndex, target: InspectTarget) -> Option<InspectorPage> {
+    inspect_as(SeenBy::Observer, cluster, trace_index, target)
 }
 
-/// The sheet as far as a party of the run can know it: its own state and operations. It has no reasons, since
-/// those lie with others.
+/// The inspector page as one node or client can know it: only its own state and operations. The causal chain is left
+/// out, because it involves other participants.
 #[must_use]
-pub fn inspect_as(seen_by: SeenBy, cluster: &Cluster, chronicle: &Chronicle, target: Target) -> Option<Sheet> {
-    let is_observed = seen_by == SeenBy::Observer;
+pub fn inspect_as(
+    seen_by: SeenBy,
+    cluster: &Cluster,
+    trace_index: &TraceIndex,
+    target: InspectTarget,
+) -> Option<InspectorPage> {
+    let is_observer = seen_by == SeenBy::Observer;
     let is_known = match target {
-        _ if is_observed => true,
-        Target::Node(node) => seen_by.is_at(node.into()),
-        Target::Client(client) => seen_by.is_at(client.into()),
-        Target::Operation(op) => chronicle.operation(op).is_some_and(|bar| seen_by.is_at(bar.client.into())),
-        // No party of the run knows what becomes of a message in flight, or of a link.
-        Target::Link(..) | Target::Message(_) => false,
+        _ if is_observer => true,
+        InspectTarget::Node(node) => seen_by.can_see(node.into()),
+        InspectTarget::Client(client) => seen_by.can_see(client.into()),
+        InspectTarget::Operation(op) => {
+            trace_index.operation(op).is_some_and(|op_span| seen_by.can_see(op_span.client.into()))
+        }
+        // No participant can know the state of a link or of a message in flight.
+        InspectTarget::Link(..) | InspectTarget::Message(_) => false,
     };
-    let sheet = is_known.then(|| with_world!(cluster, world => sheet(world, chronicle, target, is_observed)))??;
-    Some(if is_observed { sheet } else { Sheet { why: Vec::new(), ..sheet } })
+    let page =
+        is_known.then(|| with_world!(cluster, world => build_page(world, trace_index, target, is_observer)))??;
+    Some(if is_observer { page } else { InspectorPage { causes: Vec::new(), ..page } })
 }
 
-/// The sheet of any target. A node's depends on its protocol.
-fn sheet<P: Pictured>(world: &World<P>, chronicle: &Chronicle, target: Target, is_observed: bool) -> Option<Sheet> {
-    let scene = Scene::new(world, chronicle, is_observed);
+/// The inspector page for any target. A node's page depends on its protocol.
+fn build_page<P: ProtocolView>(
+    world: &World<P>,
+    trace_index: &TraceIndex,
+    target: InspectTarget,
+    is_observer: bool,
+) -> Option<InspectorPage> {
+    let context = InspectContext::new(world, trace_index, is_observer);
     match target {
-        Target::Node(node) => P::sheet(&scene, node),
-        Target::Link(from, to) => link::sheet(&scene, from, to),
-        Target::Client(client) => client::sheet(&scene, client),
-        Target::Message(message) => message::sheet(&scene, message),
-        Target::Operation(op) => operation::sheet(&scene, op),
+        InspectTarget::Node(node) => P::inspect_node(&context, node),
+        InspectTarget::Link(from, to) => link::link_page(&context, from, to),
+        InspectTarget::Client(client) => client::client_page(&context, client),
+        InspectTarget::Message(message) => message::message_page(&context, message),
+        InspectTarget::Operation(op) => operation::operation_page(&context, op),
     }
 }
 
-impl Group {
+impl InspectorSection {
     pub(crate) fn new(title: &'static str) -> Self {
         Self { title, ..Self::default() }
     }
 
-    pub(crate) fn row(&mut self, name: impl Into<String>, value: Vec<Piece>) {
-        self.rows.push(Row { name: name.into(), value });
+    pub(crate) fn add_row(&mut self, name: impl Into<String>, value: Vec<Inline>) {
+        self.rows.push(InspectorRow { name: name.into(), value });
     }
 
-    pub(crate) fn text(&mut self, name: impl Into<String>, value: impl Into<String>) {
-        self.row(name, vec![Piece::Text(value.into())]);
+    /// Adds a row whose value is plain text.
+    pub(crate) fn add_text(&mut self, name: impl Into<String>, value: impl Into<String>) {
+        self.add_row(name, vec![Inline::Text(value.into())]);
     }
 }
 
-impl Sheet {
+impl InspectorPage {
     pub(crate) fn new(title: String) -> Self {
         Self { title, ..Self::default() }
     }
 
-    /// Adds a group, unless it is empty.
-    pub(crate) fn add(&mut self, group: Group) {
-        let has_rows = group.table.as_ref().is_some_and(|table| !table.rows.is_empty());
-        if !group.rows.is_empty() || has_rows {
-            self.groups.push(group);
+    /// Adds a section, unless it is empty.
+    pub(crate) fn add_section(&mut self, section: InspectorSection) {
+        let has_rows = section.table.as_ref().is_some_and(|table| !table.rows.is_empty());
+        if !section.rows.is_empty() || has_rows {
+            self.sections.push(section);
         }
     }
 }

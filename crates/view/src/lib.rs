@@ -1,16 +1,18 @@
-//! The view model of a run, as plain values: text, layout, playback pace, readings. Knows nothing of signals and the DOM.
+//! The view model of a run, as plain values: text, layout, playback pace and metrics. Independent of signals and the
+//! DOM.
 
-pub(crate) use pictured::Pictured;
+pub(crate) use protocol_view::ProtocolView;
 
 pub mod apps;
 pub mod caption;
 pub mod changed_run_notice;
-pub mod chronicle;
+pub mod client_cards;
 pub mod clock_board;
 pub mod compat;
 pub mod databases;
 pub mod decisive;
 pub mod describe;
+pub mod disabled_rules;
 mod family;
 pub mod first_screen;
 pub mod gallery;
@@ -18,6 +20,7 @@ pub mod hash_ring;
 pub mod inspector;
 pub mod lanes;
 pub mod layout;
+pub mod layout_input;
 pub mod lessons;
 pub mod locks;
 pub mod log;
@@ -28,14 +31,12 @@ pub mod message_under_pointer;
 pub mod messages_in_flight;
 pub mod pace;
 pub mod partition_preview;
-pub mod people;
-mod pictured;
-pub mod places;
 pub mod playback;
+mod protocol_view;
 pub mod readings;
 pub mod settings;
 pub mod sides;
 pub mod stage;
 pub mod story;
-pub mod switched_off;
-pub mod time_cable;
+pub mod timeline;
+pub mod trace_index;

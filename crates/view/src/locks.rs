@@ -1,193 +1,215 @@
-//! A lock on the stage: who believes that they hold it and for how long, whom the service takes for its holder, and what the storage beside it
-//! has taken. Knows no family: each says whose the lock is (`Pictured::lock`).
+//! A distributed lock on the stage: which clients believe that they hold it and for how long, who holds it according to
+//! the lock service, and what the storage server has accepted. It is independent of the protocol family, since each
+//! family reports the holder through `ProtocolView`.
 
 mod storage;
 pub(crate) mod wording;
 
-pub use storage::{LastSave, StorageFrame};
-pub(crate) use storage::{storage_frame, storage_sheet};
+pub use storage::{StaleSave, StorageFrame};
+pub(crate) use storage::{storage_node_frame, storage_page};
 
 use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::{Key, LockTerms};
+use netsplit_sim::protocol::{Key, LockPolicy};
 use netsplit_sim::sim::{ClientView, World};
 
-use crate::Pictured;
-use crate::chronicle::OperationBar;
+use crate::ProtocolView;
 use crate::describe::{Names, list};
 use crate::playback::Playback;
-use crate::stage::{Hue, Item, SeenBy, Shown, StageFrame};
+use crate::stage::{DiscContent, DiscItem, Hue, SeenBy, StageFrame};
+use crate::trace_index::OperationSpan;
 
-/// Whose a lock is, as its service knows.
+/// The current holder of a lock, according to the lock service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Kept {
+pub(crate) struct LockGrant {
     pub(crate) holder: ClientId,
+    /// The fencing token.
     pub(crate) token: u64,
-    /// None while no leader counts.
-    pub(crate) left: Option<SimDuration>,
+    /// The time left on the lease. `None` while no leader is counting it down.
+    pub(crate) remaining: Option<SimDuration>,
 }
 
-/// A lock at one moment.
+/// The state of a distributed lock at one moment, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LockFrame {
-    pub terms: LockTerms,
-    pub holders: Vec<HolderFrame>,
-    /// What the service says; none for a party that cannot know.
-    pub service: Option<Service>,
+    /// The lock service's configuration.
+    pub terms: LockPolicy,
+    pub contenders: Vec<LockContender>,
+    /// The lock's state according to the lock service. `None` if that isn't visible from the current viewpoint.
+    pub service: Option<LockServiceState>,
     pub storage: Option<StorageFrame>,
 }
 
-/// Somebody who wants the lock.
+/// A client that holds or wants the lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HolderFrame {
+pub struct LockContender {
     pub client: ClientId,
     pub name: String,
     pub is_asleep: bool,
-    /// The token and the lease on their own clock, if they believe that they hold the lock.
-    pub believes: Option<(u64, Countdown)>,
-    /// Whether the service no longer takes them for the holder.
+    /// The fencing token and the lease by the client's own clock, if it believes that it holds the lock.
+    pub believed_lease: Option<(u64, Countdown)>,
+    /// Whether the client believes that it holds the lock although the lock service disagrees.
     pub is_mistaken: bool,
 }
 
+/// The state of a lock according to the lock service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Service {
+pub enum LockServiceState {
     Free,
     Held {
         holder: ClientId,
         name: String,
         token: u64,
-        /// None while no leader counts.
+        /// The lease's countdown. `None` while no leader is counting it down.
         lease: Option<Countdown>,
     },
 }
 
-/// How long a lease still runs on somebody's clock.
+/// The time left on a lease, by one node's or client's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Countdown {
-    /// It ends at this true time.
-    Runs(SimTime),
-    /// The clock stands, with so much left.
-    Stands(SimDuration),
+    /// The lease expires at this true time.
+    Running(SimTime),
+    /// The clock is stopped, with this much time left.
+    Stopped(SimDuration),
 }
 
 impl Countdown {
     #[must_use]
-    pub fn left(self, now: SimTime) -> SimDuration {
+    pub fn remaining(self, now: SimTime) -> SimDuration {
         match self {
-            Self::Runs(ends) => ends.max(now).since(now),
-            Self::Stands(left) => left,
+            Self::Running(ends) => ends.max(now).since(now),
+            Self::Stopped(left) => left,
         }
     }
 }
 
-/// Under a lock people compete, and not values: each keeps a colour.
+/// A client's fixed colour. In lock scenarios, colours identify the competing clients rather than values.
 #[must_use]
-pub fn hue(client: ClientId) -> Hue {
-    [Hue::First, Hue::Second, Hue::Third].get(client.slot()).copied().unwrap_or(Hue::Further)
+pub fn contender_hue(client: ClientId) -> Hue {
+    [Hue::First, Hue::Second, Hue::Third].get(client.slot()).copied().unwrap_or(Hue::Overflow)
 }
 
 impl LockFrame {
-    /// The lock at the cursor; none in a run in which nobody wants one.
+    /// The lock at the cursor. `None` if the run doesn't use locks.
     #[must_use]
-    pub fn of(playback: &Playback, seen_by: SeenBy) -> Option<Self> {
-        with_world!(playback.session().cluster(), world => Self::of_world(world, playback, seen_by))
+    pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Option<Self> {
+        with_world!(playback.session().cluster(), world => Self::from_world(world, playback, seen_by))
     }
 
-    fn of_world<P: Pictured>(world: &World<P>, playback: &Playback, seen_by: SeenBy) -> Option<Self> {
+    fn from_world<P: ProtocolView>(world: &World<P>, playback: &Playback, seen_by: SeenBy) -> Option<Self> {
         let (terms, now, names) = (P::locks(world.protocol())?, world.now().time, Names::new(world.config()));
-        let lock = named(playback, false)?;
-        let kept = P::lock(world, &lock);
+        let lock = active_key(playback, false)?;
+        let server_state = P::lock_holder(world, &lock);
         let sees_all = seen_by == SeenBy::Observer;
-        let has_asked = |client| asked(playback).any(|bar| bar.client == client);
+        let has_asked = |client| recent_lock_operations(playback).any(|op_span| op_span.client == client);
         let wants = |(id, it): &(ClientId, ClientView<'_>)| {
-            seen_by.is_at((*id).into()) && (it.config.holder.is_some() || has_asked(*id))
+            seen_by.can_see((*id).into()) && (it.config.holder.is_some() || has_asked(*id))
         };
         let holder = |(client, it): (ClientId, ClientView<'_>)| {
             let own = it.clock.read(now);
-            let believes = it.tenure.filter(|tenure| tenure.lock == lock).map(|tenure| {
-                let left = tenure.until.max(own).since(own);
+            let believes = it.tenure.filter(|held_lease| held_lease.lock == lock).map(|held_lease| {
+                let left = held_lease.until.max(own).since(own);
                 (
-                    tenure.token,
-                    if it.clock.stands() || left.is_zero() {
-                        Countdown::Stands(left)
+                    held_lease.token,
+                    if it.clock.is_stopped() || left.is_zero() {
+                        Countdown::Stopped(left)
                     } else {
-                        Countdown::Runs(now + left)
+                        Countdown::Running(now + left)
                     },
                 )
             });
-            let is_mistaken = sees_all && believes.is_some() && kept.is_none_or(|kept| kept.holder != client);
-            HolderFrame { client, name: names.client(client), is_asleep: it.is_asleep, believes, is_mistaken }
+            let is_mistaken =
+                sees_all && believes.is_some() && server_state.is_none_or(|server_state| server_state.holder != client);
+            LockContender {
+                client,
+                name: names.client(client),
+                is_asleep: it.is_asleep,
+                believed_lease: believes,
+                is_mistaken,
+            }
         };
-        let service = kept.map_or(Service::Free, |Kept { holder, token, left }| Service::Held {
-            holder,
-            name: names.client(holder),
-            token,
-            lease: left.map(|left| Countdown::Runs(now + left)),
+        let service = server_state.map_or(LockServiceState::Free, |LockGrant { holder, token, remaining: left }| {
+            LockServiceState::Held {
+                holder,
+                name: names.client(holder),
+                token,
+                lease: left.map(|left| Countdown::Running(now + left)),
+            }
         });
-        let storage = world.storage().filter(|node| seen_by.is_at((*node).into()));
+        let storage = world.storage().filter(|node| seen_by.can_see((*node).into()));
         Some(Self {
             terms,
-            holders: world.clients().filter(wants).map(holder).collect(),
+            contenders: world.clients().filter(wants).map(holder).collect(),
             service: sees_all.then_some(service),
-            storage: storage.map(|node| StorageFrame::of(world, node, playback)),
+            storage: storage.map(|node| StorageFrame::at_cursor(world, node, playback)),
         })
     }
 
-    /// Whether two nodes ever send each other anything. A storage talks to no server, and Redlock's servers to nobody.
+    /// Whether two nodes ever exchange messages. The storage server talks to no other node, and neither do Redlock's
+    /// nodes.
     #[must_use]
-    pub fn talk(&self, one: NodeId, other: NodeId) -> bool {
+    pub fn nodes_communicate(&self, one: NodeId, other: NodeId) -> bool {
         !self.terms.are_independent && self.storage.as_ref().is_none_or(|storage| ![one, other].contains(&storage.node))
     }
 
-    /// The sentence for two who believe, if there are two.
+    /// A warning if two or more clients believe that they hold the lock.
     #[must_use]
-    pub fn rivalry(&self) -> Option<String> {
+    pub fn double_holder_warning(&self) -> Option<String> {
         let names: Vec<&str> =
-            self.holders.iter().filter(|it| it.believes.is_some()).map(|it| it.name.as_str()).collect();
+            self.contenders.iter().filter(|it| it.believed_lease.is_some()).map(|it| it.name.as_str()).collect();
         let all = if names.len() == 2 { "both" } else { "all" };
         (names.len() > 1).then(|| format!("{} {all} believe that they hold the lock.", list(&names)))
     }
 }
 
-/// The requests about locks and files before the cursor, the last first.
-fn asked(playback: &Playback) -> impl Iterator<Item = &OperationBar> {
-    let all = playback.chronicle().operations();
-    let before = all[..all.partition_point(|bar| bar.record.0 < playback.seen())].iter().rev().take(RECENT);
-    before.filter(|bar| bar.operation.update.lock().is_some())
+/// The recent lock and file operations before the cursor, newest first.
+fn recent_lock_operations(playback: &Playback) -> impl Iterator<Item = &OperationSpan> {
+    let all = playback.trace_index().operations();
+    let before = all[..all.partition_point(|op_span| op_span.record.0 < playback.records_at_cursor())]
+        .iter()
+        .rev()
+        .take(OPERATIONS_SEARCHED);
+    before.filter(|op_span| op_span.operation.update.lock().is_some())
 }
 
 /// How many of the latest requests are searched.
-const RECENT: usize = 256;
+const OPERATIONS_SEARCHED: usize = 256;
 
-/// The lock or the file that the run is about: the one that was last asked for, else that of the first holder.
-fn named(playback: &Playback, is_file: bool) -> Option<Key> {
-    let last =
-        asked(playback).find(|bar| bar.operation.update.is_save() == is_file).map(|bar| bar.operation.key.clone());
+/// The key of the run's lock or, with `is_file`, its file: the one last requested, or else the one configured for the
+/// first lock client.
+fn active_key(playback: &Playback, is_file: bool) -> Option<Key> {
+    let last = recent_lock_operations(playback)
+        .find(|op_span| op_span.operation.update.is_save() == is_file)
+        .map(|op_span| op_span.operation.key.clone());
     let mut holders = playback.session().scenario().world.clients.iter().filter_map(|client| client.holder.as_ref());
     last.or_else(|| holders.find_map(|it| if is_file { it.file.clone() } else { Some(it.lock.clone()) }))
 }
 
-/// Shows on each server whose token it has for the lock, and on the storage whose it has for the file.
+/// Shows on each node the fencing token that it has for the lock, and on the storage server the token of the saved
+/// file, coloured by owner.
 pub(crate) fn show_tokens(frame: &mut StageFrame, playback: &Playback) {
     use netsplit_check::Facts;
     let Some(lock) = &frame.lock else { return };
-    let (cluster, keys) = (playback.session().cluster(), [named(playback, false), named(playback, true)]);
-    for node in frame.nodes.iter_mut().filter(|node| !node.is_dim) {
+    let (cluster, keys) = (playback.session().cluster(), [active_key(playback, false), active_key(playback, true)]);
+    for node in frame.nodes.iter_mut().filter(|node| !node.is_hidden) {
         let values = keys.iter().flatten().find_map(|key| cluster.values(node.id, key).filter(|it| !it.is_empty()));
         let token = values.as_deref().and_then(netsplit_sim::protocol::locks::token_in);
         let saved =
-            lock.storage.as_ref().filter(|it| it.node == node.id).and_then(|it| it.holds).map(|it| it.by.client);
-        let hue = saved.or_else(|| owner(playback, token?)).map_or(Hue::Calm, hue);
-        let items = token.map(|token| Item { text: token.to_string(), hue, ..Item::default() }).into_iter().collect();
-        node.shown = Shown { hue, items, is_confirmed: true, ..Shown::default() };
+            lock.storage.as_ref().filter(|it| it.node == node.id).and_then(|it| it.current_save).map(|it| it.by.client);
+        let hue = saved.or_else(|| token_owner(playback, token?)).map_or(Hue::Neutral, contender_hue);
+        let items =
+            token.map(|token| DiscItem { text: token.to_string(), hue, ..DiscItem::default() }).into_iter().collect();
+        node.disc = DiscContent { hue, items, is_committed: true, ..DiscContent::default() };
     }
-    for person in &mut frame.people {
-        person.hue = hue(person.client);
+    for person in &mut frame.cards {
+        person.hue = contender_hue(person.client);
     }
 }
 
-/// Who has got a token, once somebody knows.
-fn owner(playback: &Playback, token: u64) -> Option<ClientId> {
-    let has_got = |bar: &&OperationBar| wording::granted(bar, playback.seen()) == Some(token);
-    asked(playback).find(has_got).map(|bar| bar.client)
+/// The client that was granted a fencing token, once the grant has reached it.
+fn token_owner(playback: &Playback, token: u64) -> Option<ClientId> {
+    let has_got =
+        |op_span: &&OperationSpan| wording::granted_token(op_span, playback.records_at_cursor()) == Some(token);
+    recent_lock_operations(playback).find(has_got).map(|op_span| op_span.client)
 }

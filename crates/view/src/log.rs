@@ -1,36 +1,36 @@
-//! The event log: what happened up to the cursor as lines, filtered, only the latest. Owns which records belong to which
-//! filter; the words are the describer's.
+//! The event log: the most recent trace records up to the cursor, filtered and described. This module decides which
+//! records match a filter; the text comes from `describe`.
 
 use std::collections::VecDeque;
 
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{Endpoint, RecordId, SimTime};
-use netsplit_sim::sim::{Kind, Place, TraceRecord, World};
+use netsplit_sim::sim::{Kind, Location, TraceRecord, World};
 
-use crate::chronicle::Chronicle;
 use crate::describe::{Describer, Vocabulary};
-use crate::inspector::Target;
+use crate::inspector::InspectTarget;
 use crate::stage::SeenBy;
+use crate::trace_index::TraceIndex;
 
-/// The classes of lines.
+/// The category of a line in the event log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Class {
+pub enum LogCategory {
     /// Messages that are sent, delivered or dropped.
     Messages,
     /// What nodes decide, wait for and write.
     Decisions,
-    /// What clients ask and are told.
+    /// Clients' requests and their outcomes.
     Clients,
     /// Faults, repairs and other interventions.
     Faults,
 }
 
-impl Class {
+impl LogCategory {
     pub const ALL: [Self; 4] = [Self::Messages, Self::Decisions, Self::Clients, Self::Faults];
 
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Messages => "Messages",
             Self::Decisions => "Decisions",
@@ -40,173 +40,189 @@ impl Class {
     }
 }
 
-/// Which lines are wanted.
+/// Selects which lines the event log shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Filter {
-    /// Only lines of this class.
-    pub class: Option<Class>,
+pub struct LogFilter {
+    /// Only lines of this category.
+    pub category: Option<LogCategory>,
     /// Only what happened at this endpoint, or on its links.
-    pub about: Option<Endpoint>,
-    /// Only what this party can know.
+    pub endpoint: Option<Endpoint>,
+    /// Only what is visible from this viewpoint.
     pub seen_by: SeenBy,
     /// Whether to include routine records, such as heartbeats and their replies.
     pub with_routine: bool,
 }
 
+/// One line of the event log, describing one trace record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct EventLogLine {
     pub record: RecordId,
     pub at: SimTime,
-    pub class: Class,
-    pub words: String,
+    pub category: LogCategory,
+    pub text: String,
     /// What the line links to.
-    pub target: Option<Target>,
+    pub target: Option<InspectTarget>,
 }
 
 /// The most lines that are kept.
-pub const LINES: usize = 200;
+pub const MAX_LINES: usize = 200;
 
 /// The most records that are read when the log is rebuilt.
-const BACK: u64 = 8_192;
+const MAX_LOOKBACK: u64 = 8_192;
 
-/// The latest lines. As long as time goes forward, only new records are read.
+/// The most recent lines of the event log. While time moves forward, only new records are read.
 #[derive(Clone, Debug, Default)]
-pub struct Log {
-    filter: Filter,
-    turn: Option<u32>,
-    /// The range of records that were read: `from` is included, `through` is not.
+pub struct EventLog {
+    filter: LogFilter,
+    /// The revision of the run that the lines were built from; see [`EventLog::update`].
+    revision: Option<u32>,
+    /// The first record that was read.
     from: u64,
+    /// The first record that has not been read yet.
     through: u64,
-    lines: VecDeque<Line>,
+    lines: VecDeque<EventLogLine>,
 }
 
-impl Log {
-    /// Brings the log up to the cluster's current moment. `turn` changes whenever something other than the passing of time
+impl EventLog {
+    /// Brings the log up to the cluster's current moment. `revision` changes whenever anything but the passing of time
     /// has changed the run; the log is then rebuilt.
-    pub fn read(&mut self, cluster: &Cluster, chronicle: &Chronicle, filter: Filter, turn: u32) {
+    pub fn update(&mut self, cluster: &Cluster, trace_index: &TraceIndex, filter: LogFilter, revision: u32) {
         let seen = cluster.records();
-        if self.filter != filter || self.turn != Some(turn) || seen < self.through {
-            let from = seen.saturating_sub(BACK);
-            *self = Self { filter, turn: Some(turn), from, through: from, lines: VecDeque::new() };
+        if self.filter != filter || self.revision != Some(revision) || seen < self.through {
+            let from = seen.saturating_sub(MAX_LOOKBACK);
+            *self = Self { filter, revision: Some(revision), from, through: from, lines: VecDeque::new() };
         }
-        with_world!(cluster, world => self.read_world(world, chronicle));
+        with_world!(cluster, world => self.read_new_records(world, trace_index));
     }
 
     /// The lines, oldest first.
-    pub fn lines(&self) -> impl DoubleEndedIterator<Item = &Line> {
+    pub fn lines(&self) -> impl DoubleEndedIterator<Item = &EventLogLine> {
         self.lines.iter()
     }
 
     /// Whether there may be earlier lines.
     #[must_use]
     pub fn has_earlier(&self) -> bool {
-        self.from > 0 || self.lines.len() == LINES
+        self.from > 0 || self.lines.len() == MAX_LINES
     }
 
-    fn read_world<P: Vocabulary>(&mut self, world: &World<P>, chronicle: &Chronicle) {
+    fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex) {
         let describer = Describer::new(world.config(), world.trace());
         for record in world.trace().iter_from(RecordId(self.through)) {
-            if !self.wants(&record, world, chronicle) {
+            if !self.matches_filter(&record, world, trace_index) {
                 continue;
             }
             let words = describer.line(&record);
-            let (class, target) = (class(&record.kind), target::<P>(&record));
-            self.lines.push_back(Line { record: record.id, at: record.moment.time, class, words, target });
-            if self.lines.len() > LINES {
+            let (category, target) = (category_of(&record.kind), link_target::<P>(&record));
+            self.lines.push_back(EventLogLine {
+                record: record.id,
+                at: record.moment.time,
+                category,
+                text: words,
+                target,
+            });
+            if self.lines.len() > MAX_LINES {
                 self.lines.pop_front();
             }
         }
         self.through = world.trace().len();
     }
 
-    fn wants<P: Vocabulary>(&self, record: &TraceRecord<P>, world: &World<P>, chronicle: &Chronicle) -> bool {
-        let Filter { class: wanted, about, seen_by, with_routine } = self.filter;
-        wanted.is_none_or(|wanted| wanted == class(&record.kind))
-            && is_known(record, seen_by, world)
-            && (with_routine || !is_routine(record, world, chronicle))
-            && about.is_none_or(|end| is_at(record, end, world))
+    fn matches_filter<P: Vocabulary>(
+        &self,
+        record: &TraceRecord<P>,
+        world: &World<P>,
+        trace_index: &TraceIndex,
+    ) -> bool {
+        let LogFilter { category: wanted, endpoint: about, seen_by, with_routine } = self.filter;
+        wanted.is_none_or(|wanted| wanted == category_of(&record.kind))
+            && is_visible_to(record, seen_by, world)
+            && (with_routine || !is_routine(record, world, trace_index))
+            && about.is_none_or(|end| involves_endpoint(record, end, world))
     }
 }
 
-fn class<B, N>(kind: &Kind<B, N>) -> Class {
+fn category_of<B, N>(kind: &Kind<B, N>) -> LogCategory {
     match kind {
         Kind::Command(_) | Kind::Started { .. } | Kind::Stopped { .. } | Kind::Flapped { .. } | Kind::Halted(_) => {
-            Class::Faults
+            LogCategory::Faults
         }
         Kind::Sent { .. }
         | Kind::Duplicated { .. }
         | Kind::Dropped { .. }
         | Kind::Held { .. }
-        | Kind::Delivered { .. } => Class::Messages,
+        | Kind::Delivered { .. } => LogCategory::Messages,
         Kind::TimerFired { .. }
         | Kind::Persisting { .. }
         | Kind::Persisted { .. }
         | Kind::Note { .. }
         | Kind::Awaits { .. }
         | Kind::Settled { .. }
-        | Kind::WaitingFor { .. } => Class::Decisions,
+        | Kind::WaitingFor { .. } => LogCategory::Decisions,
         Kind::Invoked { .. }
         | Kind::Attempted { .. }
         | Kind::AttemptEnded { .. }
         | Kind::Ended { .. }
-        | Kind::LeaseOver { .. } => Class::Clients,
+        | Kind::LeaseOver { .. } => LogCategory::Clients,
     }
 }
 
 /// What a line links to.
-fn target<P: Vocabulary>(record: &TraceRecord<P>) -> Option<Target> {
+fn link_target<P: Vocabulary>(record: &TraceRecord<P>) -> Option<InspectTarget> {
     match &record.kind {
-        Kind::Sent { .. } | Kind::Duplicated { .. } => Some(Target::Message(record.id)),
-        Kind::Dropped { .. } | Kind::Held { .. } | Kind::Delivered { .. } => record.cause.map(Target::Message),
-        Kind::Invoked { op, .. } | Kind::Ended { op, .. } => Some(Target::Operation(*op)),
-        Kind::Attempted { request, .. } | Kind::AttemptEnded { request, .. } => Some(Target::Operation(request.op)),
-        other => match other.place() {
-            Place::At(Endpoint::Node(node)) => Some(Target::Node(node)),
-            Place::At(Endpoint::Client(client)) => Some(Target::Client(client)),
-            Place::Link(from, to) => Some(Target::Link(from.min(to), from.max(to))),
-            Place::World | Place::Operation(_) => None,
+        Kind::Sent { .. } | Kind::Duplicated { .. } => Some(InspectTarget::Message(record.id)),
+        Kind::Dropped { .. } | Kind::Held { .. } | Kind::Delivered { .. } => record.cause.map(InspectTarget::Message),
+        Kind::Invoked { op, .. } | Kind::Ended { op, .. } => Some(InspectTarget::Operation(*op)),
+        Kind::Attempted { request, .. } | Kind::AttemptEnded { request, .. } => {
+            Some(InspectTarget::Operation(request.op))
+        }
+        other => match other.location() {
+            Location::At(Endpoint::Node(node)) => Some(InspectTarget::Node(node)),
+            Location::At(Endpoint::Client(client)) => Some(InspectTarget::Client(client)),
+            Location::Link(from, to) => Some(InspectTarget::Link(from.min(to), from.max(to))),
+            Location::World | Location::Operation(_) => None,
         },
     }
 }
 
 /// Whether a record is only routine: heartbeats, timers that fire all the time, and disk writes.
-fn is_routine<P: Vocabulary>(record: &TraceRecord<P>, world: &World<P>, chronicle: &Chronicle) -> bool {
+fn is_routine<P: Vocabulary>(record: &TraceRecord<P>, world: &World<P>, trace_index: &TraceIndex) -> bool {
     let message = match &record.kind {
         Kind::Sent { .. } | Kind::Duplicated { .. } => Some(record.id),
         Kind::Dropped { .. } | Kind::Held { .. } | Kind::Delivered { .. } => record.cause,
         Kind::Persisting { .. } | Kind::Persisted { .. } => return true,
-        Kind::TimerFired { timer, .. } => return P::is_routine(*timer),
+        Kind::TimerFired { timer, .. } => return P::is_routine_timer(*timer),
         _ => None,
     };
-    let Some(crossing) = message.and_then(|message| chronicle.crossing(message)) else { return false };
-    let has_news = crossing.news.is_some_and(|news| news.record.0 < world.trace().len());
-    !crossing.is_sent_as_foreground && !has_news
+    let Some(span) = message.and_then(|message| trace_index.message(message)) else { return false };
+    let had_effect = span.promoted_at.is_some_and(|news| news.record.0 < world.trace().len());
+    !span.is_sent_as_foreground && !had_effect
 }
 
-/// Whether a party can know of a record: of what happens at its own place, of messages that it sends, and of the course
-/// of its own operations.
-fn is_known<P: Vocabulary>(record: &TraceRecord<P>, seen_by: SeenBy, world: &World<P>) -> bool {
-    match record.kind.place() {
+/// Whether a record is visible from a viewpoint. A node or client sees its local events, the messages that it sends,
+/// and the progress of its own operations.
+fn is_visible_to<P: Vocabulary>(record: &TraceRecord<P>, seen_by: SeenBy, world: &World<P>) -> bool {
+    match record.kind.location() {
         _ if seen_by == SeenBy::Observer => true,
-        Place::World => false,
-        Place::At(place) => seen_by.is_at(place),
-        Place::Link(from, _) => matches!(&record.kind, Kind::Sent { .. }) && seen_by.is_at(from),
-        Place::Operation(op) => match world.trace().invocation(op).map(|record| record.kind) {
-            Some(Kind::Invoked { client, .. }) => seen_by.is_at(client.into()),
+        Location::World => false,
+        Location::At(place) => seen_by.can_see(place),
+        Location::Link(from, _) => matches!(&record.kind, Kind::Sent { .. }) && seen_by.can_see(from),
+        Location::Operation(op) => match world.trace().invocation(op).map(|record| record.kind) {
+            Some(Kind::Invoked { client, .. }) => seen_by.can_see(client.into()),
             _ => false,
         },
     }
 }
 
-fn is_at<P: Vocabulary>(record: &TraceRecord<P>, end: Endpoint, world: &World<P>) -> bool {
-    match record.kind.place() {
-        Place::World => matches!(&record.kind, Kind::Command(_)),
-        Place::At(place) => {
+fn involves_endpoint<P: Vocabulary>(record: &TraceRecord<P>, end: Endpoint, world: &World<P>) -> bool {
+    match record.kind.location() {
+        Location::World => matches!(&record.kind, Kind::Command(_)),
+        Location::At(place) => {
             place == end
                 || matches!(&record.kind, Kind::Delivered { from, .. } | Kind::Held { from, .. } if *from == end)
         }
-        Place::Link(from, to) => from == end || to == end,
-        Place::Operation(op) => match world.trace().invocation(op).map(|record| record.kind) {
+        Location::Link(from, to) => from == end || to == end,
+        Location::Operation(op) => match world.trace().invocation(op).map(|record| record.kind) {
             Some(Kind::Invoked { client, .. }) => Endpoint::Client(client) == end,
             _ => false,
         },

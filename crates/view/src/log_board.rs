@@ -1,65 +1,67 @@
-//! The board of terms, votes, timeouts and logs beside the sheet, as plain values: what a lesson on elections and replication is about.
+//! The Raft board next to the stage, as plain values: each node's term, vote, election timeout and log. It is used by
+//! the lessons on elections and replication.
 
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::NodeId;
 
-use crate::Pictured;
-use crate::chronicle::{Crossing, MessageKind};
+use crate::ProtocolView;
 use crate::stage::SeenBy;
+use crate::trace_index::{MessageKind, MessageSpan};
 
-/// So many entries of each log are shown: those up to the end of the longest.
-pub const ENTRIES: u64 = 6;
+/// The number of log entries shown per node. The window ends at the end of the longest log.
+pub const VISIBLE_ENTRIES: u64 = 6;
 
-/// The servers that the party that looks can know, at one moment.
+/// The Raft state of the nodes visible from the current viewpoint, at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogBoard {
     /// The index of the first entry that is shown.
-    pub first: u64,
-    pub rows: Vec<Row>,
+    pub first_index: u64,
+    pub rows: Vec<LogBoardRow>,
 }
 
-/// One server. One that is down has what its disk holds.
+/// One node's row on the log board. A node that is down shows its durable state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct LogBoardRow {
     pub node: NodeId,
     /// "follower", "asks", "candidate", "leader" or "down".
     pub role: &'static str,
     pub term: u64,
     pub voted_for: Option<NodeId>,
-    /// What is left of its election timeout, in percent of the longest that there can be.
-    pub patience: Option<u8>,
-    /// What it is counting: "2 of 5 votes".
-    pub counts: Option<String>,
+    /// The time left on its election timer, as a percentage of the maximum timeout.
+    pub timeout_percent: Option<u8>,
+    /// Its progress towards a quorum: "2 of 5 votes".
+    pub quorum_progress: Option<String>,
     /// Its entries from the board's first on; `None` where a snapshot has replaced one.
-    pub log: Vec<Option<Cell>>,
+    pub log: Vec<Option<LogBoardEntry>>,
     /// The next index and the match index that the newest leader has for it.
     pub progress: Option<(u64, u64)>,
 }
 
+/// A log entry on the log board.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cell {
+pub struct LogBoardEntry {
     pub term: u64,
-    /// What it writes, in a few letters; empty if it is no operation.
+    /// A short label for what the entry writes. Empty if it isn't a client operation.
     pub text: String,
-    /// Whether any server on the board knows it to be committed. This one may have yet to hear of that.
+    /// Whether any node on the board knows that the entry is committed. This node may not know yet.
     pub is_committed: bool,
 }
 
 impl LogBoard {
-    /// `None` where servers elect no leader and keep no log.
+    /// The board at the cluster's current time. `None` if the protocol has no elections or log.
     #[must_use]
-    pub fn of(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
-        with_world!(cluster, world => Pictured::log_board(world, seen_by))
+    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
+        with_world!(cluster, world => ProtocolView::log_board(world, seen_by))
     }
 }
 
-/// What a message says, for those who learn the protocol: beside the board, messages are words instead of shapes. Where the board has
-/// no logs, entries matter only as the leader's sign of life.
+/// A plain-language label for a Raft message, shown instead of its shape while the board is open. If the board shows no
+/// logs, appends are labelled as heartbeats.
 #[must_use]
-pub fn says(message: &Crossing, has_logs: bool) -> Option<&'static str> {
+pub fn message_label(message: &MessageSpan, has_logs: bool) -> Option<&'static str> {
     Some(match message.kind {
-        _ if message.is_refusal => "no",
+        _ if message.is_rejection => "no",
         MessageKind::VoteRequest => "vote?",
         MessageKind::PreVoteRequest => "could I win?",
         MessageKind::Vote | MessageKind::PreVote => "yes",

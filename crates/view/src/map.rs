@@ -1,22 +1,22 @@
-//! The map of a run whose nodes and clients stand in regions: where each is, how far they are from each other, and what a write waits
-//! for. Plain values; where they come to stand on the page is in `layout`.
+//! The world map for a run whose nodes and clients are in regions: their locations, the round-trip times between them,
+//! and what a write waits for. These are plain values. `layout` positions them on the page.
 
-mod aim;
+mod drop_target;
 mod estimate;
-mod names;
+mod labels;
 mod projection;
 
-pub use aim::{Aim, aim, hop};
-pub use estimate::whole;
-pub use estimate::{Awaited, Round, Whom, estimate, takes};
-pub use names::{Named, names};
-pub use projection::{COAST_UNITS, REGIONS, place, project};
+pub use drop_target::{DropTarget, drop_target_at, next_region};
+pub use estimate::format_whole_ms;
+pub use estimate::{QuorumKind, WriteQuorum, WriteTiming, describe_latency, quorum_latency};
+pub use labels::{PlaceLabel, place_labels};
+pub use projection::{COAST_UNITS_PER_DEGREE, REGIONS_BOUNDS, project, project_site};
 
-use netsplit_session::lesson::{moving, whereabouts};
+use netsplit_session::lesson::{current_sites, move_command};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::sim::{Command, LinkHealth, Site, World};
 
-use crate::Pictured;
+use crate::ProtocolView;
 
 /// A run on the map, at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,15 +24,16 @@ pub struct MapFrame {
     /// Where nodes and clients are, nodes first.
     pub sites: Vec<(Endpoint, Site)>,
     /// The round trips between them.
-    pub trips: Trips,
-    /// What a write waits for, by the client that writes; without clients, one through the first node.
-    pub awaited: Vec<(Option<ClientId>, NodeId, Awaited)>,
+    pub round_trips: RoundTrips,
+    /// For each client, its contact node and the responses that its writes wait for. Without clients, there is one
+    /// entry for a write through the first node.
+    pub write_quorums: Vec<(Option<ClientId>, NodeId, WriteQuorum)>,
 }
 
 impl MapFrame {
-    /// The map of a run; none if nobody in it is at a known place.
-    pub(crate) fn of<P: Pictured>(world: &World<P>) -> Option<Self> {
-        let sites = whereabouts(world.config(), world.moved());
+    /// The map of a run. `None` if no node or client has a location.
+    pub(crate) fn from_world<P: ProtocolView>(world: &World<P>) -> Option<Self> {
+        let sites = current_sites(world.config(), world.moved());
         if sites.is_empty() {
             return None;
         }
@@ -41,9 +42,10 @@ impl MapFrame {
         if clients.is_empty() {
             clients.push((None, NodeId(1)));
         }
-        let awaited =
-            clients.into_iter().filter_map(|(client, contact)| Some((client, contact, P::awaited(world, contact)?)));
-        Some(Self { awaited: awaited.collect(), trips: Trips::of(world), sites })
+        let awaited = clients
+            .into_iter()
+            .filter_map(|(client, contact)| Some((client, contact, P::write_quorum(world, contact)?)));
+        Some(Self { write_quorums: awaited.collect(), round_trips: RoundTrips::from_world(world), sites })
     }
 
     #[must_use]
@@ -51,53 +53,54 @@ impl MapFrame {
         self.sites.iter().find(|(end, _)| *end == of).map(|(_, site)| site)
     }
 
-    /// The command that moves somebody, with the delays that follow from where the others are.
+    /// The command that moves a node or client, including its new link delays to all the others.
     #[must_use]
-    pub fn moving(&self, who: Endpoint, to: Site) -> Command {
-        moving(who, to, &self.sites)
+    pub fn move_command(&self, who: Endpoint, to: Site) -> Command {
+        move_command(who, to, &self.sites)
     }
 
-    /// How long a write takes, in words: that of a client, or else of the first.
+    /// The coordinating node and a description of the write latency for a client, or for the first client by default.
     #[must_use]
-    pub fn write(&self, client: Option<ClientId>, trips: &Trips) -> Option<(NodeId, String)> {
-        let (awaited, way) = self.writer(client, trips)?;
-        Some((awaited.at, takes(awaited, trips, way)))
+    pub fn describe_write_latency(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<(NodeId, String)> {
+        let (awaited, client_rtt) = self.write_path(client, trips)?;
+        Some((awaited.coordinator, describe_latency(awaited, trips, client_rtt)))
     }
 
-    /// The same write as times.
+    /// The timing of a write by a client, or by the first client by default.
     #[must_use]
-    pub fn round(&self, client: Option<ClientId>, trips: &Trips) -> Option<Round> {
-        let (awaited, way) = self.writer(client, trips)?;
-        Some(Round::of(awaited, trips, way))
+    pub fn write_timing(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<WriteTiming> {
+        let (awaited, client_rtt) = self.write_path(client, trips)?;
+        Some(WriteTiming::new(awaited, trips, client_rtt))
     }
 
-    /// What a write waits for, and the round trip of the client who writes.
-    fn writer(&self, client: Option<ClientId>, trips: &Trips) -> Option<(&Awaited, Option<SimDuration>)> {
-        let own = self.awaited.iter().find(|(of, ..)| client.is_some() && *of == client);
-        let (_, contact, awaited) = own.or(self.awaited.first())?;
+    /// The responses that a client's write waits for, and the client's round-trip time to its contact node.
+    fn write_path(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<(&WriteQuorum, Option<SimDuration>)> {
+        let own = self.write_quorums.iter().find(|(of, ..)| client.is_some() && *of == client);
+        let (_, contact, awaited) = own.or(self.write_quorums.first())?;
         Some((awaited, client.and_then(|client| trips.between(client.into(), (*contact).into()))))
     }
 
-    /// How far the nodes are from somebody, and what a write takes, for those who cannot see the map.
+    /// The round-trip times from a node or client to each node, and the write latency, for screen readers.
     #[must_use]
-    pub fn told(&self, who: Endpoint, trips: &Trips) -> String {
+    pub fn accessible_summary(&self, who: Endpoint, trips: &RoundTrips) -> String {
         let nodes = self.sites.iter().filter(|(end, _)| end.node().is_some() && *end != who);
-        let far = nodes.filter_map(|(end, _)| Some(format!("{} to {end}", whole(trips.between(who, *end)?))));
-        let write = self.write(who.client(), trips).map(|(_, words)| format!(". {words}")).unwrap_or_default();
+        let far = nodes.filter_map(|(end, _)| Some(format!("{} to {end}", format_whole_ms(trips.between(who, *end)?))));
+        let write =
+            self.describe_write_latency(who.client(), trips).map(|(_, words)| format!(". {words}")).unwrap_or_default();
         far.collect::<Vec<_>>().join(", ") + &write
     }
 }
 
-/// Round trips between nodes, and between clients and nodes.
+/// The round-trip times between nodes, and between clients and nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Trips(Vec<(Endpoint, Endpoint, Option<SimDuration>)>);
+pub struct RoundTrips(Vec<(Endpoint, Endpoint, Option<SimDuration>)>);
 
-impl Trips {
-    fn of<P: Pictured>(world: &World<P>) -> Self {
+impl RoundTrips {
+    fn from_world<P: ProtocolView>(world: &World<P>) -> Self {
         let all: Vec<_> = world.links().collect();
         let one_way = all.iter().filter(|(from, to, _)| from < to);
         let both = one_way.filter_map(|(from, to, there)| {
-            // A client's way back is the node's link to it.
+            // The return path to a client is the node's link to it.
             let (_, _, back) = all.iter().find(|(other, one, _)| other == to && one == from)?;
             let is_up = [there, back].iter().all(|link| link.health() == LinkHealth::Up);
             let length = there.settings().delay.median() + back.settings().delay.median();
@@ -106,16 +109,16 @@ impl Trips {
         Self(both.collect())
     }
 
-    /// The round trip between two; none if the link is cut.
+    /// The round-trip time between two endpoints. `None` if the link is cut.
     #[must_use]
     pub fn between(&self, one: Endpoint, other: Endpoint) -> Option<SimDuration> {
         let joins = |from: Endpoint, to: Endpoint| (from, to) == (one, other) || (from, to) == (other, one);
         self.0.iter().find(|(from, to, _)| joins(*from, *to)).and_then(|(.., length)| *length)
     }
 
-    /// The round trips after a move.
+    /// The round-trip times after a move command.
     #[must_use]
-    pub fn after(&self, command: &Command) -> Self {
+    pub fn after_move(&self, command: &Command) -> Self {
         let mut after = self.clone();
         let Command::Move { who, delays, .. } = command else { return after };
         for (from, to, length) in &mut after.0 {

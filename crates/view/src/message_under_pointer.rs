@@ -3,24 +3,24 @@
 use netsplit_sim::base::RecordId;
 
 use crate::layout::{Layout, Point};
-use crate::messages_in_flight::{Mark, Mover, Traffic};
+use crate::messages_in_flight::{DroppedMessage, FlyingMessage, MessageAnimations};
 
 /// The hit distance of a message, in pixels.
-const TOUCH: f32 = 14.0;
+const HIT_DISTANCE: f32 = 14.0;
 
 /// The nearest message at a point of the stage.
 #[must_use]
-pub fn message_at(traffic: &Traffic, layout: &Layout, at: Point) -> Option<RecordId> {
-    let flies = |mover: &Mover| {
-        let spot = layout.message_at(mover.from, mover.to, mover.progress)?;
-        Some((spot.point.distance(at), mover.message))
+pub fn message_at(traffic: &MessageAnimations, layout: &Layout, at: Point) -> Option<RecordId> {
+    let flies = |flying: &FlyingMessage| {
+        let spot = layout.message_at(flying.from, flying.to, flying.progress)?;
+        Some((spot.point.distance(at), flying.message))
     };
-    let falls = |mark: &Mark| {
-        let fall = layout.fall(mark.from, mark.to, mark.progress, mark.age)?;
-        Some((fall.point.distance(at), mark.message))
+    let falls = |dropped: &DroppedMessage| {
+        let fall = layout.falling_message(dropped.from, dropped.to, dropped.progress, dropped.age)?;
+        Some((fall.point.distance(at), dropped.message))
     };
-    let movers = traffic.movers.iter().filter(|mover| mover.is_foreground).filter_map(flies);
+    let movers = traffic.in_flight.iter().filter(|flying| flying.is_foreground).filter_map(flies);
     // Of several that were lost at one place, take the latest.
-    let near = movers.chain(traffic.marks.iter().filter_map(falls)).filter(|(far, _)| *far <= TOUCH);
+    let near = movers.chain(traffic.dropped.iter().filter_map(falls)).filter(|(far, _)| *far <= HIT_DISTANCE);
     near.min_by(|one, other| one.0.total_cmp(&other.0).then(other.1.cmp(&one.1))).map(|(_, message)| message)
 }

@@ -1,48 +1,49 @@
-//! What moves on the stage at one moment: messages in flight, and those that were just lost or went by too fast to be seen. Knows how far a message is on its way, not where it is on the screen.
+//! What moves on the stage at one moment: messages in flight, messages that were just dropped, and messages too fast to
+//! see. This module computes how far along its path a message is, but not its position on screen.
 
 use netsplit_session::session::Visit;
 use netsplit_sim::base::{Endpoint, OpId, RecordId, SimTime};
 use netsplit_sim::sim::{DropReason, Flight, World};
 
-use crate::chronicle::{Crossing, Ending, MessageKind};
 use crate::layout::Layout;
-use crate::pace::{FASTEST, ScreenTime};
+use crate::pace::{MAX_PIXELS_PER_SECOND, ScreenTime};
 use crate::playback::Playback;
 use crate::stage::SeenBy;
 use crate::stage::nodes::short_operation;
+use crate::trace_index::{MessageKind, MessageOutcome, MessageSpan};
 
-impl Mover {
-    /// Whether a viewer can follow it on this stage.
+impl FlyingMessage {
+    /// Whether the message moves slowly enough on screen for the eye to follow it.
     #[must_use]
-    pub fn can_be_followed(&self, layout: &Layout) -> bool {
-        let way = layout.way_between(self.from, self.to).unwrap_or(0.0);
-        way * self.speed <= FASTEST as f32
+    pub fn is_slow_enough(&self, layout: &Layout) -> bool {
+        let path_length = layout.path_length(self.from, self.to).unwrap_or(0.0);
+        path_length * self.speed <= MAX_PIXELS_PER_SECOND as f32
     }
 }
 
-/// All that moves.
+/// All message animations on the stage at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Traffic {
-    /// Messages in flight, in the order of their sending.
-    pub movers: Vec<Mover>,
+pub struct MessageAnimations {
+    /// The messages in flight, in send order.
+    pub in_flight: Vec<FlyingMessage>,
     /// Messages that were dropped a moment ago.
-    pub marks: Vec<Mark>,
+    pub dropped: Vec<DroppedMessage>,
     /// Messages whose flight was too short to be seen: they leave a streak.
     pub streaks: Vec<Streak>,
-    /// The changes that those bring, in a few letters each.
-    pub values: Vec<(OpId, String)>,
+    /// A short label for each write that these messages carry.
+    pub payload_labels: Vec<(OpId, String)>,
 }
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Mover {
-    /// The record of its sending, which identifies it.
+pub struct FlyingMessage {
+    /// The trace record of the send, which identifies the message.
     pub message: RecordId,
     pub from: Endpoint,
     pub to: Endpoint,
     pub kind: MessageKind,
-    /// The change that it brings, if it brings one.
-    pub brings: Option<OpId>,
+    /// The write that the message carries, if any.
+    pub carried_write: Option<OpId>,
     /// Whether it is a foreground message. Others are a faint pulse.
     pub is_foreground: bool,
     /// How far it is, from 0 to 1.
@@ -51,19 +52,20 @@ pub struct Mover {
     pub speed: f32,
 }
 
-/// A message that was lost.
+/// A message that was just dropped and is fading out.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Mark {
+pub struct DroppedMessage {
     pub message: RecordId,
     pub from: Endpoint,
     pub to: Endpoint,
     pub kind: MessageKind,
-    pub brings: Option<OpId>,
+    /// The write that the message carried, if any.
+    pub carried_write: Option<OpId>,
     pub is_foreground: bool,
-    /// How far it came, from 0 to 1.
+    /// How far along its path it got, from 0 to 1.
     pub progress: f32,
-    pub why: DropReason,
-    /// Its age, as a fraction of the time for which the mark is shown.
+    pub reason: DropReason,
+    /// How far the fade-out has progressed, from 0 to 1.
     pub age: f32,
 }
 
@@ -74,97 +76,107 @@ pub struct Streak {
     pub to: Endpoint,
     /// Whether they are foreground messages. Others leave a faint light.
     pub is_foreground: bool,
-    /// Whether it is fading. This is a step and no gradual value, so that a link that stays lit is drawn once.
-    pub fades: bool,
+    /// Whether the streak is fading. It is a flag rather than a gradual value so that a link that stays lit is only
+    /// rendered once.
+    pub is_fading: bool,
 }
 
-/// How long a mark is shown, in microseconds of screen time.
-const MARK_US: u64 = 900_000;
+/// How long a dropped message stays visible, in microseconds of screen time.
+const DROP_VISIBLE_US: u64 = 900_000;
 
-/// A flight that takes less time on screen than the first of these leaves a streak, which is shown for the second.
-const STREAK_US: u64 = 120_000;
-const FADE_US: u64 = 250_000;
+/// A flight that takes less screen time than this, in microseconds, is drawn as a streak.
+const STREAK_THRESHOLD_US: u64 = 120_000;
+/// How long a streak stays visible, in microseconds of screen time.
+const STREAK_VISIBLE_US: u64 = 250_000;
 
 /// How many messages are searched for those that ended a moment ago.
-const LOOK_BACK: usize = 600;
+const MESSAGES_SEARCHED: usize = 600;
 
-impl Traffic {
-    /// What moves at the cursor of a playback, as far as `seen_by` can know of it.
+impl MessageAnimations {
+    /// The message animations at the playback cursor that are visible to `seen_by`.
     #[must_use]
-    pub fn of(playback: &Playback, seen_by: SeenBy) -> Self {
+    pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let session = playback.session();
         let now = session.now().time;
-        let flights = session.cluster().visit(Flights);
-        let chronicle = playback.chronicle();
+        let flights = session.cluster().visit(ListFlights);
+        let trace_index = playback.trace_index();
         // While playback is paused, every message in flight can be seen.
         let rate = playback.pace().rate_at(playback.screen()).filter(|_| playback.is_playing());
-        let rate = rate.map_or(0.0, |rate| rate.in_a_second().0 as f32);
-        let movers =
-            flights.iter().filter_map(|flight| mover(flight, chronicle.crossing(flight.message)?, (now, rate)));
+        let rate = rate.map_or(0.0, |rate| rate.sim_time_per_second().0 as f32);
+        let movers = flights
+            .iter()
+            .filter_map(|flight| flying_message(flight, trace_index.message(flight.message)?, (now, rate)));
         // A message that becomes a streak on arrival is not drawn as a dot before.
-        let is_streak = |mover: &Mover| mover.speed * STREAK_US as f32 > 1e6;
-        let movers = movers.filter(|mover| !is_streak(mover) && is_in_sight(mover, seen_by)).collect();
-        let mut traffic = Self { movers, ..Self::default() };
-        traffic.look_back(playback, seen_by);
-        let brought = traffic.movers.iter().map(|it| it.brings).chain(traffic.marks.iter().map(|it| it.brings));
+        let is_streak = |mover: &FlyingMessage| mover.speed * STREAK_THRESHOLD_US as f32 > 1e6;
+        let movers = movers.filter(|mover| !is_streak(mover) && is_visible_to(mover, seen_by)).collect();
+        let mut traffic = Self { in_flight: movers, ..Self::default() };
+        traffic.add_recently_ended(playback, seen_by);
+        let brought = traffic
+            .in_flight
+            .iter()
+            .map(|it| it.carried_write)
+            .chain(traffic.dropped.iter().map(|it| it.carried_write));
         let mut brought: Vec<OpId> = brought.flatten().collect();
         netsplit_sim::base::sort_by_key(&mut brought, |op| *op);
         brought.dedup();
-        let value = |op: OpId| Some((op, short_operation(&chronicle.operation(op)?.operation)));
-        traffic.values = brought.into_iter().filter_map(value).collect();
+        let value = |op: OpId| Some((op, short_operation(&trace_index.operation(op)?.operation)));
+        traffic.payload_labels = brought.into_iter().filter_map(value).collect();
         traffic
     }
 
-    /// For users who want no motion: a message stays half-way until it has arrived, and nothing runs or fades.
+    /// The reduced-motion version: a message stays halfway until it arrives, and nothing moves or fades.
     #[must_use]
-    pub fn stilled(mut self) -> Self {
-        self.movers.retain(|mover| mover.is_foreground);
-        self.movers.iter_mut().for_each(|mover| (mover.progress, mover.speed) = (0.5, 0.0));
-        self.marks.iter_mut().for_each(|mark| mark.age = 0.0);
+    pub fn with_reduced_motion(mut self) -> Self {
+        self.in_flight.retain(|mover| mover.is_foreground);
+        self.in_flight.iter_mut().for_each(|mover| (mover.progress, mover.speed) = (0.5, 0.0));
+        self.dropped.iter_mut().for_each(|mark| mark.age = 0.0);
         self.streaks.clear();
         self
     }
 
-    /// Lights up the way of a message. One streak is enough for any number of messages, and it fades only when the last one has.
-    fn light(&mut self, crossing: &Crossing, fades: bool) {
-        let (from, to, is_foreground) = (crossing.from, crossing.to, crossing.is_foreground());
+    /// Adds a streak along a message's path. One streak covers any number of messages, and only fades once they all do.
+    fn add_streak(&mut self, span: &MessageSpan, fades: bool) {
+        let (from, to, is_foreground) = (span.from, span.to, span.is_foreground());
         let same = |it: &&mut Streak| (it.from, it.to, it.is_foreground) == (from, to, is_foreground);
         match self.streaks.iter_mut().find(same) {
-            Some(streak) => streak.fades &= fades,
-            None => self.streaks.push(Streak { from, to, is_foreground, fades }),
+            Some(streak) => streak.is_fading &= fades,
+            None => self.streaks.push(Streak { from, to, is_foreground, is_fading: fades }),
         }
     }
 
-    /// Collects the messages that ended a moment ago.
-    fn look_back(&mut self, playback: &Playback, seen_by: SeenBy) {
-        let (pace, here, seen) = (playback.pace(), playback.screen(), playback.seen());
-        let crossings = playback.chronicle().crossings();
-        let shown = crossings.partition_point(|crossing| crossing.message.0 < seen);
+    /// Adds the dropped messages and streaks for messages that ended a moment ago.
+    fn add_recently_ended(&mut self, playback: &Playback, seen_by: SeenBy) {
+        let (pace, here, seen) = (playback.pace(), playback.screen(), playback.records_at_cursor());
+        let spans = playback.trace_index().messages();
+        let shown = spans.partition_point(|span| span.message.0 < seen);
         // Nothing before the start of the plan was shown here, and what ended before this time has faded.
-        let since = pace.sim_at(ScreenTime(here.0.saturating_sub(MARK_US))).max(pace.from());
-        for crossing in crossings[..shown].iter().rev().take(LOOK_BACK) {
-            let Some(end) = crossing.end.filter(|end| end.record.0 < seen && end.at >= since) else { continue };
-            // No party learns where a message was dropped, and only its receiver learns that it has arrived.
-            if !seen_by.is_at(crossing.to) || seen_by != SeenBy::Observer && matches!(end.how, Ending::Dropped(_)) {
+        let since = pace.sim_at(ScreenTime(here.0.saturating_sub(DROP_VISIBLE_US))).max(pace.start());
+        for span in spans[..shown].iter().rev().take(MESSAGES_SEARCHED) {
+            let Some(end) = span.end.filter(|end| end.record.0 < seen && end.at >= since) else { continue };
+            // No participant learns that a message was dropped, and only the receiver learns that it arrived.
+            if !seen_by.can_see(span.to) || seen_by != SeenBy::Observer && matches!(end.how, MessageOutcome::Dropped(_))
+            {
                 continue;
             }
             let ended = pace.screen_at(end.at);
             let ago = here.0.saturating_sub(ended.0);
             match end.how {
-                Ending::Dropped(why) if ago < MARK_US => self.marks.push(mark(crossing, why, ago)),
-                Ending::Delivered | Ending::Held if ago < FADE_US => {
-                    if ended.0.saturating_sub(pace.screen_at(crossing.sent_at).0) < STREAK_US {
-                        self.light(crossing, ago >= FADE_US / 2);
+                MessageOutcome::Dropped(why) if ago < DROP_VISIBLE_US => {
+                    self.dropped.push(dropped_message(span, why, ago))
+                }
+                MessageOutcome::Delivered | MessageOutcome::Queued if ago < STREAK_VISIBLE_US => {
+                    if ended.0.saturating_sub(pace.screen_at(span.sent_at).0) < STREAK_THRESHOLD_US {
+                        self.add_streak(span, ago >= STREAK_VISIBLE_US / 2);
                     }
                 }
-                Ending::Dropped(_) | Ending::Delivered | Ending::Held => {}
+                MessageOutcome::Dropped(_) | MessageOutcome::Delivered | MessageOutcome::Queued => {}
             }
         }
     }
 }
 
 /// The part of a message in flight that does not depend on the protocol.
-struct Seen {
+struct FlightInfo {
     message: RecordId,
     from: Endpoint,
     to: Endpoint,
@@ -172,49 +184,71 @@ struct Seen {
     arrives_at: SimTime,
 }
 
-struct Flights;
+/// A visitor that lists the messages in flight, for any protocol.
+struct ListFlights;
 
-impl Visit for Flights {
-    type Out = Vec<Seen>;
+impl Visit for ListFlights {
+    type Out = Vec<FlightInfo>;
 
-    fn visit<P: netsplit_sim::protocol::Protocol>(self, world: &World<P>) -> Vec<Seen> {
-        let mut all: Vec<Seen> = world.flights().map(seen).collect();
+    fn visit<P: netsplit_sim::protocol::Protocol>(self, world: &World<P>) -> Vec<FlightInfo> {
+        let mut all: Vec<FlightInfo> = world.flights().map(flight_info).collect();
         netsplit_sim::base::sort_by_key(&mut all, |flight| flight.message);
         all
     }
 }
 
-fn seen<M>(flight: &Flight<M>) -> Seen {
+fn flight_info<M>(flight: &Flight<M>) -> FlightInfo {
     let Flight { message, from, to, sent_at, arrives_at, .. } = *flight;
-    Seen { message, from, to, sent_at, arrives_at }
+    FlightInfo { message, from, to, sent_at, arrives_at }
 }
 
-fn mover(flight: &Seen, crossing: &Crossing, (now, rate): (SimTime, f32)) -> Option<Mover> {
+/// The animation state of a message in flight.
+fn flying_message(flight: &FlightInfo, span: &MessageSpan, (now, rate): (SimTime, f32)) -> Option<FlyingMessage> {
     let length = flight.arrives_at.since(flight.sent_at).0.max(1);
     let progress = now.since(flight.sent_at).0 as f32 / length as f32;
-    let (from, to, kind) = (flight.from, flight.to, crossing.kind);
-    let (is_foreground, speed) = (crossing.is_foreground(), rate / length as f32);
-    let brings = crossing.brings;
-    Some(Mover { message: flight.message, from, to, kind, brings, is_foreground, progress, speed })
+    let (from, to, kind) = (flight.from, flight.to, span.kind);
+    let (is_foreground, speed) = (span.is_foreground(), rate / length as f32);
+    let brings = span.carried_write;
+    Some(FlyingMessage {
+        message: flight.message,
+        from,
+        to,
+        kind,
+        carried_write: brings,
+        is_foreground,
+        progress,
+        speed,
+    })
 }
 
-/// How much of a message's way a party sees: of its own messages the beginning, of others' the end. It cannot know
-/// what happens in between.
-const IN_SIGHT: f32 = 0.3;
+/// The fraction of a message's path that a node or client can see: the start for messages that it sends, and the end
+/// for those that it receives.
+const VISIBLE_FRACTION: f32 = 0.3;
 
-fn is_in_sight(mover: &Mover, seen_by: SeenBy) -> bool {
-    let leaves = seen_by.is_at(mover.from) && mover.progress <= IN_SIGHT;
-    let comes = seen_by.is_at(mover.to) && mover.progress >= 1.0 - IN_SIGHT;
+fn is_visible_to(mover: &FlyingMessage, seen_by: SeenBy) -> bool {
+    let leaves = seen_by.can_see(mover.from) && mover.progress <= VISIBLE_FRACTION;
+    let comes = seen_by.can_see(mover.to) && mover.progress >= 1.0 - VISIBLE_FRACTION;
     seen_by == SeenBy::Observer || leaves || comes
 }
 
-fn mark(crossing: &Crossing, why: DropReason, ago: u64) -> Mark {
+/// The animation state of a message that was dropped `ago` microseconds of screen time ago.
+fn dropped_message(span: &MessageSpan, why: DropReason, ago: u64) -> DroppedMessage {
     let progress = match why {
-        // It was in flight until here. When it would have arrived is not known any more.
+        // Show it as dropped halfway, since its arrival time is no longer known.
         DropReason::Cut | DropReason::Lost => 0.5,
         DropReason::Down | DropReason::Full => 1.0,
     };
-    let Crossing { message, from, to, kind, brings, .. } = *crossing;
-    let age = ago as f32 / MARK_US as f32;
-    Mark { message, from, to, kind, brings, is_foreground: crossing.is_foreground(), progress, why, age }
+    let MessageSpan { message, from, to, kind, carried_write: brings, .. } = *span;
+    let age = ago as f32 / DROP_VISIBLE_US as f32;
+    DroppedMessage {
+        message,
+        from,
+        to,
+        kind,
+        carried_write: brings,
+        is_foreground: span.is_foreground(),
+        progress,
+        reason: why,
+        age,
+    }
 }

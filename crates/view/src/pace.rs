@@ -1,30 +1,30 @@
-//! Playback pace: maps screen time to simulated time. A pure function of the chronicle and the speed, which never changes a
-//! run. All in integers, so that every machine shows the same. Planning further never changes what is planned already, and
-//! the number of steps in which a plan is made does not matter.
+//! Playback pace: maps screen time to simulated time. It is a pure function of the trace index and the speed, and never
+//! affects the run. It uses integer arithmetic, so every machine shows the same thing. Extending a plan never changes
+//! the part already planned, and the result does not depend on how many steps it was built in.
 //!
-//! In a story ([`Speed::Story`]) the median foreground message takes 0.9 s on screen. None takes less than 0.6 s, and
-//! none moves faster than [`FASTEST`] over the stage of [`DESK`]: where one would, time slows down while it is in flight.
-//! Only a message that is over within 120 ms is drawn as a streak and not as a dot. Heartbeats do not slow a story down:
-//! one that is too fast to be followed lights up its link. At a fixed speed messages move as fast as that makes them,
-//! until they are streaks.
+//! In story mode ([`Speed::Story`]) the median foreground message takes 0.9 s on screen. None takes less than 0.6 s or
+//! moves faster than [`MAX_PIXELS_PER_SECOND`] on [`REFERENCE_STAGE`]; otherwise time slows down while it is in flight.
+//! The exception is a message that is over within 120 ms, which is drawn as a streak instead of a dot. Heartbeats do
+//! not slow playback: one that is too fast to follow lights up its link. At a fixed speed, messages move as fast as the
+//! rate implies, and become streaks when that is too fast.
 
-mod answers;
 mod burst;
 mod curve;
+mod distances;
 mod plan;
-mod ways;
+mod requests;
 
 use std::fmt;
 
 use netsplit_sim::base::{SimDuration, SimTime};
 
-use super::chronicle::Chronicle;
+use super::trace_index::TraceIndex;
 use curve::Curve;
-use plan::Planner;
-pub use ways::DESK;
+pub use distances::REFERENCE_STAGE;
+use plan::StoryPlanner;
 
-/// The highest speed of a foreground message in a story over the stage of [`DESK`], in pixels per second.
-pub const FASTEST: u32 = 400;
+/// The top speed of a foreground message in story mode, in pixels per second on [`REFERENCE_STAGE`].
+pub const MAX_PIXELS_PER_SECOND: u32 = 400;
 
 /// Microseconds of screen time since the plan's beginning.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,25 +37,26 @@ pub struct Rate(u64);
 /// The playback speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Speed {
-    /// Slower or faster with what happens, so that a viewer can follow what matters.
+    /// Story mode: the rate adapts to the events, so that a viewer can follow the important ones.
     Story {
         /// Whether idle time is skipped quickly.
         skip_quiet: bool,
     },
-    /// Slow while a person's request is being answered, and quick in between.
-    Answers,
+    /// Slow while a client's request is being served, and fast in between.
+    Requests,
     /// A constant rate.
     Fixed(Rate),
 }
 
-/// A part of a run that is told within a limited time on screen. What is left of it by then is skipped.
+/// A segment of a run that is played within a screen-time budget. Whatever remains when the budget runs out is skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
-    /// Where it ends.
+pub struct TimedSegment {
+    /// The simulated time at which the segment ends.
     pub until: SimTime,
-    pub within: ScreenTime,
-    /// Whether it takes all of that time, at one rate: no message can be followed, and nothing is skipped.
-    pub is_even: bool,
+    /// The screen time available for the segment.
+    pub budget: ScreenTime,
+    /// Whether it fills its whole budget at a constant rate, without slowing for messages or skipping anything.
+    pub is_constant_rate: bool,
 }
 
 /// Idle time that is skipped quickly.
@@ -70,7 +71,7 @@ pub struct Skip {
 impl Rate {
     /// Real time.
     pub const REAL: Self = Self(1_000_000_000);
-    /// From this rate on, a message between neighbours arrives within a frame, and no viewer can follow it.
+    /// At or above this rate, a message between neighbours arrives within one frame and cannot be followed.
     pub const BLURRED: Self = Self(Self::REAL.0 / 4);
     /// The slowest rate that a user can choose.
     pub const SLOWEST: Self = Self(Self::REAL.0 / 1_000);
@@ -78,22 +79,22 @@ impl Rate {
     /// The rate at which `length` of simulated time passes in one second on screen. At least a nanosecond.
     #[must_use]
     pub fn per_second(length: SimDuration) -> Self {
-        Self::of_nanos(length.0.saturating_mul(1_000))
+        Self::from_nanos(length.0.saturating_mul(1_000))
     }
 
-    fn of_nanos(nanos: u64) -> Self {
+    fn from_nanos(nanos: u64) -> Self {
         Self(nanos.max(1))
     }
 
     /// How much simulated time passes in one second on screen.
     #[must_use]
-    pub fn in_a_second(self) -> SimDuration {
+    pub fn sim_time_per_second(self) -> SimDuration {
         SimDuration((self.0 + 500) / 1_000)
     }
 }
 
 impl fmt::Display for Rate {
-    /// The text on the stage, with two digits: "1 s here = 0.7 ms".
+    /// The label on the stage, with two significant digits: "1 s here = 0.7 ms".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut unit = 1;
         while self.0 / unit >= 100 {
@@ -111,14 +112,16 @@ impl fmt::Display for Rate {
 #[derive(Clone, Debug)]
 pub struct Pace {
     speed: Speed,
+    /// The mapping planned so far. Unused at a fixed rate.
     curve: Curve,
-    planner: Planner,
-    answers: answers::Planner,
-    /// How far the run is known. At a fixed rate, all of that is planned.
+    story_planner: StoryPlanner,
+    request_planner: requests::RequestPlanner,
+    /// How far the run has been simulated. At a fixed rate, all of that counts as planned.
     known_through: SimTime,
-    /// The parts that are not planned to their end yet, in order, and where on the screen the first of them begins.
-    parts: Vec<Part>,
-    began: ScreenTime,
+    /// The timed segments that are not fully planned yet, in order.
+    segments: Vec<TimedSegment>,
+    /// The screen time at which the first of `segments` begins.
+    segment_start: ScreenTime,
 }
 
 impl Pace {
@@ -129,79 +132,80 @@ impl Pace {
         Self {
             speed,
             curve: Curve::new(from),
-            planner: Planner::new(from, skips),
-            answers: answers::Planner::new(from),
+            story_planner: StoryPlanner::new(from, skips),
+            request_planner: requests::RequestPlanner::new(from),
             known_through: from,
-            parts: Vec::new(),
-            began: ScreenTime(0),
+            segments: Vec::new(),
+            segment_start: ScreenTime(0),
         }
     }
 
-    /// Tells these parts, which follow each other, each within its time.
+    /// Plays each of these consecutive segments within its screen-time budget.
     #[must_use]
-    pub fn within(mut self, parts: Vec<Part>) -> Self {
-        // A fixed rate is what its reader has asked for.
-        self.parts = if matches!(self.speed, Speed::Fixed(_)) { Vec::new() } else { parts };
+    pub fn with_segments(mut self, segments: Vec<TimedSegment>) -> Self {
+        // A fixed rate is the user's explicit choice, so budgets do not override it.
+        self.segments = if matches!(self.speed, Speed::Fixed(_)) { Vec::new() } else { segments };
         self
     }
 
     /// Plans as far as the known part of the run allows. An idle period can be planned once its end is known, or 10 s of it;
     /// a burst of messages, once it is over.
-    pub fn plan(&mut self, chronicle: &Chronicle, known_through: SimTime) {
+    pub fn plan(&mut self, trace_index: &TraceIndex, known_through: SimTime) {
         self.known_through = self.known_through.max(known_through);
-        while let Some(part) = self.parts.first().copied() {
-            if part.is_even {
-                // The part before may have been planned beyond its end.
-                self.curve.end_at(self.began);
-                if known_through < part.until {
+        while let Some(segment) = self.segments.first().copied() {
+            if segment.is_constant_rate {
+                // The previous segment may have been planned beyond its end.
+                self.curve.end_at(self.segment_start);
+                if known_through < segment.until {
                     return;
                 }
-                self.curve.go_evenly(part.until, part.within.0);
-                self.plan_anew(part.until);
-                self.parts.remove(0);
+                self.curve.extend_linearly(segment.until, segment.budget.0);
+                self.begin_segment(segment.until);
+                self.segments.remove(0);
                 continue;
             }
-            let limit = ScreenTime(self.began.0 + part.within.0);
-            self.plan_until(chronicle, known_through, limit);
+            let limit = ScreenTime(self.segment_start.0 + segment.budget.0);
+            self.plan_until(trace_index, known_through, limit);
             let (screen, sim) = self.curve.end();
-            if sim >= part.until && self.curve.screen_at(part.until) <= limit {
-                self.began = self.curve.screen_at(part.until);
+            if sim >= segment.until && self.curve.screen_at(segment.until) <= limit {
+                self.segment_start = self.curve.screen_at(segment.until);
             } else if screen < limit {
                 return;
             } else {
                 self.curve.end_at(limit);
-                if known_through < part.until {
+                if known_through < segment.until {
                     return;
                 }
-                self.skip_to(part.until);
+                self.skip_to(segment.until);
             }
-            self.parts.remove(0);
+            self.segments.remove(0);
         }
-        self.plan_until(chronicle, known_through, ScreenTime(u64::MAX));
+        self.plan_until(trace_index, known_through, ScreenTime(u64::MAX));
     }
 
-    fn plan_until(&mut self, chronicle: &Chronicle, known_through: SimTime, screen: ScreenTime) {
+    /// Extends the plan until it reaches `screen`, or as far as the known part of the run allows.
+    fn plan_until(&mut self, trace_index: &TraceIndex, known_through: SimTime, screen: ScreenTime) {
         match self.speed {
-            Speed::Story { .. } => self.planner.plan(&mut self.curve, chronicle, known_through, screen),
-            Speed::Answers => self.answers.plan(&mut self.curve, chronicle, known_through, screen),
+            Speed::Story { .. } => self.story_planner.plan(&mut self.curve, trace_index, known_through, screen),
+            Speed::Requests => self.request_planner.plan(&mut self.curve, trace_index, known_through, screen),
             Speed::Fixed(_) => {}
         }
     }
 
-    /// Skips to a time, and plans anew from there.
+    /// Fast-forwards to a time, and restarts planning from there.
     fn skip_to(&mut self, time: SimTime) {
         let (length, before) = (time.since(self.curve.end().1), self.curve.end_rate());
-        // Where little is left, the ramps alone would pass it: it is never slower than what came before.
-        let peak = plan::peak(length.0, plan::on_screen(length.0), before, 0).max(before).max(1);
-        self.curve.go(time, peak, 0, Some(Skip { length, heartbeats: 0 }));
-        self.plan_anew(time);
+        // If little is left, the ramps alone would overshoot, so never go slower than the preceding rate.
+        let peak = plan::peak_rate(length.0, plan::skip_duration(length.0), before, 0).max(before).max(1);
+        self.curve.extend_to(time, peak, 0, Some(Skip { length, heartbeats: 0 }));
+        self.begin_segment(time);
     }
 
-    /// Begins the next part at the end of the plan.
-    fn plan_anew(&mut self, time: SimTime) {
-        self.began = self.curve.end().0;
-        self.planner = Planner::new(time, matches!(self.speed, Speed::Story { skip_quiet: true }));
-        self.answers = answers::Planner::new(time);
+    /// Restarts the planners for the next segment, at the current end of the plan.
+    fn begin_segment(&mut self, time: SimTime) {
+        self.segment_start = self.curve.end().0;
+        self.story_planner = StoryPlanner::new(time, matches!(self.speed, Speed::Story { skip_quiet: true }));
+        self.request_planner = requests::RequestPlanner::new(time);
     }
 
     #[must_use]
@@ -209,17 +213,17 @@ impl Pace {
         self.speed
     }
 
-    /// Where the plan begins.
+    /// The simulated time at which the plan begins.
     #[must_use]
-    pub fn from(&self) -> SimTime {
-        self.curve.from()
+    pub fn start(&self) -> SimTime {
+        self.curve.start()
     }
 
     /// The end of the plan. Nothing beyond it may be shown yet.
     #[must_use]
     pub fn planned_through(&self) -> (ScreenTime, SimTime) {
         match self.speed {
-            Speed::Story { .. } | Speed::Answers => self.curve.end(),
+            Speed::Story { .. } | Speed::Requests => self.curve.end(),
             Speed::Fixed(_) => (self.screen_at(self.known_through), self.known_through),
         }
     }
@@ -228,10 +232,10 @@ impl Pace {
     #[must_use]
     pub fn sim_at(&self, screen: ScreenTime) -> SimTime {
         match self.speed {
-            Speed::Story { .. } | Speed::Answers => self.curve.sim_at(screen),
+            Speed::Story { .. } | Speed::Requests => self.curve.sim_at(screen),
             Speed::Fixed(rate) => {
                 let passed = u128::from(screen.0) * u128::from(rate.0) / curve::SCALE;
-                (self.from() + SimDuration(u64::try_from(passed).unwrap_or(u64::MAX))).min(self.known_through)
+                (self.start() + SimDuration(u64::try_from(passed).unwrap_or(u64::MAX))).min(self.known_through)
             }
         }
     }
@@ -240,19 +244,19 @@ impl Pace {
     #[must_use]
     pub fn screen_at(&self, time: SimTime) -> ScreenTime {
         match self.speed {
-            Speed::Story { .. } | Speed::Answers => self.curve.screen_at(time),
+            Speed::Story { .. } | Speed::Requests => self.curve.screen_at(time),
             Speed::Fixed(rate) => {
-                let passed = u128::from(time.min(self.known_through).since(self.from()).0) * curve::SCALE;
+                let passed = u128::from(time.min(self.known_through).since(self.start()).0) * curve::SCALE;
                 ScreenTime(u64::try_from(passed.div_ceil(u128::from(rate.0))).unwrap_or(u64::MAX))
             }
         }
     }
 
-    /// The playback rate at a screen time. `None` while playback holds at a key moment.
+    /// The playback rate at a screen time. `None` while playback pauses at a key event.
     #[must_use]
     pub fn rate_at(&self, screen: ScreenTime) -> Option<Rate> {
         match self.speed {
-            Speed::Story { .. } | Speed::Answers => self.curve.rate_at(screen),
+            Speed::Story { .. } | Speed::Requests => self.curve.rate_at(screen),
             Speed::Fixed(rate) => Some(rate),
         }
     }
@@ -269,18 +273,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rates_are_told_in_two_digits() {
-        let told = |us| Rate::per_second(SimDuration(us)).to_string();
-        assert_eq!(told(700), "1 s here = 700 us");
-        assert_eq!(told(22_222), "1 s here = 22 ms");
-        assert_eq!(told(1_000_000), "1 s here = 1 s");
+    fn rates_are_formatted_with_two_digits() {
+        let formatted = |us| Rate::per_second(SimDuration(us)).to_string();
+        assert_eq!(formatted(700), "1 s here = 700 us");
+        assert_eq!(formatted(22_222), "1 s here = 22 ms");
+        assert_eq!(formatted(1_000_000), "1 s here = 1 s");
         assert_eq!(Rate::REAL, Rate::per_second(SimDuration::from_secs(1)));
     }
 
     #[test]
     fn a_fixed_rate_is_a_straight_line_as_far_as_the_run_is_known() {
         let mut pace = Pace::new(Speed::Fixed(Rate::SLOWEST), SimTime(500));
-        pace.plan(&Chronicle::new(), SimTime(10_500));
+        pace.plan(&TraceIndex::new(), SimTime(10_500));
         assert_eq!(pace.planned_through(), (ScreenTime(10_000_000), SimTime(10_500)));
         assert_eq!(pace.sim_at(ScreenTime(1_000_000)), SimTime(1_500));
         assert_eq!(pace.sim_at(ScreenTime(u64::MAX)), SimTime(10_500));

@@ -1,26 +1,27 @@
-//! The preview of a partition: which sides to offer, and what each could still do, in words. Also the same for a network
-//! that is partitioned now. Votes are counted here, replicas in `replicas`; knows no dialog.
+//! The preview of a partition: which sides to suggest, and a description of what each side could still do. It also
+//! describes an existing partition. Majorities are counted here, and replica quorums in `replicas`. The dialog is
+//! elsewhere.
 
 mod replicas;
 
-pub use replicas::{Replication, Rules};
+pub use replicas::{AvailabilityRule, QuorumSetup};
 
 use netsplit_sim::base::{NodeId, NodeSet};
 
 use crate::describe::list;
 use crate::sides::Side;
-use crate::stage::{Look, NodeFrame, StageFrame};
-use replicas::Ground;
+use crate::stage::{DisplayRole, NodeFrame, StageFrame};
+use replicas::SideConnectivity;
 
-/// The sides to offer, those that show most: the leader is cut off with as many other nodes as a minority can have. An
-/// existing partition is offered as it is.
+/// The most instructive partition to suggest: the leader is cut off in the largest possible minority. An existing
+/// partition is suggested unchanged.
 #[must_use]
-pub fn offered(frame: &StageFrame) -> Vec<NodeSet> {
+pub fn suggested_sides(frame: &StageFrame) -> Vec<NodeSet> {
     if frame.sides.len() > 1 {
         return frame.sides.iter().map(|side| side.nodes).collect();
     }
     let all: Vec<NodeId> = frame.nodes.iter().map(|node| node.id).collect();
-    let leads = |node: &NodeFrame| matches!(node.look, Look::Leader);
+    let leads = |node: &NodeFrame| matches!(node.role, DisplayRole::Leader);
     let first = frame.nodes.iter().position(leads).unwrap_or_default();
     // With two nodes there is no minority, and even so they can be partitioned.
     let few = (all.len().saturating_sub(1) / 2).max(usize::from(all.len() == 2));
@@ -31,28 +32,34 @@ pub fn offered(frame: &StageFrame) -> Vec<NodeSet> {
 
 /// What each side of a partition could do, in a sentence or two each, and what holds for all of them.
 #[must_use]
-pub fn preview(frame: &StageFrame, rules: &Rules, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
-    let peopled = sides.iter().filter(|(nodes, people)| !nodes.is_empty() || !people.is_empty()).count();
+pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
+    let peopled = sides.iter().filter(|(nodes, clients)| !nodes.is_empty() || !clients.is_empty()).count();
     if peopled < 2 {
         return vec!["Everyone is on one side, so every link works.".to_owned()];
     }
     match rules {
-        Rules::Majority => preview_of_votes(frame, sides, NodeSet::EMPTY, false),
-        Rules::Alone { primaries, has_lease } => preview_of_votes(frame, sides, *primaries, *has_lease),
-        Rules::Writer { node, copies } => {
-            let words = |nodes: NodeSet| {
-                if nodes.is_empty() { NO_NODE.to_owned() } else { around(frame, *node, *copies, nodes) }
-            };
-            sides.iter().filter_map(|(nodes, people)| line(*nodes, people, &words(*nodes))).collect()
+        AvailabilityRule::Majority => preview_by_majority(frame, sides, NodeSet::EMPTY, false),
+        AvailabilityRule::LonePrimary { primaries, has_lease } => {
+            preview_by_majority(frame, sides, *primaries, *has_lease)
         }
-        Rules::Replicas(replication) => preview_of_replicas(frame, replication, sides),
+        AvailabilityRule::SingleWriter { node, required_replicas: copies } => {
+            let words = |nodes: NodeSet| {
+                if nodes.is_empty() {
+                    NO_NODE_TEXT.to_owned()
+                } else {
+                    describe_single_writer_side(frame, *node, *copies, nodes)
+                }
+            };
+            sides.iter().filter_map(|(nodes, clients)| side_line(*nodes, clients, &words(*nodes))).collect()
+        }
+        AvailabilityRule::Quorums(replication) => preview_by_quorum(frame, replication, sides),
     }
 }
 
 /// What a side can do if one node takes all writes.
-fn around(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
-    let here = frame.nodes.iter().filter(|node| side.contains(node.id) && runs(node)).count();
-    match frame.node(writer).is_some_and(runs) {
+fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
+    let here = frame.nodes.iter().filter(|node| side.contains(node.id) && is_running(node)).count();
+    match frame.node(writer).is_some_and(is_running) {
         true if side.contains(writer) && here < copies => {
             format!("answers reads; writes to {writer} wait for copies on another side")
         }
@@ -62,37 +69,39 @@ fn around(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> S
 }
 
 /// Whether a node handles messages.
-fn runs(node: &NodeFrame) -> bool {
-    node.look != Look::Down && !node.is_paused
+fn is_running(node: &NodeFrame) -> bool {
+    node.role != DisplayRole::Down && !node.is_paused
 }
 
-/// "n1, n2 and Alice: what they can do"; none for an empty side.
-fn line(nodes: NodeSet, people: &[String], words: &str) -> Option<String> {
-    let names: Vec<String> = nodes.iter().map(|node| node.to_string()).chain(people.iter().cloned()).collect();
+/// A line about one side: "n1, n2 and Alice: what they can do". `None` for an empty side.
+fn side_line(nodes: NodeSet, clients: &[String], words: &str) -> Option<String> {
+    let names: Vec<String> = nodes.iter().map(|node| node.to_string()).chain(clients.iter().cloned()).collect();
     (!names.is_empty()).then(|| format!("{}: {words}.", list(names.into_iter())))
 }
 
-const NO_NODE: &str = "no server, so no answers";
+/// The description of a side that has clients but no nodes.
+const NO_NODE_TEXT: &str = "no server, so no answers";
 
-/// `alone` are the primaries that confirm without the others, for good or until their lease is over.
-fn preview_of_votes(
+/// Describes each side of a majority-based system. `lone_primaries` acknowledge writes without the other nodes,
+/// indefinitely or until their lease expires.
+fn preview_by_majority(
     frame: &StageFrame,
     sides: &[(NodeSet, Vec<String>)],
-    alone: NodeSet,
+    lone_primaries: NodeSet,
     has_lease: bool,
 ) -> Vec<String> {
-    let votes = |node: &NodeFrame| node.look != Look::Learner;
+    let votes = |node: &NodeFrame| node.role != DisplayRole::Learner;
     let of = frame.nodes.iter().filter(|node| votes(node)).count();
     let need = of / 2 + 1;
     let mut can_confirm = false;
     let mut lines = Vec::new();
-    for (nodes, people) in sides {
+    for (nodes, clients) in sides {
         let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(node));
-        let run = here().filter(|node| runs(node)).count();
+        let run = here().filter(|node| is_running(node)).count();
         let (count, idle) = (here().count(), here().count() - run);
-        let primary = alone.intersection(*nodes).iter().next();
+        let primary = lone_primaries.intersection(*nodes).iter().next();
         let words = match () {
-            () if nodes.is_empty() => NO_NODE.to_owned(),
+            () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
             () if run >= need => format!("{count} of {of}, a majority, so this side goes on"),
             () if let Some(node) = primary => {
                 let until = if has_lease { " until its lease is over" } else { "" };
@@ -102,7 +111,7 @@ fn preview_of_votes(
             () => format!("{count} of {of}, no majority, so no write can be confirmed"),
         };
         can_confirm |= run >= need || primary.is_some();
-        lines.extend(line(*nodes, people, &words));
+        lines.extend(side_line(*nodes, clients, &words));
     }
     if !can_confirm {
         lines.push("No side has a majority, so no write can be confirmed until you heal the links.".to_owned());
@@ -110,14 +119,18 @@ fn preview_of_votes(
     lines
 }
 
-fn preview_of_replicas(frame: &StageFrame, rules: &Replication, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
-    let all_run: NodeSet = frame.nodes.iter().filter(|node| runs(node)).map(|node| node.id).collect();
-    let ground = |nodes: NodeSet| Ground { runs: nodes.intersection(all_run), meets: &|_, _| true };
-    let words = |nodes: NodeSet| if nodes.is_empty() { NO_NODE.to_owned() } else { rules.able(&ground(nodes)).words() };
+/// Describes each side of a leaderless system by the keys for which it has a quorum.
+fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
+    let all_run: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
+    let side_nodes =
+        |nodes: NodeSet| SideConnectivity { running: nodes.intersection(all_run), are_linked: &|_, _| true };
+    let words = |nodes: NodeSet| {
+        if nodes.is_empty() { NO_NODE_TEXT.to_owned() } else { rules.availability(&side_nodes(nodes)).describe() }
+    };
     let mut lines: Vec<String> =
-        sides.iter().filter_map(|(nodes, people)| line(*nodes, people, &words(*nodes))).collect();
-    let grounds: Vec<Ground<'_>> = sides.iter().map(|(nodes, _)| ground(*nodes)).collect();
-    if rules.may_conflict(&grounds) {
+        sides.iter().filter_map(|(nodes, clients)| side_line(*nodes, clients, &words(*nodes))).collect();
+    let all_sides: Vec<SideConnectivity<'_>> = sides.iter().map(|(nodes, _)| side_nodes(*nodes)).collect();
+    if rules.may_conflict(&all_sides) {
         lines.push(
             "More than one side can confirm writes to the same key. Their versions meet when you heal the links."
                 .to_owned(),
@@ -126,19 +139,19 @@ fn preview_of_replicas(frame: &StageFrame, rules: &Replication, sides: &[(NodeSe
     lines
 }
 
-/// What a partitioned network can still do, in two short sentences. `None` while it is whole.
+/// What the partitioned cluster can still do, in two short sentences. `None` if there is no partition.
 #[must_use]
-pub fn now(frame: &StageFrame, rules: &Rules) -> Option<String> {
+pub fn describe_current_partition(frame: &StageFrame, rules: &AvailabilityRule) -> Option<String> {
     let sides = &frame.sides;
-    let of = sides.first()?.of;
+    let of = sides.first()?.total_voters;
     match rules {
-        Rules::Alone { primaries, .. } if primaries.len() > 1 => {
+        AvailabilityRule::LonePrimary { primaries, .. } if primaries.len() > 1 => {
             Some("Two servers take writes, and each says ok. Only what the new primary took will stay.".to_owned())
         }
-        Rules::Alone { primaries, has_lease }
+        AvailabilityRule::LonePrimary { primaries, has_lease }
             if let Some(node) = sides
                 .iter()
-                .filter(|side| !side.is_quorum())
+                .filter(|side| !side.has_quorum())
                 .find_map(|side| side.nodes.intersection(*primaries).iter().next()) =>
         {
             Some(match has_lease {
@@ -148,43 +161,47 @@ pub fn now(frame: &StageFrame, rules: &Rules) -> Option<String> {
                 false => format!("{node} goes on alone. Once the others have a new primary, both confirm writes."),
             })
         }
-        Rules::Majority | Rules::Alone { .. } => Some(match sides.iter().find(|side| side.is_quorum()) {
-            Some(side) => format!(
-                "{} of {of} are a majority, so {} can go on. The others cannot confirm a write.",
-                side.size(),
-                list(side.able.iter())
-            ),
-            None => format!(
-                "No side has a majority of the {of}, so no write can be confirmed until you heal the \
+        AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
+            Some(match sides.iter().find(|side| side.has_quorum()) {
+                Some(side) => format!(
+                    "{} of {of} are a majority, so {} can go on. The others cannot confirm a write.",
+                    side.size(),
+                    list(side.running_voters.iter())
+                ),
+                None => format!(
+                    "No side has a majority of the {of}, so no write can be confirmed until you heal the \
                              links."
-            ),
-        }),
-        Rules::Writer { node: writer, copies } => {
+                ),
+            })
+        }
+        AvailabilityRule::SingleWriter { node: writer, required_replicas: copies } => {
             let at = sides.iter().position(|side| side.nodes.contains(*writer))?;
-            let here = frame.nodes.iter().filter(|node| sides[at].nodes.contains(node.id) && runs(node)).count();
+            let here = frame.nodes.iter().filter(|node| sides[at].nodes.contains(node.id) && is_running(node)).count();
             let but = if here < *copies { ", and they wait for copies on the other side" } else { "" };
             Some(format!("Only {writer} takes writes{but}. The other side answers reads, perhaps with old data."))
         }
-        Rules::Replicas(replication) => {
-            let all_run: NodeSet = frame.nodes.iter().filter(|node| runs(node)).map(|node| node.id).collect();
+        AvailabilityRule::Quorums(replication) => {
+            let all_run: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
             let meets = |one: NodeId, other: NodeId| {
-                frame.link(one.into(), other.into()).is_some_and(|link| link.there && link.back)
+                frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
             };
-            let ground = |side: &Side| Ground { runs: side.nodes.intersection(all_run), meets: &meets };
-            let grounds: Vec<Ground<'_>> = sides.iter().map(ground).collect();
-            Some(replicas::now(replication, &grounds))
+            let side_nodes =
+                |side: &Side| SideConnectivity { running: side.nodes.intersection(all_run), are_linked: &meets };
+            let all_sides: Vec<SideConnectivity<'_>> = sides.iter().map(side_nodes).collect();
+            Some(replicas::describe_sides(replication, &all_sides))
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::replicas::Writer;
+    use super::replicas::WriteCoordinator;
     use super::*;
-    use crate::stage::nodes::blank;
+    use crate::stage::nodes::blank_frame;
 
-    fn frame(looks: &[Look]) -> StageFrame {
-        let node = |(at, look): (usize, &Look)| blank(NodeId::from_slot(at), *look, String::new(), String::new());
+    fn frame(looks: &[DisplayRole]) -> StageFrame {
+        let node =
+            |(at, look): (usize, &DisplayRole)| blank_frame(NodeId::from_slot(at), *look, String::new(), String::new());
         StageFrame { nodes: looks.iter().enumerate().map(node).collect(), ..StageFrame::default() }
     }
 
@@ -196,23 +213,23 @@ mod tests {
         (set(numbers), Vec::new())
     }
 
-    const F: Look = Look::Follower;
+    const F: DisplayRole = DisplayRole::Follower;
 
     #[test]
-    fn the_leader_is_offered_in_a_minority() {
-        assert_eq!(offered(&frame(&[F, F, Look::Leader, F, F])), [set(&[1, 2, 5]), set(&[3, 4])]);
-        assert_eq!(offered(&frame(&[F, F, F, F, Look::Leader])), [set(&[2, 3, 4]), set(&[1, 5])]);
-        assert_eq!(offered(&frame(&[F, Look::Leader, F, F])), [set(&[1, 3, 4]), set(&[2])]);
-        assert_eq!(offered(&frame(&[F, F])), [set(&[2]), set(&[1])]);
-        assert_eq!(offered(&frame(&[Look::Leader])), [set(&[1])]);
+    fn suggests_the_leader_in_a_minority() {
+        assert_eq!(suggested_sides(&frame(&[F, F, DisplayRole::Leader, F, F])), [set(&[1, 2, 5]), set(&[3, 4])]);
+        assert_eq!(suggested_sides(&frame(&[F, F, F, F, DisplayRole::Leader])), [set(&[2, 3, 4]), set(&[1, 5])]);
+        assert_eq!(suggested_sides(&frame(&[F, DisplayRole::Leader, F, F])), [set(&[1, 3, 4]), set(&[2])]);
+        assert_eq!(suggested_sides(&frame(&[F, F])), [set(&[2]), set(&[1])]);
+        assert_eq!(suggested_sides(&frame(&[DisplayRole::Leader])), [set(&[1])]);
     }
 
     #[test]
-    fn each_side_is_told_what_it_could_do() {
-        let five = frame(&[Look::Leader, F, F, F, F]);
+    fn describes_what_each_side_could_do() {
+        let five = frame(&[DisplayRole::Leader, F, F, F, F]);
         let sides = [(set(&[3, 4, 5]), vec!["Bob".to_owned()]), (set(&[1, 2]), vec!["Alice".to_owned()])];
         assert_eq!(
-            preview(&five, &Rules::Majority, &sides),
+            preview(&five, &AvailabilityRule::Majority, &sides),
             [
                 "n3, n4, n5 and Bob: 3 of 5, a majority, so this side goes on.",
                 "n1, n2 and Alice: 2 of 5, no majority, so no write can be confirmed.",
@@ -220,20 +237,23 @@ mod tests {
         );
         let last = "No side has a majority, so no write can be confirmed until you heal the links.";
         assert_eq!(
-            preview(&five, &Rules::Majority, &[side(&[1, 2]), side(&[3, 4]), side(&[5])]).last().map(String::as_str),
+            preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2]), side(&[3, 4]), side(&[5])])
+                .last()
+                .map(String::as_str),
             Some(last)
         );
-        assert_eq!(preview(&five, &Rules::Majority, &[side(&[1, 2, 3, 4, 5])]).len(), 1);
-        let crashed = frame(&[Look::Leader, F, Look::Down, F, F]);
-        let told = preview(&crashed, &Rules::Majority, &[side(&[3, 4, 5]), side(&[1, 2])]);
+        assert_eq!(preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2, 3, 4, 5])]).len(), 1);
+        let crashed = frame(&[DisplayRole::Leader, F, DisplayRole::Down, F, F]);
+        let told = preview(&crashed, &AvailabilityRule::Majority, &[side(&[3, 4, 5]), side(&[1, 2])]);
         assert_eq!(told[0], "n3, n4 and n5: 3 of 5, but 1 not running, so no write can be confirmed.");
         assert_eq!(told[2], last);
     }
 
     #[test]
-    fn a_primary_that_confirms_alone_is_told_on_its_side() {
-        let rules = |primaries: &[u8], has_lease| Rules::Alone { primaries: set(primaries), has_lease };
-        let three = frame(&[Look::Leader, F, F]);
+    fn mentions_a_primary_that_acknowledges_alone() {
+        let rules =
+            |primaries: &[u8], has_lease| AvailabilityRule::LonePrimary { primaries: set(primaries), has_lease };
+        let three = frame(&[DisplayRole::Leader, F, F]);
         let told = preview(&three, &rules(&[1], true), &[side(&[1]), side(&[2, 3])]);
         assert_eq!(told[0], "n1: 1 of 3, no majority, and yet n1 confirms writes until its lease is over.");
         let told = preview(&three, &rules(&[1, 2], false), &[side(&[1]), side(&[2, 3])]);
@@ -243,9 +263,19 @@ mod tests {
     }
 
     #[test]
-    fn what_is_parted_now_is_told_by_who_has_a_majority() {
-        let side = |able: &[u8]| Side { nodes: set(able), able: set(able), reach: able.len() as u8, of: 5 };
-        let now = |sides: &[Side]| now(&StageFrame { sides: sides.to_vec(), ..frame(&[F; 5]) }, &Rules::Majority);
+    fn describes_current_partition_by_majority() {
+        let side = |able: &[u8]| Side {
+            nodes: set(able),
+            running_voters: set(able),
+            reach: able.len() as u8,
+            total_voters: 5,
+        };
+        let now = |sides: &[Side]| {
+            describe_current_partition(
+                &StageFrame { sides: sides.to_vec(), ..frame(&[F; 5]) },
+                &AvailabilityRule::Majority,
+            )
+        };
         let told = now(&[side(&[3, 4, 5]), side(&[1, 2])]);
         assert!(told.is_some_and(|told| told.starts_with("3 of 5 are a majority, so n3, n4 and n5 can go on.")));
         let told = now(&[side(&[1, 2]), side(&[3, 4]), side(&[5])]);
@@ -254,12 +284,19 @@ mod tests {
     }
 
     #[test]
-    fn replicas_are_told_by_the_keys_that_a_side_can_serve() {
-        let five = frame(&[Look::Replica; 5]);
+    fn describes_leaderless_sides_by_servable_keys() {
+        let five = frame(&[DisplayRole::Replica; 5]);
         let homes =
-            [((set(&[1, 2, 3]), Writer::Anybody), 1), ((set(&[3, 4, 5]), Writer::Anybody), 1)].into_iter().collect();
-        let rules =
-            Rules::Replicas(Replication { reads: 2, writes: 2, has_stand_ins: false, homes, silent: NodeSet::EMPTY });
+            [((set(&[1, 2, 3]), WriteCoordinator::AnyNode), 1), ((set(&[3, 4, 5]), WriteCoordinator::AnyNode), 1)]
+                .into_iter()
+                .collect();
+        let rules = AvailabilityRule::Quorums(QuorumSetup {
+            read_quorum: 2,
+            write_quorum: 2,
+            is_sloppy: false,
+            key_counts: homes,
+            recovering: NodeSet::EMPTY,
+        });
         let sides = [
             (set(&[1, 2]), vec!["Alice".to_owned()]),
             (set(&[3, 4, 5]), Vec::new()),
@@ -273,10 +310,16 @@ mod tests {
                 "Bob: no server, so no answers.",
             ]
         );
-        let down = frame(&[Look::Replica, Look::Down, Look::Replica, Look::Replica, Look::Replica]);
+        let down = frame(&[
+            DisplayRole::Replica,
+            DisplayRole::Down,
+            DisplayRole::Replica,
+            DisplayRole::Replica,
+            DisplayRole::Replica,
+        ]);
         assert_eq!(preview(&down, &rules, &sides)[0], "n1, n2 and Alice: no writes and no reads.");
-        let Rules::Replicas(strict) = rules else { return };
-        let loose = Rules::Replicas(Replication { has_stand_ins: true, ..strict });
+        let AvailabilityRule::Quorums(strict) = rules else { return };
+        let loose = AvailabilityRule::Quorums(QuorumSetup { is_sloppy: true, ..strict });
         let told = preview(&five, &loose, &sides);
         assert_eq!(told[0], "n1, n2 and Alice: writes and reads of every key, with stand-ins.");
         assert!(told[3].starts_with("More than one side can confirm writes to the same key"));

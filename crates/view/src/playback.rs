@@ -1,77 +1,79 @@
-//! Playback of a session: a cursor that moves by screen time, and a look ahead of it, from which the pace and the captions
-//! are made. Owns when the session advances; the session decides what happens. The look ahead is never shown.
+//! Playback of a session: a cursor that moves with screen time, and a lookahead beyond it from which the pace and
+//! captions are computed. Playback decides when the session advances; the session decides what happens. The lookahead
+//! is never shown.
 //!
-//! The run does not depend on the number or the length of ticks: a tick only says how far to go.
+//! The run does not depend on the number or length of ticks: a tick only says how far to advance.
 
-mod acting;
-mod ahead;
-mod beside;
-mod opening;
+mod interventions;
+mod loader;
+mod lookahead;
+mod side_by_side;
 
 use netsplit_check::InvariantBroken;
-use netsplit_session::lesson::{Scenario, Until};
+use netsplit_session::lesson::{Scenario, WaitUntil};
 use netsplit_session::session::Session;
-use netsplit_session::session::walk::{self, Entry, Progress};
+use netsplit_session::session::walk::{self, EntryPoint, StepProgress};
 use netsplit_sim::base::SimTime;
 
-use crate::caption::{self, Caption, Captioner};
-use crate::chronicle::Chronicle;
+use crate::caption::{self, Caption, CaptionScheduler};
 use crate::describe::Names;
-use crate::pace::{Pace, Part, ScreenTime, Speed};
-use ahead::Ahead;
-pub use opening::Opening;
+use crate::pace::{Pace, ScreenTime, Speed, TimedSegment};
+use crate::trace_index::TraceIndex;
+pub use loader::PlaybackLoader;
+use lookahead::Lookahead;
 
 /// A session in playback.
 #[derive(Debug)]
 pub struct Playback {
     session: Session,
-    ahead: Ahead,
+    lookahead: Lookahead,
     speed: Speed,
     pace: Pace,
     /// The cursor in the screen time of the current pace.
     screen: ScreenTime,
-    captioner: Captioner,
-    /// The last caption that was news. It stays while servers go on among themselves.
-    news: Option<Caption>,
+    captions: CaptionScheduler,
+    /// The last notable caption. It persists during routine activity.
+    last_notable: Option<Caption>,
     /// Screen time that passed before the current pace began. Captions continue across that.
-    passed: u64,
-    /// How many beats and violated invariants were offered to the captioner.
-    told: (usize, usize),
+    screen_offset: u64,
+    /// How many key events and invariant violations were offered to the caption scheduler.
+    offered: (usize, usize),
     /// Records before this one get no caption.
-    tells_from: u64,
+    caption_from: u64,
     is_playing: bool,
-    /// The parts of the run that are told each within its time, and where playback rests by itself.
-    parts: Vec<Part>,
-    rests: Vec<SimTime>,
+    /// The segments of the run that are each played within a screen-time budget.
+    segments: Vec<TimedSegment>,
+    /// The simulated times at which playback pauses automatically.
+    pause_points: Vec<SimTime>,
     /// The time at which playback stops.
     stop_at: Option<SimTime>,
-    /// The condition at which playback stops, with the entry from which its time limit counts.
-    stop_when: Option<(Until, Entry)>,
+    /// The condition on which playback stops, and the starting point of its time limit.
+    stop_when: Option<(WaitUntil, EntryPoint)>,
 }
 
 /// The result of a tick.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Ticked {
-    /// Whether the picture has changed.
+pub struct TickResult {
+    /// Whether the display needs to be redrawn.
     pub has_moved: bool,
-    /// Whether there were events, and not only time passed.
+    /// Whether any event or command was processed, as opposed to only time passing.
     pub has_events: bool,
     /// Whether playback has come to its end.
     pub has_ended: bool,
 }
 
 /// The most events in a tick, so that a frame stays short. The run is then played slower than requested.
-const EVENTS_A_TICK: u64 = 20_000;
+const MAX_EVENTS_PER_TICK: u64 = 20_000;
 
 /// The longest tick, in microseconds of screen time. A tab that was hidden does not jump ahead.
 const TICK_MAX: u64 = 250_000;
 
-/// How much screen time of a story is planned ahead. A fixed speed needs no plan.
-const AHEAD: ScreenTime = ScreenTime(1_500_000);
+/// How much screen time is planned ahead at adaptive speeds. A fixed speed needs no plan.
+const PLAN_AHEAD: ScreenTime = ScreenTime(1_500_000);
 
-/// What has happened in a run: its events, and the commands, which are none.
+/// The number of events processed and of commands applied so far. Commands do not count as events.
 #[must_use]
-pub fn happened(session: &Session) -> (u64, usize) {
+pub fn progress_counts(session: &Session) -> (u64, usize) {
     (session.now().events, session.applied())
 }
 
@@ -79,47 +81,47 @@ impl Playback {
     /// Playback of a session from its cursor on.
     #[must_use]
     pub fn new(session: Session, speed: Speed) -> Self {
-        Opening::new(session).finish(speed)
+        PlaybackLoader::new(session).finish(speed)
     }
 
-    /// The same, without checking invariants until [`Playback::watch_invariants`].
+    /// Like [`Playback::new`], but does not check invariants until [`Playback::enable_invariants`] is called.
     #[must_use]
-    pub fn unwatched(session: Session, speed: Speed) -> Self {
-        let ahead = Ahead::unwatched(&session);
-        Self::over(session, ahead, speed)
+    pub fn without_invariants(session: Session, speed: Speed) -> Self {
+        let lookahead = Lookahead::without_invariants(&session);
+        Self::with_lookahead(session, lookahead, speed)
     }
 
-    /// Checks every invariant from now on, and in everything that was run so far. Nothing else changes.
-    pub fn watch_invariants(&mut self) {
-        if self.ahead.is_watched() {
+    /// Checks all invariants from now on, and retroactively for the run so far. Nothing else changes.
+    pub fn enable_invariants(&mut self) {
+        if self.lookahead.checks_invariants() {
             return;
         }
-        let through = self.ahead.through();
-        self.ahead = Ahead::of(&self.session);
-        // The current plan was made with all of this known.
-        while self.ahead.through() < through && self.ahead.go_on() {}
+        let through = self.lookahead.known_through();
+        self.lookahead = Lookahead::new(&self.session);
+        // The current plan relies on the lookahead reaching this far.
+        while self.lookahead.known_through() < through && self.lookahead.advance() {}
     }
 
-    fn over(session: Session, ahead: Ahead, speed: Speed) -> Self {
+    fn with_lookahead(session: Session, lookahead: Lookahead, speed: Speed) -> Self {
         let pace = Pace::new(speed, session.now().time);
         let mut playback = Self {
             session,
-            ahead,
+            lookahead,
             speed,
             pace,
             screen: ScreenTime(0),
-            captioner: Captioner::default(),
-            news: None,
-            passed: 0,
-            told: (0, 0),
-            tells_from: 0,
+            captions: CaptionScheduler::default(),
+            last_notable: None,
+            screen_offset: 0,
+            offered: (0, 0),
+            caption_from: 0,
             is_playing: false,
-            parts: Vec::new(),
-            rests: Vec::new(),
+            segments: Vec::new(),
+            pause_points: Vec::new(),
             stop_at: None,
             stop_when: None,
         };
-        playback.begin_here();
+        playback.reset_at_cursor();
         playback
     }
 
@@ -129,29 +131,29 @@ impl Playback {
         &self.session
     }
 
-    /// The chronicle of everything that this branch ever ran, and a little more. Callers must not show anything beyond
-    /// [`Playback::known`].
+    /// The index of everything that this branch has run, plus the lookahead. Callers must not show anything beyond
+    /// [`Playback::known_records`].
     #[must_use]
-    pub fn chronicle(&self) -> &Chronicle {
-        self.ahead.chronicle()
+    pub fn trace_index(&self) -> &TraceIndex {
+        self.lookahead.trace_index()
     }
 
     /// The number of records before the cursor.
     #[must_use]
-    pub fn seen(&self) -> u64 {
+    pub fn records_at_cursor(&self) -> u64 {
         self.session.cluster().records()
     }
 
-    /// The number of records that may be shown: those of the branch as far as it was ever run.
+    /// The number of records that may be shown: those up to the furthest point that this branch has reached.
     #[must_use]
-    pub fn known(&self) -> u64 {
+    pub fn known_records(&self) -> u64 {
         self.session.furthest().records()
     }
 
     /// The violated invariants up to the cursor.
-    pub fn broken(&self) -> impl Iterator<Item = &InvariantBroken> {
+    pub fn violations(&self) -> impl Iterator<Item = &InvariantBroken> {
         let now = self.session.now();
-        self.ahead.broken().iter().filter(move |broken| broken.at <= now)
+        self.lookahead.violations().iter().filter(move |broken| broken.at <= now)
     }
 
     #[must_use]
@@ -178,13 +180,13 @@ impl Playback {
     /// The current caption.
     #[must_use]
     pub fn caption(&self) -> Option<&Caption> {
-        self.captioner.shown()
+        self.captions.shown()
     }
 
-    /// The last turning point or consequence that was captioned.
+    /// The last caption that marked a turning point or affected clients.
     #[must_use]
-    pub fn news(&self) -> Option<&Caption> {
-        self.news.as_ref()
+    pub fn last_notable_caption(&self) -> Option<&Caption> {
+        self.last_notable.as_ref()
     }
 
     /// Starts or resumes playback, unless the run has halted.
@@ -196,10 +198,11 @@ impl Playback {
         self.is_playing = false;
     }
 
-    /// Tells these parts of the run each within its time, and rests at these moments until it is played again.
-    pub fn tell(&mut self, parts: Vec<Part>, rests: Vec<SimTime>) {
-        (self.parts, self.rests) = (parts, rests);
-        self.begin_pace();
+    /// Plays each segment within its screen-time budget, and pauses at each of `pause_points` until playback is
+    /// resumed.
+    pub fn set_schedule(&mut self, segments: Vec<TimedSegment>, pause_points: Vec<SimTime>) {
+        (self.segments, self.pause_points) = (segments, pause_points);
+        self.restart_pace();
     }
 
     /// Stops playback at a time. `None` removes the limit.
@@ -207,25 +210,25 @@ impl Playback {
         self.stop_at = time;
     }
 
-    /// Stops playback at the event at which a condition is met, or at the condition's time limit, counted from an
-    /// entry. The condition is checked after every event, so that one that holds only for a moment is seen at any frame
-    /// rate. `None` removes it.
-    pub fn stop_when(&mut self, until: Option<(Until, Entry)>) {
+    /// Stops playback at the event that meets a condition, or at the condition's time limit, counted from the given
+    /// starting point. The condition is checked after every event, so even a momentary one is caught at any frame rate.
+    /// `None` removes it.
+    pub fn stop_when(&mut self, until: Option<(WaitUntil, EntryPoint)>) {
         self.stop_when = until;
     }
 
-    /// Captions only records from this one on: a story that begins in the middle of a run says nothing of what came before.
-    pub fn tell_from(&mut self, record: u64) {
-        self.tells_from = record;
-        self.begin_here();
-        let (now, watched) = (self.session.now().time, self.watched());
+    /// Captions only records from this one on, so that a story starting mid-run does not mention earlier events.
+    pub fn start_captions_at(&mut self, record: u64) {
+        self.caption_from = record;
+        self.reset_at_cursor();
+        let (now, watched) = (self.session.now().time, self.total_screen_time());
         let names = Names::new(self.session.cluster().config());
-        let chronicle = self.ahead.chronicle();
-        for (place, beat) in chronicle.beats()[..self.told.0].iter().enumerate() {
-            if beat.when.record.0 >= record && beat.when.at == now {
-                let caption = caption::of_beat(chronicle, &names, place);
+        let trace_index = self.lookahead.trace_index();
+        for (place, event) in trace_index.key_events()[..self.offered.0].iter().enumerate() {
+            if event.when.record.0 >= record && event.when.at == now {
+                let caption = caption::for_event(trace_index, &names, place);
                 caption.into_iter().for_each(|caption| {
-                    self.captioner.offer(caption, watched);
+                    self.captions.offer(caption, watched);
                 });
             }
         }
@@ -234,59 +237,60 @@ impl Playback {
     /// Changes the speed from here on.
     pub fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
-        self.begin_pace();
+        self.restart_pace();
     }
 
     /// Advances by this many microseconds of screen time.
-    pub fn tick(&mut self, passed_us: u64) -> Ticked {
+    pub fn tick(&mut self, passed_us: u64) -> TickResult {
         if !self.is_playing {
-            return Ticked::default();
+            return TickResult::default();
         }
-        let (before, done) = (self.session.now(), happened(&self.session));
-        let target = self.target(passed_us);
-        let last = self.last();
+        let (before, done) = (self.session.now(), progress_counts(&self.session));
+        let target = self.target_screen_time(passed_us);
+        let last = self.end_time();
         let until = self.pace.sim_at(target).min(last).max(before.time);
-        let (is_there, is_over) = self.go_on(until);
+        let (is_there, is_over) = self.advance_session(until);
         if is_there && !is_over {
             self.screen = target;
         } else {
             self.screen = self.pace.screen_at(self.session.now().time).max(self.screen);
         }
-        self.look();
+        self.update_captions();
         let now = self.session.now();
         let has_ended = is_over || now.time >= last || self.session.cluster().halted().is_some();
         self.is_playing = !has_ended;
         if has_ended {
-            self.captioner.settle(now.time, self.watched());
-            self.hear_news();
+            self.captions.on_stop(now.time, self.total_screen_time());
+            self.update_last_notable();
         }
-        Ticked { has_moved: target > ScreenTime(0), has_events: happened(&self.session) != done, has_ended }
+        TickResult { has_moved: target > ScreenTime(0), has_events: progress_counts(&self.session) != done, has_ended }
     }
 
     /// The screen time after this many microseconds, as far as the pace could be planned.
-    fn target(&mut self, passed_us: u64) -> ScreenTime {
+    fn target_screen_time(&mut self, passed_us: u64) -> ScreenTime {
         let wanted = ScreenTime(self.screen.0 + passed_us.min(TICK_MAX));
-        let ahead = if matches!(self.speed, Speed::Story { .. } | Speed::Answers) { AHEAD } else { ScreenTime(0) };
-        self.plan(ScreenTime(wanted.0 + ahead.0));
+        let lookahead =
+            if matches!(self.speed, Speed::Story { .. } | Speed::Requests) { PLAN_AHEAD } else { ScreenTime(0) };
+        self.plan(ScreenTime(wanted.0 + lookahead.0));
         let (planned, _) = self.pace.planned_through();
         wanted.min(planned)
     }
 
     /// The time at which playback ends.
-    fn last(&self) -> SimTime {
+    fn end_time(&self) -> SimTime {
         let now = self.session.now().time;
-        let rest = self.rests.iter().copied().find(|rest| *rest > now);
-        rest.into_iter().chain(self.stop_at).chain([Scenario::UNTIL_MAX]).min().unwrap_or(Scenario::UNTIL_MAX)
+        let pause_point = self.pause_points.iter().copied().find(|pause_point| *pause_point > now);
+        pause_point.into_iter().chain(self.stop_at).chain([Scenario::UNTIL_MAX]).min().unwrap_or(Scenario::UNTIL_MAX)
     }
 
     /// Advances the session to a time, as far as one frame allows. Returns whether it got there, and whether the stop
     /// condition is met or its limit is over.
-    fn go_on(&mut self, until: SimTime) -> (bool, bool) {
+    fn advance_session(&mut self, until: SimTime) -> (bool, bool) {
         match &self.stop_when {
-            None => (self.session.advance_some(until, EVENTS_A_TICK), false),
+            None => (self.session.advance_some(until, MAX_EVENTS_PER_TICK), false),
             Some((end, since)) => {
-                let (is_there, progress) = walk::play(&mut self.session, end, since, until, EVENTS_A_TICK);
-                (is_there, progress != Progress::Open)
+                let (is_there, progress) = walk::play(&mut self.session, end, since, until, MAX_EVENTS_PER_TICK);
+                (is_there, progress != StepProgress::Open)
             }
         }
     }
@@ -298,7 +302,7 @@ impl Playback {
             return false;
         }
         let stepped = self.session.step();
-        self.begin_here();
+        self.reset_at_cursor();
         stepped
     }
 
@@ -306,85 +310,87 @@ impl Playback {
     pub fn step_back(&mut self) -> bool {
         self.is_playing = false;
         let stepped = self.session.step_back();
-        self.begin_here();
+        self.reset_at_cursor();
         stepped
     }
 
     /// Seeks to a time, back or forward.
     pub fn seek(&mut self, time: SimTime) {
         self.session.seek(time.min(Scenario::UNTIL_MAX));
-        self.begin_here();
+        self.reset_at_cursor();
     }
 
-    /// Restarts the look ahead, the pace and the captions at the cursor, wherever it came from.
-    fn begin_here(&mut self) {
-        self.ahead.reach(&self.session);
-        self.begin_pace();
+    /// Resynchronizes the lookahead, the pace and the captions after the cursor has jumped.
+    fn reset_at_cursor(&mut self) {
+        self.lookahead.catch_up_with(&self.session);
+        self.restart_pace();
         let now = self.session.now().time;
-        let broken: Vec<InvariantBroken> = self.broken().cloned().collect();
+        let broken: Vec<InvariantBroken> = self.violations().cloned().collect();
         let names = Names::new(self.session.cluster().config());
-        self.captioner = Captioner::default();
-        self.news = caption::news_at(self.ahead.chronicle(), &names, (self.tells_from, self.seen()));
-        let latest = caption::at(self.ahead.chronicle(), &names, &broken, now);
-        let is_new = |caption: &Caption| caption.record.is_none_or(|record| record.0 >= self.tells_from);
+        self.captions = CaptionScheduler::default();
+        self.last_notable =
+            caption::last_notable(self.lookahead.trace_index(), &names, (self.caption_from, self.records_at_cursor()));
+        let latest = caption::latest_at(self.lookahead.trace_index(), &names, &broken, now);
+        let is_new = |caption: &Caption| caption.record.is_none_or(|record| record.0 >= self.caption_from);
         if let Some(caption) = latest.filter(is_new) {
-            self.captioner.offer(caption, self.watched());
+            self.captions.offer(caption, self.total_screen_time());
         }
-        self.told = (self.beats(), broken.len());
+        self.offered = (self.events_before_cursor(), broken.len());
     }
 
-    fn begin_pace(&mut self) {
-        self.passed += self.screen.0;
+    /// Starts a new pace plan at the cursor.
+    fn restart_pace(&mut self) {
+        self.screen_offset += self.screen.0;
         let now = self.session.now().time;
-        let parts = self.parts.iter().copied().filter(|part| part.until > now).collect();
-        self.pace = Pace::new(self.speed, now).within(parts);
+        let segments = self.segments.iter().copied().filter(|segment| segment.until > now).collect();
+        self.pace = Pace::new(self.speed, now).with_segments(segments);
         self.screen = ScreenTime(0);
     }
 
-    /// The number of beats before the cursor.
-    fn beats(&self) -> usize {
-        let seen = self.seen();
-        self.ahead.chronicle().beats().partition_point(|beat| beat.when.record.0 < seen)
+    /// The number of key events before the cursor.
+    fn events_before_cursor(&self) -> usize {
+        let seen = self.records_at_cursor();
+        self.lookahead.trace_index().key_events().partition_point(|event| event.when.record.0 < seen)
     }
 
-    fn watched(&self) -> ScreenTime {
-        ScreenTime(self.passed + self.screen.0)
+    fn total_screen_time(&self) -> ScreenTime {
+        ScreenTime(self.screen_offset + self.screen.0)
     }
 
     /// Plans the pace up to a screen time, and runs ahead as far as that takes.
     fn plan(&mut self, through: ScreenTime) {
-        self.ahead.reach(&self.session);
+        self.lookahead.catch_up_with(&self.session);
         loop {
-            self.pace.plan(self.ahead.chronicle(), self.ahead.through());
+            self.pace.plan(self.lookahead.trace_index(), self.lookahead.known_through());
             let (planned, _) = self.pace.planned_through();
-            if planned >= through || !self.ahead.go_on() {
+            if planned >= through || !self.lookahead.advance() {
                 return;
             }
         }
     }
 
-    /// Offers the captioner everything that is new since the last call.
-    fn look(&mut self) {
-        let (now, beats) = (self.watched(), self.beats());
+    /// Offers the caption scheduler everything that is new since the last call.
+    fn update_captions(&mut self) {
+        let (now, events) = (self.total_screen_time(), self.events_before_cursor());
         let names = Names::new(self.session.cluster().config());
-        let broken: Vec<Caption> = self.broken().skip(self.told.1).map(caption::of_broken).collect();
-        for beat in self.told.0..beats {
-            if let Some(caption) = caption::of_beat(self.ahead.chronicle(), &names, beat) {
-                self.captioner.offer(caption, now);
+        let broken: Vec<Caption> = self.violations().skip(self.offered.1).map(caption::for_violation).collect();
+        for event in self.offered.0..events {
+            if let Some(caption) = caption::for_event(self.lookahead.trace_index(), &names, event) {
+                self.captions.offer(caption, now);
             }
         }
-        self.told = (beats, self.told.1 + broken.len());
+        self.offered = (events, self.offered.1 + broken.len());
         for caption in broken {
-            self.captioner.offer(caption, now);
+            self.captions.offer(caption, now);
         }
-        self.captioner.tick(now);
-        self.hear_news();
+        self.captions.tick(now);
+        self.update_last_notable();
     }
 
-    fn hear_news(&mut self) {
-        let is_new = |caption: &&Caption| caption.is_news() && self.news.as_ref() != Some(*caption);
-        if let Some(news) = self.captioner.shown().filter(is_new) {
-            self.news = Some(news.clone());
+    fn update_last_notable(&mut self) {
+        let is_new = |caption: &&Caption| caption.is_notable() && self.last_notable.as_ref() != Some(*caption);
+        if let Some(notable) = self.captions.shown().filter(is_new) {
+            self.last_notable = Some(notable.clone());
         }
     }
 }

@@ -1,160 +1,162 @@
-//! The readings at the cursor, in numbers and words: the verdict of the checkers, which operations were answered,
-//! which outcomes are unknown, what was promised and lost, and what requests cost. Owns what each number means;
-//! knows nothing of how it looks.
+//! The measurements at the cursor, as numbers and text: the checkers' verdicts, availability, unknown outcomes, lost
+//! writes and violated invariants, and request costs. This module defines what each number means, but not how it looks.
 //!
-//! All readings are about the records before the cursor. The chronicle reaches further, and nothing of that is shown.
+//! Readings only cover the trace records before the cursor. The trace index extends further, but none of that is shown.
 
-mod answered;
+mod availability;
 mod costs;
-mod followed;
+mod duration_stats;
+mod guarantees;
 mod headline;
 mod linearizability;
 mod lost;
-mod one_copy;
+mod observed_reads;
 mod other_consistency_levels;
-mod promises;
+mod register_grades;
 mod replicas;
-mod sights;
-mod spread;
 mod traffic;
+mod violations;
 mod window;
 
-pub use answered::{Answered, Share, Untold, Waiting};
-pub use costs::{Account, Cost, Costs, Measure, Stale, weigh};
-pub use headline::{Headline, Tone};
-pub use linearizability::{Consistency, Offender, Word};
-pub use lost::{Fate, Loss, Readers};
+pub use availability::{AvailabilityReport, OutcomeCounts, PendingOperation, UnresolvedOperations};
+pub use costs::{CostMetric, CostReport, CostSamples, ReadStaleness, RequestCosts, compare_with_tolerance};
+pub use duration_stats::DurationStats;
+pub use headline::{Headline, HeadlineSeverity};
+pub use linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation};
+pub use lost::{LossKind, LostWrite, ReadCoverage};
+pub use observed_reads::MissedWrites;
 pub use other_consistency_levels::{Grade, Grades};
-pub use promises::{Promises, RuleBroken};
-pub(crate) use replicas::fate;
-pub use replicas::{Behind, Replicas};
-pub use sights::Missed;
-pub use spread::Spread;
-pub use traffic::{Leaders, Traffic};
+pub(crate) use replicas::reported_loss;
+pub use replicas::{KeyConvergence, ReplicaConvergence};
+pub use traffic::{Leaders, TrafficRate};
+pub use violations::{ViolatedInvariant, Violations};
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 
-use crate::chronicle::{Chronicle, OperationBar};
-use crate::describe::{Names, asked, outcome};
+use crate::describe::{Names, describe_operation, long_outcome};
 use crate::playback::Playback;
-use linearizability::Verdicts;
+use crate::trace_index::{OperationSpan, TraceIndex};
+use linearizability::IncrementalChecker;
 
-/// An operation without an answer after this time counts as unanswered. Sliding readings also cover this much time.
-pub const WINDOW: SimDuration = SimDuration::from_secs(1);
+/// How long an operation can go without a response before it counts as unanswered. Also the length of the sliding
+/// window for rates.
+pub const MEASUREMENT_WINDOW: SimDuration = SimDuration::from_secs(1);
 
-/// All readings at one moment.
+/// All measurements and verdicts for a run at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Readings {
     pub now: SimTime,
     /// The worst that has happened so far, in a sentence.
     pub headline: Headline,
-    /// Whether what clients saw is consistent.
-    pub consistency: Consistency,
-    /// The requests whose answers missed a confirmed write.
-    pub wrong: Vec<OpId>,
-    /// Whether anybody has read, without which no answer can be wrong.
-    pub readers: Readers,
-    /// Which operations were answered in time.
-    pub answered: Answered,
+    /// The linearizability verdict on the client history.
+    pub consistency: LinearizabilityReport,
+    /// The reads that missed an acknowledged write.
+    pub stale_reads: Vec<OpId>,
+    /// Whether any read could have revealed a problem.
+    pub read_coverage: ReadCoverage,
+    /// How many operations got a response in time.
+    pub availability: AvailabilityReport,
     /// Operations that are pending, or whose outcome is unknown.
-    pub untold: Untold,
-    /// Which promises are broken.
-    pub promises: Promises,
-    /// What replicas hold, in a leaderless cluster.
-    pub replicas: Option<Replicas>,
+    pub unresolved: UnresolvedOperations,
+    /// The lost writes and violated invariants.
+    pub violations: Violations,
+    /// How far the replicas agree, in a leaderless cluster.
+    pub convergence: Option<ReplicaConvergence>,
     /// The current leaders, and how often they changed.
     pub leaders: Leaders,
-    /// The number of entries that are on too few disks.
-    pub short: u64,
+    /// The number of log entries that fewer than a majority have on disk.
+    pub under_replicated: u64,
     /// What was sent over the links in the last second.
-    pub traffic: Traffic,
+    pub traffic: TrafficRate,
 }
 
 impl Readings {
-    /// Whether anybody has asked for anything.
+    /// Whether any client has invoked an operation.
     #[must_use]
-    pub fn has_asked(&self) -> bool {
-        self.consistency.word != Word::Nothing
+    pub fn has_operations(&self) -> bool {
+        self.consistency.verdict != LinearizabilityResult::NoOperations
     }
 
-    /// Whether a confirmed change is lost or undone.
+    /// Whether an acknowledged write was lost or undone.
     #[must_use]
-    pub fn has_lost(&self) -> bool {
-        !self.promises.lost.is_empty() || self.replicas.as_ref().is_some_and(|replicas| !replicas.broken.is_empty())
+    pub fn has_lost_writes(&self) -> bool {
+        !self.violations.lost_writes.is_empty()
+            || self.convergence.as_ref().is_some_and(|replicas| !replicas.lost_writes.is_empty())
     }
 }
 
-/// Takes the readings of one run. Remembers what it has checked, so that seeking back and forth costs no second search.
+/// Computes the readings of one run. It caches checker state, so that seeking back and forth doesn't repeat the search.
 #[derive(Clone, Debug, Default)]
-pub struct Meter {
-    verdicts: Verdicts,
-    grades: other_consistency_levels::Graded,
-    tally: costs::Tally,
+pub struct ReadingsTracker {
+    checker: IncrementalChecker,
+    grade_cache: other_consistency_levels::GradeCache,
+    cost_tracker: costs::CostTracker,
 }
 
-impl Meter {
+impl ReadingsTracker {
     /// The readings at the cursor.
-    pub fn read(&mut self, playback: &Playback) -> Readings {
-        self.verdicts.follow(playback);
-        let seen = Seen::of(playback);
-        let consistency = self.verdicts.at(&seen);
-        let promises = promises::promises(&seen, playback, &consistency);
-        let replicas = replicas::replicas(&seen);
-        let untold = answered::untold(&seen);
-        let leaders = traffic::leaders(&seen);
-        let by_rule = replicas.iter().flat_map(|replicas| &replicas.broken);
-        let readers = lost::readers(&seen, promises.lost.iter().chain(by_rule));
-        let parts = headline::Parts {
-            consistency: &consistency,
-            promises: &promises,
-            replicas: replicas.as_ref(),
-            untold: &untold,
+    pub fn at_cursor(&mut self, playback: &Playback) -> Readings {
+        self.checker.advance(playback);
+        let run = RunPrefix::at_cursor(playback);
+        let report = self.checker.report_at(&run);
+        let promises = violations::collect_violations(&run, playback, &report);
+        let replicas = replicas::measure_convergence(&run);
+        let untold = availability::unresolved_operations(&run);
+        let leaders = traffic::current_leaders(&run);
+        let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
+        let readers = lost::find_read_coverage(&run, promises.lost_writes.iter().chain(by_rule));
+        let parts = headline::HeadlineInput {
+            consistency: &report,
+            violations: &promises,
+            convergence: replicas.as_ref(),
+            unresolved: &untold,
             leaders: &leaders,
-            sights: self.verdicts.sights.before(seen.records),
+            reads: self.checker.reads.before(run.record_count),
         };
         Readings {
-            now: seen.now,
-            headline: headline::headline(&seen, &parts),
-            wrong: headline::wrong_answers(&parts),
-            readers,
-            answered: answered::answered(&seen),
-            untold,
-            replicas,
+            now: run.now,
+            headline: headline::choose_headline(&run, &parts),
+            stale_reads: headline::collect_stale_reads(&parts),
+            read_coverage: readers,
+            availability: availability::measure_availability(&run),
+            unresolved: untold,
+            convergence: replicas,
             leaders,
-            short: traffic::short(&seen),
-            traffic: traffic::traffic(&seen),
-            consistency,
-            promises,
+            under_replicated: traffic::count_under_replicated(&run),
+            traffic: traffic::measure_traffic(&run),
+            consistency: report,
+            violations: promises,
         }
     }
 
     /// What the requests before the cursor cost.
-    pub fn costs(&mut self, playback: &Playback) -> Costs {
-        self.verdicts.follow(playback);
-        self.tally.costs(&Seen::of(playback), &self.verdicts.sights)
+    pub fn costs(&mut self, playback: &Playback) -> CostReport {
+        self.checker.advance(playback);
+        self.cost_tracker.report(&RunPrefix::at_cursor(playback), &self.checker.reads)
     }
 
-    /// The history before the cursor by other consistency models than linearizability. The same history is not checked twice.
+    /// Grades the history before the cursor against consistency models other than linearizability. An unchanged history
+    /// isn't checked again.
     pub fn grades(&mut self, playback: &Playback) -> Grades {
-        self.verdicts.follow(playback);
-        let seen = Seen::of(playback);
-        self.grades.of(&seen, &self.verdicts.at(&seen), &self.verdicts.registers(&seen))
+        self.checker.advance(playback);
+        let run = RunPrefix::at_cursor(playback);
+        self.grade_cache.grades(&run, &self.checker.report_at(&run), &self.checker.registers_at(&run))
     }
 
-    /// The latest operations of a linearization of the history before the cursor, the last one last. `None` if there
-    /// is no linearization.
+    /// The last `latest` operations of a linearization of the history before the cursor, in order. `None` if there is
+    /// no linearization.
     #[must_use]
-    pub fn order(&self, playback: &Playback, latest: usize) -> Option<Vec<(OpId, String)>> {
-        let seen = Seen::of(playback);
-        let order = linearizability::order(&seen)?;
+    pub fn linearization(&self, playback: &Playback, latest: usize) -> Option<Vec<(OpId, String)>> {
+        let run = RunPrefix::at_cursor(playback);
+        let order = linearizability::find_linearization(&run)?;
         let skipped = order.len().saturating_sub(latest);
         Some(
             order
                 .into_iter()
                 .skip(skipped)
-                .filter_map(|op| Some((op, told(&seen, seen.chronicle.operation(op)?))))
+                .filter_map(|op| Some((op, describe_with_outcome(&run, run.trace_index.operation(op)?))))
                 .collect(),
         )
     }
@@ -162,40 +164,42 @@ impl Meter {
 
 /// The run up to the cursor.
 #[derive(Clone, Copy)]
-pub(crate) struct Seen<'a> {
+pub(crate) struct RunPrefix<'a> {
     pub(crate) cluster: &'a Cluster,
-    pub(crate) chronicle: &'a Chronicle,
+    pub(crate) trace_index: &'a TraceIndex,
     pub(crate) scenario: &'a Scenario,
-    pub(crate) records: u64,
+    /// The number of trace records before the cursor.
+    pub(crate) record_count: u64,
     pub(crate) now: SimTime,
-    /// Whether any command has made a wall clock wrong.
-    pub(crate) clocks_differ: bool,
+    /// Whether any command has skewed a wall clock.
+    pub(crate) has_clock_skew: bool,
 }
 
-impl<'a> Seen<'a> {
-    fn of(playback: &'a Playback) -> Self {
+impl<'a> RunPrefix<'a> {
+    fn at_cursor(playback: &'a Playback) -> Self {
         let session = playback.session();
         let now = session.now();
         let planned = session.scenario().world.schedule.iter().filter(|(at, _)| *at <= now.time).map(|(_, it)| it);
         let given = session.active_branch().commands().iter().filter(|(at, _)| *at <= now).map(|(_, it)| it);
         Self {
             cluster: session.cluster(),
-            chronicle: playback.chronicle(),
+            trace_index: playback.trace_index(),
             scenario: session.scenario(),
-            records: playback.seen(),
+            record_count: playback.records_at_cursor(),
             now: now.time,
-            clocks_differ: planned.chain(given).any(one_copy::moves_clock),
+            has_clock_skew: planned.chain(given).any(guarantees::skews_clock),
         }
     }
 
-    fn has(&self, record: RecordId) -> bool {
-        record.0 < self.records
+    /// Whether a trace record is before the cursor.
+    fn contains(&self, record: RecordId) -> bool {
+        record.0 < self.record_count
     }
 
     /// The operations that were invoked before the cursor.
-    pub(crate) fn operations(&self) -> &'a [OperationBar] {
-        let all = self.chronicle.operations();
-        &all[..all.partition_point(|bar| self.has(bar.record))]
+    pub(crate) fn operations(&self) -> &'a [OperationSpan] {
+        let all = self.trace_index.operations();
+        &all[..all.partition_point(|op_span| self.contains(op_span.record))]
     }
 
     fn names(&self) -> Names<'a> {
@@ -204,10 +208,10 @@ impl<'a> Seen<'a> {
 }
 
 /// An operation with its client and its outcome: "Bob reads x: 5".
-fn told(seen: &Seen<'_>, bar: &OperationBar) -> String {
-    let whose = format!("{} {}", seen.names().client(bar.client), asked(&bar.operation));
-    match bar.ended.as_ref().filter(|(stamp, _)| seen.has(stamp.record)) {
-        Some((_, end)) => format!("{whose}: {}", outcome(&bar.operation, end).trim_start_matches("reads ")),
+fn describe_with_outcome(run: &RunPrefix<'_>, op_span: &OperationSpan) -> String {
+    let whose = format!("{} {}", run.names().client(op_span.client), describe_operation(&op_span.operation));
+    match op_span.ended.as_ref().filter(|(point, _)| run.contains(point.record)) {
+        Some((_, end)) => format!("{whose}: {}", long_outcome(&op_span.operation, end).trim_start_matches("reads ")),
         None => format!("{whose}: no answer yet"),
     }
 }

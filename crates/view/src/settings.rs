@@ -1,5 +1,5 @@
-//! The settings that users can change on the page, as the protocols describe them: how each is entered, read from a scenario
-//! and written into one. Knows no controls of the page. What a change makes of a run is in `rerun`.
+//! The settings that users can change on the page, as the protocols describe them: how each is entered, read from a
+//! scenario and written to one. The controls themselves are in `ui`, and `rerun` applies a change to a run.
 
 mod class;
 mod networks;
@@ -9,93 +9,98 @@ mod swap_system;
 mod value;
 mod world;
 
-pub use class::{class_obstacle, comparison_class, keep_in_reach, stands_for, with_class};
-pub use networks::{Preset, presets};
+pub use class::{class_obstacle, comparison_class, describe_implementation, reassign_cut_off_clients, with_class};
+pub use networks::{NetworkPreset, presets};
 pub(crate) use rerun::is_changed;
-pub use rerun::{Rerun, rerun};
-pub use swap_system::like;
+pub use rerun::{Rerun, prepare_rerun};
+pub use swap_system::with_system;
 
 use std::fmt;
 
 use netsplit_protocols::families;
 use netsplit_session::lesson::{Configures, Scenario, ScenarioError, System};
 use netsplit_sim::protocol::Class;
-use netsplit_sim::protocol::settings::{self as described, Number, Section, Settings, Unit, Value, Word};
+use netsplit_sim::protocol::settings::{
+    self as described, ChoiceOption, NumberLimits, Section, SettingType, Settings, Unit,
+};
 
-/// One setting, or one end of it if it is a span.
+/// One input field of the settings panel: a setting, or one end of a range setting.
 #[derive(Clone, Copy)]
-pub struct Setting {
-    of: &'static dyn Control,
-    end: Option<End>,
+pub struct SettingField {
+    setting: &'static dyn AnySetting,
+    /// Which end of the range this field edits, if the setting is a range.
+    range_end: Option<RangeEnd>,
 }
 
-/// The ends of a span, which are entered separately.
+/// The two ends of a duration range, which are entered separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum End {
-    Shortest,
-    Longest,
+enum RangeEnd {
+    Min,
+    Max,
 }
 
 /// How a setting is entered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entry {
+pub enum InputKind {
     /// A number with its unit, which may be empty.
     Number(&'static str),
     /// On or off.
     Switch,
     /// One of several options.
-    Choice(&'static [Word]),
+    Choice(&'static [ChoiceOption]),
 }
 
 /// A named group of settings.
-pub type Group = (&'static str, Vec<Setting>);
+pub type SettingGroup = (&'static str, Vec<SettingField>);
 
 /// The settings of a system by group, in the order of the page.
 #[must_use]
-pub fn sections(system: &System) -> Vec<Group> {
-    let mut all = own_sections(system);
-    all.extend(world::SECTIONS.iter().map(group));
+pub fn sections(system: &System) -> Vec<SettingGroup> {
+    let mut all = protocol_sections(system);
+    all.extend(world::SECTIONS.iter().map(to_group));
     if system.has_sessions() {
-        all.push(group(&world::CLIENTS));
+        all.push(to_group(&world::CLIENTS_SECTION));
     }
     all
 }
 
-macro_rules! of_family {
+/// Generates the functions that list settings, with one match arm for each protocol family.
+macro_rules! family_settings {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        fn own_sections(system: &System) -> Vec<Group> {
+        /// The setting groups that are specific to the system's protocol.
+        fn protocol_sections(system: &System) -> Vec<SettingGroup> {
             match system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::SECTIONS.iter().map(group).collect(),)+
+                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::SECTIONS.iter().map(to_group).collect(),)+
             }
         }
 
         /// The rules of a system that can be switched off, each a switch that is on while the rule is off.
         #[must_use]
-        pub fn rules(system: &System) -> Vec<Setting> {
+        pub fn rules(system: &System) -> Vec<SettingField> {
             match system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::RULES.iter().flat_map(entered).collect(),)+
+                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::RULES.iter().flat_map(fields_for).collect(),)+
             }
         }
     };
 }
 
-families!(of_family);
+families!(family_settings);
 
-fn group<C: Held>(section: &'static Section<C>) -> Group {
-    (section.name, section.settings.iter().flat_map(entered).collect())
+fn to_group<C: SettingsHolder>(section: &'static Section<C>) -> SettingGroup {
+    (section.name, section.settings.iter().flat_map(fields_for).collect())
 }
 
-/// The entries for a described setting: none, one, or one for each end of a span.
-fn entered<C: Held>(of: &'static described::Setting<C>) -> Vec<Setting> {
-    let ends: &[Option<End>] = match of.value {
+/// The input fields for a setting: none if it is unnamed, two for a range, and otherwise one.
+fn fields_for<C: SettingsHolder>(of: &'static described::Setting<C>) -> Vec<SettingField> {
+    let ends: &[Option<RangeEnd>] = match of.value {
         _ if of.name.is_empty() => &[],
-        Value::Span(..) => &[Some(End::Shortest), Some(End::Longest)],
+        SettingType::Span(..) => &[Some(RangeEnd::Min), Some(RangeEnd::Max)],
         _ => &[None],
     };
-    ends.iter().map(|&end| Setting { of, end }).collect()
+    ends.iter().map(|&end| SettingField { setting: of, range_end: end }).collect()
 }
 
-impl Setting {
+impl SettingField {
     /// Every setting of a system, and every rule of it that can be switched off.
     pub fn all(system: &System) -> impl Iterator<Item = Self> {
         sections(system).into_iter().flat_map(|(_, settings)| settings).chain(rules(system))
@@ -103,42 +108,49 @@ impl Setting {
 
     #[must_use]
     pub fn name(self) -> String {
-        match self.end {
-            None => self.of.name().to_owned(),
-            Some(End::Shortest) => format!("{}, shortest", self.of.name()),
-            Some(End::Longest) => format!("{}, longest", self.of.name()),
+        match self.range_end {
+            None => self.setting.name().to_owned(),
+            Some(RangeEnd::Min) => format!("{}, shortest", self.setting.name()),
+            Some(RangeEnd::Max) => format!("{}, longest", self.setting.name()),
         }
     }
 
-    /// The words before and after its value on the page. The two ends of a span share one phrase.
+    /// The words before and after the value on the page. The two ends of a range share one phrase.
     #[must_use]
     pub fn phrase(self) -> (&'static str, &'static str) {
-        let mut parts = self.of.phrase().split("{}");
+        let mut parts = self.setting.phrase().split("{}");
         let [first, second, third] = [(); 3].map(|()| parts.next().unwrap_or_default());
-        match self.entry() {
-            Entry::Switch => ("", first),
-            _ if self.goes_on() => ("", third),
+        match self.input_kind() {
+            InputKind::Switch => ("", first),
+            _ if self.continues_phrase() => ("", third),
             _ => (first, second),
         }
     }
 
-    /// Whether it goes on with the phrase of the setting before it.
+    /// Whether this field continues the phrase of the previous one, as the upper end of a range does.
     #[must_use]
-    pub fn goes_on(self) -> bool {
-        self.end == Some(End::Longest)
+    pub fn continues_phrase(self) -> bool {
+        self.range_end == Some(RangeEnd::Max)
     }
 
-    /// Which of its other values would give a scenario another class, in words. Empty if none would.
+    /// Says which other values of this setting would change the scenario's PACELC class. Empty if none would.
     #[must_use]
-    pub fn leads_to(self, scenario: &Scenario) -> String {
+    pub fn class_change_hint(self, scenario: &Scenario) -> String {
         let class = |of: &Scenario| of.system.class(of.world.nodes);
         let with = |value: &String| {
             let mut other = scenario.clone();
             self.set(&mut other, value).ok()?;
             let to = class(&other).filter(|to| Some(*to) != class(scenario) && other.problems().is_empty())?;
-            Some((to, if matches!(self.entry(), Entry::Number(_)) { value.clone() } else { self.shown(&other) }))
+            Some((
+                to,
+                if matches!(self.input_kind(), InputKind::Number(_)) {
+                    value.clone()
+                } else {
+                    self.display_value(&other)
+                },
+            ))
         };
-        let found: Vec<(Class, String)> = self.of.values().iter().filter_map(with).collect();
+        let found: Vec<(Class, String)> = self.setting.possible_values().iter().filter_map(with).collect();
         let told = Class::ALL.into_iter().filter_map(|class| {
             let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
             (!values.is_empty()).then(|| {
@@ -153,31 +165,31 @@ impl Setting {
     }
 
     #[must_use]
-    pub fn sentence(self) -> &'static str {
-        if self.end == Some(End::Longest) {
+    pub fn help_text(self) -> &'static str {
+        if self.range_end == Some(RangeEnd::Max) {
             "Each time, a random value between the two is used."
         } else {
-            self.of.sentence()
+            self.setting.help_text()
         }
     }
 
     #[must_use]
-    pub fn entry(self) -> Entry {
-        self.of.entry()
+    pub fn input_kind(self) -> InputKind {
+        self.setting.input_kind()
     }
 
     /// Its value in a scenario, as it is entered: a number, "on" or "off", or the key of an option. Empty if it is not in use.
     #[must_use]
     pub fn get(self, scenario: &Scenario) -> String {
-        self.of.get(scenario, self.end).unwrap_or_default()
+        self.setting.get(scenario, self.range_end).unwrap_or_default()
     }
 
-    /// Writes an entered value into a scenario.
+    /// Parses an entered value and writes it to a scenario.
     ///
     /// # Errors
-    /// What is wrong with it, as a sentence without its subject; nothing has changed then.
+    /// What is wrong with the value, as a sentence without its subject. The scenario is then unchanged.
     pub fn set(self, scenario: &mut Scenario, text: &str) -> Result<(), String> {
-        self.of.set(scenario, self.end, text.trim())
+        self.setting.set(scenario, self.range_end, text.trim())
     }
 
     /// Whether an error of a scenario is about this setting.
@@ -189,31 +201,31 @@ impl Setting {
             ScenarioError::Value { field, .. } => field,
             _ => return false,
         };
-        self.end != Some(End::Shortest) && self.of.key() == key
+        self.range_end != Some(RangeEnd::Min) && self.setting.key() == key
     }
 
     /// Its value in a scenario, in words.
-    fn shown(self, scenario: &Scenario) -> String {
-        match (self.get(scenario), self.entry()) {
+    fn display_value(self, scenario: &Scenario) -> String {
+        match (self.get(scenario), self.input_kind()) {
             (value, _) if value.is_empty() => "left out".to_owned(),
-            (value, Entry::Number(unit)) => format!("{value} {unit}").trim_end().to_owned(),
-            (value, Entry::Choice(all)) => {
+            (value, InputKind::Number(unit)) => format!("{value} {unit}").trim_end().to_owned(),
+            (value, InputKind::Choice(all)) => {
                 all.iter().find(|word| word.key == value).map_or(value, |word| word.name.to_owned())
             }
-            (value, Entry::Switch) => value,
+            (value, InputKind::Switch) => value,
         }
     }
 }
 
-impl PartialEq for Setting {
+impl PartialEq for SettingField {
     fn eq(&self, other: &Self) -> bool {
-        (self.of.name(), self.end) == (other.of.name(), other.end)
+        (self.setting.name(), self.range_end) == (other.setting.name(), other.range_end)
     }
 }
 
-impl Eq for Setting {}
+impl Eq for SettingField {}
 
-impl fmt::Debug for Setting {
+impl fmt::Debug for SettingField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.name())
     }
@@ -222,9 +234,10 @@ impl fmt::Debug for Setting {
 /// What differs between two scenarios, in words: "Pre-vote: on".
 #[must_use]
 pub fn differences(from: &Scenario, to: &Scenario) -> Vec<String> {
-    let of_both: Vec<Setting> = Setting::all(&from.system).collect();
-    let differs = Setting::all(&to.system).filter(|it| of_both.contains(it) && it.get(from) != it.get(to));
-    let mut all: Vec<String> = differs.map(|setting| format!("{}: {}", setting.name(), setting.shown(to))).collect();
+    let of_both: Vec<SettingField> = SettingField::all(&from.system).collect();
+    let differs = SettingField::all(&to.system).filter(|it| of_both.contains(it) && it.get(from) != it.get(to));
+    let mut all: Vec<String> =
+        differs.map(|setting| format!("{}: {}", setting.name(), setting.display_value(to))).collect();
     if from.world.regions != to.world.regions {
         all.push(if to.world.regions.is_empty() { "Off the map" } else { "On a map" }.to_owned());
     }
@@ -232,19 +245,20 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<String> {
 }
 
 /// A part of a scenario that has settings: the configuration of a protocol, or the scenario itself.
-trait Held: Sized + 'static {
-    fn of(scenario: &Scenario) -> Option<&Self>;
-    fn of_mut(scenario: &mut Scenario) -> Option<&mut Self>;
+trait SettingsHolder: Sized + 'static {
+    /// This part of a scenario. `None` if the scenario runs another protocol.
+    fn from_scenario(scenario: &Scenario) -> Option<&Self>;
+    fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self>;
 }
 
 macro_rules! protocol_configs {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        $(impl Held for netsplit_protocols::$module::node::$Config {
-            fn of(scenario: &Scenario) -> Option<&Self> {
+        $(impl SettingsHolder for netsplit_protocols::$module::node::$Config {
+            fn from_scenario(scenario: &Scenario) -> Option<&Self> {
                 <Self as Configures>::of(&scenario.system)
             }
 
-            fn of_mut(scenario: &mut Scenario) -> Option<&mut Self> {
+            fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self> {
                 <Self as Configures>::of_mut(&mut scenario.system)
             }
         })+
@@ -253,20 +267,22 @@ macro_rules! protocol_configs {
 
 families!(protocol_configs);
 
-/// A described setting, whatever the type of its configuration.
-trait Control: Sync {
+/// A setting description with its configuration type erased.
+trait AnySetting: Sync {
+    /// The setting's key in scenario files.
     fn key(&self) -> &'static str;
     fn name(&self) -> &'static str;
+    /// The sentence that the page embeds the value in, with `{}` as the placeholder.
     fn phrase(&self) -> &'static str;
-    fn sentence(&self) -> &'static str;
+    fn help_text(&self) -> &'static str;
     /// All its values as they are entered, if they are few.
-    fn values(&self) -> Vec<String>;
-    fn entry(&self) -> Entry;
-    fn get(&self, scenario: &Scenario, end: Option<End>) -> Option<String>;
-    fn set(&self, scenario: &mut Scenario, end: Option<End>, text: &str) -> Result<(), String>;
+    fn possible_values(&self) -> Vec<String>;
+    fn input_kind(&self) -> InputKind;
+    fn get(&self, scenario: &Scenario, end: Option<RangeEnd>) -> Option<String>;
+    fn set(&self, scenario: &mut Scenario, end: Option<RangeEnd>, text: &str) -> Result<(), String>;
 }
 
-impl<C: Held> Control for described::Setting<C> {
+impl<C: SettingsHolder> AnySetting for described::Setting<C> {
     fn key(&self) -> &'static str {
         self.key
     }
@@ -279,54 +295,56 @@ impl<C: Held> Control for described::Setting<C> {
         self.phrase
     }
 
-    fn sentence(&self) -> &'static str {
+    fn help_text(&self) -> &'static str {
         self.sentence
     }
 
-    fn values(&self) -> Vec<String> {
+    fn possible_values(&self) -> Vec<String> {
         match self.value {
-            Value::Switch(_) => vec!["on".to_owned(), "off".to_owned()],
-            Value::Choice(words, _) => words.iter().map(|word| word.key.to_owned()).collect(),
-            Value::Number(Number { min, max, .. }, _) if max <= Scenario::NODES_MAX.into() => {
+            SettingType::Switch(_) => vec!["on".to_owned(), "off".to_owned()],
+            SettingType::Choice(words, _) => words.iter().map(|word| word.key.to_owned()).collect(),
+            SettingType::Number(NumberLimits { min, max, .. }, _) if max <= Scenario::NODES_MAX.into() => {
                 (min..=max).map(|number| number.to_string()).collect()
             }
-            Value::Number(..) | Value::Span(..) | Value::Table => Vec::new(),
+            SettingType::Number(..) | SettingType::Span(..) | SettingType::Table => Vec::new(),
         }
     }
 
-    fn entry(&self) -> Entry {
+    fn input_kind(&self) -> InputKind {
         match self.value {
-            Value::Number(Number { unit, .. }, _) | Value::Span(Number { unit, .. }, _) => Entry::Number(match unit {
-                Unit::Count(of) => of,
-                Unit::Milliseconds => "ms",
-                Unit::Seconds => "s",
-                Unit::PerCent => "%",
-            }),
-            Value::Choice(words, _) => Entry::Choice(words),
-            Value::Switch(_) | Value::Table => Entry::Switch,
-        }
-    }
-
-    fn get(&self, scenario: &Scenario, end: Option<End>) -> Option<String> {
-        let it = C::of(scenario)?;
-        match &self.value {
-            Value::Switch(field) => Some(if (field.get)(it) { "on" } else { "off" }.to_owned()),
-            Value::Number(number, field) => Some(value::show((field.get)(it)?, number.unit)),
-            Value::Span(number, field) => {
-                let span = (field.get)(it);
-                let length = if end == Some(End::Shortest) { span.min } else { span.max };
-                Some(value::show(length.0, number.unit))
+            SettingType::Number(NumberLimits { unit, .. }, _) | SettingType::Span(NumberLimits { unit, .. }, _) => {
+                InputKind::Number(match unit {
+                    Unit::Count(of) => of,
+                    Unit::Milliseconds => "ms",
+                    Unit::Seconds => "s",
+                    Unit::PerCent => "%",
+                })
             }
-            Value::Choice(words, field) => Some(words[(field.get)(it)].key.to_owned()),
-            Value::Table => None,
+            SettingType::Choice(words, _) => InputKind::Choice(words),
+            SettingType::Switch(_) | SettingType::Table => InputKind::Switch,
         }
     }
 
-    fn set(&self, scenario: &mut Scenario, end: Option<End>, text: &str) -> Result<(), String> {
-        let it = C::of_mut(scenario).ok_or("is not a setting of this system")?;
+    fn get(&self, scenario: &Scenario, end: Option<RangeEnd>) -> Option<String> {
+        let it = C::from_scenario(scenario)?;
         match &self.value {
-            Value::Switch(field) => (field.set)(it, text == "on"),
-            Value::Number(_, field) if text.is_empty() => {
+            SettingType::Switch(field) => Some(if (field.get)(it) { "on" } else { "off" }.to_owned()),
+            SettingType::Number(number, field) => Some(value::format_number((field.get)(it)?, number.unit)),
+            SettingType::Span(number, field) => {
+                let span = (field.get)(it);
+                let length = if end == Some(RangeEnd::Min) { span.min } else { span.max };
+                Some(value::format_number(length.0, number.unit))
+            }
+            SettingType::Choice(words, field) => Some(words[(field.get)(it)].key.to_owned()),
+            SettingType::Table => None,
+        }
+    }
+
+    fn set(&self, scenario: &mut Scenario, end: Option<RangeEnd>, text: &str) -> Result<(), String> {
+        let it = C::from_scenario_mut(scenario).ok_or("is not a setting of this system")?;
+        match &self.value {
+            SettingType::Switch(field) => (field.set)(it, text == "on"),
+            SettingType::Number(_, field) if text.is_empty() => {
                 let before = (field.get)(it);
                 (field.set)(it, None);
                 // Some numbers are required.
@@ -334,18 +352,18 @@ impl<C: Held> Control for described::Setting<C> {
                     return Err("is not a number".to_owned());
                 }
             }
-            Value::Number(number, field) => (field.set)(it, Some(value::read(text, *number)?)),
-            Value::Span(number, field) => {
+            SettingType::Number(number, field) => (field.set)(it, Some(value::parse_number(text, *number)?)),
+            SettingType::Span(number, field) => {
                 let (length, mut span) =
-                    (netsplit_sim::base::SimDuration(value::read(text, *number)?), (field.get)(it));
-                *if end == Some(End::Shortest) { &mut span.min } else { &mut span.max } = length;
+                    (netsplit_sim::base::SimDuration(value::parse_number(text, *number)?), (field.get)(it));
+                *if end == Some(RangeEnd::Min) { &mut span.min } else { &mut span.max } = length;
                 (field.set)(it, span);
             }
-            Value::Choice(words, field) => {
+            SettingType::Choice(words, field) => {
                 let at = words.iter().position(|word| word.key == text).ok_or("is not one of the choices")?;
                 (field.set)(it, at);
             }
-            Value::Table => {}
+            SettingType::Table => {}
         }
         Ok(())
     }

@@ -1,15 +1,15 @@
-//! The stage at one moment, as plain values: nodes with their roles and logs, links, clients and what they were told. Knows
-//! nothing of positions on the screen, or of what happens next.
+//! The stage (the cluster diagram) at one moment, as plain values: nodes with their roles and logs, links, and clients
+//! with their responses. It knows nothing of screen positions or of future events.
 
 pub(crate) mod clients;
 pub(crate) mod clocks;
+mod disc_content;
 mod latest_request;
 mod links;
 pub(crate) mod nodes;
 mod overlap;
-mod parted;
+mod partition;
 mod screen_reader_summary;
-mod shown;
 #[cfg(test)]
 mod tests;
 mod text_on_sheet;
@@ -17,18 +17,20 @@ mod value_colours;
 pub mod values_on_discs;
 pub(crate) mod versions;
 
-pub use clients::{ClientFrame, Told};
-pub use clocks::ClockFace;
-pub use latest_request::{Answer, Conflict, answer, conflicts, last_answer};
+pub use clients::{ClientFrame, ClientOutcome};
+pub use clocks::ClockSkew;
+pub use disc_content::{DiscContent, DiscItem, Hue};
+pub use latest_request::{Conflict, ResponseSummary, conflicts, last_response, response_summary};
 pub use links::{LinkFrame, LinkState};
-pub use nodes::{Look, NodeFrame, Tally};
+pub use nodes::{DisplayRole, NodeFrame, QuorumProgress};
 pub use overlap::show_overlap;
-pub use parted::{side_colour, side_name, side_size, side_words};
-pub use shown::{Hue, Item, Shown};
-pub use text_on_sheet::{SheetText, teeth};
-pub use value_colours::Rivals;
-pub use versions::{Holding, Mark, Part, Version, VersionEntry, text_among, text_key};
-pub(crate) use versions::{clock_line, how_read, in_view};
+pub use partition::{side_colour, side_label, side_name, side_size};
+pub use text_on_sheet::{TextVersion, newly_merged_chars};
+pub use value_colours::WriteColours;
+pub use versions::{
+    DisplayedVersion, Participation, ParticipationStatus, ReplicaKeyState, VersionEntry, text_key, text_key_among,
+};
+pub(crate) use versions::{format_version_vector, key_in_view, notation_legends};
 
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_session::session::{Cluster, Visit};
@@ -36,14 +38,14 @@ use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::World;
 
+use crate::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
 use crate::locks::{LockFrame, show_tokens};
 use crate::map::MapFrame;
-use crate::people::{Person, last_asked, people};
 use crate::playback::Playback;
 use crate::sides::Side;
-use crate::{Pictured, partition_preview};
+use crate::{ProtocolView, partition_preview};
 
-/// The party with whose knowledge the stage is shown.
+/// The viewpoint from which the run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SeenBy {
     /// The observer, who sees everything.
@@ -51,14 +53,14 @@ pub enum SeenBy {
     Observer,
     /// One node: what it believes, and what it can know.
     Node(NodeId),
-    /// One client: what it asked and what it was told.
+    /// One client: its own requests and responses.
     Client(ClientId),
 }
 
 impl SeenBy {
-    /// Whether this party is at an endpoint. The observer is at every one.
+    /// Whether this viewpoint can see an endpoint's state. The observer sees them all.
     #[must_use]
-    pub fn is_at(self, place: Endpoint) -> bool {
+    pub fn can_see(self, place: Endpoint) -> bool {
         match self {
             Self::Observer => true,
             Self::Node(node) => place == node.into(),
@@ -67,83 +69,85 @@ impl SeenBy {
     }
 }
 
-/// The stage at one moment, without what moves between two events: messages, and running timers.
+/// The cluster diagram at one moment, without anything that animates between events, such as messages and running
+/// timers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StageFrame {
-    /// The nodes, in the order of their names.
+    /// The nodes, sorted by ID.
     pub nodes: Vec<NodeFrame>,
-    /// The links between nodes, each once, the lower name first.
+    /// The links between nodes, each listed once with the lower ID first.
     pub links: Vec<LinkFrame>,
     /// The clients, in the order of the scenario.
     pub clients: Vec<ClientFrame>,
-    /// What people did and were told, in the same order; none for a party that cannot know.
-    pub people: Vec<Person>,
-    /// Which changes compete, and their colours.
-    pub rivals: Rivals,
-    /// The versions of a text that people edit, if that is what they speak of.
-    pub texts: Vec<SheetText>,
-    /// The lock, if people want one.
+    /// The client cards that are visible from the current viewpoint, in client order.
+    pub cards: Vec<ClientCardContent>,
+    /// Which writes conflict, and their colours.
+    pub write_colours: WriteColours,
+    /// The versions of the collaborative text, if that is the key on display.
+    pub texts: Vec<TextVersion>,
+    /// The lock, if the run uses one.
     pub lock: Option<LockFrame>,
-    /// The sides of a partitioned network, in order; empty while it is whole.
+    /// The sides of the partition, in order. Empty if there is none.
     pub sides: Vec<Side>,
-    /// Where everybody is, and how far apart; none in a run that has no places.
+    /// The locations and round-trip times. `None` if the run has no locations.
     pub map: Option<MapFrame>,
-    /// A summary in a sentence or two, for users who cannot see the stage.
+    /// A summary in a sentence or two, for screen readers.
     pub summary: String,
 }
 
 impl StageFrame {
     /// The stage at the cluster's current moment, as `seen_by` sees it.
     #[must_use]
-    pub fn of(cluster: &Cluster, seen_by: SeenBy) -> Self {
-        with_world!(cluster, world => Self::of_world(world, seen_by))
+    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Self {
+        with_world!(cluster, world => Self::from_world(world, seen_by))
     }
 
-    /// The stage at the cursor of a playback, with what only the history of the run shows: which values compete, what people were
-    /// told, and overlapping quorums.
+    /// The stage at the playback cursor, including what only the run's history can show: conflicting values, client
+    /// responses and quorum overlap.
     #[must_use]
-    pub fn shown(playback: &Playback, seen_by: SeenBy) -> Self {
-        let mut frame = Self::of(playback.session().cluster(), seen_by);
+    pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
+        let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
         show_overlap(&mut frame, playback);
         let data = &playback.session().scenario().world.data;
-        frame.rivals = Rivals::of(playback.chronicle(), data, playback.seen());
+        frame.write_colours = WriteColours::compute(playback.trace_index(), data, playback.records_at_cursor());
         values_on_discs::show_values(&mut frame, playback, seen_by);
-        frame.people = people(playback, &frame.rivals, seen_by);
-        frame.lock = LockFrame::of(playback, seen_by);
+        frame.cards = cards_at_cursor(playback, &frame.write_colours, seen_by);
+        frame.lock = LockFrame::at_cursor(playback, seen_by);
         show_tokens(&mut frame, playback);
-        // A person's wire stays where their last request went, so that one sees who has answered.
+        // Keep a client's link on the node that got its last request, to show which node responded.
         for client in &mut frame.clients {
-            client.contact = last_asked(playback, client.id).filter(|_| !client.is_dim).unwrap_or(client.contact);
+            client.contact =
+                last_contacted_node(playback, client.id).filter(|_| !client.is_hidden).unwrap_or(client.contact);
         }
         frame
     }
 
-    fn of_world<P: Pictured>(world: &World<P>, seen_by: SeenBy) -> Self {
-        let nodes = P::nodes(world, seen_by);
-        let map = MapFrame::of(world);
-        let links = links::links(world, seen_by, map.as_ref());
-        let clients = clients::clients(world, seen_by);
-        let sides = if seen_by == SeenBy::Observer { parted::sides(world) } else { Vec::new() };
-        let summary = screen_reader_summary::summary(&nodes, &links, &sides);
+    fn from_world<P: ProtocolView>(world: &World<P>, seen_by: SeenBy) -> Self {
+        let nodes = P::node_frames(world, seen_by);
+        let map = MapFrame::from_world(world);
+        let links = links::link_frames(world, seen_by, map.as_ref());
+        let clients = clients::client_frames(world, seen_by);
+        let sides = if seen_by == SeenBy::Observer { partition::find_sides(world) } else { Vec::new() };
+        let summary = screen_reader_summary::summarize_stage(&nodes, &links, &sides);
         let mut frame = Self { nodes, links, clients, sides, map, summary, ..Self::default() };
-        frame.name_places();
-        // To find out which keys a side can serve, all keys are read: only while it matters. Sides that vote
-        // have said it already.
+        frame.add_locations_to_names();
+        // Working out which keys a side can serve reads every key, so only do it during a partition. For majority-based
+        // systems, the summary already covers it.
         if !frame.sides.is_empty()
-            && let rules = P::rules(world)
-            && rules != partition_preview::Rules::Majority
-            && let Some(words) = partition_preview::now(&frame, &rules)
+            && let rules = P::partition_rules(world)
+            && rules != partition_preview::AvailabilityRule::Majority
+            && let Some(words) = partition_preview::describe_current_partition(&frame, &rules)
         {
             frame.summary += &format!(" {words}");
         }
         frame
     }
 
-    /// Says where each node is, if that is known.
-    fn name_places(&mut self) {
+    /// Appends each node's location, if known, to its accessible name.
+    fn add_locations_to_names(&mut self) {
         for (end, site) in self.map.iter().flat_map(|map| &map.sites) {
             if let Some(node) = self.nodes.iter_mut().find(|node| end.node() == Some(node.id)) {
-                node.name += &format!(", in {}", site.name);
+                node.accessible_name += &format!(", in {}", site.name);
             }
         }
     }
@@ -160,29 +164,29 @@ impl StageFrame {
     }
 }
 
-/// The sides of a partitioned network; empty while it is whole. All code that tells sides apart calls this, so that they have the same
-/// order everywhere.
+/// The sides of the partition, or an empty list if there is none. All code that distinguishes sides calls this, so that
+/// they are in the same order everywhere.
 #[must_use]
-pub fn parted(cluster: &Cluster) -> Vec<Side> {
-    with_world!(cluster, world => parted::sides(world))
+pub fn partition_sides(cluster: &Cluster) -> Vec<Side> {
+    with_world!(cluster, world => partition::find_sides(world))
 }
 
-/// The newest membership that a server knows; none in systems without one.
+/// The newest membership configuration that any node knows. `None` in systems without one.
 #[must_use]
 pub fn membership(cluster: &Cluster) -> Option<Configuration> {
-    with_world!(cluster, world => Pictured::membership(world))
+    with_world!(cluster, world => ProtocolView::membership(world))
 }
 
-/// Whom an operator has to make the leader, where nobody leads and nobody will without an order.
+/// The node that an operator should promote, if there is no leader and failover is manual.
 #[must_use]
-pub fn wanted(cluster: &Cluster) -> Option<NodeId> {
-    with_world!(cluster, world => Pictured::wanted(world))
+pub fn failover_candidate(cluster: &Cluster) -> Option<NodeId> {
+    with_world!(cluster, world => ProtocolView::promotion_candidate(world))
 }
 
 /// Counts the nodes and the clients, whatever the protocol is.
-struct Count;
+struct CountEndpoints;
 
-impl Visit for Count {
+impl Visit for CountEndpoints {
     type Out = (usize, usize);
 
     fn visit<P: netsplit_sim::protocol::Protocol>(self, world: &World<P>) -> Self::Out {
@@ -192,6 +196,6 @@ impl Visit for Count {
 
 /// The number of nodes and of clients.
 #[must_use]
-pub fn cast(cluster: &Cluster) -> (usize, usize) {
-    cluster.visit(Count)
+pub fn endpoint_counts(cluster: &Cluster) -> (usize, usize) {
+    cluster.visit(CountEndpoints)
 }

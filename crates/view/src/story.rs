@@ -1,12 +1,12 @@
-//! A run as one story: where it opens, what is said under the stage, the bet before its outcome, and where it ends. All of it is a
-//! function of the run and of what its reader has answered.
+//! A run presented as a story: where it opens, the narration under the stage, the prediction asked before the outcome,
+//! and where it ends. All of it is a function of the run and the user's answer.
 
-mod bet;
-mod line_below_the_stage;
-mod opening_and_end;
+mod narration;
+mod prediction;
+mod schedule;
 mod sentence;
 mod verdict;
 
-pub use bet::{deeds, mending, right};
-pub use line_below_the_stage::{Choice, Reader, Telling, address};
-pub use opening_and_end::{Course, Search};
+pub use narration::{StoryChoice, StoryPanel, StoryProgress, url_for};
+pub use prediction::{commands_after_answer, correct_answer, heal_commands};
+pub use schedule::{MainEventSearch, StorySchedule};

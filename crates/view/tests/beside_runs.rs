@@ -1,9 +1,9 @@
-//! Two runs on one clock, each with another system: whatever is done to both, neither loses its place.
+//! Two runs of different systems on one clock: neither loses its position, whatever is done to both.
 
 use netsplit_session::session::{Replay, ScenarioRef, Session};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
-use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
-use netsplit_sim::sim::{Command, Wire};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_sim::sim::{Command, LinkSpec};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::settings::with_class;
@@ -11,7 +11,7 @@ use netsplit_view::settings::with_class;
 use super::runs::scenario;
 
 #[test]
-fn a_cut_in_either_of_two_runs_is_played_on() {
+fn playback_continues_after_a_cut_in_either_of_two_runs() {
     let node = |number: u8| Endpoint::Node(NodeId(number));
     for round in 0..60_u64 {
         let mut session = Session::new(&scenario("explore"), 1).expect("it is sound");
@@ -21,12 +21,12 @@ fn a_cut_in_either_of_two_runs_is_played_on() {
             vec![vec![node(1), node(2), node(5), ClientId(0).into()], vec![node(3), node(4), ClientId(1).into()]];
         one.apply(&Command::Partition { groups }).expect("it can be split");
         one.seek(SimTime(7_000_000 + round * 13_000));
-        let class = Class::new(WhenCut::Answer, Otherwise::Wait);
+        let class = Class::new(OnPartition::Answer, Otherwise::Wait);
         let scenario = with_class(class, one.session().scenario(), &[]);
-        // The other system has other events, so the commands' moments count more or fewer than it has.
+        // The other system has different events, so the event counts in the commands' moments don't match it.
         let record = one.session().record(ScenarioRef::Inline(Box::new(scenario.clone())));
         let mut replay = Replay::new(&scenario, record).expect("it is sound");
-        while !replay.advance_anyway(u64::MAX) {}
+        while !replay.advance_lenient(u64::MAX) {}
         let mut second = replay.finish().expect("it runs");
         second.seek(one.session().now().time);
         let mut other = Playback::new(second, Speed::Story { skip_quiet: true });
@@ -36,16 +36,16 @@ fn a_cut_in_either_of_two_runs_is_played_on() {
             }
             one.play();
             for tick in 0..(100 + round * 3) {
-                one.tick_beside(&mut other, 16_000 + tick % 3 * 1_000);
+                one.tick_with(&mut other, 16_000 + tick % 3 * 1_000);
                 if tick % 7 == 0 {
-                    other.follow(&one);
+                    other.sync_with(&one);
                 }
             }
-            let command = if swaps { Command::Cut(Wire::both(node(5), node(1))) } else { Command::HealAll };
+            let command = if swaps { Command::Cut(LinkSpec::both(node(5), node(1))) } else { Command::HealAll };
             one.apply(&command).expect("it can be done");
-            other.follow(&one);
+            other.sync_with(&one);
             other.apply(&command).expect("it can be done");
-            other.follow(&one);
+            other.sync_with(&one);
         }
     }
 }

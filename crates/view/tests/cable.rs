@@ -1,32 +1,36 @@
-//! The cable and its lanes over whole runs: nothing on them overlaps, they show nothing beyond what may be known, and the cursor never leaps.
+//! The timeline and its lanes over whole runs: nothing overlaps, nothing is shown that the viewer may not know yet, and
+//! the cursor never jumps.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{Cluster, Session};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_view::describe::Names;
-use netsplit_view::lanes::{Lanes, LineEnd, Touched, Window};
+use netsplit_view::lanes::{LaneHit, Lanes, LanesViewport, LineEnd};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
-use netsplit_view::time_cable::{Answer, Cable, Sight, Size, groupings, moment};
+use netsplit_view::timeline::{
+    ResponseMarker, Timeline, TimelineInput, TimelineSize, connectivity_periods, slider_value_text,
+};
 
-use super::runs::{chronicle, scenario, scenarios, whole};
+use super::runs::{build_index, run_to_end, scenario, scenarios};
 
-/// A letter of the widest usual font takes this much on average.
+/// The width of a text, using the average character width of the widest common font.
 fn measure(text: &str) -> f64 {
     text.chars().count() as f64 * 7.4
 }
 
-const SIZES: [Size; 2] = [Size { width: 1_150.0, is_small: false }, Size { width: 358.0, is_small: true }];
+const SIZES: [TimelineSize; 2] =
+    [TimelineSize { width: 1_150.0, is_compact: false }, TimelineSize { width: 358.0, is_compact: true }];
 
 fn playback(scenario: &Scenario, time: SimTime) -> Playback {
     let session = Session::new(scenario, scenario.seed).expect("the scenario is sound");
-    let mut playback = Playback::unwatched(session, Speed::Story { skip_quiet: true });
+    let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
     playback.seek(time);
     playback
 }
 
-fn are_apart(answers: &[Answer], id: &str) {
+fn assert_no_overlap(answers: &[ResponseMarker], id: &str) {
     for (at, one) in answers.iter().enumerate() {
         for other in answers[at + 1..].iter().filter(|other| other.row == one.row) {
             let is_apart = one.left + one.width < other.left || other.left + other.width < one.left;
@@ -36,35 +40,35 @@ fn are_apart(answers: &[Answer], id: &str) {
 }
 
 #[test]
-fn no_answer_lies_on_another_and_all_are_on_the_cable() {
+fn responses_do_not_overlap_and_fit_on_the_timeline() {
     let mut hung = 0;
     for scenario in scenarios() {
         let playback = playback(&scenario, scenario.until);
-        let sight = Sight::of(&playback, SeenBy::Observer, false);
+        let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
         for size in SIZES {
-            let (cable, _) = Cable::of(&sight, size, &[], &measure);
-            are_apart(&cable.answers, &scenario.id);
-            for answer in &cable.answers {
+            let (cable, _) = Timeline::lay_out(&sight, size, &[], &measure);
+            assert_no_overlap(&cable.responses, &scenario.id);
+            for answer in &cable.responses {
                 assert!(answer.left >= 0.0 && answer.left + answer.width <= size.width, "{}: {answer:?}", scenario.id);
             }
-            hung += cable.answers.len();
+            hung += cable.responses.len();
         }
     }
     assert!(hung > 500, "{hung} answers");
 }
 
 #[test]
-fn a_cut_after_twenty_quiet_seconds_has_half_of_the_cable() {
+fn a_partition_after_twenty_quiet_seconds_gets_half_of_the_timeline() {
     let scenario = scenario("like-cassandra");
     let playback = playback(&scenario, SimTime::from_millis(44_000));
-    let sight = Sight::of(&playback, SeenBy::Observer, false);
-    let (cable, _) = Cable::of(&sight, SIZES[0], &[], &measure);
-    let [(from, until)] = cable.cuts[..] else { panic!("{:?}", cable.cuts) };
+    let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
+    let (cable, _) = Timeline::lay_out(&sight, SIZES[0], &[], &measure);
+    let [(from, until)] = cable.partitions[..] else { panic!("{:?}", cable.partitions) };
     assert!(from < 0.4 * SIZES[0].width && until - from > 0.4 * SIZES[0].width, "{from} to {until}");
-    let groups: Vec<usize> = groupings(&sight).iter().map(|it| it.groups.len()).collect();
+    let groups: Vec<usize> = connectivity_periods(&sight).iter().map(|it| it.groups.len()).collect();
     assert_eq!(groups, [1, 2]);
-    assert_eq!(cable.people, ["Alice".to_owned(), "Bob".to_owned()]);
-    assert!(cable.question.is_some(), "both sides took writes, and nobody knows which stay");
+    assert_eq!(cable.row_names, ["Alice".to_owned(), "Bob".to_owned()]);
+    assert!(cable.question_mark_x.is_some(), "both sides took writes, and nobody knows which stay");
 }
 
 #[test]
@@ -75,32 +79,35 @@ fn while_an_outcome_is_hidden_the_future_makes_no_difference() {
         let mut seeing = playback(&scenario, scenario.until);
         seeing.seek(time);
         let cable = |playback: &Playback, hides| {
-            Cable::of(&Sight::of(playback, SeenBy::Observer, hides), SIZES[0], &[], &measure)
+            Timeline::lay_out(&TimelineInput::from_playback(playback, SeenBy::Observer, hides), SIZES[0], &[], &measure)
         };
         assert_eq!(cable(&blind, true), cable(&seeing, true), "{}", scenario.id);
-        // A chronicle that has looked ahead tells no more than one that ends here.
+        // A trace index that has read ahead reveals no more than one that ends here.
         let mut cluster = Cluster::new(&scenario, scenario.seed);
         cluster.advance(time);
-        let short = chronicle(&cluster);
-        let sight = Sight::of(&blind, SeenBy::Observer, true);
-        assert_eq!(Cable::of(&Sight { chronicle: &short, ..sight }, SIZES[0], &[], &measure), cable(&blind, true));
+        let short = build_index(&cluster);
+        let sight = TimelineInput::from_playback(&blind, SeenBy::Observer, true);
+        assert_eq!(
+            Timeline::lay_out(&TimelineInput { trace_index: &short, ..sight }, SIZES[0], &[], &measure),
+            cable(&blind, true)
+        );
     }
 }
 
 #[test]
-fn while_it_plays_the_cursor_goes_on_and_never_leaps() {
+fn during_playback_the_cursor_advances_without_jumps() {
     let scenario = scenario("zombie-leader");
     let mut playback = playback(&scenario, SimTime::from_millis(990));
     playback.play();
     let mut last = None;
     for _ in 0..900 {
         playback.tick(16_667);
-        let sight = Sight::of(&playback, SeenBy::Observer, false);
-        let (_, scale) = Cable::of(&sight, SIZES[0], &[], &measure);
-        let x = scale.share(playback.session().now().time) * SIZES[0].width;
+        let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
+        let (_, scale) = Timeline::lay_out(&sight, SIZES[0], &[], &measure);
+        let x = scale.fraction_at(playback.session().now().time) * SIZES[0].width;
         let (before, drawn) = last.unwrap_or((x, scale.clone()));
-        // Once in a while the whole cable is squeezed, the cursor with it.
-        if scale.continues(&drawn) {
+        // Occasionally the whole timeline is rescaled, which moves the cursor too.
+        if scale.extends(&drawn) {
             assert!((-0.01..30.0).contains(&(x - before)), "{before} to {x} at {}", playback.session().now());
         }
         last = Some((x, scale));
@@ -111,76 +118,76 @@ fn while_it_plays_the_cursor_goes_on_and_never_leaps() {
 fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
     for id in ["zombie-leader", "minority-cut", "lossy-network", "slow-disk", "paused-leader"] {
         let scenario = scenario(id);
-        let told = chronicle(&whole(&scenario));
+        let told = build_index(&run_to_end(&scenario));
         let names = Names::new(&scenario.world);
-        let (known, through) = (told.records(), scenario.until);
-        let sight = Sight {
-            chronicle: &told,
+        let (known, through) = (told.record_count(), scenario.until);
+        let sight = TimelineInput {
+            trace_index: &told,
             names,
-            data: &scenario.world.data,
-            known,
-            through,
+            initial_data: &scenario.world.data,
+            record_count: known,
+            end_time: through,
             seen_by: SeenBy::Observer,
-            wrong: &[],
-            is_cut_to_come: false,
+            bad_responses: &[],
+            has_future_partition: false,
         };
-        let mut window = Window { width: 1_100.0, height: 300.0, zoom: 60.0, left: 0.0 };
+        let mut window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 60.0, scroll_left: 0.0 };
         let mut seen = 0;
-        while window.left < window.width * (window.zoom - 1.0) {
-            let (lanes, _) = Lanes::of(&sight, window, &measure);
-            are_apart(&lanes.answers, id);
-            for line in &lanes.lines {
-                let crossing = told.crossing(line.message).expect("it was sent");
-                let y = |end| lanes.lanes.iter().find(|lane| lane.end == end).expect("it has a lane").y;
+        while window.scroll_left < window.width * (window.zoom - 1.0) {
+            let (lanes, _) = Lanes::lay_out(&sight, window, &measure);
+            assert_no_overlap(&lanes.responses, id);
+            for line in &lanes.messages {
+                let crossing = told.message(line.message).expect("it was sent");
+                let y = |end| lanes.lanes.iter().find(|lane| lane.endpoint == end).expect("it has a lane").y;
                 assert_eq!(line.from.1, y(crossing.from), "{id}: {line:?}");
                 if line.end == LineEnd::Arrived {
                     assert_eq!(line.to.1, y(crossing.to), "{id}: {line:?}");
                 }
                 let (x, y) = (f64::midpoint(line.from.0, line.to.0), f64::midpoint(line.from.1, line.to.1));
-                assert!(lanes.touched(x, y).is_some(), "{id}: {line:?}");
+                assert!(lanes.hit_test(x, y).is_some(), "{id}: {line:?}");
                 seen += 1;
             }
-            for answer in &lanes.answers {
+            for answer in &lanes.responses {
                 let middle = answer.left + answer.width / 2.0;
-                assert_eq!(lanes.touched(middle, lanes.lanes[answer.row].y), Some(Touched::Operation(answer.op)));
+                assert_eq!(lanes.hit_test(middle, lanes.lanes[answer.row].y), Some(LaneHit::Operation(answer.op)));
             }
-            window.left += window.width;
+            window.scroll_left += window.width;
         }
         assert!(seen > 100, "{id}: {seen} lines");
     }
 }
 
 #[test]
-fn a_party_sees_of_its_messages_that_they_left_and_of_others_that_they_came() {
+fn a_node_sees_only_its_own_sends_and_receipts() {
     let mut hidden = 0;
     for scenario in scenarios() {
-        let told = chronicle(&whole(&scenario));
+        let told = build_index(&run_to_end(&scenario));
         let names = Names::new(&scenario.world);
-        let (known, through, eyes) = (told.records(), scenario.until, NodeId(2));
-        let window = Window { width: 1_100.0, height: 300.0, zoom: 1.0, left: 0.0 };
+        let (known, through, eyes) = (told.record_count(), scenario.until, NodeId(2));
+        let window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 1.0, scroll_left: 0.0 };
         let lines = |seen_by| {
-            let sight = Sight {
-                chronicle: &told,
+            let sight = TimelineInput {
+                trace_index: &told,
                 names,
-                data: &scenario.world.data,
-                known,
-                through,
+                initial_data: &scenario.world.data,
+                record_count: known,
+                end_time: through,
                 seen_by,
-                wrong: &[],
-                is_cut_to_come: false,
+                bad_responses: &[],
+                has_future_partition: false,
             };
-            Lanes::of(&sight, window, &measure).0.lines
+            Lanes::lay_out(&sight, window, &measure).0.messages
         };
         for line in lines(SeenBy::Node(eyes)) {
-            let crossing = told.crossing(line.message).expect("a line is of a message");
+            let crossing = told.message(line.message).expect("a line is of a message");
             let is_right = if crossing.from == eyes.into() {
-                line.end == LineEnd::Open && (line.to.1 - line.from.1).abs() <= 8.0
+                line.end == LineEnd::Unresolved && (line.to.1 - line.from.1).abs() <= 8.0
             } else {
                 line.end == LineEnd::Arrived && crossing.to == eyes.into()
             };
             assert!(is_right, "{}: {line:?} of {crossing:?}", scenario.id);
         }
-        hidden += lines(SeenBy::Observer).iter().filter(|line| line.end == LineEnd::Died).count();
+        hidden += lines(SeenBy::Observer).iter().filter(|line| line.end == LineEnd::Dropped).count();
     }
     assert!(hidden > 0, "the observer sees some die");
 }
@@ -189,10 +196,10 @@ fn a_party_sees_of_its_messages_that_they_left_and_of_others_that_they_came() {
 fn a_moment_is_told_in_words() {
     let scenario = scenario("zombie-leader");
     let mut cluster = Cluster::new(&scenario, scenario.seed);
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let mut at = |ms| {
         cluster.advance(SimTime::from_millis(ms));
-        moment(&told, SimTime::from_millis(ms), cluster.records())
+        slider_value_text(&told, SimTime::from_millis(ms), cluster.records())
     };
     assert_eq!(at(10), "0.010 s, nobody leads");
     assert_eq!(at(900), "0.900 s, n1 leads term 2");

@@ -1,5 +1,5 @@
-//! The captions of whole runs: short, never empty, nothing that matters swallowed; and five stories, told as goldens.
-//! `UPDATE_GOLDEN=1 cargo test view::` writes the goldens anew; whoever commits that has read them.
+//! The captions of whole runs are short, never empty, and omit nothing important. Five runs are compared with golden
+//! files. `UPDATE_GOLDEN=1 cargo test view::` regenerates those; review them before committing.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,38 +11,38 @@ use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{Cluster, Session, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 use netsplit_sim::sim::{Command, WorldConfig};
-use netsplit_view::caption::{About, Line, Rank, WORDS_MAX, at, candidates, script};
-use netsplit_view::chronicle::Chronicle;
+use netsplit_view::caption::{CaptionSubject, Rank, TimedCaption, WORDS_MAX, candidates, latest_at, transcript};
 use netsplit_view::describe::Names;
 use netsplit_view::pace::{Pace, Speed};
+use netsplit_view::trace_index::TraceIndex;
 
-use super::runs::{chronicle, scenario, scenarios};
+use super::runs::{build_index, scenario, scenarios};
 
-struct Story {
-    told: Chronicle,
+struct CaptionedRun {
+    index: TraceIndex,
     config: WorldConfig,
     broken: Vec<InvariantBroken>,
     pace: Pace,
     until: SimTime,
 }
 
-fn story(scenario: &Scenario) -> Story {
+fn story(scenario: &Scenario) -> CaptionedRun {
     let report = run_scenario(scenario, scenario.seed, scenario.until, |_| true);
     story_of(&report.cluster, report.broken, scenario.until)
 }
 
-fn story_of(cluster: &Cluster, broken: Vec<InvariantBroken>, until: SimTime) -> Story {
+fn story_of(cluster: &Cluster, broken: Vec<InvariantBroken>, until: SimTime) -> CaptionedRun {
     let mut pace = Pace::new(Speed::Story { skip_quiet: true }, SimTime::ZERO);
     // The world goes on beyond the scenario's end, as on the stage, so that its last moments can be planned.
     let mut beyond = cluster.clone();
     let later = SimTime(until.0 + 12_000_000);
     beyond.advance(later);
-    pace.plan(&chronicle(&beyond), later);
-    Story { told: chronicle(cluster), config: cluster.config().clone(), broken, pace, until }
+    pace.plan(&build_index(&beyond), later);
+    CaptionedRun { index: build_index(cluster), config: cluster.config().clone(), broken, pace, until }
 }
 
-/// The first screen, as its visitor makes it: the knife parts two nodes and Alice from the rest.
-fn home() -> Story {
+/// The first screen as a visitor would use it: a partition separates two nodes and Alice from the rest.
+fn home() -> CaptionedRun {
     let scenario = scenario("home");
     let mut session = Session::new(&scenario, scenario.seed).expect("the first screen runs");
     session.advance(SimTime::from_millis(3_000));
@@ -57,8 +57,8 @@ fn home() -> Story {
     story_of(session.cluster(), Vec::new(), until)
 }
 
-fn lines(story: &Story) -> Vec<Line> {
-    script(&story.told, &Names::new(&story.config), &story.broken, &story.pace, (0, story.until))
+fn lines(story: &CaptionedRun) -> Vec<TimedCaption> {
+    transcript(&story.index, &Names::new(&story.config), &story.broken, &story.pace, (0, story.until))
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn every_caption_is_short_and_says_something() {
     let mut seen = BTreeSet::new();
     for scenario in scenarios() {
         let story = story(&scenario);
-        for caption in candidates(&story.told, &Names::new(&story.config), &story.broken) {
+        for caption in candidates(&story.index, &Names::new(&story.config), &story.broken) {
             let words = caption.text.split_whitespace().count();
             assert!((2..=WORDS_MAX).contains(&words), "{}: {words} words: {}", scenario.id, caption.text);
             assert!(caption.text.ends_with(['.', '!']) || caption.text.ends_with(" ..."), "{}", caption.text);
@@ -75,11 +75,11 @@ fn every_caption_is_short_and_says_something() {
     }
     let all = [
         Rank::Routine,
-        Rank::Rest,
+        Rank::Minor,
         Rank::Commit,
         Rank::Quorum,
         Rank::Leader,
-        Rank::Outcome,
+        Rank::BadOutcome,
         Rank::LostWrite,
         Rank::Invariant,
     ];
@@ -87,7 +87,7 @@ fn every_caption_is_short_and_says_something() {
 }
 
 #[test]
-fn each_caption_can_be_read_unless_a_weightier_one_comes() {
+fn each_caption_stays_long_enough_to_read_unless_outranked() {
     for scenario in scenarios() {
         let lines = lines(&story(&scenario));
         // The last is what the run stops at.
@@ -95,8 +95,9 @@ fn each_caption_can_be_read_unless_a_weightier_one_comes() {
             let words = pair[0].caption.text.split_whitespace().count() as u64;
             let is_read = pair[1].since.0 - pair[0].since.0 >= (300_000 * words).max(2_000_000);
             let is_outranked = pair[1].caption.rank > pair[0].caption.rank;
-            // Who is cut off is said until the next intervention.
-            let is_cut = (pair[0].caption.rank, pair[0].caption.about) == (Rank::Quorum, About::Deed);
+            // The caption about who is cut off stays only until the next intervention.
+            let is_cut =
+                (pair[0].caption.rank, pair[0].caption.subject) == (Rank::Quorum, CaptionSubject::Intervention);
             let is_over = is_cut && pair[0].caption.at < pair[1].caption.at;
             assert!(is_read || is_outranked || is_over, "{}: {:?}", scenario.id, pair);
         }
@@ -104,14 +105,15 @@ fn each_caption_can_be_read_unless_a_weightier_one_comes() {
 }
 
 #[test]
-fn what_matters_is_told_unless_something_that_matters_as_much_is() {
+fn important_captions_are_shown_unless_an_equally_important_one_is() {
     for scenario in scenarios() {
         let story = story(&scenario);
         let lines = lines(&story);
-        for caption in candidates(&story.told, &Names::new(&story.config), &story.broken) {
+        for caption in candidates(&story.index, &Names::new(&story.config), &story.broken) {
             let now = story.pace.screen_at(caption.at).0;
             let is_told = || lines.iter().any(|line| line.caption.text == caption.text);
-            let is_near = |line: &&Line| (now.saturating_sub(5_000_000)..=now + 10_000_000).contains(&line.since.0);
+            let is_near =
+                |line: &&TimedCaption| (now.saturating_sub(5_000_000)..=now + 10_000_000).contains(&line.since.0);
             let is_topped = || lines.iter().filter(is_near).any(|line| line.caption.rank >= caption.rank);
             if caption.rank >= Rank::Leader {
                 assert!(is_told() || is_topped(), "{}: {}", scenario.id, caption.text);
@@ -121,7 +123,7 @@ fn what_matters_is_told_unless_something_that_matters_as_much_is() {
 }
 
 #[test]
-fn who_waits_behind_a_cut_is_told_of_before_the_votes_there() {
+fn a_client_waiting_behind_a_partition_is_captioned_before_the_votes() {
     let lines = lines(&home());
     let cut = lines.iter().position(|line| line.caption.text.contains("cut off")).expect("the cut is told");
     let until = lines.iter().position(|line| line.caption.text.starts_with("Alice got no"));
@@ -132,11 +134,12 @@ fn who_waits_behind_a_cut_is_told_of_before_the_votes_there() {
 }
 
 #[test]
-fn a_standing_picture_has_the_latest_news() {
+fn a_paused_run_shows_the_latest_caption() {
     let scenario = scenario("zombie-leader");
     let story = story(&scenario);
     let names = Names::new(&story.config);
-    let text = |ms| at(&story.told, &names, &story.broken, SimTime::from_millis(ms)).map(|caption| caption.text);
+    let text =
+        |ms| latest_at(&story.index, &names, &story.broken, SimTime::from_millis(ms)).map(|caption| caption.text);
     assert_eq!(text(1), None, "nothing has happened yet");
     assert_eq!(text(1_000).as_deref(), Some("n1 and n2 are cut off: 2 of 5 is not a majority."));
     assert_eq!(text(1_150).as_deref(), Some("Alice's write is on 2 of 5 servers and needs 3."));
@@ -145,7 +148,7 @@ fn a_standing_picture_has_the_latest_news() {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "whether to write the files anew is asked of the environment")]
-fn five_stories_are_told_as_they_were_read() {
+fn captions_of_five_runs_match_the_golden_files() {
     let update = std::env::var_os("UPDATE_GOLDEN").is_some();
     let mut differing = Vec::new();
     for id in ["home", "minority-cut", "zombie-leader", "first-election", "leader-isolated"] {
@@ -154,7 +157,7 @@ fn five_stories_are_told_as_they_were_read() {
         let story = if id == "home" { home() } else { story(&scenario) };
         for line in lines(&story) {
             let screen = line.since.0 / 10_000;
-            let (at, rank) = (line.caption.at.0 / 100, line.caption.rank.word());
+            let (at, rank) = (line.caption.at.0 / 100, line.caption.rank.label());
             let (screen, at) =
                 (format!("{}.{:02}", screen / 100, screen % 100), format!("{}.{:04}", at / 10_000, at % 10_000));
             writeln!(text, "{screen:>8} s {at:>9} s  {rank:<10}  {}", line.caption.text).expect("a string takes all");

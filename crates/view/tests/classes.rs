@@ -1,15 +1,15 @@
-//! A run whose class was changed to PC/EC, as its apps show it.
+//! How the client apps behave in a run that was switched to the PACELC class PC/EC.
 
 use netsplit_session::lesson::{Scenario, packed};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Class, Key, Typing};
 use netsplit_sim::sim::{Command, Outcome};
-use netsplit_view::apps::{AppDeed, AppKind, AppStatus, Erased, client_apps, page, text_box};
+use netsplit_view::apps::{AppAction, AppKind, AppStatus, LostText, client_apps, shared_text, text_box};
 use netsplit_view::settings::with_class;
 use netsplit_view::stage::SeenBy;
 
-use super::runs::{chronicle, scenario};
+use super::runs::{build_index, scenario};
 
 /// PC/EC.
 const REFUSING: Class = Class::ALL[0];
@@ -17,17 +17,17 @@ const REFUSING: Class = Class::ALL[0];
 const ANN: ClientId = ClientId(0);
 const BOB: ClientId = ClientId(1);
 
-struct Desk(Session);
+struct AppSession(Session);
 
-impl Desk {
+impl AppSession {
     fn refusing(id: &str) -> Self {
         let refusing = with_class(REFUSING, &scenario(id), &[]);
-        let mut desk = Self(Session::new(&refusing, refusing.seed).expect("it can run"));
-        desk.pass(2_000);
-        desk
+        let mut run = Self(Session::new(&refusing, refusing.seed).expect("it can run"));
+        run.advance_ms(2_000);
+        run
     }
 
-    fn pass(&mut self, length: u64) {
+    fn advance_ms(&mut self, length: u64) {
         let until = self.0.now().time + SimDuration::from_millis(length);
         self.0.advance(until);
     }
@@ -36,16 +36,17 @@ impl Desk {
         self.0.apply(command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
     }
 
-    /// Does something in a client's app, as its buttons do, and says what it shows of that later.
-    fn uses(&mut self, client: ClientId, kind: AppKind, deed: AppDeed) -> AppStatus {
+    /// Performs an action in a client's app, as its buttons would, and returns the status that the app shows 1.5 s
+    /// later.
+    fn use_app(&mut self, client: ClientId, kind: AppKind, deed: AppAction) -> AppStatus {
         let app = |session: &Session| {
             let (cluster, seen) = (session.cluster(), session.cluster().records());
-            let apps = client_apps(session.scenario(), &chronicle(cluster), seen, SeenBy::Observer);
+            let apps = client_apps(session.scenario(), &build_index(cluster), seen, SeenBy::Observer);
             apps.into_iter().find(|app| (app.client, app.kind) == (client, kind)).expect("it has the app")
         };
         let operation = app(&self.0).operation(deed);
         self.act(&Command::Invoke { client, operation, contact: None });
-        self.pass(1_500);
+        self.advance_ms(1_500);
         app(&self.0).status
     }
 
@@ -57,37 +58,37 @@ impl Desk {
 /// Everything that the apps do is an operation of Raft's state machine too.
 #[test]
 fn the_majoritys_apps_work_and_the_minoritys_do_not() {
-    let mut desk = Desk::refusing("small-apps");
+    let mut run = AppSession::refusing("small-apps");
     let all = || {
         [
-            (AppKind::Cart, AppDeed::Put("lamp".to_owned())),
-            (AppKind::Cart, AppDeed::Remove(netsplit_sim::protocol::Element::Text("cup".into()))),
-            (AppKind::Page, AppDeed::Say("Cats never sleep.".to_owned())),
-            (AppKind::Likes, AppDeed::Like),
-            (AppKind::Feed, AppDeed::Say("Rain today".to_owned())),
-            (AppKind::Cart, AppDeed::Refresh),
+            (AppKind::Cart, AppAction::AddItem("lamp".to_owned())),
+            (AppKind::Cart, AppAction::RemoveItem(netsplit_sim::protocol::Element::Text("cup".into()))),
+            (AppKind::Page, AppAction::Post("Cats never sleep.".to_owned())),
+            (AppKind::Likes, AppAction::Like),
+            (AppKind::Feed, AppAction::Post("Rain today".to_owned())),
+            (AppKind::Cart, AppAction::Refresh),
         ]
     };
     for (kind, deed) in all() {
         for client in [ANN, BOB] {
-            let status = desk.uses(client, kind, deed.clone());
-            assert!(matches!(status, AppStatus::Done(_)), "whole, {client:?} {deed:?}: {status:?}");
+            let status = run.use_app(client, kind, deed.clone());
+            assert!(matches!(status, AppStatus::Acknowledged(_)), "whole, {client:?} {deed:?}: {status:?}");
         }
     }
     let n = |number| Endpoint::from(NodeId(number));
-    desk.cut(&[n(1), ANN.into()], &[n(2), n(3), BOB.into()]);
-    desk.pass(2_000);
+    run.cut(&[n(1), ANN.into()], &[n(2), n(3), BOB.into()]);
+    run.advance_ms(2_000);
     for (kind, deed) in all() {
-        let status = desk.uses(BOB, kind, deed.clone());
-        assert!(matches!(status, AppStatus::Done(_)), "the majority, {deed:?}: {status:?}");
-        let status = desk.uses(ANN, kind, deed.clone());
-        let is_told = matches!(status, AppStatus::Refused(_) | AppStatus::Unknown(_));
+        let status = run.use_app(BOB, kind, deed.clone());
+        assert!(matches!(status, AppStatus::Acknowledged(_)), "the majority, {deed:?}: {status:?}");
+        let status = run.use_app(ANN, kind, deed.clone());
+        let is_told = matches!(status, AppStatus::Rejected(_) | AppStatus::Unknown(_));
         assert!(is_told, "the minority, {deed:?}: {status:?}");
     }
-    desk.act(&Command::HealAll);
-    desk.pass(2_000);
-    desk.uses(ANN, AppKind::Cart, AppDeed::Refresh);
-    let cluster = desk.0.cluster();
+    run.act(&Command::HealAll);
+    run.advance_ms(2_000);
+    run.use_app(ANN, AppKind::Cart, AppAction::Refresh);
+    let cluster = run.0.cluster();
     assert_eq!(
         cluster.as_raft().map(|world| world.clients().find(|(id, _)| *id == ANN).and_then(|(_, it)| it.last.cloned())),
         Some(Some(Outcome::Ok { values: vec![cart(&["book", "lamp"])], swapped: true }))
@@ -101,69 +102,74 @@ fn cart(names: &[&str]) -> netsplit_sim::protocol::Value {
 }
 
 #[test]
-fn a_box_in_the_minority_says_that_its_letters_are_not_stored_and_why() {
-    let mut desk = Desk::refusing("two-boxes");
+fn a_text_box_in_the_minority_explains_why_its_edits_are_uncommitted() {
+    let mut run = AppSession::refusing("two-boxes");
     let [n1, n3] = [NodeId(1), NodeId(3)];
-    let text = page(desk.0.cluster()).expect("the text is there under Raft too");
+    let text = shared_text(run.0.cluster()).expect("the text is there under Raft too");
     assert_eq!((text.key.clone(), text.replicas.len()), (Key::from("page"), 3));
-    let types = |desk: &mut Desk, node, insert: &str| {
+    let types = |run: &mut AppSession, node, insert: &str| {
         let typing = Typing { key: "page".into(), at: 0, remove: 0, insert: insert.to_owned() };
-        desk.act(&Command::Type { node, typing });
+        run.act(&Command::Type { node, typing });
     };
-    desk.cut(&[n1.into()], &[NodeId(2).into(), n3.into()]);
-    types(&mut desk, n1, "Ann: ");
-    types(&mut desk, n3, "Bob: ");
-    desk.pass(2_000);
-    let shown = |desk: &Desk, node| {
-        let shown = text_box(desk.0.cluster(), &text.key, node, SeenBy::Observer).expect("the observer sees it");
-        let open: String =
-            shown.ink().expect("it is short").into_iter().filter(|ink| ink.is_open).map(|it| it.letters).collect();
-        (shown.shown(), open, shown.open)
+    run.cut(&[n1.into()], &[NodeId(2).into(), n3.into()]);
+    types(&mut run, n1, "Ann: ");
+    types(&mut run, n3, "Bob: ");
+    run.advance_ms(2_000);
+    let shown = |run: &AppSession, node| {
+        let shown = text_box(run.0.cluster(), &text.key, node, SeenBy::Observer).expect("the observer sees it");
+        let open: String = shown
+            .authored_runs()
+            .expect("it is short")
+            .into_iter()
+            .filter(|ink| ink.is_pending)
+            .map(|it| it.text)
+            .collect();
+        (shown.visible_text(), open, shown.pending_notice)
     };
     let why = "5 letters, not stored: n1 reaches 1 of 3".to_owned();
-    assert_eq!(shown(&desk, n1), ("Ann: Two cats sat here.".to_owned(), "Ann: ".to_owned(), Some(why)));
-    assert_eq!(shown(&desk, n3), ("Bob: Two cats sat here.".to_owned(), String::new(), None));
-    let own = text_box(desk.0.cluster(), &text.key, n1, SeenBy::Node(n1)).and_then(|shown| shown.open);
+    assert_eq!(shown(&run, n1), ("Ann: Two cats sat here.".to_owned(), "Ann: ".to_owned(), Some(why)));
+    assert_eq!(shown(&run, n3), ("Bob: Two cats sat here.".to_owned(), String::new(), None));
+    let own = text_box(run.0.cluster(), &text.key, n1, SeenBy::Node(n1)).and_then(|shown| shown.pending_notice);
     assert_eq!(own.as_deref(), Some("5 letters, not stored yet"), "which links are cut is not n1's to know");
-    desk.act(&Command::HealAll);
-    desk.pass(2_000);
-    let (all, open, said) = shown(&desk, n1);
-    assert_eq!((shown(&desk, n3).0, open, said), (all.clone(), String::new(), None));
+    run.act(&Command::HealAll);
+    run.advance_ms(2_000);
+    let (all, open, said) = shown(&run, n1);
+    assert_eq!((shown(&run, n3).0, open, said), (all.clone(), String::new(), None));
     assert!(all.contains("Ann: ") && all.contains("Bob: "), "{all}");
 }
 
 #[test]
-fn letters_that_nobody_had_stored_are_shown_once_more_when_their_disk_is_erased() {
-    let mut desk = Desk::refusing("two-boxes");
+fn uncommitted_edits_are_reported_as_lost_when_their_disk_is_wiped() {
+    let mut run = AppSession::refusing("two-boxes");
     let n1 = NodeId(1);
     let types = |insert: &str| Command::Type {
         node: n1,
         typing: Typing { key: "page".into(), at: 0, remove: 0, insert: insert.to_owned() },
     };
-    let lost = |desk: &Desk| {
-        let wipe = Erased::since(&desk.0, n1)?;
-        Erased::by(&desk.0, wipe, n1)?.words(desk.0.cluster())
+    let lost = |run: &AppSession| {
+        let wipe = LostText::last_wipe(&run.0, n1)?;
+        LostText::from_wipe(&run.0, wipe, n1)?.notice(run.0.cluster())
     };
-    desk.act(&types("Old. "));
-    desk.pass(2_000);
-    desk.cut(&[n1.into()], &[NodeId(2).into(), NodeId(3).into()]);
-    desk.act(&types("Ann: "));
-    desk.pass(500);
-    desk.act(&Command::Crash { node: n1, keep_some: false });
-    desk.pass(100);
-    assert_eq!(lost(&desk), None, "they wait on the disk");
-    desk.act(&Command::Wipe(n1));
+    run.act(&types("Old. "));
+    run.advance_ms(2_000);
+    run.cut(&[n1.into()], &[NodeId(2).into(), NodeId(3).into()]);
+    run.act(&types("Ann: "));
+    run.advance_ms(500);
+    run.act(&Command::Crash { node: n1, keep_some: false });
+    run.advance_ms(100);
+    assert_eq!(lost(&run), None, "they wait on the disk");
+    run.act(&Command::Wipe(n1));
     let said = Some("lost with n1's disk, because it was stored nowhere else: “Ann:”".to_owned());
-    assert_eq!(lost(&desk), said);
-    desk.act(&Command::Restart(n1));
-    desk.act(&Command::HealAll);
-    desk.pass(3_000);
-    assert_eq!(lost(&desk), said, "the text has come back from the others, without them");
-    desk.act(&types("Ann: "));
-    assert_eq!(lost(&desk), None, "somebody types on");
+    assert_eq!(lost(&run), said);
+    run.act(&Command::Restart(n1));
+    run.act(&Command::HealAll);
+    run.advance_ms(3_000);
+    assert_eq!(lost(&run), said, "the text has come back from the others, without them");
+    run.act(&types("Ann: "));
+    assert_eq!(lost(&run), None, "somebody types on");
 }
 
-/// A run that was switched can be passed on: its link holds what its state machine can do.
+/// A switched run can be shared, because its link includes the state machine's configuration.
 #[test]
 fn a_switched_run_comes_back_from_its_link() {
     let refusing = with_class(REFUSING, &scenario("two-boxes"), &[]);

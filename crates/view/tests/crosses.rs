@@ -1,28 +1,28 @@
-//! Where messages died: each falls there, and a link says who broke it.
+//! Dropped messages: each falls from the point where it was dropped, and a link reports what broke it.
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Protocol, Role};
-use netsplit_sim::sim::{Command, DropReason, LinkPatch, Wire};
-use netsplit_view::inspector::{Piece, Target, inspect};
+use netsplit_sim::sim::{Command, DropReason, LinkPatch, LinkSpec};
+use netsplit_view::inspector::{Inline, InspectTarget, inspect};
+use netsplit_view::layout_input::LayoutInput;
 use netsplit_view::message_under_pointer::message_at;
-use netsplit_view::messages_in_flight::Traffic;
-use netsplit_view::pace::{DESK, Rate, Speed};
-use netsplit_view::places::Who;
+use netsplit_view::messages_in_flight::MessageAnimations;
+use netsplit_view::pace::{REFERENCE_STAGE, Rate, Speed};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
-use super::runs::{chronicle, scenario};
+use super::runs::{build_index, scenario};
 
-fn text(pieces: &[Piece]) -> String {
-    let word = |piece: &Piece| match piece {
-        Piece::Text(text) | Piece::Mention(text, _) => text.clone(),
-        Piece::Moment(at) => at.to_string(),
+fn text(pieces: &[Inline]) -> String {
+    let word = |piece: &Inline| match piece {
+        Inline::Text(text) | Inline::Mention(text, _) => text.clone(),
+        Inline::Moment(at) => at.to_string(),
     };
     pieces.iter().map(word).collect()
 }
 
-/// Who sends heartbeats, which die wherever something is broken.
+/// The leader, whose heartbeats get dropped wherever something is broken.
 fn leader(session: &Session) -> NodeId {
     let world = session.cluster().as_raft().expect("it is a run of Raft");
     let leads = |node: &NodeId| {
@@ -33,7 +33,7 @@ fn leader(session: &Session) -> NodeId {
 }
 
 #[test]
-fn what_is_lost_falls_and_can_be_taken_as_it_falls() {
+fn a_dropped_message_falls_and_can_be_selected_while_falling() {
     let scenario = scenario("five-nodes-writing");
     let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
     session.advance(SimTime::from_millis(1_000));
@@ -41,9 +41,9 @@ fn what_is_lost_falls_and_can_be_taken_as_it_falls() {
     let others: Vec<NodeId> = (1..=5).map(NodeId).filter(|node| *node != leader).collect();
     let lossy = LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() };
     session
-        .apply(&Command::SetLink { wire: Wire::both(leader, others[0]), patch: lossy })
+        .apply(&Command::SetLink { wire: LinkSpec::both(leader, others[0]), patch: lossy })
         .expect("there is such a link");
-    session.apply(&Command::Cut(Wire::both(leader, others[1]))).expect("there is such a link");
+    session.apply(&Command::Cut(LinkSpec::both(leader, others[1]))).expect("there is such a link");
     session.apply(&Command::Crash { node: others[2], keep_some: false }).expect("there is such a node");
     let mut playback = Playback::new(session, Speed::Fixed(Rate::REAL));
     playback.play();
@@ -51,17 +51,18 @@ fn what_is_lost_falls_and_can_be_taken_as_it_falls() {
     let mut fell = 0;
     for _ in 0..400 {
         playback.tick(4_000);
-        let traffic = Traffic::of(&playback, SeenBy::Observer);
-        let frame = StageFrame::of(playback.session().cluster(), SeenBy::Observer);
-        let layout = Who::of(&frame).arranged(DESK, &[]);
-        for mark in &traffic.marks {
-            let fall = |age| layout.fall(mark.from, mark.to, mark.progress, age).expect("both are on the stage");
+        let traffic = MessageAnimations::at_cursor(&playback, SeenBy::Observer);
+        let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
+        let layout = LayoutInput::from_frame(&frame).layout(REFERENCE_STAGE, &[]);
+        for mark in &traffic.dropped {
+            let fall =
+                |age| layout.falling_message(mark.from, mark.to, mark.progress, age).expect("both are on the stage");
             let now = fall(mark.age);
-            let only = Traffic { marks: vec![*mark], ..Traffic::default() };
+            let only = MessageAnimations { dropped: vec![*mark], ..MessageAnimations::default() };
             assert_eq!(message_at(&only, &layout, now.point), Some(mark.message), "{mark:?}");
-            assert!(fall(1.0).strength < 0.01 && fall(0.0).strength > 0.99);
+            assert!(fall(1.0).opacity < 0.01 && fall(0.0).opacity > 0.99);
             fell += u32::from(now.point.y > fall(0.0).point.y);
-            seen.push(mark.why);
+            seen.push(mark.reason);
         }
     }
     seen.sort_unstable();
@@ -78,12 +79,12 @@ fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
     let leader = leader(&session);
     let other = NodeId(leader.0 % 5 + 1);
     let ends = (Endpoint::Node(leader.min(other)), Endpoint::Node(leader.max(other)));
-    let target = Target::Link(ends.0, ends.1);
-    let wire = Wire::both(leader, other);
+    let target = InspectTarget::Link(ends.0, ends.1);
+    let wire = LinkSpec::both(leader, other);
     let why = |session: &Session| {
-        let knows = chronicle(session.cluster());
+        let knows = build_index(session.cluster());
         let sheet = inspect(session.cluster(), &knows, target).expect("there is such a link");
-        sheet.why.first().map(|reason| (reason.at, text(&reason.words)))
+        sheet.causes.first().map(|reason| (reason.at, text(&reason.description)))
     };
     assert_eq!(why(&session), None, "nothing was ever done to it");
     session.apply(&Command::Cut(wire)).expect("there is such a link");
@@ -91,11 +92,12 @@ fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
     let (at, words) = why(&session).expect("it was cut");
     assert_eq!(at, SimTime::from_millis(1_000));
     assert!(words.contains(&leader.to_string()) && words.contains(&other.to_string()), "{words}");
-    let knows = chronicle(session.cluster());
-    let dead = knows.last_death(session.cluster().records(), ends).expect("heartbeats died there");
+    let knows = build_index(session.cluster());
+    let dead = knows.last_dropped_between(session.cluster().records(), ends).expect("heartbeats died there");
     let sheet = inspect(session.cluster(), &knows, target).expect("there is such a link");
-    let named = sheet.groups.iter().flat_map(|group| &group.rows).flat_map(|row| &row.value);
-    let named = named.filter(|piece| matches!(piece, Piece::Mention(_, Target::Message(it)) if *it == dead.message));
+    let named = sheet.sections.iter().flat_map(|group| &group.rows).flat_map(|row| &row.value);
+    let named =
+        named.filter(|piece| matches!(piece, Inline::Mention(_, InspectTarget::Message(it)) if *it == dead.message));
     assert_eq!(named.count(), 1, "the last one can be looked at from here");
     session.apply(&Command::Heal(wire)).expect("there is such a link");
     session.advance(SimTime::from_millis(2_000));

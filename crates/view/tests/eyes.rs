@@ -1,19 +1,20 @@
-//! What one party can know, and no more: its own messages leave it and others' reach it, and what happens to them in between
-//! or to the wires, only the observer sees. And what is left of all motion for somebody who wants none.
+//! The point of view of a single node or client: it sees its own messages leave and others arrive. Only the observer
+//! sees what happens in transit or to the links. Also covers reduced motion.
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
-use netsplit_sim::sim::{Command, Wire};
-use netsplit_view::inspector::{Target, inspect_as};
-use netsplit_view::log::{Class, Filter, Log};
-use netsplit_view::messages_in_flight::Traffic;
+use netsplit_sim::sim::{Command, LinkSpec};
+use netsplit_view::inspector::{InspectTarget, inspect_as};
+use netsplit_view::log::{EventLog, LogCategory, LogFilter};
+use netsplit_view::messages_in_flight::MessageAnimations;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::runs::scenario;
 
-/// The first screen's run with n2 and Alice's wires cut at 2.5 s: what moves, every sixtieth of a second to 4 s.
+/// Plays the first screen's run to 4 s at 60 frames a second, cutting the links of n2 and Alice at 2.5 s, and calls
+/// `see` for each frame.
 fn watch(mut see: impl FnMut(&Playback)) {
     let session = Session::new(&scenario("home"), 4).expect("the first screen's run");
     let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
@@ -31,8 +32,8 @@ fn watch(mut see: impl FnMut(&Playback)) {
 }
 
 fn cut() -> Command {
-    let nodes = [1, 3, 4, 5].map(|other| Wire::both(NodeId(2), NodeId(other)));
-    let client = (1..=5).map(|node| Wire::both(ClientId(0), NodeId(node)));
+    let nodes = [1, 3, 4, 5].map(|other| LinkSpec::both(NodeId(2), NodeId(other)));
+    let client = (1..=5).map(|node| LinkSpec::both(ClientId(0), NodeId(node)));
     Command::CutMany(nodes.into_iter().chain(client).collect())
 }
 
@@ -40,11 +41,11 @@ fn cut() -> Command {
 fn between(seen_by: SeenBy) -> (usize, usize) {
     let (mut halfway, mut died) = (0, 0);
     watch(|playback| {
-        let traffic = Traffic::of(playback, seen_by);
-        halfway += traffic.movers.iter().filter(|mover| (0.4..0.6).contains(&mover.progress)).count();
-        died += traffic.marks.len();
-        for mover in &traffic.movers {
-            assert!(seen_by.is_at(mover.from) || seen_by.is_at(mover.to), "{seen_by:?} has no part in {mover:?}");
+        let traffic = MessageAnimations::at_cursor(playback, seen_by);
+        halfway += traffic.in_flight.iter().filter(|mover| (0.4..0.6).contains(&mover.progress)).count();
+        died += traffic.dropped.len();
+        for mover in &traffic.in_flight {
+            assert!(seen_by.can_see(mover.from) || seen_by.can_see(mover.to), "{seen_by:?} has no part in {mover:?}");
         }
     });
     (halfway, died)
@@ -64,7 +65,7 @@ fn a_node_sees_its_own_messages_leave_and_others_come() {
     let (mut left, mut came) = (0, 0);
     watch(|playback| {
         let leader = NodeId(1);
-        for mover in Traffic::of(playback, SeenBy::Node(leader)).movers {
+        for mover in MessageAnimations::at_cursor(playback, SeenBy::Node(leader)).in_flight {
             if mover.from == leader.into() { left += 1 } else { came += 1 }
         }
     });
@@ -72,13 +73,14 @@ fn a_node_sees_its_own_messages_leave_and_others_come() {
 }
 
 #[test]
-fn only_the_observer_knows_that_a_wire_is_cut() {
+fn only_the_observer_knows_that_a_link_is_cut() {
     let mut observed = false;
     watch(|playback| {
         let cluster = playback.session().cluster();
         let tells = |seen_by| {
-            let frame = StageFrame::of(cluster, seen_by);
-            frame.nodes.iter().any(|node| node.name.contains("cut")) || frame.clients.iter().any(|it| it.is_cut_off)
+            let frame = StageFrame::from_cluster(cluster, seen_by);
+            frame.nodes.iter().any(|node| node.accessible_name.contains("cut"))
+                || frame.clients.iter().any(|it| it.is_cut_off)
         };
         observed |= tells(SeenBy::Observer);
         for seen_by in (1..=5).map(|node| SeenBy::Node(NodeId(node))).chain([SeenBy::Client(ClientId(0))]) {
@@ -89,17 +91,17 @@ fn only_the_observer_knows_that_a_wire_is_cut() {
 }
 
 #[test]
-fn without_motion_nothing_moves_between_two_events() {
-    let mut last: Option<(u64, Traffic)> = None;
+fn with_reduced_motion_nothing_moves_between_events() {
+    let mut last: Option<(u64, MessageAnimations)> = None;
     let (mut compared, mut moved) = (0, 0);
-    let mut running: Option<Traffic> = None;
+    let mut running: Option<MessageAnimations> = None;
     watch(|playback| {
-        let traffic = Traffic::of(playback, SeenBy::Observer);
-        let (events, still) = (playback.session().trace_hash(), traffic.clone().stilled());
+        let traffic = MessageAnimations::at_cursor(playback, SeenBy::Observer);
+        let (events, still) = (playback.session().trace_hash(), traffic.clone().with_reduced_motion());
         if let Some((_, before)) = last.as_ref().filter(|(at, _)| *at == events) {
             // A mark goes when its time is over, and nothing else changes.
-            assert_eq!(still.movers, before.movers);
-            assert!(still.marks.iter().all(|mark| before.marks.contains(mark)));
+            assert_eq!(still.in_flight, before.in_flight);
+            assert!(still.dropped.iter().all(|mark| before.dropped.contains(mark)));
             assert!(still.streaks.is_empty());
             compared += 1;
             moved += usize::from(running.as_ref() != Some(&traffic));
@@ -110,29 +112,29 @@ fn without_motion_nothing_moves_between_two_events() {
 }
 
 #[test]
-fn a_party_lays_open_its_own_state_and_no_reason() {
+fn a_node_can_inspect_only_its_own_state_and_sees_no_causes() {
     let me = SeenBy::Node(NodeId(2));
     let mut looked_at = 0;
     watch(|playback| {
-        let (cluster, chronicle) = (playback.session().cluster(), playback.chronicle());
-        let open = |seen_by, target| inspect_as(seen_by, cluster, chronicle, target);
-        let all = [Target::Node(NodeId(2)), Target::Node(NodeId(1)), Target::Client(ClientId(0))];
+        let (cluster, trace_index) = (playback.session().cluster(), playback.trace_index());
+        let open = |seen_by, target| inspect_as(seen_by, cluster, trace_index, target);
+        let all = [InspectTarget::Node(NodeId(2)), InspectTarget::Node(NodeId(1)), InspectTarget::Client(ClientId(0))];
         let known = all.map(|target| open(me, target).is_some());
         assert_eq!(known, [true, false, false]);
-        assert!(open(me, Target::Link(NodeId(1).into(), NodeId(2).into())).is_none(), "a wire is nobody's");
-        assert!(open(me, all[0]).is_some_and(|sheet| sheet.why.is_empty()));
-        looked_at += usize::from(open(SeenBy::Observer, all[0]).is_some_and(|sheet| !sheet.why.is_empty()));
+        assert!(open(me, InspectTarget::Link(NodeId(1).into(), NodeId(2).into())).is_none(), "a wire is nobody's");
+        assert!(open(me, all[0]).is_some_and(|sheet| sheet.causes.is_empty()));
+        looked_at += usize::from(open(SeenBy::Observer, all[0]).is_some_and(|sheet| !sheet.causes.is_empty()));
     });
     assert!(looked_at > 100, "the observer is told why");
 }
 
 #[test]
-fn a_party_reads_its_own_lines_in_the_log() {
+fn a_node_or_client_sees_only_its_own_log_lines() {
     let lines = |playback: &Playback, seen_by| {
-        let mut log = Log::default();
-        let filter = Filter { seen_by, ..Filter::default() };
-        log.read(playback.session().cluster(), playback.chronicle(), filter, 0);
-        log.lines().map(|line| (line.class, line.words.clone())).collect::<Vec<_>>()
+        let mut log = EventLog::default();
+        let filter = LogFilter { seen_by, ..LogFilter::default() };
+        log.update(playback.session().cluster(), playback.trace_index(), filter, 0);
+        log.lines().map(|line| (line.category, line.text.clone())).collect::<Vec<_>>()
     };
     let mut last = None;
     watch(|playback| {
@@ -142,23 +144,25 @@ fn a_party_reads_its_own_lines_in_the_log() {
         }
     });
     let [all, node, client] = last.expect("the run gets there");
-    assert!(all.iter().any(|(class, _)| *class == Class::Faults), "the observer sees the cut");
+    assert!(all.iter().any(|(class, _)| *class == LogCategory::Faults), "the observer sees the cut");
     for (who, own) in [("n2", &node), ("Alice", &client)] {
         assert!(!own.is_empty() && own.len() < all.len(), "{who}: {} of {}", own.len(), all.len());
         let is_own = |words: &str| words.starts_with(who) || words.starts_with("attempt");
         assert!(own.iter().all(|(_, words)| is_own(words)), "{own:?}");
-        // That its own process has started it knows; of a cut it knows nothing.
-        assert!(own.iter().all(|(class, words)| *class != Class::Faults || words.ends_with("starts")), "{own:?}");
+        // It knows that its own process started, but nothing about the partition.
+        assert!(own.iter().all(|(class, words)| *class != LogCategory::Faults || words.ends_with("starts")), "{own:?}");
     }
 }
 
 #[test]
-fn silence_is_what_a_cut_looks_like() {
+fn from_inside_a_partition_looks_like_silence() {
     let mut said = Vec::new();
     let mut asked = Vec::new();
     watch(|playback| {
         let cluster = playback.session().cluster();
-        let of = |seen_by| StageFrame::of(cluster, seen_by).nodes.into_iter().map(|node| node.says).collect::<Vec<_>>();
+        let of = |seen_by| {
+            StageFrame::from_cluster(cluster, seen_by).nodes.into_iter().map(|node| node.role_label).collect::<Vec<_>>()
+        };
         said.extend(of(SeenBy::Node(NodeId(2))));
         asked.extend(of(SeenBy::Client(ClientId(0))));
     });

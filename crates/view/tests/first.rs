@@ -1,14 +1,16 @@
-//! The first screen, timed on the screen by the same playback as on the page.
+//! Measures how long the first screen takes in screen time, using the same playback as the page.
 
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::Command;
-use netsplit_view::chronicle::OperationBar;
-use netsplit_view::first_screen::{BEGIN, Deed, LESSON, Story, both_answer, split};
+use netsplit_view::first_screen::{
+    FIRST_LESSON, IntroAction, IntroStory, START_TIME, partition_command, replay_as_available,
+};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::trace_index::OperationSpan;
 
 use super::runs::scenario;
 
@@ -30,8 +32,8 @@ fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
 /// The page's run at each tenth of a second of its first 20 s on the screen.
 fn first_seconds(seed: u32) -> Vec<Session> {
     let mut session = Session::new(&scenario("pull-the-cable"), seed).expect("it is sound");
-    session.seek(BEGIN);
-    let mut page = Playback::unwatched(session, Speed::Answers);
+    session.seek(START_TIME);
+    let mut page = Playback::without_invariants(session, Speed::Requests);
     page.play();
     let each = |_| {
         page.tick(100_000);
@@ -40,7 +42,7 @@ fn first_seconds(seed: u32) -> Vec<Session> {
     (0..200).map(each).collect()
 }
 
-/// Plays until something is so. Returns the time on the screen; none if that takes over 20 s.
+/// Plays until the condition holds. Returns the screen time taken, or `None` if it exceeds 20 s.
 fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Option<u64> {
     playback.play();
     (0..400).map(|frame| frame * FRAME).find(|_| {
@@ -52,35 +54,36 @@ fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Opt
 }
 
 fn cut(session: &Session, sides: &[NodeSet]) -> Playback {
-    let mut playback = Playback::unwatched(session.clone(), Speed::Answers);
-    playback.apply(&split(sides, 2)).expect("they can be split");
+    let mut playback = Playback::without_invariants(session.clone(), Speed::Requests);
+    playback.apply(&partition_command(sides, 2)).expect("they can be split");
     playback
 }
 
-fn story(playback: &Playback) -> Story {
-    Story::of(playback, &StageFrame::of(playback.session().cluster(), SeenBy::Observer))
+fn story(playback: &Playback) -> IntroStory {
+    IntroStory::at_cursor(playback, &StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer))
 }
 
-/// The share of times, in per cent, that are no longer than this.
+/// The percentage of `times` that are at most `most`.
 fn share(times: &[Option<u64>], most: u64) -> usize {
     100 * times.iter().filter(|time| time.is_some_and(|time| time <= most)).count() / times.len()
 }
 
-/// Whether one of two people was answered since a cut, and the other was not. Only requests that were sent after it count.
+/// Whether exactly one of the two clients has had a request acknowledged since the partition. Only requests sent after
+/// it count.
 fn differ(playback: &Playback, since: SimTime) -> bool {
-    let seen = playback.seen();
-    let is_answer = |bar: &OperationBar| {
-        bar.attempts.last().is_some_and(|last| last.made.at >= since)
+    let seen = playback.records_at_cursor();
+    let is_answer = |bar: &OperationSpan| {
+        bar.attempts.last().is_some_and(|last| last.started.at >= since)
             && bar.is_acknowledged()
             && bar.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen)
     };
-    let operations = playback.chronicle().operations();
+    let operations = playback.trace_index().operations();
     let is_answered = |client| operations.iter().any(|bar| bar.client == ClientId(client) && is_answer(bar));
     is_answered(0) != is_answered(1)
 }
 
 #[test]
-fn whenever_and_wherever_a_cut_comes_it_shows_within_five_seconds() {
+fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
     let mut times = Vec::new();
     for session in first_seconds(scenario("pull-the-cable").seed) {
         for sides in cuts() {
@@ -92,27 +95,28 @@ fn whenever_and_wherever_a_cut_comes_it_shows_within_five_seconds() {
     assert!(share(&times, 5_000_000) >= 95, "{} %", share(&times, 5_000_000));
 }
 
-/// The time on the screen from a cut to the end of the story, with the presses of two buttons, and the run there.
+/// The screen time from a partition to the end of the story, including two button presses, and the playback at that
+/// point.
 fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
-    let offers = |deed| move |playback: &Playback| story(playback).next.contains(&deed);
+    let offers = |action| move |playback: &Playback| story(playback).next_actions.contains(&action);
     let press = |playback: &mut Playback| {
         (0..PRESS / FRAME).for_each(|_| {
             playback.tick(FRAME);
         });
     };
     let mut playback = cut(session, sides);
-    let first = play_until(&mut playback, offers(Deed::BothAnswer))?;
+    let first = play_until(&mut playback, offers(IntroAction::ReplayAsAvailable))?;
     press(&mut playback);
-    let prepared = both_answer(&playback, &[]).expect("it can run so");
+    let prepared = replay_as_available(&playback, &[]).expect("it can run so");
     let mut replay = Replay::new(&prepared.scenario, prepared.record).expect("it is sound");
     while !replay.advance_some(u64::MAX).expect("it runs") {}
     let mut session = replay.finish().expect("it runs");
-    session.seek(prepared.now);
-    let mut playback = Playback::unwatched(session, Speed::Answers);
-    let second = play_until(&mut playback, offers(Deed::Mend))?;
+    session.seek(prepared.cursor_time);
+    let mut playback = Playback::without_invariants(session, Speed::Requests);
+    let second = play_until(&mut playback, offers(IntroAction::Heal))?;
     press(&mut playback);
     playback.apply(&Command::HealAll).expect("it can be mended");
-    let third = play_until(&mut playback, |playback| story(playback).is_broken)?;
+    let third = play_until(&mut playback, |playback| story(playback).shows_violation)?;
     Some((first + PRESS + second + PRESS + third, playback))
 }
 
@@ -128,30 +132,30 @@ fn the_lost_write_shows_within_thirty_seconds() {
 }
 
 #[test]
-fn what_is_said_to_be_lost_is_missing_from_all_copies_and_stays_so() {
+fn a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
     let mut seen = 0;
     for session in first_seconds(scenario("pull-the-cable").seed).iter().step_by(40) {
         let ends = cuts().filter_map(|sides| to_the_end(session, &sides));
         for (_, mut playback) in ends {
-            play_until(&mut playback, |playback| story(playback).is_over).expect("the copies become the same");
-            let people = StageFrame::shown(&playback, SeenBy::Observer).people;
+            play_until(&mut playback, |playback| story(playback).is_finished).expect("the copies become the same");
+            let people = StageFrame::at_cursor(&playback, SeenBy::Observer).cards;
             let added = |told: &str| {
-                let person = people.iter().find(|it| it.told.contains(told)).expect("one is kept, one is not");
-                let amount = person.deed.trim_start_matches("adds ").trim_end_matches(" to the number");
+                let person = people.iter().find(|it| it.response.contains(told)).expect("one is kept, one is not");
+                let amount = person.request.trim_start_matches("adds ").trim_end_matches(" to the number");
                 amount.parse::<i64>().expect("each has added a number")
             };
             let (_, Value::Int(before)) = &playback.session().scenario().world.data[0] else { panic!("a number") };
             let (is, should_be) = (before + added("kept"), before + added("kept") + added("is gone"));
-            let frame = StageFrame::of(playback.session().cluster(), SeenBy::Observer);
+            let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
             let copies: Vec<&str> = frame.nodes.iter().map(|node| node.value.as_str()).collect();
             assert_eq!(copies, [is.to_string().as_str(); 5], "{people:?}");
-            let more = story(&playback).more;
+            let more = story(&playback).detail;
             assert!(more.starts_with(&format!("{before} + 5 + 3 is {should_be}, but every copy says {is}.")), "{more}");
             // Nobody writes over it while a reader looks.
             (0..100).for_each(|_| {
                 playback.tick(FRAME);
             });
-            assert!(story(&playback).is_over);
+            assert!(story(&playback).is_finished);
             seen += 1;
         }
     }
@@ -160,7 +164,7 @@ fn what_is_said_to_be_lost_is_missing_from_all_copies_and_stays_so() {
 
 #[test]
 fn the_lesson_takes_as_long_as_the_button_says() {
-    let (lesson, minutes) = LESSON;
+    let (lesson, minutes) = FIRST_LESSON;
     let file = format!("{}/../../assets/lessons/{lesson}.md", env!("CARGO_MANIFEST_DIR"));
     let source = std::fs::read_to_string(file).expect("the lesson is there");
     assert!(source.lines().any(|line| line == format!("minutes = {minutes}")));

@@ -1,23 +1,24 @@
-//! The gallery of chosen scenarios: what it names is there, and its pictures are of real runs, with nothing over anything else.
+//! The scenario gallery: its cards refer to existing scenarios, and their pictures come from real runs and have no
+//! overlaps.
 
 use std::collections::BTreeSet;
 
-use netsplit_session::lesson::Entry;
+use netsplit_session::lesson::ScenarioEntry;
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::index;
-use netsplit_view::gallery::sketch::{HEIGHT, Mark, NODE, Sketch, WIDTH};
+use netsplit_view::gallery::thumbnail::{HEIGHT, NODE_RADIUS, ThumbnailFrame, ThumbnailStatus, WIDTH};
 use netsplit_view::layout::Rect;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 
 use super::runs::scenario;
 
-fn sketch(id: &str, at_us: u64) -> Sketch {
+fn sketch(id: &str, at_us: u64) -> ThumbnailFrame {
     let scenario = scenario(id);
     let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
     session.advance(SimTime(at_us));
-    Sketch::of(&Playback::unwatched(session, Speed::Story { skip_quiet: true }))
+    ThumbnailFrame::at_cursor(&Playback::without_invariants(session, Speed::Story { skip_quiet: true }))
 }
 
 #[test]
@@ -39,17 +40,17 @@ fn pictures_have_room_for_all_that_they_show() {
     let mut marks = Vec::new();
     for card in index().gallery.iter().flat_map(|group| &group.cards) {
         let sketch = sketch(&card.scenario, card.at_us);
-        let circles = sketch.nodes.iter().map(|node| Rect::around(node.at, 2.0 * NODE, 2.0 * NODE));
-        let boxes: Vec<Rect> = circles.chain(sketch.people.iter().map(|person| person.card)).collect();
+        let circles = sketch.nodes.iter().map(|node| Rect::around(node.centre, 2.0 * NODE_RADIUS, 2.0 * NODE_RADIUS));
+        let boxes: Vec<Rect> = circles.chain(sketch.clients.iter().map(|person| person.card)).collect();
         for (at, one) in boxes.iter().enumerate() {
             assert!(one.is_within(stage), "{}: {one:?} sticks out", card.scenario);
             let meets = boxes[at + 1..].iter().find(|other| one.overlaps(**other));
             assert!(meets.is_none(), "{}: {one:?} lies over {meets:?}", card.scenario);
         }
-        assert!(sketch.nodes.iter().any(|node| !node.lines.is_empty()), "{} shows no value", card.scenario);
-        marks.extend(sketch.people.iter().map(|person| person.mark));
+        assert!(sketch.nodes.iter().any(|node| !node.value_lines.is_empty()), "{} shows no value", card.scenario);
+        marks.extend(sketch.clients.iter().map(|person| person.status));
     }
-    for mark in [Mark::Ok, Mark::Unclear, Mark::Wrong] {
+    for mark in [ThumbnailStatus::Ok, ThumbnailStatus::Unknown, ThumbnailStatus::Wrong] {
         assert!(marks.iter().filter(|it| **it == mark).count() > 3, "{mark:?}: {marks:?}");
     }
 }
@@ -57,16 +58,16 @@ fn pictures_have_room_for_all_that_they_show() {
 #[test]
 fn a_picture_shows_the_two_sides_of_a_cut() {
     let sketch = sketch("lww-concurrent", 1_000_000);
-    let held: Vec<&[String]> = sketch.nodes.iter().map(|node| node.lines.as_slice()).collect();
+    let held: Vec<&[String]> = sketch.nodes.iter().map(|node| node.value_lines.as_slice()).collect();
     assert_eq!(held, [["a"], ["b"], ["b"]]);
     assert_eq!(sketch.links.len(), 1, "only n2 and n3 reach each other");
-    let names: Vec<&str> = sketch.people.iter().map(|person| person.name.as_str()).collect();
+    let names: Vec<&str> = sketch.clients.iter().map(|person| person.name.as_str()).collect();
     assert_eq!(names, ["Alice", "Bob"], "each below their own side");
 }
 
 #[test]
 fn a_search_finds_all_its_words_in_any_order() {
-    let entry = Entry {
+    let entry = ScenarioEntry {
         id: "lww-skew".to_owned(),
         title: "A clock that is ahead wins".to_owned(),
         summary: "The clock of n1 is 100 ms ahead.".to_owned(),

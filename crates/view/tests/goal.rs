@@ -1,10 +1,10 @@
-//! What a lesson says of a deed that does not reach its goal.
+//! The feedback that a lesson gives for an action that does not reach its goal.
 
 use netsplit_session::lesson::{Predicate, StepKind};
 use netsplit_session::session::walk::Walk;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
-use netsplit_sim::sim::{Command, Wire};
-use netsplit_view::lessons::goal::missing;
+use netsplit_sim::sim::{Command, LinkSpec};
+use netsplit_view::lessons::goal::unmet_goal_hint;
 
 use netsplit_test_assets::lesson;
 
@@ -15,16 +15,16 @@ fn a_goal_about_links_names_the_first_that_is_wrong() {
     let mut run = Walk::start(&lesson).and_then(Walk::finish).expect("the lesson begins").trunk;
     let [n1, n2, n3] = [1, 2, 3].map(|node| Endpoint::Node(NodeId(node)));
     let alice = Endpoint::Client(ClientId(0));
-    let deeds = [
-        (Command::Cut(Wire::both(n1, n2)), Some("n1 still reaches n3.")),
-        (Command::Cut(Wire::both(n2, n3)), Some("n1 still reaches n3.")),
-        (Command::Cut(Wire::both(n1, n3)), Some("n2 can no longer reach n3.")),
-        (Command::Heal(Wire::both(n2, n3)), None),
-        (Command::Cut(Wire::both(n1, alice)), Some("Alice can no longer reach n1.")),
+    let actions = [
+        (Command::Cut(LinkSpec::both(n1, n2)), Some("n1 still reaches n3.")),
+        (Command::Cut(LinkSpec::both(n2, n3)), Some("n1 still reaches n3.")),
+        (Command::Cut(LinkSpec::both(n1, n3)), Some("n2 can no longer reach n3.")),
+        (Command::Heal(LinkSpec::both(n2, n3)), None),
+        (Command::Cut(LinkSpec::both(n1, alice)), Some("Alice can no longer reach n1.")),
     ];
-    for (command, says) in deeds {
+    for (command, says) in actions {
         run.apply(&command).expect("it can be done");
-        assert_eq!(missing(reach, &run).as_deref(), says, "after {command:?}");
+        assert_eq!(unmet_goal_hint(reach, &run).as_deref(), says, "after {command:?}");
     }
-    assert_eq!(missing(&Predicate::All(Vec::new()), &run), None);
+    assert_eq!(unmet_goal_hint(&Predicate::All(Vec::new()), &run), None);
 }

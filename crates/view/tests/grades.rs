@@ -1,4 +1,5 @@
-//! What clients saw by several measures: each says what the checker of whole histories says, on runs that people know.
+//! The consistency grades shown to the user must match the batch checkers, and the expected results of well-known
+//! scenarios.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -10,7 +11,7 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{Grade, Meter};
+use netsplit_view::readings::{Grade, ReadingsTracker};
 
 use super::runs::{scenario, scenarios};
 
@@ -22,7 +23,7 @@ fn playback(scenario: &Scenario) -> Playback {
 }
 
 fn grade(id: &str, name: &str) -> Grade {
-    let grades = Meter::default().grades(&playback(&scenario(id)));
+    let grades = ReadingsTracker::default().grades(&playback(&scenario(id)));
     let found = grades.all.iter().find(|grade| grade.name == name).cloned();
     found.unwrap_or_else(|| panic!("{id} has no {name}: {grades:?}"))
 }
@@ -39,17 +40,17 @@ fn each_measure_says_what_the_checker_says() {
     ];
     let (mut good, mut bad, mut unknown) = (0, 0, 0);
     for scenario in scenarios() {
-        let (mut playback, mut meter) = (playback(&scenario), Meter::default());
+        let (mut playback, mut meter) = (playback(&scenario), ReadingsTracker::default());
         for part in [100, 40, 70] {
             playback.seek(SimTime(scenario.until.0 / 100 * part));
             let grades = meter.grades(&playback);
             assert_eq!(
                 grades,
-                Meter::default().grades(&playback),
+                ReadingsTracker::default().grades(&playback),
                 "{}: what was checked before does not matter",
                 scenario.id
             );
-            if grades.checked < grades.operations {
+            if grades.recent_checked < grades.total_operations {
                 continue;
             }
             for (name, measure) in measures {
@@ -57,18 +58,18 @@ fn each_measure_says_what_the_checker_says() {
                 let what = format!("{} at {part} %: {grade:?}", scenario.id);
                 match playback.session().cluster().verdict(measure) {
                     Verdict::Satisfied(()) => {
-                        assert_eq!(grade.is_good, Some(true), "{what}");
+                        assert_eq!(grade.is_satisfied, Some(true), "{what}");
                         good += 1;
                     }
                     Verdict::Violated(violation) => {
-                        assert_eq!(grade.is_good, Some(false), "{what}");
+                        assert_eq!(grade.is_satisfied, Some(false), "{what}");
                         let offender = grade.offender.as_ref().unwrap_or_else(|| panic!("{what}"));
                         assert_eq!(offender.op, OpId(violation.operation as u32 + 1), "{what}");
                         assert!(offender.at <= playback.session().now().time, "{what}");
                         bad += 1;
                     }
                     Verdict::Undecided(_) => {
-                        assert_eq!(grade.is_good, None, "{what}");
+                        assert_eq!(grade.is_satisfied, None, "{what}");
                         unknown += 1;
                     }
                 }
@@ -79,25 +80,25 @@ fn each_measure_says_what_the_checker_says() {
 }
 
 #[test]
-fn known_stories_get_the_grades_that_people_give_them() {
+fn well_known_scenarios_get_the_expected_grades() {
     let stale = grade("no-repair", "Regular register");
-    assert_eq!(stale.is_good, Some(false), "{stale:?}");
+    assert_eq!(stale.is_satisfied, Some(false), "{stale:?}");
     let old = grade("no-repair", "Fresh reads");
-    assert_eq!(old.is_good, Some(false));
+    assert_eq!(old.is_satisfied, Some(false));
     assert!(old.sentence.contains("at worst 1 confirmed write behind"), "{}", old.sentence);
     // Regular, and yet an older value after a newer one.
-    assert_eq!(grade("quorum-not-atomic", "Regular register").is_good, Some(true));
-    assert_eq!(grade("quorum-not-atomic", "Atomic register").is_good, Some(false));
-    assert_eq!(grade("quorum-write-back", "Atomic register").is_good, Some(true));
-    // The clock throws a confirmed write away; siblings keep both.
-    assert_eq!(grade("lww-skew", "Regular register").is_good, Some(false));
-    assert_ne!(grade("siblings-concurrent", "Regular register").is_good, Some(false));
-    assert_eq!(grade("siblings-concurrent", "Fresh reads").is_good, Some(true));
+    assert_eq!(grade("quorum-not-atomic", "Regular register").is_satisfied, Some(true));
+    assert_eq!(grade("quorum-not-atomic", "Atomic register").is_satisfied, Some(false));
+    assert_eq!(grade("quorum-write-back", "Atomic register").is_satisfied, Some(true));
+    // Clock skew discards an acknowledged write, whereas siblings keep both.
+    assert_eq!(grade("lww-skew", "Regular register").is_satisfied, Some(false));
+    assert_ne!(grade("siblings-concurrent", "Regular register").is_satisfied, Some(false));
+    assert_eq!(grade("siblings-concurrent", "Fresh reads").is_satisfied, Some(true));
 }
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "whether to write the files anew is asked of the environment")]
-fn grades_are_told_as_they_were_read() {
+fn grades_match_the_golden_file() {
     let mut text = String::new();
     let ids = [
         "lww-skew",
@@ -111,9 +112,9 @@ fn grades_are_told_as_they_were_read() {
     for id in ids {
         let scenario = scenario(id);
         writeln!(text, "# {}", scenario.title).expect("a string takes all");
-        for grade in Meter::default().grades(&playback(&scenario)).all {
-            let word = grade.is_good.map_or("not known", |is_good| if is_good { "yes" } else { "no" });
-            let offender = grade.offender.map(|it| format!(" [{} at {}]", it.words, it.at)).unwrap_or_default();
+        for grade in ReadingsTracker::default().grades(&playback(&scenario)).all {
+            let word = grade.is_satisfied.map_or("not known", |is_good| if is_good { "yes" } else { "no" });
+            let offender = grade.offender.map(|it| format!(" [{} at {}]", it.description, it.at)).unwrap_or_default();
             writeln!(text, "{}: {word}. {}{offender}", grade.name, grade.sentence).expect("a string takes all");
         }
     }
@@ -125,24 +126,25 @@ fn grades_are_told_as_they_were_read() {
     assert_eq!(golden, text, "UPDATE_GOLDEN=1 rewrites; read what changed");
 }
 
-/// More operations than are looked at anew each time: registers are followed from the first, the others see the latest.
+/// With more operations than are rechecked each time, registers are checked incrementally from the start, and the other
+/// models see only the latest operations.
 #[test]
 fn a_long_run_is_graded_to_its_end() {
     let mut playback = playback(&scenario("five-nodes-writing"));
-    let mut meter = Meter::default();
+    let mut meter = ReadingsTracker::default();
     let grades = meter.grades(&playback);
-    assert!(grades.operations > 500, "{} operations", grades.operations);
-    assert_eq!(grades.checked, 400);
+    assert!(grades.total_operations > 500, "{} operations", grades.total_operations);
+    assert_eq!(grades.recent_checked, 400);
     let regular = grades.all.iter().find(|grade| grade.name == "Regular register").expect("it has registers");
-    assert_eq!(regular.is_good, Some(true), "{regular:?}");
+    assert_eq!(regular.is_satisfied, Some(true), "{regular:?}");
     let fresh = grades.all.iter().find(|grade| grade.name == "Fresh reads").expect("it has registers");
-    let reads = playback.chronicle().operations().iter().filter(|bar| bar.operation.update.is_read()).count();
-    assert!(reads > 100 && fresh.is_good == Some(true), "{reads} reads: {fresh:?}");
+    let reads = playback.trace_index().operations().iter().filter(|bar| bar.operation.update.is_read()).count();
+    assert!(reads > 100 && fresh.is_satisfied == Some(true), "{reads} reads: {fresh:?}");
     let causal = grades.all.iter().find(|grade| grade.name == "Causal").expect("it has registers");
-    assert_eq!(causal.is_good, Some(true), "the values that the latest reads saw were written before: {causal:?}");
-    // Back and forth, it says what somebody says who comes there for the first time.
+    assert_eq!(causal.is_satisfied, Some(true), "the values that the latest reads saw were written before: {causal:?}");
+    // After seeking back and forth, the meter agrees with a fresh one.
     for seconds in [5, 13, 9] {
         playback.seek(SimTime::from_secs(seconds));
-        assert_eq!(meter.grades(&playback), Meter::default().grades(&playback), "at {seconds} s");
+        assert_eq!(meter.grades(&playback), ReadingsTracker::default().grades(&playback), "at {seconds} s");
     }
 }

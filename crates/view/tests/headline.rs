@@ -1,5 +1,5 @@
-//! The sentence that leads the readings, on real runs: it names the worst that has happened, and is never good news while something
-//! is lost.
+//! The headline of the readings, on real runs: it names the worst thing that has happened, and is never positive while
+//! a write is lost.
 
 use netsplit_check::{Consistency, Facts, Verdict};
 use netsplit_session::lesson::Scenario;
@@ -7,7 +7,7 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{Meter, Readers, Readings, Tone, WINDOW};
+use netsplit_view::readings::{HeadlineSeverity, MEASUREMENT_WINDOW, ReadCoverage, Readings, ReadingsTracker};
 
 use super::runs::{scenario, scenarios};
 
@@ -20,43 +20,50 @@ fn at_end(id: &str) -> Readings {
     let scenario = scenario(id);
     let mut playback = playback(&scenario);
     playback.seek(scenario.until);
-    Meter::default().read(&playback)
+    ReadingsTracker::default().at_cursor(&playback)
 }
 
 #[test]
-fn the_worst_leads_whatever_else_there_is() {
+fn the_headline_reports_the_worst_event() {
     let (mut tones, mut unread, mut together) = (Vec::new(), 0, 0);
     for scenario in scenarios() {
         let mut playback = playback(&scenario);
         for step in 1..=8 {
             playback.seek(SimTime(scenario.until.0 * step / 8));
-            let all = Meter::default().read(&playback);
+            let all = ReadingsTracker::default().at_cursor(&playback);
             let what = format!("{}, {step} of 8: {:?}", scenario.id, all.headline);
             let verdict = playback.session().cluster().verdict(Consistency::Linearizable);
-            let is_broken = all.has_lost() || !all.promises.rules.is_empty();
-            let tone = all.headline.tone;
-            assert_eq!(tone == Tone::Broken, is_broken, "{what}");
+            let is_broken = all.has_lost_writes() || !all.violations.invariants.is_empty();
+            let tone = all.headline.severity;
+            assert_eq!(tone == HeadlineSeverity::Violation, is_broken, "{what}");
             if !is_broken && matches!(verdict, Verdict::Violated(_)) {
-                // Several versions at once are an answer that is not clear, and not wrong.
-                assert!(tone == Tone::Wrong || all.headline.words.contains(" and "), "{what}");
-            } else if tone > Tone::Wrong {
-                let is_unclear = !all.untold.unknown.is_empty() || waits_long(&all) || all.leaders.wanted.is_some();
-                assert_eq!(tone == Tone::Unclear, is_unclear, "{what}");
+                // A response with siblings is ambiguous rather than wrong.
+                assert!(tone == HeadlineSeverity::WrongResponse || all.headline.text.contains(" and "), "{what}");
+            } else if tone > HeadlineSeverity::WrongResponse {
+                let is_unclear =
+                    !all.unresolved.unknown.is_empty() || waits_long(&all) || all.leaders.failover_candidate.is_some();
+                assert_eq!(tone == HeadlineSeverity::Uncertain, is_unclear, "{what}");
             }
-            if tone == Tone::Wrong {
-                // Answers that only together are impossible blame nobody.
-                let is_together = all.headline.words.starts_with("No single copy");
-                assert_eq!(is_together, all.wrong.is_empty(), "{what}");
+            if tone == HeadlineSeverity::WrongResponse {
+                // If responses are only impossible in combination, no single one is blamed.
+                let is_together = all.headline.text.starts_with("No single copy");
+                assert_eq!(is_together, all.stale_reads.is_empty(), "{what}");
                 together += usize::from(is_together);
             }
-            if tone == Tone::Good {
-                assert_eq!(all.readers, Readers::Some, "{what}");
+            if tone == HeadlineSeverity::Good {
+                assert_eq!(all.read_coverage, ReadCoverage::Covered, "{what}");
             }
-            unread += usize::from(all.readers == Readers::NoneSince);
+            unread += usize::from(all.read_coverage == ReadCoverage::NoReadsSinceLoss);
             tones.push(tone);
         }
     }
-    for tone in [Tone::Broken, Tone::Wrong, Tone::Unclear, Tone::Plain, Tone::Good] {
+    for tone in [
+        HeadlineSeverity::Violation,
+        HeadlineSeverity::WrongResponse,
+        HeadlineSeverity::Uncertain,
+        HeadlineSeverity::Neutral,
+        HeadlineSeverity::Good,
+    ] {
         let count = tones.iter().filter(|it| **it == tone).count();
         assert!(count > 10, "{tone:?} leads {count} times");
     }
@@ -65,10 +72,10 @@ fn the_worst_leads_whatever_else_there_is() {
 }
 
 fn waits_long(all: &Readings) -> bool {
-    all.untold.waiting.iter().any(|waiting| all.now.since(waiting.since) > WINDOW)
+    all.unresolved.pending.iter().any(|waiting| all.now.since(waiting.invoked_at) > MEASUREMENT_WINDOW)
 }
 
-/// What the checker of whole histories finds lost in the end was told by then.
+/// Any write that the batch checker finds lost at the end must be reflected in the headline by then.
 #[test]
 fn no_lost_write_is_passed_over() {
     let mut lost = 0;
@@ -77,8 +84,8 @@ fn no_lost_write_is_passed_over() {
         playback.seek(scenario.until);
         let verdict = playback.session().cluster().verdict(Consistency::AcknowledgedWrites);
         if matches!(verdict, Verdict::Violated(_)) {
-            let headline = Meter::default().read(&playback).headline;
-            assert!(headline.tone <= Tone::Wrong, "{}: {headline:?}", scenario.id);
+            let headline = ReadingsTracker::default().at_cursor(&playback).headline;
+            assert!(headline.severity <= HeadlineSeverity::WrongResponse, "{}: {headline:?}", scenario.id);
             lost += 1;
         }
     }
@@ -88,61 +95,62 @@ fn no_lost_write_is_passed_over() {
 #[test]
 fn each_case_has_a_sentence_of_its_own() {
     let cases = [
-        ("lww-concurrent", Tone::Broken, "Lost: Alice's x = \"a\", though Alice was told ok"),
-        ("failover-loses-write", Tone::Broken, "Lost: Alice's x = 1, though Alice was told ok"),
-        ("tombstone-returns", Tone::Broken, "Undone: Alice's deletion of x, though Alice was told ok"),
-        ("stale-read", Tone::Broken, "Rule broken: R12 read safety"),
-        ("follower-read", Tone::Wrong, "Wrong answer: Bob was told x = 1, which had been replaced"),
-        ("siblings-concurrent", Tone::Unclear, "Alice was told x = \"a\" and \"b\""),
-        ("zombie-leader", Tone::Unclear, "2 requests by Alice got no clear answer"),
-        ("first-election", Tone::Plain, "Nobody has asked anything yet"),
-        ("crash-and-return", Tone::Plain, "Nobody has read yet"),
-        ("chain-sticky", Tone::Plain, "Every request was refused"),
-        ("quorums-meet", Tone::Good, "Every answer was right"),
+        ("lww-concurrent", HeadlineSeverity::Violation, "Lost: Alice's x = \"a\", though Alice was told ok"),
+        ("failover-loses-write", HeadlineSeverity::Violation, "Lost: Alice's x = 1, though Alice was told ok"),
+        ("tombstone-returns", HeadlineSeverity::Violation, "Undone: Alice's deletion of x, though Alice was told ok"),
+        ("stale-read", HeadlineSeverity::Violation, "Rule broken: R12 read safety"),
+        ("follower-read", HeadlineSeverity::WrongResponse, "Wrong answer: Bob was told x = 1, which had been replaced"),
+        ("siblings-concurrent", HeadlineSeverity::Uncertain, "Alice was told x = \"a\" and \"b\""),
+        ("zombie-leader", HeadlineSeverity::Uncertain, "2 requests by Alice got no clear answer"),
+        ("first-election", HeadlineSeverity::Neutral, "Nobody has asked anything yet"),
+        ("crash-and-return", HeadlineSeverity::Neutral, "Nobody has read yet"),
+        ("chain-sticky", HeadlineSeverity::Neutral, "Every request was refused"),
+        ("quorums-meet", HeadlineSeverity::Good, "Every answer was right"),
     ];
     for (id, tone, words) in cases {
         let headline = at_end(id).headline;
-        assert_eq!((headline.tone, headline.words.as_str()), (tone, words), "{id}");
+        assert_eq!((headline.severity, headline.text.as_str()), (tone, words), "{id}");
     }
 }
 
-/// A broken rule says what came of it for people.
+/// The headline for a violated invariant also gives its effect on clients.
 #[test]
 fn a_broken_rule_names_the_wrong_answer() {
     let detail = at_end("stale-read").headline.detail;
     assert!(detail.starts_with("Wrong answer: "), "{detail}");
 }
 
-/// Somebody who has just asked is not yet left without an answer.
+/// A request that was only just sent does not count as unanswered yet.
 #[test]
-fn who_waits_is_named_after_a_second() {
+fn a_waiting_client_is_named_after_a_second() {
     let scenario = scenario("copies-to-all");
     let mut playback = playback(&scenario);
     let mut at = |ms| {
         playback.seek(SimTime::from_millis(ms));
-        Meter::default().read(&playback).headline.words
+        ReadingsTracker::default().at_cursor(&playback).headline.text
     };
     // Alice asks at 2 s, and is answered when n3 is back.
     assert_eq!(at(2_900), "Nobody has been answered yet");
     assert_eq!(at(3_100), "Alice still waits for an answer");
 }
 
-/// Where failover is by hand, a cluster without a primary waits for an order, also while a server stands that cannot win.
+/// With manual failover, a cluster without a primary waits for the operator, even while a node that can't win is
+/// campaigning.
 #[test]
-fn who_has_to_be_made_the_leader_is_named() {
+fn the_node_to_promote_is_named() {
     let scenario = scenario("failover-longest-log");
     let mut playback = playback(&scenario);
     let mut at = |seconds| {
         playback.seek(SimTime::from_secs(seconds));
-        Meter::default().read(&playback)
+        ReadingsTracker::default().at_cursor(&playback)
     };
     for (seconds, case) in [(3, "n1 is down"), (6, "n3 was told to lead, and n2 refuses")] {
         let Readings { headline, leaders, .. } = at(seconds);
-        assert_eq!(leaders.wanted, Some(NodeId(2)), "{case}");
-        assert!(headline.words.starts_with("Nobody leads"), "{case}: {headline:?}");
+        assert_eq!(leaders.failover_candidate, Some(NodeId(2)), "{case}");
+        assert!(headline.text.starts_with("Nobody leads"), "{case}: {headline:?}");
         assert!(headline.detail.contains("Click n2") && headline.detail.contains("Make it the leader"), "{headline:?}");
     }
     for seconds in [1, 9] {
-        assert_eq!(at(seconds).leaders.wanted, None, "somebody leads");
+        assert_eq!(at(seconds).leaders.failover_candidate, None, "somebody leads");
     }
 }

@@ -1,26 +1,27 @@
-//! The inspector and the log against whole runs: everything can be laid open, and nothing of the future is told.
+//! The inspector and the event log over whole runs: everything can be inspected, and nothing from the future is
+//! revealed.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
-use netsplit_view::chronicle::Chronicle;
-use netsplit_view::inspector::{Piece, Sheet, Target, inspect, inspect_as};
-use netsplit_view::log::{Class, Filter, Log};
-use netsplit_view::stage::{SeenBy, StageFrame, Version};
+use netsplit_view::inspector::{Inline, InspectTarget, InspectorPage, inspect, inspect_as};
+use netsplit_view::log::{EventLog, LogCategory, LogFilter};
+use netsplit_view::stage::{DisplayedVersion, SeenBy, StageFrame};
+use netsplit_view::trace_index::TraceIndex;
 
-use super::runs::{chronicle, scenario, scenarios, whole};
+use super::runs::{build_index, run_to_end, scenario, scenarios};
 
-fn words(pieces: &[Piece]) -> String {
-    let word = |piece: &Piece| match piece {
-        Piece::Text(text) | Piece::Mention(text, _) => text.clone(),
-        Piece::Moment(at) => at.to_string(),
+fn words(pieces: &[Inline]) -> String {
+    let word = |piece: &Inline| match piece {
+        Inline::Text(text) | Inline::Mention(text, _) => text.clone(),
+        Inline::Moment(at) => at.to_string(),
     };
     pieces.iter().map(word).collect()
 }
 
-fn rows(sheet: &Sheet, title: &str) -> Vec<String> {
-    let group = sheet.groups.iter().find(|group| group.title == title);
-    let row = |name: &str, value: &[Piece]| format!("{name}: {}", words(value)).trim_start_matches(": ").to_owned();
+fn rows(sheet: &InspectorPage, title: &str) -> Vec<String> {
+    let group = sheet.sections.iter().find(|group| group.title == title);
+    let row = |name: &str, value: &[Inline]| format!("{name}: {}", words(value)).trim_start_matches(": ").to_owned();
     group.map(|group| group.rows.iter().map(|it| row(&it.name, &it.value)).collect()).unwrap_or_default()
 }
 
@@ -30,48 +31,48 @@ fn at(scenario: &Scenario, ms: u64) -> Session {
     session
 }
 
-fn targets(session: &Session, chronicle: &Chronicle) -> Vec<Target> {
+fn targets(session: &Session, trace_index: &TraceIndex) -> Vec<InspectTarget> {
     let config = session.cluster().config();
     let nodes = (1..=config.nodes).map(NodeId);
-    let mut all: Vec<Target> = nodes.map(Target::Node).collect();
-    all.extend((0..config.clients.len()).map(|at| Target::Client(ClientId(at as u8))));
+    let mut all: Vec<InspectTarget> = nodes.map(InspectTarget::Node).collect();
+    all.extend((0..config.clients.len()).map(|at| InspectTarget::Client(ClientId(at as u8))));
     if config.nodes > 1 {
-        all.push(Target::Link(Endpoint::Node(NodeId(1)), Endpoint::Node(NodeId(2))));
+        all.push(InspectTarget::Link(Endpoint::Node(NodeId(1)), Endpoint::Node(NodeId(2))));
     }
     let seen = session.cluster().records();
-    let messages = chronicle.crossings().iter().filter(|crossing| crossing.message.0 < seen);
-    all.extend(messages.rev().step_by(17).take(20).map(|crossing| Target::Message(crossing.message)));
-    let operations = chronicle.operations().iter().filter(|bar| bar.record.0 < seen);
-    all.extend(operations.rev().take(6).map(|bar| Target::Operation(bar.op)));
+    let messages = trace_index.messages().iter().filter(|crossing| crossing.message.0 < seen);
+    all.extend(messages.rev().step_by(17).take(20).map(|crossing| InspectTarget::Message(crossing.message)));
+    let operations = trace_index.operations().iter().filter(|bar| bar.record.0 < seen);
+    all.extend(operations.rev().take(6).map(|bar| InspectTarget::Operation(bar.op)));
     all
 }
 
 #[test]
-fn everything_can_be_laid_open_and_nothing_of_the_future_is_told() {
+fn everything_can_be_inspected_and_the_future_is_not_revealed() {
     for scenario in scenarios() {
-        let knows_all = chronicle(&whole(&scenario));
+        let knows_all = build_index(&run_to_end(&scenario));
         for part in [30, 80] {
             let session = at(&scenario, scenario.until.0 / 1_000 * part / 100);
             let cluster = session.cluster();
-            let knows_so_far = chronicle(cluster);
+            let knows_so_far = build_index(cluster);
             for target in targets(&session, &knows_so_far) {
                 let what = format!("{}: {target:?} at {part} %", scenario.id);
                 let sheet = inspect(cluster, &knows_so_far, target).unwrap_or_else(|| panic!("{what}"));
-                assert!(!sheet.groups.is_empty(), "{what}");
+                assert!(!sheet.sections.is_empty(), "{what}");
                 assert_eq!(Some(sheet), inspect(cluster, &knows_all, target), "{what}");
             }
         }
         let early = at(&scenario, 0);
-        let last = knows_all.crossings().last().map_or(RecordId(u64::MAX), |crossing| crossing.message);
-        assert_eq!(inspect(early.cluster(), &knows_all, Target::Message(last)), None, "it was not sent yet");
+        let last = knows_all.messages().last().map_or(RecordId(u64::MAX), |crossing| crossing.message);
+        assert_eq!(inspect(early.cluster(), &knows_all, InspectTarget::Message(last)), None, "it was not sent yet");
     }
 }
 
 #[test]
 fn the_zombie_leader_shows_what_it_waits_for_and_why() {
     let session = at(&scenario("zombie-leader"), 1_950);
-    let knows = chronicle(session.cluster());
-    let sheet = inspect(session.cluster(), &knows, Target::Node(NodeId(1))).expect("n1 is there");
+    let knows = build_index(session.cluster());
+    let sheet = inspect(session.cluster(), &knows, InspectTarget::Node(NodeId(1))).expect("n1 is there");
     assert_eq!(sheet.title, "n1, leader of term 2");
     let waits = rows(&sheet, "Waits for");
     assert_eq!(waits.len(), 2, "{waits:?}");
@@ -80,11 +81,11 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
         waits[0].starts_with(start) && waits[0].ends_with("messages to them were lost (the link was cut)"),
         "{waits:?}"
     );
-    assert!(words(&sheet.why[0].words).contains("becomes leader of term 2"), "{:?}", sheet.why);
-    assert!(sheet.why.len() > 2, "with what led to it");
+    assert!(words(&sheet.causes[0].description).contains("becomes leader of term 2"), "{:?}", sheet.causes);
+    assert!(sheet.causes.len() > 2, "with what led to it");
     let later = at(&scenario("zombie-leader"), 2_200);
     let seen = |by: SeenBy| {
-        let sheet = inspect_as(by, later.cluster(), &chronicle(later.cluster()), Target::Node(NodeId(1)));
+        let sheet = inspect_as(by, later.cluster(), &build_index(later.cluster()), InspectTarget::Node(NodeId(1)));
         let sheet = sheet.expect("n1 knows itself");
         (rows(&sheet, "Why it believes that it leads"), rows(&sheet, "Waits for").concat().contains("were lost"))
     };
@@ -92,13 +93,13 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
     let said = |knows: &str| [votes, knows, checks].map(str::to_owned).to_vec();
     assert_eq!(seen(SeenBy::Observer), (said("It has not heard that n4 leads term 3."), true));
     assert_eq!(seen(SeenBy::Node(NodeId(1))), (said("It knows of no later term."), false));
-    let alice = Target::Client(ClientId(0));
+    let alice = InspectTarget::Client(ClientId(0));
     let sheet = inspect(session.cluster(), &knows, alice).expect("Alice is there");
     assert_eq!(rows(&sheet, "Its operations"), ["in all: 2", "ok: 0", "refused: 0", "unknown: 1"]);
     let late = at(&scenario("zombie-leader"), 5_000);
-    let knows = chronicle(late.cluster());
+    let knows = build_index(late.cluster());
     let first = knows.operations()[0].op;
-    let sheet = inspect(late.cluster(), &knows, Target::Operation(first)).expect("it was invoked");
+    let sheet = inspect(late.cluster(), &knows, InspectTarget::Operation(first)).expect("it was invoked");
     let truth =
         rows(&sheet, "Operation").into_iter().find(|row| row.starts_with("in truth")).expect("the truth is told");
     assert!(truth.starts_with("in truth: gone from every log since 4."), "{truth}");
@@ -106,40 +107,44 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
 }
 
 #[test]
-fn the_log_reads_on_as_if_it_were_read_at_once() {
+fn reading_the_log_incrementally_equals_reading_it_at_once() {
     let scenario = scenario("zombie-leader");
-    let knows = chronicle(&whole(&scenario));
+    let knows = build_index(&run_to_end(&scenario));
     let filters = [
-        Filter::default(),
-        Filter { with_routine: true, ..Filter::default() },
-        Filter { class: Some(Class::Clients), ..Filter::default() },
-        Filter { class: Some(Class::Decisions), about: Some(Endpoint::Node(NodeId(4))), ..Filter::default() },
+        LogFilter::default(),
+        LogFilter { with_routine: true, ..LogFilter::default() },
+        LogFilter { category: Some(LogCategory::Clients), ..LogFilter::default() },
+        LogFilter {
+            category: Some(LogCategory::Decisions),
+            endpoint: Some(Endpoint::Node(NodeId(4))),
+            ..LogFilter::default()
+        },
     ];
     for filter in filters {
         let mut session = at(&scenario, 0);
-        let mut step_by_step = Log::default();
+        let mut step_by_step = EventLog::default();
         for ms in [500, 900, 1_200, 2_600, 4_100] {
             session.seek(SimTime::from_millis(ms));
-            step_by_step.read(session.cluster(), &knows, filter, 1);
-            let mut at_once = Log::default();
-            at_once.read(session.cluster(), &knows, filter, 1);
+            step_by_step.update(session.cluster(), &knows, filter, 1);
+            let mut at_once = EventLog::default();
+            at_once.update(session.cluster(), &knows, filter, 1);
             let (one, other): (Vec<_>, Vec<_>) = (step_by_step.lines().collect(), at_once.lines().collect());
             assert_eq!(one, other, "{filter:?} at {ms} ms");
             assert!(one.iter().all(|line| line.at <= SimTime::from_millis(ms)));
-            assert!(one.iter().all(|line| filter.class.is_none_or(|class| class == line.class)));
+            assert!(one.iter().all(|line| filter.category.is_none_or(|class| class == line.category)));
         }
         assert!(step_by_step.lines().count() > 3, "{filter:?}");
     }
-    let mut log = Log::default();
+    let mut log = EventLog::default();
     let session = at(&scenario, 1_000);
-    log.read(session.cluster(), &knows, Filter::default(), 1);
-    let mut with_routine = Log::default();
-    with_routine.read(session.cluster(), &knows, Filter { with_routine: true, ..Filter::default() }, 1);
-    let signs_of_life = |log: &Log| log.lines().filter(|line| line.words.contains("heartbeat")).count();
+    log.update(session.cluster(), &knows, LogFilter::default(), 1);
+    let mut with_routine = EventLog::default();
+    with_routine.update(session.cluster(), &knows, LogFilter { with_routine: true, ..LogFilter::default() }, 1);
+    let signs_of_life = |log: &EventLog| log.lines().filter(|line| line.text.contains("heartbeat")).count();
     assert!(signs_of_life(&with_routine) > 50);
-    // Those that are left bring news: who leads now, or what is committed.
+    // The remaining messages carry something new: a new leader or a new commit index.
     let messages = log.lines().filter_map(|line| match line.target {
-        Some(Target::Message(message)) => knows.crossing(message),
+        Some(InspectTarget::Message(message)) => knows.message(message),
         _ => None,
     });
     assert!(messages.map(|crossing| assert!(crossing.is_foreground(), "{crossing:?}")).count() > 10);
@@ -150,12 +155,12 @@ fn a_replica_that_has_lost_its_disk_says_that_it_catches_up_and_why() {
     let scenario = scenario("erased-catches-up");
     let says = |ms| {
         let session = at(&scenario, ms);
-        let frame = StageFrame::of(session.cluster(), SeenBy::Observer);
+        let frame = StageFrame::from_cluster(session.cluster(), SeenBy::Observer);
         let node = frame.node(NodeId(3)).expect("there is n3").clone();
-        let sheet = inspect(session.cluster(), &chronicle(session.cluster()), Target::Node(NodeId(3)));
+        let sheet = inspect(session.cluster(), &build_index(session.cluster()), InspectTarget::Node(NodeId(3)));
         let why =
             rows(&sheet.expect("it can be laid open"), "Role").into_iter().find(|row| row.starts_with("catching"));
-        (node.says, node.oddities.contains(&"does not answer yet".to_owned()), why)
+        (node.role_label, node.anomalies.contains(&"does not answer yet".to_owned()), why)
     };
     let (stage, is_silent, why) = says(2_000);
     assert_eq!((stage.as_str(), is_silent), ("price, catching up", true));
@@ -168,13 +173,15 @@ fn a_replica_that_has_lost_its_disk_says_that_it_catches_up_and_why() {
 fn a_versions_clock_is_written_as_on_the_stage_and_explained() {
     let scenario = scenario("siblings-concurrent");
     let session = at(&scenario, scenario.until.0 / 1_000);
-    let frame = StageFrame::of(session.cluster(), SeenBy::Observer);
-    let holding = frame.nodes[0].holding.as_ref().expect("a key is in view");
-    let on_stage = |version: &Version| version.past.iter().map(|it| it.words.as_str()).collect::<Vec<_>>().join(" ");
+    let frame = StageFrame::from_cluster(session.cluster(), SeenBy::Observer);
+    let holding = frame.nodes[0].key_state.as_ref().expect("a key is in view");
+    let on_stage = |version: &DisplayedVersion| {
+        version.causal_context.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(" ")
+    };
     let clocks: Vec<String> = holding.versions.iter().map(on_stage).collect();
-    let sheet = inspect(session.cluster(), &chronicle(session.cluster()), Target::Node(NodeId(1)));
+    let sheet = inspect(session.cluster(), &build_index(session.cluster()), InspectTarget::Node(NodeId(1)));
     let sheet = sheet.expect("it can be laid open");
-    let holds = sheet.groups.iter().find(|group| group.title == "Holds").expect("it holds something");
+    let holds = sheet.sections.iter().find(|group| group.title == "Holds").expect("it holds something");
     let table = holds.table.as_ref().expect("in a table");
     let written: Vec<&String> =
         table.rows.iter().filter(|row| row[0] == holding.key.to_string()).map(|row| &row[2]).collect();
@@ -183,12 +190,12 @@ fn a_versions_clock_is_written_as_on_the_stage_and_explained() {
 }
 
 #[test]
-fn merges_are_listed_with_who_was_told_ok() {
+fn merges_are_listed_with_the_acknowledged_writes_they_discard() {
     let scenario = scenario("lww-skew");
-    let cluster = whole(&scenario);
-    let knows = chronicle(&cluster);
+    let cluster = run_to_end(&scenario);
+    let knows = build_index(&cluster);
     let it = knows.merges().iter().find(|it| !it.undoes.is_empty()).expect("a write is thrown away");
-    let sheet = inspect(&cluster, &knows, Target::Node(it.node)).expect("it is there");
+    let sheet = inspect(&cluster, &knows, InspectTarget::Node(it.node)).expect("it is there");
     let all = rows(&sheet, "Versions received, and what happened to them");
     let broken = all.iter().find(|row| row.contains(" Lost: ")).expect("the loss is told");
     assert!(broken.contains("dropped") && broken.ends_with("although it was confirmed."), "{all:?}");

@@ -1,5 +1,5 @@
-//! Lessons as they are seen: what each step says while it runs, told as goldens, and that no message that matters is too
-//! short on the screen to be followed.
+//! Lessons as the learner sees them: each step's captions match a golden file, and every important message stays on
+//! screen long enough to follow.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -8,13 +8,13 @@ use std::sync::Arc;
 
 use netsplit_session::lesson::{Lesson, StepKind};
 use netsplit_session::session::Session;
-use netsplit_session::session::walk::{Entry, Place, Side, Walk, WalkError};
+use netsplit_session::session::walk::{EntryPoint, LessonCursor, SideRun, Walk, WalkError};
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::lesson;
-use netsplit_view::caption::script;
-use netsplit_view::chronicle::{Chronicle, Ending};
+use netsplit_view::caption::transcript;
 use netsplit_view::describe::Names;
 use netsplit_view::pace::{Pace, Rate, Speed};
+use netsplit_view::trace_index::{MessageOutcome, TraceIndex};
 
 pub(super) const LESSONS: [&str; 21] = [
     "the-cut",
@@ -40,35 +40,36 @@ pub(super) const LESSONS: [&str; 21] = [
     "truetime",
 ];
 
-/// What is seen in a step: a run, from when to when, and from which record on it is news.
-pub(super) struct Seen {
+/// A run as shown in one step: its time range, and the first record that belongs to the step.
+pub(super) struct StepRun {
     pub(super) label: String,
-    pub(super) told: Chronicle,
+    pub(super) index: TraceIndex,
     pub(super) session: Session,
     pub(super) pace: Pace,
-    pub(super) since: Entry,
+    pub(super) since: EntryPoint,
     pub(super) until: SimTime,
 }
 
-fn seen(speed: Speed, label: &str, session: &Session, since: Entry) -> Seen {
+fn step_run(speed: Speed, label: &str, session: &Session, since: EntryPoint) -> StepRun {
     let until = session.now().time;
     let mut beyond = session.fork_at(usize::MAX, until, false);
-    let mut told = Chronicle::new();
+    let mut told = TraceIndex::new();
     let later = SimTime(until.0 + 12_000_000);
     beyond.advance(later);
-    told.read_on(beyond.cluster());
+    told.catch_up(beyond.cluster());
     let mut pace = Pace::new(speed, since.moment.time);
     pace.plan(&told, later);
-    Seen { label: label.to_owned(), told, session: session.clone(), pace, since, until }
+    StepRun { label: label.to_owned(), index: told, session: session.clone(), pace, since, until }
 }
 
-fn done(walk: Result<Walk, WalkError>) -> Place {
+fn done(walk: Result<Walk, WalkError>) -> LessonCursor {
     walk.and_then(Walk::finish).expect("a lesson that is checked can be walked")
 }
 
-/// Every step of a lesson, done as its author would, with what is seen in it: each run of those that compare.
-pub(super) fn steps(lesson: &Arc<Lesson>) -> Vec<(String, Vec<Seen>)> {
-    let mut place: Place = done(Walk::start(lesson));
+/// Solves every step of a lesson as its author would, and returns the runs shown in each. A step that compares has
+/// several.
+pub(super) fn steps(lesson: &Arc<Lesson>) -> Vec<(String, Vec<StepRun>)> {
+    let mut place: LessonCursor = done(Walk::start(lesson));
     let mut steps = Vec::new();
     for (step, this) in lesson.steps.iter().enumerate() {
         if step > 0 {
@@ -79,7 +80,7 @@ pub(super) fn steps(lesson: &Arc<Lesson>) -> Vec<(String, Vec<Seen>)> {
         let solved = done(Walk::solve(lesson, place.clone()));
         let fixed = this.view.speed.map(|length| Speed::Fixed(Rate::per_second(length)));
         let speed = fixed.unwrap_or(Speed::Story { skip_quiet: true });
-        let side = |label: &str, side: &Side| seen(speed, label, &side.session, side.since);
+        let side = |label: &str, side: &SideRun| step_run(speed, label, &side.session, side.since);
         let runs = match &this.kind {
             StepKind::Vary { options, .. } => {
                 options.iter().enumerate().map(|(at, option)| side(&option.label, &chosen(at).sides[0])).collect()
@@ -87,7 +88,7 @@ pub(super) fn steps(lesson: &Arc<Lesson>) -> Vec<(String, Vec<Seen>)> {
             StepKind::Twin { first, second, .. } => {
                 [first, second].into_iter().zip(&solved.sides).map(|(run, it)| side(&run.label, it)).collect()
             }
-            _ => vec![seen(speed, "", &solved.trunk, entered)],
+            _ => vec![step_run(speed, "", &solved.trunk, entered)],
         };
         steps.push((this.id.clone(), runs));
         place = solved;
@@ -102,16 +103,16 @@ fn no_message_that_matters_is_on_the_screen_for_less_than_six_tenths_of_a_second
         for (step, runs) in steps(&lesson(id)) {
             for run in runs {
                 let inside = |at: SimTime| run.since.moment.time < at && at <= run.until;
-                for crossing in run.told.crossings().iter().filter(|crossing| crossing.is_foreground()) {
-                    let Some(end) = crossing.end.filter(|end| inside(crossing.sent_at) && inside(end.at)) else {
+                for span in run.index.messages().iter().filter(|span| span.is_foreground()) {
+                    let Some(end) = span.end.filter(|end| inside(span.sent_at) && inside(end.at)) else {
                         continue;
                     };
-                    if !matches!(end.how, Ending::Delivered | Ending::Held) {
+                    if !matches!(end.how, MessageOutcome::Delivered | MessageOutcome::Queued) {
                         continue;
                     }
-                    let length = run.pace.screen_at(end.at).0 - run.pace.screen_at(crossing.sent_at).0;
+                    let length = run.pace.screen_at(end.at).0 - run.pace.screen_at(span.sent_at).0;
                     let is_fine = !(120_000..600_000).contains(&length);
-                    assert!(is_fine, "{id}, {step}: a {} is shown for {length} us", crossing.kind.word());
+                    assert!(is_fine, "{id}, {step}: a {} is shown for {length} us", span.kind.label());
                     shown += u32::from(length >= 600_000);
                 }
             }
@@ -128,9 +129,9 @@ fn captions(id: &str) -> String {
             let label = if run.label.is_empty() { String::new() } else { format!(": {}", run.label) };
             writeln!(text, "## {step}{label}").expect("a string takes all");
             let names = Names::new(run.session.cluster().config());
-            for line in script(&run.told, &names, &[], &run.pace, (run.since.records, run.until)) {
+            for line in transcript(&run.index, &names, &[], &run.pace, (run.since.records, run.until)) {
                 let (tenths, caption) = (line.since.0 / 100_000, &line.caption);
-                writeln!(text, "{:>4}.{} s  {:<8} {}", tenths / 10, tenths % 10, caption.rank.word(), caption.text)
+                writeln!(text, "{:>4}.{} s  {:<8} {}", tenths / 10, tenths % 10, caption.rank.label(), caption.text)
                     .expect("a string takes all");
             }
         }
@@ -151,7 +152,7 @@ fn every_run_of_a_lesson_has_something_to_say() {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "whether to write the files anew is asked of the environment")]
-fn each_lesson_says_what_was_read() {
+fn lesson_captions_match_the_golden_files() {
     for id in LESSONS {
         let text = captions(id);
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/golden/lesson-{id}.txt"));

@@ -1,10 +1,9 @@
-//! The view's model against whole runs: what the chronicle lists is what the worlds hold, the pace keeps its promises,
-//! and the captions tell the stories as they were read by a person.
+//! Tests the view model against whole runs: the trace index matches the simulated worlds, pacing keeps its timing
+//! guarantees, and the captions match reviewed golden files.
 
 mod beside_runs;
 mod cable;
 mod captions;
-mod chronicle;
 mod classes;
 mod clock_board;
 mod costs;
@@ -28,3 +27,4 @@ mod runs;
 mod scripts;
 mod story;
 mod teaching;
+mod trace_index;

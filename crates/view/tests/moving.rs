@@ -1,55 +1,57 @@
-//! What moves on the stage while a lesson plays, frame by frame at the reference desk: no faster than an eye can follow, and no
-//! more at once than it can keep apart.
+//! Animation on the stage while a lesson plays, frame by frame at the reference window size: nothing moves too fast to
+//! follow, and not too much moves at once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_test_assets::lesson;
-use netsplit_view::chronicle::MessageKind;
-use netsplit_view::messages_in_flight::{Streak, Traffic};
-use netsplit_view::pace::{DESK, FASTEST, Rate, Speed};
-use netsplit_view::places::Who;
+use netsplit_view::layout_input::LayoutInput;
+use netsplit_view::messages_in_flight::{MessageAnimations, Streak};
+use netsplit_view::pace::{MAX_PIXELS_PER_SECOND, REFERENCE_STAGE, Rate, Speed};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::trace_index::MessageKind;
 
-use super::lessons::{LESSONS, Seen, steps};
-use super::runs::{scenario, scenarios, whole};
+use super::lessons::{LESSONS, StepRun, steps};
+use super::runs::{run_to_end, scenario, scenarios};
 
 /// A frame of a screen, in microseconds.
 const FRAME: u64 = 16_667;
 
-/// Plays what is seen in a step as the page does, and shows each frame: what moves, and who stands there.
-fn watch(run: &Seen, mut frame: impl FnMut(&Playback, &Traffic, &Who)) {
+/// Plays a step's run as the page does, and calls `frame` with each frame's traffic and participants.
+fn watch(run: &StepRun, mut frame: impl FnMut(&Playback, &MessageAnimations, &LayoutInput)) {
     let mut playback = Playback::new(run.session.clone(), run.pace.speed());
     playback.seek(run.since.moment.time);
     playback.stop_at(Some(run.until));
     playback.play();
-    let there = |playback: &Playback| Who::of(&StageFrame::of(playback.session().cluster(), SeenBy::Observer));
+    let there = |playback: &Playback| {
+        LayoutInput::from_frame(&StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer))
+    };
     let mut who = there(&playback);
     while playback.is_playing() {
         if playback.tick(FRAME).has_events {
             who = there(&playback);
         }
         if playback.is_playing() {
-            frame(&playback, &Traffic::of(&playback, SeenBy::Observer), &who);
+            frame(&playback, &MessageAnimations::at_cursor(&playback, SeenBy::Observer), &who);
         }
     }
 }
 
 #[test]
-fn what_moves_along_a_wire_goes_evenly() {
+fn messages_move_along_a_link_at_constant_speed() {
     const STEPS: u8 = 40;
     let mut wires = 0;
     for scenario in scenarios() {
-        let frame = StageFrame::of(&whole(&scenario), SeenBy::Observer);
-        let layout = Who::of(&frame).arranged(DESK, &[]);
-        for wire in layout.clients.iter().filter_map(|client| client.wire) {
-            // On a map, a person may stand so close to a server that the wire is nothing but its bend.
+        let frame = StageFrame::from_cluster(&run_to_end(&scenario), SeenBy::Observer);
+        let layout = LayoutInput::from_frame(&frame).layout(REFERENCE_STAGE, &[]);
+        for wire in layout.clients.iter().filter_map(|client| client.curve) {
+            // On a map, a client may be so close to a node that the link is nothing but its bend.
             if wire.length() < 48.0 {
                 continue;
             }
-            let at = |step: u8| wire.at(f32::from(step) / f32::from(STEPS));
+            let at = |step: u8| wire.point_at(f32::from(step) / f32::from(STEPS));
             // Only where it bends sharply is a corner cut.
             let even = wire.length() / f32::from(STEPS);
             for step in 0..STEPS {
@@ -63,31 +65,32 @@ fn what_moves_along_a_wire_goes_evenly() {
 }
 
 #[test]
-fn nothing_that_is_to_be_followed_goes_faster_than_an_eye() {
+fn no_message_meant_to_be_followed_moves_too_fast() {
     let (mut followed, mut turned) = (0_u32, 0_u32);
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {
             for run in runs {
-                let mut arranged: Option<(Who, _)> = None;
+                let mut arranged: Option<(LayoutInput, _)> = None;
                 let mut before = BTreeMap::new();
                 watch(&run, |playback, traffic, who| {
                     if arranged.as_ref().is_none_or(|(last, _)| last != who) {
-                        arranged = Some((who.clone(), who.arranged(DESK, &[])));
+                        arranged = Some((who.clone(), who.layout(REFERENCE_STAGE, &[])));
                     }
                     let Some((_, layout)) = &arranged else { return };
                     let mut now = BTreeMap::new();
-                    for mover in traffic.movers.iter().filter(|it| it.is_foreground || it.can_be_followed(layout)) {
+                    for mover in traffic.in_flight.iter().filter(|it| it.is_foreground || it.is_slow_enough(layout)) {
                         now.insert(mover.message, mover.progress);
                         let Some(last) = before.get(&mover.message) else { continue };
-                        let way = layout.way_between(mover.from, mover.to).expect("both are on the stage");
+                        let way = layout.path_length(mover.from, mover.to).expect("both are on the stage");
                         let speed = way * (mover.progress - last) / (FRAME as f32 / 1e6);
                         followed += 1;
-                        // Where the network is parted or mended just now, or somebody has moved, everything stands elsewhere than when it was sent.
-                        if !Who::at(playback.chronicle(), mover.message).stands_like(who) {
+                        // If the network was just partitioned or healed, or something moved, the layout differs from
+                        // when the message was sent.
+                        if !LayoutInput::at_record(playback.trace_index(), mover.message).has_same_placement(who) {
                             turned += 1;
                             continue;
                         }
-                        let most = 1.03 * FASTEST as f32;
+                        let most = 1.03 * MAX_PIXELS_PER_SECOND as f32;
                         assert!(speed <= most, "{id}, {step}, {}: {speed} pixels a second: {mover:?}", run.label);
                     }
                     before = now;
@@ -100,7 +103,7 @@ fn nothing_that_is_to_be_followed_goes_faster_than_an_eye() {
 
 /// Steps in which more moves at once, since that is what they are about.
 const CROWDED: [(&str, &str, usize); 3] = [
-    // A write crawls over a slow wire while one client reads after the other.
+    // A write crosses a slow link while one client reads after the other.
     ("r-plus-w", "write-back", 6),
     // Two clients do the same at the same moment.
     ("siblings", "ways", 5),
@@ -108,7 +111,7 @@ const CROWDED: [(&str, &str, usize); 3] = [
     ("hinted-handoff", "kept-and-lost", 8),
 ];
 
-/// What moves on its own: a broadcast is one, and so are the answers that come together where it was sent.
+/// Messages that move as one: a broadcast, or the replies converging on its sender.
 type Group = (MessageKind, Endpoint, SimTime);
 
 #[test]
@@ -120,8 +123,8 @@ fn at_most_four_things_move_at_once_in_a_step() {
             for run in runs {
                 let (mut most, mut frames) = (BTreeSet::new(), 0);
                 watch(&run, |playback, traffic, _| {
-                    let groups = traffic.movers.iter().filter(|mover| mover.is_foreground).map(|mover| -> Group {
-                        let sent_at = playback.chronicle().crossing(mover.message).expect("it was sent").sent_at;
+                    let groups = traffic.in_flight.iter().filter(|mover| mover.is_foreground).map(|mover| -> Group {
+                        let sent_at = playback.trace_index().message(mover.message).expect("it was sent").sent_at;
                         let asks = mover.kind.shape().is_filled;
                         if asks { (mover.kind, mover.from, sent_at) } else { (mover.kind, mover.to, SimTime::ZERO) }
                     });
@@ -141,7 +144,7 @@ fn at_most_four_things_move_at_once_in_a_step() {
 }
 
 /// The first screen's run at one speed: each frame that the page shows of it, from the first leader on.
-fn at_speed(rate: Rate, mut frame: impl FnMut(&Traffic)) {
+fn at_speed(rate: Rate, mut frame: impl FnMut(&MessageAnimations)) {
     let session = Session::new(&scenario("home"), 4).expect("the first screen's run");
     let mut playback = Playback::new(session, Speed::Fixed(rate));
     playback.seek(SimTime::from_secs(2));
@@ -149,13 +152,13 @@ fn at_speed(rate: Rate, mut frame: impl FnMut(&Traffic)) {
     playback.play();
     while playback.is_playing() {
         if !playback.tick(FRAME).has_ended {
-            frame(&Traffic::of(&playback, SeenBy::Observer));
+            frame(&MessageAnimations::at_cursor(&playback, SeenBy::Observer));
         }
     }
 }
 
 #[test]
-fn a_way_that_stays_lit_is_one_light() {
+fn a_continuously_lit_link_is_drawn_as_one_streak() {
     let (mut frames, mut changes) = (0_u32, 0_u32);
     let mut before: Vec<Streak> = Vec::new();
     at_speed(Rate::REAL, |traffic| {

@@ -1,10 +1,10 @@
-//! Where the quorums of a read and of the last confirmed write meet, as the stage shows it.
+//! How the stage shows the overlap between a read quorum and the quorum of the last acknowledged write.
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::{Holding, Mark, SeenBy, StageFrame, show_overlap};
+use netsplit_view::stage::{ParticipationStatus, ReplicaKeyState, SeenBy, StageFrame, show_overlap};
 
 use super::runs::scenario;
 
@@ -14,21 +14,22 @@ fn playback(id: &str) -> Playback {
     Playback::new(session, Speed::Story { skip_quiet: true })
 }
 
-/// The nodes whose strip is so at a time, in milliseconds.
-fn nodes(playback: &mut Playback, at_ms: u64, seen_by: SeenBy, is_so: fn(&Holding) -> bool) -> Vec<u8> {
+/// The nodes whose displayed data satisfies `is_so` at `at_ms`.
+fn nodes(playback: &mut Playback, at_ms: u64, seen_by: SeenBy, is_so: fn(&ReplicaKeyState) -> bool) -> Vec<u8> {
     playback.seek(SimTime(at_ms * 1_000));
-    let mut frame = StageFrame::of(playback.session().cluster(), seen_by);
+    let mut frame = StageFrame::from_cluster(playback.session().cluster(), seen_by);
     show_overlap(&mut frame, playback);
-    let found = frame.nodes.iter().filter(|node| node.holding.as_ref().is_some_and(is_so));
+    let found = frame.nodes.iter().filter(|node| node.key_state.as_ref().is_some_and(is_so));
     found.map(|node| node.id.0).collect()
 }
 
-fn wrote(holding: &Holding) -> bool {
-    holding.wrote
+fn wrote(holding: &ReplicaKeyState) -> bool {
+    holding.in_write_quorum
 }
 
-fn is_in_both(holding: &Holding) -> bool {
-    holding.wrote && holding.part.is_some_and(|part| !part.writes && part.mark == Mark::Counted)
+fn is_in_both(holding: &ReplicaKeyState) -> bool {
+    holding.in_write_quorum
+        && holding.participation.is_some_and(|part| !part.is_write && part.status == ParticipationStatus::Responded)
 }
 
 #[test]

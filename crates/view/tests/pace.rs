@@ -1,24 +1,25 @@
-//! The pace over whole runs: its promises about how long things are on screen, and that it plans the same however it is fed.
+//! Pacing over whole runs: its guarantees about how long things stay on screen, and that the plan does not depend on
+//! how the trace is fed in.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command};
-use netsplit_view::chronicle::{BeatKind, Chronicle, Ending, MessageKind};
-use netsplit_view::pace::{Pace, Part, ScreenTime, Speed};
+use netsplit_view::pace::{Pace, ScreenTime, Speed, TimedSegment};
+use netsplit_view::trace_index::{KeyEventKind, MessageKind, MessageOutcome, TraceIndex};
 
-use super::runs::{chronicle, scenario, scenarios, whole};
+use super::runs::{build_index, run_to_end, scenario, scenarios};
 
 const STORY: Speed = Speed::Story { skip_quiet: true };
 
-fn planned(chronicle: &Chronicle, speed: Speed, from: SimTime, through: SimTime) -> Pace {
+fn planned(trace_index: &TraceIndex, speed: Speed, from: SimTime, through: SimTime) -> Pace {
     let mut pace = Pace::new(speed, from);
-    pace.plan(chronicle, through);
+    pace.plan(trace_index, through);
     pace
 }
 
-/// Five nodes on a network that an eye can follow, as lessons have it.
+/// Five nodes on a network that is slow enough to follow, as in the lessons.
 fn teaching(client_timeout_ms: u64) -> Scenario {
     let mut scenario = scenario("first-election");
     let between =
@@ -41,12 +42,12 @@ fn write(contact: NodeId) -> Command {
     Command::Invoke { client: ClientId(0), operation, contact: Some(contact) }
 }
 
-fn leader(told: &Chronicle) -> NodeId {
-    let leads = |beat: &netsplit_view::chronicle::Beat| match beat.what {
-        BeatKind::Leads { node, .. } => Some(node),
+fn leader(told: &TraceIndex) -> NodeId {
+    let leads = |event: &netsplit_view::trace_index::KeyEvent| match event.kind {
+        KeyEventKind::Elected { node, .. } => Some(node),
         _ => None,
     };
-    told.beats().iter().find_map(leads).expect("somebody leads")
+    told.key_events().iter().find_map(leads).expect("somebody leads")
 }
 
 fn seconds(from: ScreenTime, to: ScreenTime) -> f64 {
@@ -56,24 +57,24 @@ fn seconds(from: ScreenTime, to: ScreenTime) -> f64 {
 #[test]
 fn a_commit_takes_about_four_seconds() {
     let mut scenario = teaching(2_000);
-    let leader = leader(&chronicle(&whole(&scenario)));
+    let leader = leader(&build_index(&run_to_end(&scenario)));
     scenario.world.schedule.push((SimTime::from_millis(3_030), write(leader)));
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let bar = &told.operations()[0];
     let (ended, _) = bar.ended.as_ref().expect("it ends");
     let (invoked, committed) = (pace.screen_at(bar.invoked_at), pace.screen_at(bar.committed.expect("committed").at));
     let (to_commit, to_answer) = (seconds(invoked, committed), seconds(invoked, pace.screen_at(ended.at)));
     assert!((2.2..4.5).contains(&to_commit), "committed after {to_commit} s");
-    // The wire to a client is long, and the answer goes no faster than an eye.
+    // The link to a client is long, and the reply moves no faster than the eye can follow.
     assert!((3.2..6.0).contains(&to_answer), "answered after {to_answer} s");
 }
 
 #[test]
-fn a_cut_to_unknown_takes_at_most_fifteen_seconds() {
+fn a_partition_shows_an_unknown_outcome_within_fifteen_seconds() {
     for timeout in [1_000, 1_500, 2_000] {
         let mut scenario = teaching(timeout);
-        let leader = leader(&chronicle(&whole(&scenario)));
+        let leader = leader(&build_index(&run_to_end(&scenario)));
         let mut sides: Vec<Vec<_>> = vec![vec![leader.into(), ClientId(0).into()], Vec::new()];
         for node in (1..=5).map(NodeId).filter(|node| *node != leader) {
             let side = usize::from(sides[0].len() >= 3);
@@ -82,7 +83,7 @@ fn a_cut_to_unknown_takes_at_most_fifteen_seconds() {
         let cut_at = SimTime::from_millis(3_000);
         scenario.world.schedule.push((cut_at, Command::Partition { groups: sides }));
         scenario.world.schedule.push((SimTime::from_millis(3_200), write(leader)));
-        let told = chronicle(&whole(&scenario));
+        let told = build_index(&run_to_end(&scenario));
         let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
         let (ended, _) = told.operations()[0].ended.as_ref().expect("it ends");
         let took = seconds(pace.screen_at(cut_at), pace.screen_at(ended.at));
@@ -91,25 +92,25 @@ fn a_cut_to_unknown_takes_at_most_fifteen_seconds() {
 }
 
 /// How long each message of the foreground that began and ended within the plan is on screen.
-fn on_screen(told: &Chronicle, pace: &Pace) -> Vec<(u64, String)> {
+fn on_screen(told: &TraceIndex, pace: &Pace) -> Vec<(u64, String)> {
     let (_, through) = pace.planned_through();
-    let all = told.crossings().iter().filter(|crossing| crossing.is_foreground() && crossing.sent_at >= pace.from());
-    let shown = all.filter_map(|crossing| {
-        let end = crossing.end.filter(|end| end.at <= through)?;
-        let screen = pace.screen_at(end.at).0 - pace.screen_at(crossing.sent_at).0;
-        Some((screen, format!("{} {:?} from {}", crossing.message, crossing.kind, crossing.sent_at)))
+    let all = told.messages().iter().filter(|span| span.is_foreground() && span.sent_at >= pace.start());
+    let shown = all.filter_map(|span| {
+        let end = span.end.filter(|end| end.at <= through)?;
+        let screen = pace.screen_at(end.at).0 - pace.screen_at(span.sent_at).0;
+        Some((screen, format!("{} {:?} from {}", span.message, span.kind, span.sent_at)))
     });
     shown.collect()
 }
 
 #[test]
-fn a_comparison_of_trees_that_goes_down_many_levels_takes_a_few_seconds() {
+fn a_deep_merkle_tree_comparison_takes_a_few_seconds() {
     let scenario = scenario("cart-union");
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
-    let is_of = |kind, from: SimTime| told.crossings().iter().find(move |it| it.kind == kind && it.sent_at > from);
+    let is_of = |kind, from: SimTime| told.messages().iter().find(move |it| it.kind == kind && it.sent_at > from);
     let healed = SimTime::from_millis(1_500);
-    let news = told.crossings().iter().find(|it| it.kind == MessageKind::Compared && it.is_foreground());
+    let news = told.messages().iter().find(|it| it.kind == MessageKind::MerkleDiff && it.is_foreground());
     let news = news.expect("trees differ").sent_at;
     assert!(news > healed, "it is about what the cut has kept apart");
     let versions = is_of(MessageKind::Version, news).expect("versions are sent");
@@ -120,7 +121,7 @@ fn a_comparison_of_trees_that_goes_down_many_levels_takes_a_few_seconds() {
 #[test]
 fn no_message_that_matters_flits_by_in_any_scenario() {
     for scenario in scenarios() {
-        let told = chronicle(&whole(&scenario));
+        let told = build_index(&run_to_end(&scenario));
         let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
         let shown = on_screen(&told, &pace);
         let wrong = shown.iter().find(|(screen, _)| (120_000..600_000).contains(screen));
@@ -137,11 +138,11 @@ fn no_message_that_matters_flits_by_in_any_scenario() {
 #[test]
 fn in_a_teaching_network_messages_last_between_six_tenths_and_one_and_a_half_seconds() {
     let mut scenario = teaching(2_000);
-    let leader = leader(&chronicle(&whole(&scenario)));
+    let leader = leader(&build_index(&run_to_end(&scenario)));
     for ms in [3_030, 4_500, 6_000] {
         scenario.world.schedule.push((SimTime::from_millis(ms), write(leader)));
     }
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::from_millis(2_500), scenario.until);
     let mut shown: Vec<u64> = on_screen(&told, &pace).into_iter().map(|(screen, _)| screen).collect();
     shown.sort_unstable();
@@ -158,18 +159,22 @@ fn a_plan_does_not_depend_on_how_it_was_fed_and_never_changes() {
     {
         let scenario = scenario(id);
         let third = SimTime(scenario.until.0 / 3 + 137);
-        let part = |until, seconds: u64| Part { until, within: ScreenTime(seconds * 1_000_000), is_even: false };
+        let part = |until, seconds: u64| TimedSegment {
+            until,
+            budget: ScreenTime(seconds * 1_000_000),
+            is_constant_rate: false,
+        };
         let parts = vec![part(third, 3), part(SimTime(third.0 * 2), 5)];
         for (from, parts) in [(SimTime::ZERO, Vec::new()), (third, Vec::new()), (SimTime::ZERO, parts)] {
-            let mut at_once = Pace::new(STORY, from).within(parts.clone());
-            at_once.plan(&chronicle(&whole(&scenario)), scenario.until);
+            let mut at_once = Pace::new(STORY, from).with_segments(parts.clone());
+            at_once.plan(&build_index(&run_to_end(&scenario)), scenario.until);
             let mut cluster = Cluster::new(&scenario, scenario.seed);
-            let (mut told, mut pace) = (Chronicle::new(), Pace::new(STORY, from).within(parts));
+            let (mut told, mut pace) = (TraceIndex::new(), Pace::new(STORY, from).with_segments(parts));
             let mut last = (ScreenTime(0), from);
             for step in 1..=97 {
                 let known = SimTime(scenario.until.0 * step / 97);
                 cluster.advance(known);
-                told.read_on(&cluster);
+                told.catch_up(&cluster);
                 pace.plan(&told, known);
                 assert_eq!(pace.sim_at(last.0), last.1, "{id}: what was planned has changed");
                 last = pace.planned_through();
@@ -184,9 +189,9 @@ fn a_plan_does_not_depend_on_how_it_was_fed_and_never_changes() {
 }
 
 #[test]
-fn key_moments_are_held_and_the_quiet_is_told() {
+fn key_moments_are_held_and_skipped_idle_time_is_reported() {
     let scenario = scenario("zombie-leader");
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let through = pace.planned_through().1;
     let partition = SimTime::from_secs(1);
@@ -198,10 +203,10 @@ fn key_moments_are_held_and_the_quiet_is_told() {
 }
 
 #[test]
-fn whoever_wants_no_quiet_skipped_sees_it_at_the_pace_of_what_was_before() {
+fn without_skipping_idle_time_plays_at_the_preceding_pace() {
     let mut scenario = teaching(1_000);
     scenario.until = SimTime::from_secs(4);
-    let told = chronicle(&whole(&scenario));
+    let told = build_index(&run_to_end(&scenario));
     let slow = planned(&told, Speed::Story { skip_quiet: false }, SimTime::ZERO, scenario.until);
     let quick = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let (slow_end, quick_end) = (slow.planned_through(), quick.planned_through());
@@ -212,9 +217,9 @@ fn whoever_wants_no_quiet_skipped_sees_it_at_the_pace_of_what_was_before() {
 #[test]
 fn a_message_that_is_on_its_way_where_the_plan_begins_is_shown_from_there() {
     let scenario = teaching(1_000);
-    let told = chronicle(&whole(&scenario));
-    let asks = told.crossings().iter().find(|crossing| crossing.is_foreground()).expect("an election");
-    let end = asks.end.filter(|end| end.how == Ending::Delivered).expect("it arrives").at;
+    let told = build_index(&run_to_end(&scenario));
+    let asks = told.messages().iter().find(|span| span.is_foreground()).expect("an election");
+    let end = asks.end.filter(|end| end.how == MessageOutcome::Delivered).expect("it arrives").at;
     let from = SimTime(asks.sent_at.0.midpoint(end.0));
     let pace = planned(&told, STORY, from, scenario.until);
     let shown = pace.screen_at(end).0;

@@ -1,27 +1,27 @@
-//! Watching changes nothing: whatever the frame rate, however long the tab was hidden, however often one went back, the
-//! run is the same to the byte.
+//! Playback never affects the run: it is identical to the byte whatever the frame rate, however long the tab was
+//! hidden, and however often the user went back.
 
-use netsplit_session::lesson::{Fact, Literal, Predicate, Until};
+use netsplit_session::lesson::{Fact, Literal, Predicate, WaitUntil};
 use netsplit_session::session::Session;
-use netsplit_session::session::walk::{self, Entry};
+use netsplit_session::session::walk::{self, EntryPoint};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
-use netsplit_sim::sim::{Command, Wire};
+use netsplit_sim::sim::{Command, LinkSpec};
 use netsplit_view::pace::{Rate, Speed};
-use netsplit_view::playback::{Opening, Playback};
+use netsplit_view::playback::{Playback, PlaybackLoader};
 
 use super::runs::scenario;
 
 const STORY: Speed = Speed::Story { skip_quiet: true };
 
-fn watched(seed: u32, speed: Speed) -> Playback {
+fn home_playback(seed: u32, speed: Speed) -> Playback {
     let session = Session::new(&scenario("home"), seed).expect("the first screen's run");
     let mut playback = Playback::new(session, speed);
     playback.play();
     playback
 }
 
-/// Plays to a time by ticks of so many microseconds; how many ticks it took.
+/// Plays to `time` and returns the number of ticks. `tick` gives the length of each in microseconds.
 fn play_to(playback: &mut Playback, time: SimTime, mut tick: impl FnMut(u64) -> u64) -> u64 {
     playback.stop_at(Some(time));
     playback.play();
@@ -35,19 +35,19 @@ fn play_to(playback: &mut Playback, time: SimTime, mut tick: impl FnMut(u64) -> 
 }
 
 fn cut() -> Command {
-    let wire = |a, b| Wire::both(NodeId(a), NodeId(b));
+    let wire = |a, b| LinkSpec::both(NodeId(a), NodeId(b));
     Command::CutMany(vec![wire(1, 3), wire(1, 4), wire(1, 5), wire(2, 3), wire(2, 4), wire(2, 5)])
 }
 
 /// A run with a cut at 2.5 s and a heal at 5 s, watched at a frame rate, to 6 s.
 fn story(tick: impl Fn(u64) -> u64, speed: Speed) -> (u64, u64) {
-    let mut playback = watched(4, speed);
+    let mut playback = home_playback(4, speed);
     play_to(&mut playback, SimTime::from_millis(2_500), &tick);
     playback.apply(&cut()).expect("the cut");
     play_to(&mut playback, SimTime::from_millis(5_000), &tick);
     playback.apply(&Command::HealAll).expect("the heal");
     play_to(&mut playback, SimTime::from_millis(6_000), &tick);
-    (playback.session().trace_hash(), playback.seen())
+    (playback.session().trace_hash(), playback.records_at_cursor())
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn the_frame_rate_changes_nothing() {
 fn a_tab_that_was_hidden_for_ten_seconds_goes_on_where_it_stood() {
     let expected = story(|_| 16_667, STORY);
     assert_eq!(story(|at| if at == 40 { 10_000_000 } else { 16_667 }, STORY), expected);
-    let mut playback = watched(4, STORY);
+    let mut playback = home_playback(4, STORY);
     let before = playback.session().now().time;
     playback.tick(10_000_000);
     let leapt = playback.session().now().time.since(before);
@@ -75,14 +75,14 @@ fn a_tab_that_was_hidden_for_ten_seconds_goes_on_where_it_stood() {
 
 #[test]
 fn going_back_and_forth_restores_exactly() {
-    let mut playback = watched(4, STORY);
+    let mut playback = home_playback(4, STORY);
     play_to(&mut playback, SimTime::from_millis(3_000), |_| 16_667);
-    let (hash, seen) = (playback.session().trace_hash(), playback.seen());
+    let (hash, seen) = (playback.session().trace_hash(), playback.records_at_cursor());
     for time in [2_999, 1_200, 0, 2_500] {
         playback.seek(SimTime::from_millis(time));
     }
     playback.seek(SimTime::from_millis(3_000));
-    assert_eq!((playback.session().trace_hash(), playback.seen()), (hash, seen));
+    assert_eq!((playback.session().trace_hash(), playback.records_at_cursor()), (hash, seen));
     for _ in 0..5 {
         assert!(playback.step_back());
     }
@@ -94,7 +94,7 @@ fn going_back_and_forth_restores_exactly() {
 
 #[test]
 fn acting_in_the_past_opens_a_branch_and_the_old_one_can_be_returned_to() {
-    let mut playback = watched(4, STORY);
+    let mut playback = home_playback(4, STORY);
     play_to(&mut playback, SimTime::from_millis(3_000), |_| 16_667);
     let old = playback.session().trace_hash();
     let main = playback.session().active_branch().id();
@@ -114,67 +114,70 @@ fn acting_in_the_past_opens_a_branch_and_the_old_one_can_be_returned_to() {
 
 #[test]
 fn what_is_shown_never_reaches_beyond_what_was_run() {
-    let mut playback = watched(4, STORY);
+    let mut playback = home_playback(4, STORY);
     for _ in 0..600 {
         playback.tick(16_667);
-        assert!(playback.chronicle().records() >= playback.seen(), "the look ahead lies ahead");
-        assert_eq!(playback.known(), playback.seen(), "and none of it counts as run");
+        assert!(playback.trace_index().record_count() >= playback.records_at_cursor(), "the look ahead lies ahead");
+        assert_eq!(playback.known_records(), playback.records_at_cursor(), "and none of it counts as run");
     }
 }
 
 #[test]
-fn a_broken_rule_is_told_when_the_cursor_has_passed_it_and_not_before() {
+fn a_violation_is_reported_only_once_the_cursor_has_passed_it() {
     let scenario = scenario("broken-early-acknowledgement");
     let session = Session::new(&scenario, scenario.seed).expect("a run with a rule off");
     let mut playback = Playback::new(session, Speed::Fixed(Rate::REAL));
     let end = scenario.until;
     playback.play();
     play_to(&mut playback, end, |_| 100_000);
-    let first = playback.broken().map(|broken| broken.at).min().expect("a rule is off and a monitor sees it");
+    let first = playback.violations().map(|broken| broken.at).min().expect("a rule is off and a monitor sees it");
     playback.seek(SimTime(first.time.0 - 1));
-    assert_eq!(playback.broken().count(), 0, "it has not happened yet");
+    assert_eq!(playback.violations().count(), 0, "it has not happened yet");
     playback.seek(end);
-    assert!(playback.broken().count() > 0);
+    assert!(playback.violations().count() > 0);
     // On a branch without the writes nothing is broken: the monitors follow the branch.
     playback.seek(SimTime(0));
     playback.apply(&Command::Isolate(netsplit_sim::base::ClientId(0).into())).expect("the client is cut off");
-    let still: Vec<_> = playback.broken().map(|broken| broken.at).collect();
+    let still: Vec<_> = playback.violations().map(|broken| broken.at).collect();
     assert!(still.is_empty(), "{still:?}");
 }
 
 #[test]
-fn an_opening_in_slices_knows_what_one_in_a_single_go_knows() {
+fn opening_in_slices_equals_opening_in_one_go() {
     let scenario = scenario("broken-early-acknowledgement");
     let mut session = Session::new(&scenario, scenario.seed).expect("a run with a rule off");
     session.advance(scenario.until);
     session.seek(SimTime(scenario.until.0 / 2));
     let whole = Playback::new(session.clone(), STORY);
-    let mut opening = Opening::new(session);
+    let mut opening = PlaybackLoader::new(session);
     let mut slices = 0;
     while !opening.advance_some(7) {
         slices += 1;
     }
     assert!(slices > 20, "it was in slices: {slices}");
     let mut sliced = opening.finish(STORY);
-    assert_eq!(sliced.chronicle().records(), whole.chronicle().records());
-    assert_eq!(sliced.chronicle().beats(), whole.chronicle().beats());
-    assert_eq!((sliced.seen(), sliced.known()), (whole.seen(), whole.known()));
+    assert_eq!(sliced.trace_index().record_count(), whole.trace_index().record_count());
+    assert_eq!(sliced.trace_index().key_events(), whole.trace_index().key_events());
+    assert_eq!(
+        (sliced.records_at_cursor(), sliced.known_records()),
+        (whole.records_at_cursor(), whole.known_records())
+    );
     assert_eq!(sliced.caption(), whole.caption());
     sliced.seek(scenario.until);
-    assert!(sliced.broken().count() > 0, "the monitors were shown every event");
+    assert!(sliced.violations().count() > 0, "the monitors were shown every event");
 }
 
-/// Somebody stands for election: that holds for a moment only, between two frames at most rates.
-fn candidacy() -> Until {
+/// Some node is a candidate. That holds so briefly that it falls between two frames at most frame rates.
+fn candidacy() -> WaitUntil {
     let stands = |node| Literal { holds: true, fact: Fact::Role { node: NodeId(node), is: Role::Candidate } };
-    Until { holds: Some(Predicate::Any((1..=5).map(stands).collect())), limit: SimDuration(u64::MAX) }
+    WaitUntil { holds: Some(Predicate::Any((1..=5).map(stands).collect())), limit: SimDuration(u64::MAX) }
 }
 
 #[test]
-fn what_holds_for_a_moment_only_is_seen_at_any_frame_rate() {
+fn a_transient_condition_is_caught_at_any_frame_rate() {
     let stops_at = |rate: u64, speed: Speed| {
-        let mut playback = watched(4, speed);
-        let since = Entry::of(playback.session());
+        let mut playback = home_playback(4, speed);
+        let since = EntryPoint::of(playback.session());
         playback.stop_when(Some((candidacy(), since)));
         let mut ticks = 0_u64;
         while playback.is_playing() {
@@ -182,7 +185,7 @@ fn what_holds_for_a_moment_only_is_seen_at_any_frame_rate() {
             ticks += 1;
             assert!(ticks < 100_000, "nobody was seen to stand");
         }
-        assert!(walk::is_so(&candidacy().holds.expect("it waits for something"), playback.session(), &since));
+        assert!(walk::predicate_holds(&candidacy().holds.expect("it waits for something"), playback.session(), &since));
         (playback.session().now(), playback.session().trace_hash())
     };
     let fast = Speed::Fixed(Rate::per_second(SimDuration::from_secs(20)));
@@ -190,15 +193,19 @@ fn what_holds_for_a_moment_only_is_seen_at_any_frame_rate() {
     assert_eq!(stops_at(15, STORY), expected);
     assert_eq!(stops_at(15, fast), expected, "a frame shows more than a second");
     assert_eq!(stops_at(144, fast), expected);
-    let mut unseen = watched(4, fast);
+    let mut unseen = home_playback(4, fast);
     play_to(&mut unseen, SimTime::from_secs(3), |_| 66_667);
-    let now = walk::is_so(&candidacy().holds.expect("it waits for something"), unseen.session(), &Entry::default());
+    let now = walk::predicate_holds(
+        &candidacy().holds.expect("it waits for something"),
+        unseen.session(),
+        &EntryPoint::default(),
+    );
     assert!(!now, "a look at the end of a frame would have missed it");
 }
 
-/// Two runs of one seed, of which the second is cut at 2 s: the first has quiet times where much happens in the second.
+/// Two runs of one seed. The second is partitioned at 2 s, so it is busy while the first is idle.
 fn pair() -> [Playback; 2] {
-    let first = watched(4, STORY);
+    let first = home_playback(4, STORY);
     let mut session = Session::new(&scenario("home"), 4).expect("the first screen's run");
     session.advance(SimTime::from_millis(2_000));
     session.apply(&cut()).expect("the cut");
@@ -213,7 +220,7 @@ fn of_two_runs_on_one_clock_the_slower_pace_counts() {
         first.stop_at(Some(at));
         let mut frames = 0_u64;
         while first.is_playing() {
-            first.tick_beside(&mut second, 16_667);
+            first.tick_with(&mut second, 16_667);
             frames += 1;
             let now = first.session().now().time;
             assert_eq!(second.session().now().time, now, "one clock");
@@ -233,7 +240,7 @@ fn of_two_runs_on_one_clock_the_slower_pace_counts() {
     let [mut first, mut second] = pair();
     first.stop_at(Some(at));
     while first.is_playing() {
-        first.tick_beside(&mut second, 66_667);
+        first.tick_with(&mut second, 66_667);
     }
     let plain = |mut run: Playback| {
         run.seek(at);
@@ -248,13 +255,13 @@ fn of_two_runs_on_one_clock_the_slower_pace_counts() {
 }
 
 #[test]
-fn two_runs_on_one_clock_end_where_what_is_watched_for_is_over() {
+fn two_runs_on_one_clock_both_stop_at_the_stop_condition() {
     let [mut first, mut second] = pair();
-    let since = Entry::of(first.session());
+    let since = EntryPoint::of(first.session());
     first.stop_when(Some((candidacy(), since)));
     let mut ticks = 0;
     let last = loop {
-        let ticked = first.tick_beside(&mut second, 66_667);
+        let ticked = first.tick_with(&mut second, 66_667);
         ticks += 1;
         assert!(ticks < 1_000, "nobody was seen to stand");
         if ticked.has_ended {
@@ -262,7 +269,7 @@ fn two_runs_on_one_clock_end_where_what_is_watched_for_is_over() {
         }
     };
     assert!(last.has_moved && !first.is_playing(), "it stands still there");
-    assert!(walk::is_so(&candidacy().holds.expect("it waits for something"), first.session(), &since));
+    assert!(walk::predicate_holds(&candidacy().holds.expect("it waits for something"), first.session(), &since));
     assert_eq!(second.session().now().time, first.session().now().time);
 }
 
@@ -277,8 +284,8 @@ fn a_step_of_two_runs_is_the_event_that_comes_first() {
             .into_iter()
             .flatten()
             .min();
-        assert!(first.step_beside(&mut second));
-        second.follow(&first);
+        assert!(first.step_with(&mut second));
+        second.sync_with(&first);
         let now = first.session().now().time;
         assert_eq!((Some(now), second.session().now().time), (next, now), "after {last}");
         last = now;
@@ -287,12 +294,12 @@ fn a_step_of_two_runs_is_the_event_that_comes_first() {
 }
 
 #[test]
-fn a_story_that_begins_in_the_middle_tells_nothing_of_what_was() {
-    let mut playback = watched(4, STORY);
+fn a_story_that_starts_mid_run_does_not_caption_earlier_events() {
+    let mut playback = home_playback(4, STORY);
     play_to(&mut playback, SimTime::from_millis(3_000), |_| 16_667);
     assert!(playback.caption().is_some());
-    let record = playback.seen();
-    playback.tell_from(record);
+    let record = playback.records_at_cursor();
+    playback.start_captions_at(record);
     assert_eq!(playback.caption(), None);
     playback.apply(&cut()).expect("the cut");
     play_to(&mut playback, SimTime::from_millis(4_000), |_| 16_667);
@@ -303,29 +310,29 @@ fn a_story_that_begins_in_the_middle_tells_nothing_of_what_was() {
 }
 
 #[test]
-fn who_begins_to_watch_later_knows_what_was_broken_before_and_nothing_else_changes() {
+fn enabling_monitors_late_finds_earlier_violations_and_changes_nothing_else() {
     let scenario = scenario("broken-early-acknowledgement");
     let run = |mut playback: Playback, watch_at: Option<SimTime>| {
         for until in watch_at.into_iter().chain([scenario.until]) {
             play_to(&mut playback, until, |_| 50_000);
             if Some(until) == watch_at {
-                assert_eq!(playback.broken().count(), 0, "nobody watched");
-                playback.watch_invariants();
+                assert_eq!(playback.violations().count(), 0, "nobody watched");
+                playback.enable_invariants();
             }
         }
-        let broken: Vec<_> = playback.broken().map(|broken| (broken.at, broken.invariant)).collect();
+        let broken: Vec<_> = playback.violations().map(|broken| (broken.at, broken.invariant)).collect();
         (playback.session().trace_hash(), playback.screen(), broken)
     };
     let session = || Session::new(&scenario, scenario.seed).expect("a run with a rule off");
     let expected = run(Playback::new(session(), STORY), None);
     assert!(!expected.2.is_empty());
     let middle = SimTime(scenario.until.0 / 2);
-    assert_eq!(run(Playback::unwatched(session(), STORY), Some(middle)), expected);
+    assert_eq!(run(Playback::without_invariants(session(), STORY), Some(middle)), expected);
 }
 
 #[test]
-fn whoever_acts_on_a_run_that_stands_is_told_each_time() {
-    let mut playback = watched(4, STORY);
+fn every_action_on_a_paused_run_gets_a_caption() {
+    let mut playback = home_playback(4, STORY);
     play_to(&mut playback, SimTime::from_millis(452), |_| 16_667);
     let said = |playback: &Playback| playback.caption().map(|caption| caption.text.clone()).unwrap_or_default();
     assert!(said(&playback).contains("leads term 1"), "{}", said(&playback));

@@ -1,4 +1,4 @@
-//! The stories of leaderless runs: what captions tell of them is what was read, and every "confirmed" in them is so.
+//! The captions of leaderless runs match reviewed golden files, and every write that they call acknowledged really was.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -9,22 +9,22 @@ use netsplit_protocols::leaderless::monitors::divergence;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Cluster, Session};
 use netsplit_sim::base::{NodeId, OpId, SimTime};
-use netsplit_sim::protocol::{Class, Otherwise, Update, WhenCut};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise, Update};
 use netsplit_sim::sim::{Command, NodeStatus};
 use netsplit_view::caption::{Caption, Rank, candidates};
-use netsplit_view::chronicle::{Beat, BeatKind, Chronicle, ReplicaBeat};
 use netsplit_view::describe::Names;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{Fate, Meter, Readings};
+use netsplit_view::readings::{LossKind, Readings, ReadingsTracker};
 use netsplit_view::settings::with_class;
+use netsplit_view::trace_index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
 use rand::rngs::ChaCha8Rng;
 use rand::{RngExt, SeedableRng};
 
-use super::runs::{chronicle, scenario, scenarios, whole};
+use super::runs::{build_index, run_to_end, scenario, scenarios};
 
-/// Those whose stories were read by a person.
-const TOLD: [&str; 21] = [
+/// The scenarios whose captions have a reviewed golden file.
+const GOLDEN_SCENARIOS: [&str; 21] = [
     "broken-hints-in-memory",
     "cart-set",
     "cart-union",
@@ -62,23 +62,23 @@ fn leaderless_runs() -> Vec<Scenario> {
     .collect()
 }
 
-fn told(scenario: &Scenario) -> (Chronicle, Vec<Caption>) {
-    let cluster = whole(scenario);
-    let chronicle = chronicle(&cluster);
-    let captions = candidates(&chronicle, &Names::new(cluster.config()), &[]);
-    (chronicle, captions)
+fn index_and_captions(scenario: &Scenario) -> (TraceIndex, Vec<Caption>) {
+    let cluster = run_to_end(scenario);
+    let trace_index = build_index(&cluster);
+    let captions = candidates(&trace_index, &Names::new(cluster.config()), &[]);
+    (trace_index, captions)
 }
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "whether to write the files anew is asked of the environment")]
-fn leaderless_stories_are_told_as_they_were_read() {
+fn leaderless_captions_match_the_golden_files() {
     let update = std::env::var_os("UPDATE_GOLDEN").is_some();
     let mut differing = Vec::new();
-    for id in TOLD {
+    for id in GOLDEN_SCENARIOS {
         let scenario = scenario(id);
         let mut text = format!("# {}: simulated time, rank, caption\n", scenario.title);
-        for caption in told(&scenario).1 {
-            let (at, rank) = (caption.at.0 / 100, caption.rank.word());
+        for caption in index_and_captions(&scenario).1 {
+            let (at, rank) = (caption.at.0 / 100, caption.rank.label());
             let at = format!("{}.{:04}", at / 10_000, at % 10_000);
             writeln!(text, "{at:>9} s  {rank:<10}  {}", caption.text).expect("a string takes all");
         }
@@ -92,56 +92,56 @@ fn leaderless_stories_are_told_as_they_were_read() {
     assert!(differing.is_empty(), "{differing:?} are told otherwise: UPDATE_GOLDEN=1 rewrites; read what changed");
 }
 
-/// The replicas' moments of a run.
-fn moments(chronicle: &Chronicle) -> impl Iterator<Item = (&Beat, &ReplicaBeat)> {
-    chronicle.beats().iter().filter_map(|beat| match &beat.what {
-        BeatKind::Replica(it) => Some((beat, it)),
+/// The key events of a run that concern replicas.
+fn replica_events(trace_index: &TraceIndex) -> impl Iterator<Item = (&KeyEvent, &ReplicaEvent)> {
+    trace_index.key_events().iter().filter_map(|event| match &event.kind {
+        KeyEventKind::Replica(it) => Some((event, it)),
         _ => None,
     })
 }
 
-/// Whether a client had been told ok when a record was made.
-fn was_told(chronicle: &Chronicle, op: OpId, beat: &Beat) -> bool {
-    let bar = chronicle.operation(op).expect("a moment names an operation that there is");
+/// Whether an operation had been acknowledged by the time of a key event.
+fn was_acknowledged(trace_index: &TraceIndex, op: OpId, event: &KeyEvent) -> bool {
+    let bar = trace_index.operation(op).expect("a moment names an operation that there is");
     let end = bar.ended.as_ref().map(|(stamp, _)| stamp.record);
-    bar.is_acknowledged() && end.is_some_and(|end| end <= beat.when.record)
+    bar.is_acknowledged() && end.is_some_and(|end| end <= event.when.record)
 }
 
 fn at_end(scenario: &Scenario) -> Readings {
     let session = Session::new(scenario, scenario.seed).expect("it can run");
     let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
     playback.seek(scenario.until);
-    Meter::default().read(&playback)
+    ReadingsTracker::default().at_cursor(&playback)
 }
 
 #[test]
-fn what_is_said_to_be_confirmed_is_so_by_then() {
+fn writes_described_as_acknowledged_were_acknowledged_by_then() {
     let (mut thrown, mut lost) = (0, 0);
     for scenario in &leaderless_runs() {
-        let chronicle = told(scenario).0;
-        for (beat, it) in moments(&chronicle) {
+        let trace_index = index_and_captions(scenario).0;
+        for (event, it) in replica_events(&trace_index) {
             match it {
-                ReplicaBeat::Thrown { op, is_confirmed, .. } => {
-                    assert_eq!(*is_confirmed, was_told(&chronicle, *op, beat), "{}: {it:?}", scenario.id);
+                ReplicaEvent::Discarded { op, is_acknowledged: is_confirmed, .. } => {
+                    assert_eq!(*is_confirmed, was_acknowledged(&trace_index, *op, event), "{}: {it:?}", scenario.id);
                     thrown += 1;
                 }
-                ReplicaBeat::ConfirmedInVain { op, .. }
-                | ReplicaBeat::ElementBack { op, .. }
-                | ReplicaBeat::ValueBack { op: Some(op), .. } => {
-                    assert!(was_told(&chronicle, *op, beat), "{}: {it:?}", scenario.id);
+                ReplicaEvent::AckedAfterDiscard { op, .. }
+                | ReplicaEvent::ElementResurrected { op, .. }
+                | ReplicaEvent::ValueResurrected { op: Some(op), .. } => {
+                    assert!(was_acknowledged(&trace_index, *op, event), "{}: {it:?}", scenario.id);
                 }
-                ReplicaBeat::Stale { op, missed } => {
-                    assert!(was_told(&chronicle, *op, beat), "{}: {it:?}", scenario.id);
-                    let (read, missed) = (chronicle.operation(*op), chronicle.operation(*missed));
+                ReplicaEvent::StaleRead { op, missed } => {
+                    assert!(was_acknowledged(&trace_index, *op, event), "{}: {it:?}", scenario.id);
+                    let (read, missed) = (trace_index.operation(*op), trace_index.operation(*missed));
                     let (read, missed) = (read.expect("it is there"), missed.expect("it is there"));
                     let end = missed.ended.as_ref().expect("it was confirmed").0.record;
                     assert!(missed.is_acknowledged() && end < read.record, "{}: {it:?}", scenario.id);
                 }
-                ReplicaBeat::CopyLost { op } => {
-                    assert!(was_told(&chronicle, *op, beat), "{}: {it:?}", scenario.id);
+                ReplicaEvent::LastCopyLost { op } => {
+                    assert!(was_acknowledged(&trace_index, *op, event), "{}: {it:?}", scenario.id);
                     let mut cluster = Cluster::new(scenario, scenario.seed);
                     cluster.advance(scenario.until);
-                    let bar = chronicle.operation(*op).expect("it is there");
+                    let bar = trace_index.operation(*op).expect("it is there");
                     if let Update::Write(value) = &bar.operation.update {
                         let holders = cluster.nodes().into_iter();
                         let mut holders = holders.filter(|node| cluster.holds(*node, &bar.operation.key, value));
@@ -156,33 +156,33 @@ fn what_is_said_to_be_confirmed_is_so_by_then() {
     assert!(thrown >= 2 && lost >= 1, "{thrown} thrown away, {lost} lost");
 }
 
-/// What is told at a moment rests on nothing that comes later.
+/// A key event never depends on later records.
 #[test]
-fn the_moments_of_half_a_run_are_those_of_the_whole_run() {
+fn the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
     for scenario in &leaderless_runs() {
-        let whole = told(scenario).0;
+        let whole = index_and_captions(scenario).0;
         let mut cluster = Cluster::new(scenario, scenario.seed);
         cluster.advance(SimTime(scenario.until.0 / 2));
-        let half = chronicle(&cluster);
-        assert_eq!(half.beats(), &whole.beats()[..half.beats().len()], "{}", scenario.id);
+        let half = build_index(&cluster);
+        assert_eq!(half.key_events(), &whole.key_events()[..half.key_events().len()], "{}", scenario.id);
     }
 }
 
 #[test]
-fn each_red_case_breaks_its_promise_and_its_green_control_does_not() {
-    let fates = |id: &str| {
+fn each_anomaly_scenario_loses_a_write_and_its_control_does_not() {
+    let outcomes = |id: &str| {
         let readings = at_end(&scenario(id));
-        let all = readings.replicas.expect("it is leaderless").broken;
-        all.iter().map(|broken| broken.fate).collect::<Vec<Fate>>()
+        let all = readings.convergence.expect("it is leaderless").lost_writes;
+        all.iter().map(|broken| broken.kind).collect::<Vec<LossKind>>()
     };
-    for (id, fate) in [
-        ("lww-skew", Fate::ThrownAway),
-        ("lww-concurrent", Fate::ThrownAway),
-        ("cart-union", Fate::Undone),
-        ("tombstone-returns", Fate::Undone),
-        ("hints-lost", Fate::Gone),
+    for (id, outcome) in [
+        ("lww-skew", LossKind::Superseded),
+        ("lww-concurrent", LossKind::Superseded),
+        ("cart-union", LossKind::Undone),
+        ("tombstone-returns", LossKind::Undone),
+        ("hints-lost", LossKind::Gone),
     ] {
-        assert_eq!(fates(id), [fate], "{id}");
+        assert_eq!(outcomes(id), [outcome], "{id}");
     }
     for id in [
         "lww-skew-small",
@@ -196,7 +196,7 @@ fn each_red_case_breaks_its_promise_and_its_green_control_does_not() {
         "no-repair",
         "compare-trees",
     ] {
-        assert_eq!(fates(id), [], "{id}");
+        assert_eq!(outcomes(id), [], "{id}");
     }
 }
 
@@ -205,8 +205,10 @@ fn each_red_case_breaks_its_promise_and_its_green_control_does_not() {
 fn stale_reads_are_told_where_registers_are_not_regular() {
     let mut irregular = 0;
     for scenario in &leaderless_runs() {
-        let cluster = whole(scenario);
-        let stale = moments(&chronicle(&cluster)).filter(|(_, it)| matches!(it, ReplicaBeat::Stale { .. })).count();
+        let cluster = run_to_end(scenario);
+        let stale = replica_events(&build_index(&cluster))
+            .filter(|(_, it)| matches!(it, ReplicaEvent::StaleRead { .. }))
+            .count();
         match cluster.verdict(Consistency::Regular) {
             Verdict::Violated(_) => {
                 assert!(stale > 0, "{}", scenario.id);
@@ -220,7 +222,7 @@ fn stale_reads_are_told_where_registers_are_not_regular() {
 }
 
 #[test]
-fn replicas_are_the_same_in_the_readings_where_they_are_the_same_on_the_disks() {
+fn the_readings_report_convergence_exactly_when_the_disks_agree() {
     let (mut same, mut different) = (0, 0);
     for scenario in scenarios().iter().filter(|scenario| is_leaderless(scenario)) {
         for step in 1..=8 {
@@ -233,10 +235,11 @@ fn replicas_are_the_same_in_the_readings_where_they_are_the_same_on_the_disks() 
             if !cluster.nodes().into_iter().all(is_up) {
                 continue;
             }
-            let replicas = Meter::default().read(&playback).replicas.expect("it is leaderless");
-            // What a stand-in keeps, the replicas may all lack: then they are the same, and have not the latest.
+            let replicas = ReadingsTracker::default().at_cursor(&playback).convergence.expect("it is leaderless");
+            // While a fallback node holds a hint, all replicas may lack that write. They are then equal but not up to
+            // date.
             let is_kept = replicas.hints > 0;
-            let are_same = replicas.same == replicas.keys;
+            let are_same = replicas.converged_keys == replicas.compared_keys;
             if are_same || !is_kept {
                 assert_eq!(are_same, divergence(world).is_none(), "{}, {step} of 8", scenario.id);
             }
@@ -246,19 +249,20 @@ fn replicas_are_the_same_in_the_readings_where_they_are_the_same_on_the_disks() 
     assert!(same > 20 && different > 20, "{same} the same, {different} not");
 }
 
-/// Nobody is told that a write has failed that may have been taken.
+/// A write that may have taken effect is never reported as failed.
 #[test]
-fn a_partial_write_is_told_as_unknown() {
-    let captions = told(&scenario("partial-write")).1;
+fn a_partial_write_is_reported_as_unknown() {
+    let captions = index_and_captions(&scenario("partial-write")).1;
     let outcomes: Vec<&str> =
-        captions.iter().filter(|it| it.rank == Rank::Outcome).map(|it| it.text.as_str()).collect();
+        captions.iter().filter(|it| it.rank == Rank::BadOutcome).map(|it| it.text.as_str()).collect();
     assert_eq!(outcomes, ["Alice got no clear answer: 1 of the 3 servers needed answered."]);
     assert!(captions.iter().all(|it| !it.text.contains("fail")));
 }
 
 /// One write at W = 1 on disks that may lie, and power that fails at some replicas, at drawn times.
 fn power_fails(seed: u32) -> Scenario {
-    let mut scenario = with_class(Class::new(WhenCut::Answer, Otherwise::BeFast), &scenario("hostile-lying-disk"), &[]);
+    let mut scenario =
+        with_class(Class::new(OnPartition::Answer, Otherwise::BeFast), &scenario("hostile-lying-disk"), &[]);
     let mut draws = ChaCha8Rng::seed_from_u64(seed.into());
     scenario.seed = seed;
     scenario.world.schedule.retain(|(_, it)| !matches!(it, Command::Crash { .. } | Command::Restart(_)));
@@ -277,15 +281,15 @@ fn power_fails(seed: u32) -> Scenario {
 }
 
 #[test]
-fn a_write_that_a_crash_takes_from_all_disks_is_told_as_lost_and_no_other() {
+fn a_write_is_reported_as_lost_exactly_when_a_crash_removes_it_from_all_disks() {
     let (mut told_lost, mut untold, mut kept) = (0, 0, 0);
     for scenario in (0..400).map(power_fails) {
-        let cluster = whole(&scenario);
-        let chronicle = chronicle(&cluster);
-        let write = &chronicle.operations()[0];
+        let cluster = run_to_end(&scenario);
+        let trace_index = build_index(&cluster);
+        let write = &trace_index.operations()[0];
         let Update::Write(value) = &write.operation.update else { panic!("Alice writes first") };
         let is_held = cluster.nodes().into_iter().any(|node| cluster.holds(node, &write.operation.key, value));
-        let is_told = moments(&chronicle).any(|(_, it)| matches!(it, ReplicaBeat::CopyLost { .. }));
+        let is_told = replica_events(&trace_index).any(|(_, it)| matches!(it, ReplicaEvent::LastCopyLost { .. }));
         assert!(!(is_told && is_held), "seed {}: it is called lost, and is there", scenario.seed);
         told_lost += u32::from(is_told);
         untold += u32::from(write.is_acknowledged() && !is_held && !is_told);

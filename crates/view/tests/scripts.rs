@@ -1,6 +1,6 @@
-//! Golden scripts: each file of `tests/golden` tells a story in prose, acts it out with commands, and holds the readable
-//! conversation that came of it, in the manner of etcd's interaction tests. `UPDATE_GOLDEN=1 cargo test golden::`
-//! writes the files anew; whoever commits that has read every changed line and knows why it is true.
+//! Golden scripts, in the style of etcd's interaction tests. Each file in `tests/golden` explains a run in prose,
+//! drives it with commands, and holds the resulting transcript. `UPDATE_GOLDEN=1 cargo test golden::` regenerates the
+//! files; before committing, read every changed line and understand why it is right.
 
 mod script;
 
@@ -17,14 +17,14 @@ fn scripts() -> Vec<PathBuf> {
 
 #[test]
 #[expect(clippy::disallowed_methods, reason = "whether to write the files anew is asked of the environment")]
-fn every_story_goes_as_written() {
+fn every_script_matches_its_transcript() {
     let update = std::env::var_os("UPDATE_GOLDEN").is_some();
     let files = scripts();
     assert!(files.len() >= 22, "only {} golden scripts were found", files.len());
     let mut differing = Vec::new();
     for path in files {
         let written = std::fs::read_to_string(&path).expect("a golden script can be read");
-        let acted = script::act(&written).unwrap_or_else(|problem| panic!("{}: {problem}", path.display()));
+        let acted = script::run_script(&written).unwrap_or_else(|problem| panic!("{}: {problem}", path.display()));
         if acted == written {
             continue;
         }
@@ -38,17 +38,17 @@ fn every_story_goes_as_written() {
 }
 
 #[test]
-fn a_story_that_went_otherwise_is_caught() {
+fn a_wrong_transcript_is_caught() {
     let script = "cluster nodes=3 seed=1\n----\n3 nodes, seed 1\n\nstatus\n----\nn1 leads for ever\n";
-    let acted = script::act(script).expect("the script is well formed");
+    let acted = script::run_script(script).expect("the script is well formed");
     assert_ne!(acted, script);
     assert!(script::first_difference(script, &acted).contains("n1 leads for ever"));
 }
 
 #[test]
-fn a_command_that_is_none_is_named_with_its_line() {
-    let problem = script::act("# prose\n\nclustr nodes=3\n----\n").expect_err("there is no such command");
+fn a_bad_command_is_reported_with_its_line() {
+    let problem = script::run_script("# prose\n\nclustr nodes=3\n----\n").expect_err("there is no such command");
     assert_eq!(problem, "line 3, `clustr nodes=3`: there is no command `clustr`");
-    let problem = script::act("cluster nodes=3 seed=1\n----\n\ncrash n9\n----\n").expect_err("there is no n9");
+    let problem = script::run_script("cluster nodes=3 seed=1\n----\n\ncrash n9\n----\n").expect_err("there is no n9");
     assert_eq!(problem, "line 4, `crash n9`: there is no node n9");
 }

@@ -1,4 +1,5 @@
-//! What teachers rely on: topics, notes, a plan that fills a class, further seeds, and goals about a whole history.
+//! Features for teachers: topics, notes, a plan that fills a class period, alternative seeds, and goals about a whole
+//! history.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,12 +7,12 @@ use std::sync::Arc;
 
 use netsplit_format::lesson::{Library, parse};
 use netsplit_session::lesson::{Lesson, LessonEntry, Topic};
-use netsplit_session::session::proof::{Seeds, prove};
+use netsplit_session::session::proof::{SeedProver, prove};
 use netsplit_session::session::walk::Walk;
-use netsplit_view::chronicle::Chronicle;
-use netsplit_view::lessons::plan::{AROUND, CLASS, minutes};
-use netsplit_view::log_board::{Cell, LogBoard, says};
+use netsplit_view::lessons::plan::{CLASS_MINUTES, INTRO_OUTRO_MINUTES, step_minutes};
+use netsplit_view::log_board::{LogBoard, LogBoardEntry, message_label};
 use netsplit_view::stage::SeenBy;
+use netsplit_view::trace_index::TraceIndex;
 
 use netsplit_test_assets::{lessons, load_scenario as load};
 use netsplit_test_support::root;
@@ -26,8 +27,8 @@ fn every_lesson_has_topics_notes_and_a_plan_that_fills_a_class() {
     for lesson in &all {
         assert!(!lesson.topics.is_empty(), "{}", lesson.id);
         assert!(lesson.steps.iter().filter(|step| step.notes.is_some()).count() >= 3, "{}", lesson.id);
-        let plan = minutes(lesson);
-        assert_eq!(plan.iter().sum::<u32>() + 2 * AROUND, CLASS, "{}", lesson.id);
+        let plan = step_minutes(lesson);
+        assert_eq!(plan.iter().sum::<u32>() + 2 * INTRO_OUTRO_MINUTES, CLASS_MINUTES, "{}", lesson.id);
         assert!(plan.iter().all(|minutes| *minutes > 0), "{}", lesson.id);
     }
     for (word, topic, _) in Topic::ALL {
@@ -45,9 +46,9 @@ fn a_search_finds_lessons_by_their_terms_and_topics() {
 }
 
 #[test]
-fn a_seed_with_another_story_is_refuted() {
+fn a_seed_that_changes_the_outcome_is_refuted() {
     let lesson = named("log-replication");
-    let seeds = Seeds::of(&lesson);
+    let seeds = SeedProver::of(&lesson);
     assert!(lesson.seeds.len() >= 3);
     let other = (1..50).find(|seed| seeds.prove(*seed).is_err()).expect("n1 does not always lead");
     let proof = prove(&Arc::new(Lesson { seeds: vec![lesson.seeds[0], other], ..Lesson::clone(&lesson) }));
@@ -56,7 +57,7 @@ fn a_seed_with_another_story_is_refuted() {
 }
 
 #[test]
-fn a_goal_asks_for_what_a_checker_or_a_sum_says() {
+fn a_goal_can_depend_on_a_checker_verdict_or_a_total() {
     let source =
         fs::read_to_string(root().join("crates/format/tests/lessons/good-old-answer.md")).expect("it can be read");
     let library = Library { scenarios: &[], lessons: &[], load: &load };
@@ -78,16 +79,16 @@ fn a_goal_asks_for_what_a_checker_or_a_sum_says() {
 }
 
 #[test]
-fn with_every_seed_a_log_that_is_behind_is_seen_to_be_refused() {
+fn every_seed_shows_a_lagging_candidate_being_rejected() {
     let lesson = named("log-replication");
     for seed in [lesson.scenario.seed].into_iter().chain(lesson.seeds.iter().copied()) {
         let lesson = Arc::new(lesson.with_seed(seed));
-        let place = Walk::reach(&lesson, lesson.step_named("refused").expect("it has it")).and_then(Walk::finish);
+        let place = Walk::jump_to(&lesson, lesson.step_named("refused").expect("it has it")).and_then(Walk::finish);
         let end = place.and_then(|place| Walk::solve(&lesson, place)?.finish()).expect("it can be walked");
-        let mut chronicle = Chronicle::new();
-        chronicle.read_on(end.shown().cluster());
-        let on_the_way = chronicle.crossings().iter().filter(|it| it.end.is_none());
-        let refuse = on_the_way.filter(|it| says(it, true) == Some("no")).map(|it| it.from.to_string());
+        let mut trace_index = TraceIndex::new();
+        trace_index.catch_up(end.shown().cluster());
+        let on_the_way = trace_index.messages().iter().filter(|it| it.end.is_none());
+        let refuse = on_the_way.filter(|it| message_label(it, true) == Some("no")).map(|it| it.from.to_string());
         assert_eq!(refuse.collect::<BTreeSet<_>>(), ["n2", "n3"].map(str::to_owned).into(), "seed {seed}");
     }
 }
@@ -96,9 +97,9 @@ fn with_every_seed_a_log_that_is_behind_is_seen_to_be_refused() {
 fn the_board_shows_a_split_vote_and_an_entry_that_is_not_committed() {
     let board = |id: &str, step: &str| {
         let lesson = named(id);
-        let place = Walk::reach(&lesson, lesson.step_named(step).expect("it has that step")).and_then(Walk::finish);
+        let place = Walk::jump_to(&lesson, lesson.step_named(step).expect("it has that step")).and_then(Walk::finish);
         let end = place.and_then(|place| Walk::solve(&lesson, place)?.finish()).expect("it can be walked");
-        LogBoard::of(end.shown().cluster(), SeenBy::Observer).expect("it runs Raft").rows
+        LogBoard::from_cluster(end.shown().cluster(), SeenBy::Observer).expect("it runs Raft").rows
     };
     let tie = board("first-election", "tie");
     assert_eq!(
@@ -106,11 +107,15 @@ fn the_board_shows_a_split_vote_and_an_entry_that_is_not_committed() {
         ["down", "candidate", "candidate", "follower", "follower"]
     );
     assert!(
-        tie[1..3].iter().all(|row| row.counts.as_deref() == Some("2 of 5 votes") && row.voted_for == Some(row.node))
+        tie[1..3]
+            .iter()
+            .all(|row| row.quorum_progress.as_deref() == Some("2 of 5 votes") && row.voted_for == Some(row.node))
     );
-    assert!(tie[3].voted_for != tie[4].voted_for && tie[0].patience.is_none() && tie[1].patience > Some(0));
+    assert!(
+        tie[3].voted_for != tie[4].voted_for && tie[0].timeout_percent.is_none() && tie[1].timeout_percent > Some(0)
+    );
     let written = board("log-replication", "arrives");
-    assert_eq!(written[0].log[1], Some(Cell { term: 1, text: "7".to_owned(), is_committed: false }));
+    assert_eq!(written[0].log[1], Some(LogBoardEntry { term: 1, text: "7".to_owned(), is_committed: false }));
     assert_eq!(written[1].log.len(), 1);
     let apart = board("log-replication", "without");
     assert_eq!((apart[4].log.len(), apart[4].progress.map(|it| it.1), apart[1].progress), (2, Some(2), Some((5, 4))));

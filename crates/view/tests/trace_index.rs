@@ -1,4 +1,4 @@
-//! The chronicle against the worlds that it was read from.
+//! Compares the trace index with the worlds that it was built from.
 
 use netsplit_protocols::raft::node::{Command as Entry, Raft};
 use netsplit_session::lesson::System;
@@ -6,89 +6,93 @@ use netsplit_session::session::Cluster;
 use netsplit_sim::base::{Endpoint, NodeSet, RecordId, SimTime};
 use netsplit_sim::protocol::Role;
 use netsplit_sim::sim::{Command, LinkHealth, NodeStatus, World};
-use netsplit_view::chronicle::{BeatKind, Broken, Cell, Chronicle, Content, Ending, MessageKind, Standing};
+use netsplit_view::trace_index::{
+    KeyEventKind, LeadershipRole, MessageKind, MessageOutcome, OutageKind, TraceIndex, TracedCommand, TracedEntry,
+};
 
-use super::runs::{chronicle, scenario, scenarios, whole};
+use super::runs::{build_index, run_to_end, scenario, scenarios};
 
 fn raft(cluster: &Cluster) -> &World<Raft> {
     cluster.as_raft().expect("these are runs of Raft")
 }
 
-fn entry(index: u64, entry: &netsplit_protocols::raft::node::Entry) -> Cell {
+fn entry(index: u64, entry: &netsplit_protocols::raft::node::Entry) -> TracedEntry {
     let (content, request) = match &entry.command {
-        Entry::Noop => (Content::Opening, None),
-        Entry::Operation(proposal) => (Content::Operation(proposal.operation.clone()), Some(proposal.request)),
-        Entry::Configure(next) => (Content::Membership { voters: next.voters, learners: next.learners }, None),
-        Entry::Expire(lease) => (Content::Expiry(lease.client), None),
+        Entry::Noop => (TracedCommand::Noop, None),
+        Entry::Operation(proposal) => (TracedCommand::Operation(proposal.operation.clone()), Some(proposal.request)),
+        Entry::Configure(next) => (TracedCommand::Membership { voters: next.voters, learners: next.learners }, None),
+        Entry::Expire(lease) => (TracedCommand::LeaseExpiry(lease.client), None),
         Entry::Letters(letters) => {
             let (typed, struck) = letters.counts();
-            (Content::Letters { by: letters.change.dot.actor, typed, struck }, None)
+            (TracedCommand::TextEdit { by: letters.change.dot.actor, typed, deleted: struck }, None)
         }
     };
-    Cell { index, term: entry.term.0, content, request }
+    TracedEntry { index, term: entry.term.0, content, request }
 }
 
-/// Logs, terms, roles, links, processes and messages are those of the world at this moment.
-fn must_agree(chronicle: &Chronicle, cluster: &Cluster, what: &str) {
+/// Asserts that the indexed logs, terms, roles, links, processes and messages match the world at this moment.
+fn must_agree(trace_index: &TraceIndex, cluster: &Cluster, what: &str) {
     let world = raft(cluster);
     let at = format!("{what} at {}", world.now());
     for (node, slot) in world.nodes() {
         let process = slot.process();
         let log = process.map_or(&slot.disk().durable().log, Raft::log);
-        let entries: Vec<Cell> = log.iter().map(|(index, it)| entry(index.0, it)).collect();
-        let told: Vec<Cell> = chronicle.log(node).iter().map(|cell| Cell::clone(cell)).collect();
+        let entries: Vec<TracedEntry> = log.iter().map(|(index, it)| entry(index.0, it)).collect();
+        let told: Vec<TracedEntry> = trace_index.log(node).iter().map(|cell| TracedEntry::clone(cell)).collect();
         assert_eq!(told, entries, "{at}: the log of {node}");
         let base = log.base();
-        assert_eq!(chronicle.snapshot_end(node), (base.index.0, base.term.0), "{at}: the snapshot of {node}");
-        if let (Some(process), Some(term)) = (process, chronicle.term(node)) {
+        assert_eq!(trace_index.snapshot_end(node), (base.index.0, base.term.0), "{at}: the snapshot of {node}");
+        if let (Some(process), Some(term)) = (process, trace_index.term(node)) {
             assert_eq!(term, process.term().0, "{at}: the term of {node}");
         }
-        let reign = chronicle.reigns().iter().find(|reign| reign.node == node && reign.until.is_none());
+        let reign = trace_index.leadership_spans().iter().find(|reign| reign.node == node && reign.until.is_none());
         let role = process.map(|process| netsplit_sim::protocol::Protocol::observe(process).role);
-        let expected = match reign.map(|reign| reign.standing) {
-            Some(Standing::Leader) => role == Some(Role::Leader),
-            Some(Standing::Candidate | Standing::PreCandidate) => role == Some(Role::Candidate),
+        let expected = match reign.map(|reign| reign.role) {
+            Some(LeadershipRole::Leader) => role == Some(Role::Leader),
+            Some(LeadershipRole::Candidate | LeadershipRole::PreCandidate) => role == Some(Role::Candidate),
             None => !matches!(role, Some(Role::Leader | Role::Candidate)),
         };
         assert!(expected, "{at}: {node} is {role:?}, told {reign:?}");
-        let is_open = |broken: Broken| chronicle.outages().iter().any(|it| it.until.is_none() && it.what == broken);
-        assert_eq!(is_open(Broken::Down(node)), slot.status() == NodeStatus::Down, "{at}: {node} down");
-        assert_eq!(is_open(Broken::Paused(node)), slot.status() == NodeStatus::Paused, "{at}: {node} paused");
+        let is_open =
+            |broken: OutageKind| trace_index.outages().iter().any(|it| it.until.is_none() && it.fault == broken);
+        assert_eq!(is_open(OutageKind::Down(node)), slot.status() == NodeStatus::Down, "{at}: {node} down");
+        assert_eq!(is_open(OutageKind::Paused(node)), slot.status() == NodeStatus::Paused, "{at}: {node} paused");
     }
     for (from, to, link) in world.links() {
-        let is_open = chronicle.outages().iter().any(|it| it.until.is_none() && it.what == Broken::Link { from, to });
+        let is_open =
+            trace_index.outages().iter().any(|it| it.until.is_none() && it.fault == OutageKind::Link { from, to });
         assert_eq!(is_open, link.health() != LinkHealth::Up, "{at}: {from}->{to}");
     }
     let mut flying: Vec<RecordId> = world.flights().map(|flight| flight.message).collect();
     flying.sort_unstable();
-    let open = chronicle.crossings().iter().filter(|crossing| crossing.end.is_none());
-    assert_eq!(open.map(|crossing| crossing.message).collect::<Vec<_>>(), flying, "{at}: messages on their way");
-    let open: Vec<_> = chronicle.operations().iter().filter(|bar| bar.ended.is_none()).map(|bar| bar.op).collect();
+    let open = trace_index.messages().iter().filter(|span| span.end.is_none());
+    assert_eq!(open.map(|span| span.message).collect::<Vec<_>>(), flying, "{at}: messages on their way");
+    let open: Vec<_> = trace_index.operations().iter().filter(|bar| bar.ended.is_none()).map(|bar| bar.op).collect();
     assert_eq!(open, world.open_operations().map(|open| open.id).collect::<Vec<_>>(), "{at}: open operations");
     let counters = world.counters();
-    assert_eq!(chronicle.operations().len() as u64, counters.invoked, "{at}");
-    let sent = chronicle.crossings().len() as u64;
+    assert_eq!(trace_index.operations().len() as u64, counters.invoked, "{at}");
+    let sent = trace_index.messages().len() as u64;
     assert!(sent >= counters.sent, "{at}");
 }
 
 #[test]
-fn what_is_told_is_what_the_worlds_hold() {
+fn the_index_matches_the_world() {
     for scenario in scenarios().into_iter().filter(|scenario| matches!(scenario.system, System::Raft(_))) {
         let mut cluster = Cluster::new(&scenario, scenario.seed);
-        let mut told = Chronicle::new();
+        let mut told = TraceIndex::new();
         for step in 1..=40 {
             cluster.advance(SimTime(scenario.until.0 * step / 40));
-            told.read_on(&cluster);
+            told.catch_up(&cluster);
             must_agree(&told, &cluster, &scenario.id);
         }
     }
 }
 
 #[test]
-fn a_chronicle_that_was_cut_back_is_the_one_built_anew() {
+fn a_truncated_and_extended_index_equals_a_fresh_one() {
     for id in ["zombie-leader", "random-faults", "flapping-link", "crash-and-return", "broken-membership"] {
         let scenario = scenario(id);
-        let first = whole(&scenario);
+        let first = run_to_end(&scenario);
         let mut branch = Cluster::new(&scenario, scenario.seed);
         for tenth in 1..=9 {
             branch.advance(SimTime(scenario.until.0 * tenth / 10));
@@ -96,21 +100,21 @@ fn a_chronicle_that_was_cut_back_is_the_one_built_anew() {
             let at = other.records();
             other.apply(&Command::Isolate(Endpoint::Node(netsplit_sim::base::NodeId(1)))).expect("there is an n1");
             other.advance(scenario.until);
-            let mut cut = chronicle(&first);
-            cut.cut_back(at);
-            assert!(cut.records() <= at);
+            let mut cut = build_index(&first);
+            cut.truncate(at);
+            assert!(cut.record_count() <= at);
             must_hold_nothing_of(&cut, RecordId(at));
-            cut.read_on(&other);
-            must_be_equal(&cut, &chronicle(&other));
-            cut.cut_back(at);
-            cut.read_on(&first);
-            must_be_equal(&cut, &chronicle(&first));
+            cut.catch_up(&other);
+            must_be_equal(&cut, &build_index(&other));
+            cut.truncate(at);
+            cut.catch_up(&first);
+            must_be_equal(&cut, &build_index(&first));
         }
     }
 }
 
 #[test]
-fn branches_of_random_runs_at_random_records_are_told_as_if_from_the_beginning() {
+fn indexes_of_random_branches_equal_fresh_ones() {
     let scenario = scenario("random-faults");
     for seed in 1..=16_u32 {
         let mut first = Cluster::new(&scenario, seed);
@@ -123,52 +127,52 @@ fn branches_of_random_runs_at_random_records_are_told_as_if_from_the_beginning()
         branch.apply(&Command::Crash { node, keep_some: true }).expect("there are three nodes");
         branch.apply(&Command::HealAll).expect("it can always be asked");
         branch.advance(scenario.until);
-        let mut cut = chronicle(&first);
-        cut.cut_back(at);
-        cut.read_on(&branch);
-        must_be_equal(&cut, &chronicle(&branch));
+        let mut cut = build_index(&first);
+        cut.truncate(at);
+        cut.catch_up(&branch);
+        must_be_equal(&cut, &build_index(&branch));
         must_agree(&cut, &branch, "a branch");
     }
 }
 
-fn must_hold_nothing_of(chronicle: &Chronicle, first: RecordId) {
-    let ends = chronicle.crossings().iter().filter_map(|crossing| crossing.end).map(|end| end.record);
-    let untils = chronicle.reigns().iter().filter_map(|reign| reign.until).map(|until| until.record);
-    let beats = chronicle.beats().iter().map(|beat| beat.when.record);
-    assert!(ends.chain(untils).chain(beats).all(|record| record < first));
+fn must_hold_nothing_of(trace_index: &TraceIndex, first: RecordId) {
+    let ends = trace_index.messages().iter().filter_map(|span| span.end).map(|end| end.record);
+    let untils = trace_index.leadership_spans().iter().filter_map(|reign| reign.until).map(|until| until.record);
+    let events = trace_index.key_events().iter().map(|event| event.when.record);
+    assert!(ends.chain(untils).chain(events).all(|record| record < first));
 }
 
-fn must_be_equal(one: &Chronicle, other: &Chronicle) {
-    assert_eq!(one.records(), other.records());
-    assert_eq!(one.crossings(), other.crossings());
+fn must_be_equal(one: &TraceIndex, other: &TraceIndex) {
+    assert_eq!(one.record_count(), other.record_count());
+    assert_eq!(one.messages(), other.messages());
     assert_eq!(one.operations(), other.operations());
-    assert_eq!(one.reigns(), other.reigns());
+    assert_eq!(one.leadership_spans(), other.leadership_spans());
     assert_eq!(one.terms(), other.terms());
     assert_eq!(one.outages(), other.outages());
     assert_eq!(one.losses(), other.losses());
     assert_eq!(one.commits(), other.commits());
-    assert_eq!(one.beats(), other.beats());
+    assert_eq!(one.key_events(), other.key_events());
     for node in NodeSet::first(5).iter() {
         assert_eq!((one.log(node), one.term(node)), (other.log(node), other.term(node)));
     }
 }
 
 #[test]
-fn reading_in_small_steps_tells_the_same() {
+fn incremental_indexing_gives_the_same_result() {
     let scenario = scenario("random-faults");
     let mut cluster = Cluster::new(&scenario, scenario.seed);
-    let mut told = Chronicle::new();
+    let mut told = TraceIndex::new();
     while cluster.step_until(scenario.until) {
-        told.read_on(&cluster);
+        told.catch_up(&cluster);
     }
-    must_be_equal(&told, &chronicle(&cluster));
+    must_be_equal(&told, &build_index(&cluster));
 }
 
 #[test]
-fn signs_of_life_stay_in_the_background_and_elections_do_not() {
-    let told = chronicle(&whole(&scenario("three-nodes-quiet")));
+fn heartbeats_stay_in_the_background_and_elections_do_not() {
+    let told = build_index(&run_to_end(&scenario("three-nodes-quiet")));
     let count = |kind, is_foreground| {
-        let all = told.crossings().iter().filter(|it| it.kind == kind && it.is_foreground() == is_foreground);
+        let all = told.messages().iter().filter(|it| it.kind == kind && it.is_foreground() == is_foreground);
         all.count()
     };
     assert!(count(MessageKind::Heartbeat, false) > 50 && count(MessageKind::HeartbeatAck, false) > 50);
@@ -179,37 +183,39 @@ fn signs_of_life_stay_in_the_background_and_elections_do_not() {
 }
 
 #[test]
-fn the_zombie_loses_two_entries_that_nobody_was_promised() {
-    let told = chronicle(&whole(&scenario("zombie-leader")));
+fn the_zombie_leader_loses_two_unacknowledged_entries() {
+    let told = build_index(&run_to_end(&scenario("zombie-leader")));
     let of_n1: Vec<_> = told.losses().iter().filter(|loss| loss.node.0 == 1).collect();
-    assert_eq!(of_n1.iter().map(|loss| loss.cells.len()).sum::<usize>(), 2);
-    let cells = || told.losses().iter().flat_map(|loss| &loss.cells);
-    assert!(cells().all(|lost| !lost.was_acknowledged && matches!(lost.cell.content, Content::Operation(_))));
+    assert_eq!(of_n1.iter().map(|loss| loss.entries.len()).sum::<usize>(), 2);
+    let cells = || told.losses().iter().flat_map(|loss| &loss.entries);
+    assert!(cells().all(|lost| !lost.was_acknowledged && matches!(lost.entry.content, TracedCommand::Operation(_))));
     assert!(cells().any(|lost| lost.is_gone) && cells().any(|lost| !lost.is_gone), "the last log to drop it tells");
-    let short = told.beats().iter().find_map(|beat| match beat.what {
-        BeatKind::ShortOfAcks { node, tally, .. } => Some((node.0, tally.have, tally.of, tally.need)),
+    let short = told.key_events().iter().find_map(|event| match event.kind {
+        KeyEventKind::TooFewAcks { node, tally, .. } => Some((node.0, tally.have, tally.of, tally.need)),
         _ => None,
     });
     assert_eq!(short, Some((1, 2, 5, 3)), "stored on 2 of 5, and 3 are needed");
-    let died =
-        told.crossings().iter().filter(|it| matches!(it.end, Some(end) if matches!(end.how, Ending::Dropped(_))));
+    let died = told
+        .messages()
+        .iter()
+        .filter(|it| matches!(it.end, Some(end) if matches!(end.how, MessageOutcome::Dropped(_))));
     assert!(died.count() > 10);
 }
 
 #[test]
 fn an_acknowledged_write_that_is_overwritten_is_a_broken_promise() {
-    let told = chronicle(&whole(&scenario("broken-early-acknowledgement")));
-    assert!(told.losses().iter().flat_map(|loss| &loss.cells).any(|lost| lost.is_broken_promise()));
+    let told = build_index(&run_to_end(&scenario("broken-early-acknowledgement")));
+    assert!(told.losses().iter().flat_map(|loss| &loss.entries).any(|lost| lost.is_lost_acked_write()));
 }
 
 #[test]
-fn no_sound_scenario_has_a_broken_promise() {
+fn no_safe_scenario_loses_an_acknowledged_write() {
     for scenario in scenarios().into_iter().filter(|scenario| matches!(scenario.system, System::Raft(_))) {
         if scenario.id.starts_with("broken-") || scenario.id.starts_with("hostile-") {
             continue;
         }
-        let told = chronicle(&whole(&scenario));
-        let lost = told.losses().iter().flat_map(|loss| &loss.cells).find(|lost| lost.is_broken_promise());
+        let told = build_index(&run_to_end(&scenario));
+        let lost = told.losses().iter().flat_map(|loss| &loss.entries).find(|lost| lost.is_lost_acked_write());
         assert!(lost.is_none(), "{}: {lost:?}", scenario.id);
     }
 }

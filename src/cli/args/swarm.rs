@@ -1,10 +1,10 @@
-//! What may stand after `netsplit swarm`.
+//! The arguments of `netsplit swarm`.
 
 use clap::{Args, ValueEnum};
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
-use netsplit::swarm::Class;
+use netsplit::swarm::FaultClass;
 
 #[derive(Debug, Args)]
 #[command(
@@ -13,7 +13,7 @@ use netsplit::swarm::Class;
 pub(crate) struct SwarmArguments {
     /// Which faults may be drawn; may be given more than once, and is all three if it is not given
     #[arg(long, value_enum, value_name = "CLASS")]
-    pub(crate) class: Vec<ClassWord>,
+    pub(crate) class: Vec<FaultClassArg>,
     /// Run the seeds from 1 to N in each class
     #[arg(long, value_name = "N", default_value_t = 2_000, conflicts_with_all = ["seed", "from", "count"])]
     pub(crate) seeds: u32,
@@ -60,7 +60,7 @@ pub(crate) struct SwarmArguments {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum ClassWord {
+pub(crate) enum FaultClassArg {
     /// All faults but wiped disks, lying disks, and clocks beyond the drift bound
     Safe,
     /// The same, and servers whose disks are wiped and who are replaced under new names
@@ -69,25 +69,26 @@ pub(crate) enum ClassWord {
     Hostile,
 }
 
-impl From<ClassWord> for Class {
-    fn from(word: ClassWord) -> Self {
+impl From<FaultClassArg> for FaultClass {
+    fn from(word: FaultClassArg) -> Self {
         match word {
-            ClassWord::Safe => Self::Safe,
-            ClassWord::Wipe => Self::Wipe,
-            ClassWord::Hostile => Self::Hostile,
+            FaultClassArg::Safe => Self::Safe,
+            FaultClassArg::Wipe => Self::Wipe,
+            FaultClassArg::Hostile => Self::Hostile,
         }
     }
 }
 
-/// One of several equal parts.
+/// One of several equal slices of the seed range.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Shard {
-    /// Which, from 0.
+    /// The zero-based index of this shard.
     pub(crate) at: u64,
-    /// Of how many.
+    /// The total number of shards.
     pub(crate) of: u64,
 }
 
+/// Parses a shard such as `3/8`.
 fn shard(text: &str) -> Result<Shard, String> {
     let parts = text.split_once('/').and_then(|(at, of)| Some((at.parse::<u64>().ok()?, of.parse::<u64>().ok()?)));
     match parts {

@@ -1,4 +1,4 @@
-//! The arguments of the commands for teachers. The comments here are the help texts.
+//! The arguments of the commands for teachers. The doc comments here are the `--help` text.
 
 use clap::Args;
 use std::net::IpAddr;

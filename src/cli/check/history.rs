@@ -1,56 +1,57 @@
-//! Builds a history from the events of one file or of several, in the order of the lines or in another one.
+//! Builds a history from the events of one or more files, ordered by line, index or time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit::check::{Answer, Ask, Datum, EventLine, LineReader, Model, Observed, Reading};
+use netsplit::check::{Datum, EventLine, HistoryDialect, LineReader, Model, Observed, OpRequest, OpResponse};
 
-use super::keys::Pairs;
-use super::order::{self, Contradiction};
-use super::read::{Bad, Source};
+use super::keys::KeyValueSplitter;
+use super::order::{self, OrderConflict};
+use super::read::{EventFile, LineError};
 use crate::Failure;
-use crate::args::OrderWord;
+use crate::args::EventOrder;
 
-/// How to understand events.
-pub(super) struct Builder {
+/// Builds a history from parsed events, and holds the options for interpreting them.
+pub(super) struct HistoryBuilder {
     pub(super) model: Model,
-    pub(super) reading: Reading,
-    /// Whether to split values that are pairs of a key and a value.
+    /// The dialect, which decides what `fail` and `null` mean.
+    pub(super) dialect: HistoryDialect,
+    /// Whether to split `[key, value]` pairs, as Jepsen's independent tests write them.
     pub(super) splits_pairs: bool,
     /// How far the clocks may be off, in nanoseconds.
     pub(super) clock_error: i128,
 }
 
-/// A history with the lines of its events.
+/// A history, with the source location of each event.
 pub(super) struct HistoryFile<'s> {
     pub(super) observed: Observed,
     /// Where each event comes from.
-    entries: Vec<Entry<'s>>,
-    sources: &'s [Source],
-    /// Whether its keys were split from its values.
+    entries: Vec<LocatedEvent<'s>>,
+    sources: &'s [EventFile],
+    /// Whether keys were split out of `[key, value]` pairs.
     pub(super) is_split: bool,
-    pub(super) order: OrderWord,
+    pub(super) order: EventOrder,
 }
 
-/// An event of a client, and where it stands. A history of millions of them is kept in memory, so this is small.
+/// A client's event and its source location. Kept small because a history can have millions of them in memory.
 #[derive(Clone, Copy)]
-struct Entry<'s> {
+struct LocatedEvent<'s> {
     /// The index of its file.
     file: u32,
-    /// From 1.
+    /// One-based line number.
     line: u32,
     event: &'s EventLine,
 }
 
-/// An error, and the event that has it.
-type Refused<'s> = (Entry<'s>, String);
+/// An invalid event and its error message.
+type EventError<'s> = (LocatedEvent<'s>, String);
 
-impl Entry<'_> {
-    /// The event's number, or its time.
-    fn stamp(&self, by: OrderWord) -> Option<i128> {
+impl LocatedEvent<'_> {
+    /// The event's index or timestamp, whichever `by` orders events by.
+    fn sort_key(&self, by: EventOrder) -> Option<i128> {
         let stamp = match by {
-            OrderWord::Index => &self.event.index,
-            OrderWord::Time => &self.event.time,
-            OrderWord::Lines => return None,
+            EventOrder::Index => &self.event.index,
+            EventOrder::Time => &self.event.time,
+            EventOrder::Lines => return None,
         };
         if let Datum::Int(stamp) = stamp { Some(*stamp) } else { None }
     }
@@ -68,7 +69,7 @@ impl HistoryFile<'_> {
         Some(&self.sources[entry.file as usize].name)
     }
 
-    /// The name of its file, or those of all.
+    /// The file name, or all file names joined with `+`.
     pub(super) fn name(&self) -> String {
         let names: Vec<&str> = self.sources.iter().map(|source| &*source.name).collect();
         names.join(" + ")
@@ -79,50 +80,50 @@ impl HistoryFile<'_> {
         Vec::from_iter(formats).join(" and ")
     }
 
-    /// How many lines and objects are no events.
-    pub(super) fn passed_over(&self) -> usize {
-        self.sources.iter().map(|source| source.passed_over).sum()
+    /// How many lines and objects were skipped because they are not events.
+    pub(super) fn skipped_count(&self) -> usize {
+        self.sources.iter().map(|source| source.skipped_count).sum()
     }
 
-    /// Where the order of the lines is in doubt.
+    /// Finds two events whose indexes or timestamps contradict the line order.
     ///
-    /// The numbers decide if there is one recorder that gave every event its own: Jepsen's histories are in order by them where
-    /// times are not, since its clients take the time before they write.
-    pub(super) fn contradiction(&self) -> Option<Contradiction> {
-        self.contradiction_of(if self.is_numbered() { OrderWord::Index } else { OrderWord::Time })
+    /// Indexes take precedence if every event has a unique one. Jepsen's histories are ordered by index even where the
+    /// timestamps are not, because its clients take the time before they log the event.
+    pub(super) fn contradiction(&self) -> Option<OrderConflict> {
+        self.contradiction_by(if self.is_numbered() { EventOrder::Index } else { EventOrder::Time })
     }
 
-    fn contradiction_of(&self, by: OrderWord) -> Option<Contradiction> {
-        Contradiction::find(&self.observed, |event| self.entries[event].stamp(by), by)
+    fn contradiction_by(&self, by: EventOrder) -> Option<OrderConflict> {
+        OrderConflict::find(&self.observed, |event| self.entries[event].sort_key(by), by)
     }
 
-    /// Whether every event has a number of its own.
+    /// Whether every event has a unique index.
     fn is_numbered(&self) -> bool {
-        let numbers = || self.entries.iter().map(|entry| entry.stamp(OrderWord::Index));
+        let numbers = || self.entries.iter().map(|entry| entry.sort_key(EventOrder::Index));
         let mut seen = BTreeSet::new();
-        // Most often they only grow.
+        // Fast path: indexes usually just increase.
         numbers().all(|number| number.is_some())
             && (numbers().is_sorted_by(|a, b| a < b) || numbers().flatten().all(|number| seen.insert(number)))
     }
 
-    /// Whether the times contradict the lines, though the numbers of the events do not.
+    /// Whether the timestamps contradict the line order although the indexes agree with it.
     pub(super) fn has_inexact_times(&self) -> bool {
-        self.order == OrderWord::Lines && self.is_numbered() && self.contradiction_of(OrderWord::Time).is_some()
+        self.order == EventOrder::Lines && self.is_numbered() && self.contradiction_by(EventOrder::Time).is_some()
     }
 
     /// The first and the last time of each file.
-    pub(super) fn spans(&self) -> Vec<(i128, i128)> {
+    pub(super) fn time_ranges(&self) -> Vec<(i128, i128)> {
         let mut spans = BTreeMap::new();
         for entry in &self.entries {
-            let Some(time) = entry.stamp(OrderWord::Time) else { continue };
+            let Some(time) = entry.sort_key(EventOrder::Time) else { continue };
             let (first, last) = spans.entry(entry.file).or_insert((time, time));
             (*first, *last) = (time.min(*first), time.max(*last));
         }
         spans.into_values().collect()
     }
 
-    /// Finds what is valid, but cannot be intended.
-    fn look_for_mistakes(&self) -> Result<(), Refused<'_>> {
+    /// Rejects histories that are well-formed but can't be what the user meant.
+    fn check_plausible(&self) -> Result<(), EventError<'_>> {
         let ops = self.observed.ops();
         let bad = |event: usize, what: &str| Err((self.entries[event], what.to_owned()));
         if ops.iter().any(|op| op.key.is_some())
@@ -130,9 +131,10 @@ impl HistoryFile<'_> {
         {
             return bad(op.invoked, "this operation has no `key`, and others have one: say which object it is about");
         }
-        let counters: BTreeSet<_> = ops.iter().filter(|op| matches!(op.ask, Ask::Add(_))).map(|op| &op.key).collect();
-        let is_set = |answer: Option<&Answer>| matches!(answer, Some(Answer::Value(Datum::List(_))));
-        if let Some(op) = ops.iter().find(|op| is_set(op.answer()) && counters.contains(&op.key)) {
+        let counters: BTreeSet<_> =
+            ops.iter().filter(|op| matches!(op.ask, OpRequest::Add(_))).map(|op| &op.key).collect();
+        let is_set = |answer: Option<&OpResponse>| matches!(answer, Some(OpResponse::Value(Datum::List(_))));
+        if let Some(op) = ops.iter().find(|op| is_set(op.response()) && counters.contains(&op.key)) {
             let event = op.returned().unwrap_or(op.invoked);
             return bad(event, "this read returns a list, and `add` adds to a number here: for a set say --model set");
         }
@@ -140,20 +142,21 @@ impl HistoryFile<'_> {
     }
 }
 
-impl Builder {
+impl HistoryBuilder {
     /// The history of one file, or of several that are logs of one test.
-    pub(super) fn history<'s>(&self, sources: &'s [Source], order: OrderWord) -> Result<HistoryFile<'s>, Failure> {
-        let refuse =
-            |(entry, what): Refused<'_>| Bad { line: entry.line as usize, what }.of(&sources[entry.file as usize].name);
+    pub(super) fn history<'s>(&self, sources: &'s [EventFile], order: EventOrder) -> Result<HistoryFile<'s>, Failure> {
+        let refuse = |(entry, what): EventError<'_>| {
+            LineError { line: entry.line as usize, what }.into_failure(&sources[entry.file as usize].name)
+        };
         let history = self.build(sources, order).map_err(refuse)?;
-        history.look_for_mistakes().map_err(refuse)?;
+        history.check_plausible().map_err(refuse)?;
         Ok(history)
     }
 
-    fn build<'s>(&self, sources: &'s [Source], order: OrderWord) -> Result<HistoryFile<'s>, Refused<'s>> {
-        let mut entries = entries(sources);
-        let shared = shared_names(sources);
-        let event = |entry: &Entry<'s>| {
+    fn build<'s>(&self, sources: &'s [EventFile], order: EventOrder) -> Result<HistoryFile<'s>, EventError<'s>> {
+        let mut entries = client_events(sources);
+        let shared = shared_process_names(sources);
+        let event = |entry: &LocatedEvent<'s>| {
             let mut event = entry.event.clone();
             if shared.contains(&event.process) {
                 let own =
@@ -162,78 +165,79 @@ impl Builder {
             }
             event
         };
-        if order == OrderWord::Lines {
-            let (observed, is_split) = self.pair(&entries, &event)?;
+        if order == EventOrder::Lines {
+            let (observed, is_split) = self.pair_events(&entries, &event)?;
             return Ok(HistoryFile { observed, entries, sources, is_split, order });
         }
-        let mut stamps = Vec::with_capacity(entries.len());
+        let mut sort_keys = Vec::with_capacity(entries.len());
         for entry in &entries {
             let by = order.name();
             let missing =
                 || (*entry, format!("this event has no `{by}`, so the lines cannot be put in the order of `{by}`"));
-            stamps.push(entry.stamp(order).ok_or_else(missing)?);
+            sort_keys.push(entry.sort_key(order).ok_or_else(missing)?);
         }
-        let mut paired = self.pair(&entries, &event);
-        // Joined logs have each process's events together. If they are not, or an operation ends before it begins, the lines are
-        // in no order at all.
-        if !paired.as_ref().is_ok_and(|(observed, _)| are_forward(observed, &stamps)) {
-            entries.sort_by_key(|entry| entry.stamp(order));
-            stamps.sort_unstable();
-            paired = self.pair(&entries, &event);
+        let mut paired = self.pair_events(&entries, &event);
+        // Concatenated logs keep each process's events in order. If pairing fails, or an operation completes before it
+        // is invoked, the lines are in no useful order, so sort them first.
+        if !paired.as_ref().is_ok_and(|(observed, _)| all_end_after_start(observed, &sort_keys)) {
+            entries.sort_by_key(|entry| entry.sort_key(order));
+            sort_keys.sort_unstable();
+            paired = self.pair_events(&entries, &event);
         }
         let (observed, is_split) = paired?;
-        let events = if order == OrderWord::Time {
-            order::by_time(&observed, &stamps, self.clock_error)
+        let events = if order == EventOrder::Time {
+            order::by_time(&observed, &sort_keys, self.clock_error)
         } else {
-            let mut events: Vec<usize> = (0..stamps.len()).collect();
-            events.sort_by_key(|&event| stamps[event]);
+            let mut events: Vec<usize> = (0..sort_keys.len()).collect();
+            events.sort_by_key(|&event| sort_keys[event]);
             events
         };
-        let observed = order::replayed(&observed, events.iter().copied(), |_, end| end.clone());
+        let observed = order::reordered(&observed, events.iter().copied(), |_, end| end.clone());
         let entries = events.into_iter().map(|event| entries[event]).collect();
         Ok(HistoryFile { observed, entries, sources, is_split, order })
     }
 
-    /// Pairs each end with its beginning. Also returns whether keys were split from values. `event` gives what an entry stands for.
-    fn pair<'s>(
+    /// Matches each completion with its invocation. Also returns whether keys were split from values. `event` maps an
+    /// entry to its event.
+    fn pair_events<'s>(
         &self,
-        entries: &[Entry<'s>],
-        event: &impl Fn(&Entry<'s>) -> EventLine,
-    ) -> Result<(Observed, bool), Refused<'s>> {
-        let mut pairs = Pairs::default();
-        // If some value is not a pair, most often the first, none is.
+        entries: &[LocatedEvent<'s>],
+        event: &impl Fn(&LocatedEvent<'s>) -> EventLine,
+    ) -> Result<(Observed, bool), EventError<'s>> {
+        let mut pairs = KeyValueSplitter::default();
+        // If any value is not a pair, none is treated as one. Usually the first value settles it.
         let is_split =
-            self.splits_pairs && entries.iter().all(|entry| pairs.take(event(entry)).is_some()) && pairs.count > 0;
-        let mut pairs = Pairs::default();
-        let mut reader = LineReader::new(self.model, self.reading);
+            self.splits_pairs && entries.iter().all(|entry| pairs.split(event(entry)).is_some()) && pairs.count > 0;
+        let mut pairs = KeyValueSplitter::default();
+        let mut reader = LineReader::new(self.model, self.dialect);
         for entry in entries {
-            let split = if is_split { pairs.take(event(entry)) } else { None };
+            let split = if is_split { pairs.split(event(entry)) } else { None };
             let event = split.unwrap_or_else(|| event(entry));
-            reader.take(entry.line as usize, event).map_err(|problem| (*entry, problem.to_string()))?;
+            reader.add_line(entry.line as usize, event).map_err(|problem| (*entry, problem.to_string()))?;
         }
         Ok((reader.finish().0, is_split))
     }
 }
 
 /// Whether no operation ends before it begins.
-fn are_forward(observed: &Observed, stamps: &[i128]) -> bool {
-    observed.ops().iter().all(|op| op.end.as_ref().is_none_or(|(end, _)| stamps[op.invoked] <= stamps[*end]))
+fn all_end_after_start(observed: &Observed, sort_keys: &[i128]) -> bool {
+    observed.ops().iter().all(|op| op.end.as_ref().is_none_or(|(end, _)| sort_keys[op.invoked] <= sort_keys[*end]))
 }
 
 /// The events of clients, in the order of their lines.
-fn entries(sources: &[Source]) -> Vec<Entry<'_>> {
+fn client_events(sources: &[EventFile]) -> Vec<LocatedEvent<'_>> {
     let is_nemesis =
         |event: &EventLine| matches!(&event.process, Datum::Text(name) if name.trim_start_matches(':') == "nemesis");
     let mut entries = Vec::new();
     for (file, source) in sources.iter().enumerate() {
         let clients = source.events.iter().filter(|(_, event)| !is_nemesis(event));
-        entries.extend(clients.map(|(line, event)| Entry { file: file as u32, line: *line as u32, event }));
+        entries.extend(clients.map(|(line, event)| LocatedEvent { file: file as u32, line: *line as u32, event }));
     }
     entries
 }
 
-/// The names that processes of several files have. They do not make one process of them.
-fn shared_names(sources: &[Source]) -> BTreeSet<&Datum> {
+/// Process names that occur in more than one file. They are treated as different processes.
+fn shared_process_names(sources: &[EventFile]) -> BTreeSet<&Datum> {
     let mut files = BTreeMap::new();
     let mut shared = BTreeSet::new();
     if sources.len() > 1 {

@@ -1,35 +1,35 @@
-//! What a checker finds besides its verdict: an order that explains the history, figures, or a pattern.
+//! Runs a checker and collects what it finds besides the verdict: a witness order, statistics or a bad pattern.
 
 use netsplit::check::{
     BadPattern, CausalLevel, Consistency, CounterRead, Observed, Setup, Undecided, Verdict, causality, counter_bounds,
     linearizable, sequential, set_full, staleness,
 };
 
-use super::model::ModelWord;
+use super::model::ModelArg;
 
 /// The result of a checker.
-pub(super) struct Judged {
-    /// If it is satisfied, it contains an order that shows this, where the checker finds one.
+pub(super) struct CheckerResult {
+    /// If satisfied, carries a witness order of the operations, for the checkers that produce one.
     pub(super) verdict: Verdict<Option<Vec<usize>>>,
     /// Counts and durations, by name.
-    pub(super) figures: Vec<(&'static str, u64)>,
+    pub(super) stats: Vec<(&'static str, u64)>,
     /// The bad pattern of a history that is not causally consistent.
     pub(super) pattern: Option<BadPattern>,
-    /// What is wrong, if it is not what the model's own text says.
-    pub(super) no: Option<&'static str>,
+    /// A description of the violation, to use instead of the model's default text.
+    pub(super) violation_text: Option<&'static str>,
 }
 
-impl Judged {
-    fn plain(verdict: Verdict) -> Self {
-        Self::with(verdict, Vec::new())
+impl CheckerResult {
+    fn from_verdict(verdict: Verdict) -> Self {
+        Self::with_stats(verdict, Vec::new())
     }
 
-    fn with(verdict: Verdict, figures: Vec<(&'static str, u64)>) -> Self {
-        Self { verdict: verdict.map(|()| None), figures, pattern: None, no: None }
+    fn with_stats(verdict: Verdict, figures: Vec<(&'static str, u64)>) -> Self {
+        Self { verdict: verdict.map(|()| None), stats: figures, pattern: None, violation_text: None }
     }
 
     /// The verdict in one word.
-    pub(super) const fn word(&self) -> &'static str {
+    pub(super) const fn verdict_name(&self) -> &'static str {
         match self.verdict {
             Verdict::Satisfied(_) => "satisfied",
             Verdict::Violated(_) => "violated",
@@ -37,41 +37,41 @@ impl Judged {
         }
     }
 
-    fn ordered(verdict: Verdict<Vec<usize>>) -> Self {
-        Self { verdict: verdict.map(Some), figures: Vec::new(), pattern: None, no: None }
+    fn with_witness(verdict: Verdict<Vec<usize>>) -> Self {
+        Self { verdict: verdict.map(Some), stats: Vec::new(), pattern: None, violation_text: None }
     }
 }
 
 /// Runs the checker of a model.
-pub(super) fn judge(model: ModelWord, observed: &Observed, setup: &Setup) -> Judged {
+pub(super) fn run_checker(model: ModelArg, observed: &Observed, setup: &Setup) -> CheckerResult {
     if observed.ops().is_empty() {
-        return Judged::plain(Verdict::Undecided(Undecided::NoOperations));
+        return CheckerResult::from_verdict(Verdict::Undecided(Undecided::NoOperations));
     }
     let promise = match model {
-        ModelWord::Object(_) => Consistency::Linearizable,
-        ModelWord::Promise(promise) => promise,
-        ModelWord::Staleness => return stale(observed, setup),
+        ModelArg::Object(_) => Consistency::Linearizable,
+        ModelArg::Consistency(promise) => promise,
+        ModelArg::Staleness => return check_staleness(observed, setup),
     };
     match promise {
-        Consistency::Linearizable => Judged::ordered(linearizable(observed, setup)),
-        Consistency::Sequential => Judged::ordered(sequential(observed, setup)),
-        Consistency::Causal => causal(observed, CausalLevel::Causal, setup),
-        Consistency::CausalConvergence => causal(observed, CausalLevel::Convergent, setup),
-        Consistency::CausalMemory => causal(observed, CausalLevel::Memory, setup),
-        Consistency::SetFull => elements(observed, setup),
-        Consistency::CounterBounds => counters(observed, setup),
+        Consistency::Linearizable => CheckerResult::with_witness(linearizable(observed, setup)),
+        Consistency::Sequential => CheckerResult::with_witness(sequential(observed, setup)),
+        Consistency::Causal => check_causal(observed, CausalLevel::Causal, setup),
+        Consistency::CausalConvergence => check_causal(observed, CausalLevel::Convergent, setup),
+        Consistency::CausalMemory => check_causal(observed, CausalLevel::Memory, setup),
+        Consistency::SetFull => check_set_full(observed, setup),
+        Consistency::CounterBounds => check_counter_bounds(observed, setup),
         // The other checkers find nothing but a verdict.
-        other => Judged::plain(other.check(observed, setup)),
+        other => CheckerResult::from_verdict(other.check(observed, setup)),
     }
 }
 
-fn causal(observed: &Observed, level: CausalLevel, setup: &Setup) -> Judged {
+fn check_causal(observed: &Observed, level: CausalLevel, setup: &Setup) -> CheckerResult {
     let found = causality(observed, level, setup);
     let pattern = found.broken.as_ref().map(|(pattern, _)| *pattern);
-    Judged { pattern, ..Judged::plain(found.verdict(observed)) }
+    CheckerResult { pattern, ..CheckerResult::from_verdict(found.verdict(observed)) }
 }
 
-fn stale(observed: &Observed, setup: &Setup) -> Judged {
+fn check_staleness(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = staleness(observed, setup);
     let mut figures = vec![
         ("reads", found.reads as u64),
@@ -81,10 +81,10 @@ fn stale(observed: &Observed, setup: &Setup) -> Judged {
     ];
     figures.extend(found.behind_max().map(|length| ("behind_max_us", length.0)));
     let no = found.stale.is_empty().then_some("a read returned what nobody had written");
-    Judged { no, ..Judged::with(found.verdict(observed), figures) }
+    CheckerResult { violation_text: no, ..CheckerResult::with_stats(found.verdict(observed), figures) }
 }
 
-fn elements(observed: &Observed, setup: &Setup) -> Judged {
+fn check_set_full(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = set_full(observed, setup);
     let mut figures = vec![
         ("stable", found.stable.len() as u64),
@@ -100,12 +100,12 @@ fn elements(observed: &Observed, setup: &Setup) -> Judged {
         (true, false) => Some("an element was read that nobody had added"),
         (true, true) => Some("an element was read twice"),
     };
-    Judged { no, ..Judged::with(found.verdict(observed), figures) }
+    CheckerResult { violation_text: no, ..CheckerResult::with_stats(found.verdict(observed), figures) }
 }
 
-fn counters(observed: &Observed, setup: &Setup) -> Judged {
+fn check_counter_bounds(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = counter_bounds(observed, setup);
     let wrong = found.reads().filter(|read: &&CounterRead| !read.is_within()).count();
     let figures = vec![("reads", found.reads().count() as u64), ("out_of_bounds", wrong as u64)];
-    Judged::with(found.verdict(), figures)
+    CheckerResult::with_stats(found.verdict(), figures)
 }

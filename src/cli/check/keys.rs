@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 
 use netsplit::check::{Datum, EventLine, EventType};
 
-/// Splits pairs for as long as every event that should have one does.
+/// Splits `[key, value]` pairs, for as long as every event that should carry one does.
 #[derive(Default)]
-pub(super) struct Pairs {
-    /// The key on which each process is working.
-    open: BTreeMap<Datum, Datum>,
+pub(super) struct KeyValueSplitter {
+    /// The key of each process's latest invocation.
+    current_keys: BTreeMap<Datum, Datum>,
     /// How many operations were split.
     pub(super) count: usize,
 }
 
 /// The two parts of a pair, if its first can be a key.
-fn parts(value: &Datum) -> Option<(&Datum, &Datum)> {
+fn as_key_value(value: &Datum) -> Option<(&Datum, &Datum)> {
     let Datum::List(list) = value else { return None };
     match &**list {
         [key @ (Datum::Text(_) | Datum::Int(_)), value] => Some((key, value)),
@@ -22,9 +22,9 @@ fn parts(value: &Datum) -> Option<(&Datum, &Datum)> {
     }
 }
 
-impl Pairs {
+impl KeyValueSplitter {
     /// The event with its key split off; `None` if it shows that the values of this history are not such pairs.
-    pub(super) fn take(&mut self, mut event: EventLine) -> Option<EventLine> {
+    pub(super) fn split(&mut self, mut event: EventLine) -> Option<EventLine> {
         if matches!(&event.process, Datum::Text(name) if name.trim_start_matches(':') == "nemesis") {
             return Some(event);
         }
@@ -32,19 +32,19 @@ impl Pairs {
             return None;
         }
         if event.kind == EventType::Invoke {
-            let (key, value) = parts(&event.value)?;
+            let (key, value) = as_key_value(&event.value)?;
             if event.f.as_deref() == Some("cas") && !matches!(value, Datum::List(two) if two.len() == 2) {
                 return None;
             }
-            self.open.insert(event.process.clone(), key.clone());
+            self.current_keys.insert(event.process.clone(), key.clone());
             self.count += 1;
         }
-        match (parts(&event.value), event.kind) {
+        match (as_key_value(&event.value), event.kind) {
             (Some((key, value)), EventType::Invoke | EventType::Ok) => {
                 (event.key, event.value) = (key.clone(), value.clone());
             }
             // If the operation failed or its outcome is unknown, the value may be the reason instead of a pair.
-            (Some((key, value)), _) if self.open.get(&event.process) == Some(key) => {
+            (Some((key, value)), _) if self.current_keys.get(&event.process) == Some(key) => {
                 (event.key, event.value) = (key.clone(), value.clone());
             }
             (None, EventType::Ok) if event.value != Datum::Nil => return None,

@@ -1,4 +1,4 @@
-//! What `--model` may name: a promise to clients, or a kind of object that should be linearizable.
+//! The values of `--model`: a consistency model, or a type of object to check for linearizability.
 
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
@@ -6,122 +6,123 @@ use std::sync::LazyLock;
 
 use netsplit::check::{Consistency, Model};
 
-use super::verdict_sentences::words;
-use crate::args::ReadingWord;
+use super::verdict_sentences::verdict_phrases;
+use crate::args::InputDialectArg;
 
-/// What the histories should be.
+/// The model to check histories against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ModelWord {
-    /// Linearizable, with such an object behind every key.
-    Object(&'static Object),
-    Promise(Consistency),
-    /// What `regular` promises, with figures on how old the reads were.
+pub(crate) enum ModelArg {
+    /// Linearizability, with an object of this type behind every key.
+    Object(&'static ObjectType),
+    Consistency(Consistency),
+    /// The same guarantee as `regular`, plus statistics on how stale the reads were.
     Staleness,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Object {
+pub(crate) struct ObjectType {
     /// The name on the command line.
     name: &'static str,
     help: &'static str,
     model: Model,
-    /// What verdicts call it.
-    pub(super) called: &'static str,
+    /// Its name in verdicts, such as "a register".
+    pub(super) display_name: &'static str,
     /// The dialect in which histories of such objects are usually written.
-    dialect: ReadingWord,
+    dialect: InputDialectArg,
 }
 
-static OBJECTS: [Object; 8] = [
-    Object {
+static OBJECTS: [ObjectType; 8] = [
+    ObjectType {
         name: "register",
         help: "Linearizable: read and write",
         model: Model::Register,
-        called: "a register",
-        dialect: ReadingWord::Jepsen,
+        display_name: "a register",
+        dialect: InputDialectArg::Jepsen,
     },
-    Object {
+    ObjectType {
         name: "cas-register",
         help: "Linearizable: read, write and cas (compare-and-set)",
         model: Model::CasRegister,
-        called: "a cas-register",
-        dialect: ReadingWord::Jepsen,
+        display_name: "a cas-register",
+        dialect: InputDialectArg::Jepsen,
     },
-    Object {
+    ObjectType {
         name: "etcd-cas-register",
         help: "The same, as in the logs of Jepsen's tests of etcd that Porcupine uses",
         model: Model::CasRegister,
-        called: "a cas-register",
-        dialect: ReadingWord::Porcupine,
+        display_name: "a cas-register",
+        dialect: InputDialectArg::Porcupine,
     },
-    Object {
+    ObjectType {
         name: "append",
         help: "Linearizable: get, put and append, of text or of lists",
         model: Model::Append,
-        called: "an append object",
-        dialect: ReadingWord::Jepsen,
+        display_name: "an append object",
+        dialect: InputDialectArg::Jepsen,
     },
-    Object {
+    ObjectType {
         name: "kv-append",
         help: "The same, as in Porcupine's logs of a key-value store",
         model: Model::Append,
-        called: "an append object",
-        dialect: ReadingWord::Porcupine,
+        display_name: "an append object",
+        dialect: InputDialectArg::Porcupine,
     },
-    Object {
+    ObjectType {
         name: "set",
         help: "Linearizable: a set with add, remove and read",
         model: Model::Set,
-        called: "a set",
-        dialect: ReadingWord::Jepsen,
+        display_name: "a set",
+        dialect: InputDialectArg::Jepsen,
     },
-    Object {
+    ObjectType {
         name: "mutex",
         help: "Linearizable: a lock with acquire and release",
         model: Model::Mutex,
-        called: "a mutex",
-        dialect: ReadingWord::Jepsen,
+        display_name: "a mutex",
+        dialect: InputDialectArg::Jepsen,
     },
-    Object {
+    ObjectType {
         name: "multi-register",
         help: "Linearizable: transactions `txn` on several registers",
         model: Model::MultiRegister,
-        called: "a multi-register",
-        dialect: ReadingWord::Jepsen,
+        display_name: "a multi-register",
+        dialect: InputDialectArg::Jepsen,
     },
 ];
 
-impl ModelWord {
+impl ModelArg {
     /// Its name on the command line.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Object(object) => object.name,
-            Self::Promise(promise) => words(promise).name,
+            Self::Consistency(promise) => verdict_phrases(promise).name,
             Self::Staleness => "staleness",
         }
     }
 
     /// The dialect in which histories for this model are usually written.
-    pub(super) fn dialect(self) -> ReadingWord {
-        if let Self::Object(object) = self { object.dialect } else { ReadingWord::Jepsen }
+    pub(super) fn dialect(self) -> InputDialectArg {
+        if let Self::Object(object) = self { object.dialect } else { InputDialectArg::Jepsen }
     }
 
     /// The kind of object behind every key.
     pub(super) fn object(self) -> Model {
         match self {
             Self::Object(object) => object.model,
-            Self::Promise(Consistency::SetFull | Consistency::CausalReverse) => Model::Set,
-            Self::Promise(Consistency::Mutex | Consistency::Fenced) => Model::Mutex,
-            Self::Promise(_) | Self::Staleness => Model::Any,
+            Self::Consistency(Consistency::SetFull | Consistency::CausalReverse) => Model::Set,
+            Self::Consistency(Consistency::Mutex | Consistency::Fenced) => Model::Mutex,
+            Self::Consistency(_) | Self::Staleness => Model::Any,
         }
     }
 }
 
-impl ValueEnum for ModelWord {
+impl ValueEnum for ModelArg {
     fn value_variants<'a>() -> &'a [Self] {
-        static ALL: LazyLock<Vec<ModelWord>> = LazyLock::new(|| {
+        static ALL: LazyLock<Vec<ModelArg>> = LazyLock::new(|| {
             // The mutex is among the objects.
-            let promises = Consistency::ALL.into_iter().filter(|it| *it != Consistency::Mutex).map(ModelWord::Promise);
-            OBJECTS.iter().map(ModelWord::Object).chain(promises).chain([ModelWord::Staleness]).collect()
+            let promises =
+                Consistency::ALL.into_iter().filter(|it| *it != Consistency::Mutex).map(ModelArg::Consistency);
+            OBJECTS.iter().map(ModelArg::Object).chain(promises).chain([ModelArg::Staleness]).collect()
         });
         &ALL
     }
@@ -129,10 +130,10 @@ impl ValueEnum for ModelWord {
     fn to_possible_value(&self) -> Option<PossibleValue> {
         let help = match self {
             Self::Object(object) => object.help,
-            Self::Promise(promise) => promise.meaning().trim_end_matches('.'),
+            Self::Consistency(promise) => promise.meaning().trim_end_matches('.'),
             Self::Staleness => "The same as regular, with how many versions and how long each read is behind",
         };
         let value = PossibleValue::new(self.name()).help(help);
-        Some(if *self == Self::Promise(Consistency::Linearizable) { value.alias("atomic") } else { value })
+        Some(if *self == Self::Consistency(Consistency::Linearizable) { value.alias("atomic") } else { value })
     }
 }

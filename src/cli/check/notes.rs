@@ -1,20 +1,20 @@
-//! Notes on a verdict: what was assumed, what could not be judged, and which option may help.
+//! Notes on a verdict: what was assumed, what could not be checked, and which option may help.
 
-use netsplit::check::{Access, Answer, Consistency, Datum, End, Observed, Setup};
+use netsplit::check::{Access, Completion, Consistency, Datum, Observed, OpResponse, Setup};
 
 use super::history::HistoryFile;
-use super::judge::Judged;
-use super::model::ModelWord;
-use super::order::replayed;
+use super::judge::CheckerResult;
+use super::model::ModelArg;
+use super::order::reordered;
 use super::remedies;
-use super::report::is_unsaid;
-use crate::args::ReadingWord;
+use super::report::has_unrecorded_result;
+use crate::args::InputDialectArg;
 
 pub(super) fn notes(
-    model: ModelWord,
-    dialect: ReadingWord,
+    model: ModelArg,
+    dialect: InputDialectArg,
     file: &HistoryFile,
-    judged: &Judged,
+    judged: &CheckerResult,
     setup: &Setup,
 ) -> Vec<String> {
     let mut notes = Vec::new();
@@ -28,15 +28,15 @@ pub(super) fn notes(
     if file.has_inexact_times() {
         notes.push("`time` is not always in the order of the lines; they are numbered by `index`, so they were taken as they stand".to_owned());
     }
-    // These say how long something took.
-    if matches!(model, ModelWord::Staleness | ModelWord::Promise(Consistency::Convergence | Consistency::SetFull)) {
-        notes.extend(other_unit(file));
+    // These models report durations, so the time unit matters.
+    if matches!(model, ModelArg::Staleness | ModelArg::Consistency(Consistency::Convergence | Consistency::SetFull)) {
+        notes.extend(time_unit_note(file));
     }
-    notes.extend(unjudged(model, &file.observed, dialect, judged, setup));
-    notes.extend(unknown_keys(&file.observed, setup));
+    notes.extend(unchecked_reads_note(model, &file.observed, dialect, judged, setup));
+    notes.extend(unknown_keys_note(&file.observed, setup));
     if let Some(violation) = judged.verdict.violation() {
-        notes.extend(remedies::remedy(model, file, violation, setup));
-    } else if model == ModelWord::Promise(Consistency::MonotonicReads) {
+        notes.extend(remedies::suggest_remedy(model, file, violation, setup));
+    } else if model == ModelArg::Consistency(Consistency::MonotonicReads) {
         notes.push(
             "it sees a session return to a value that it had left when no write is left to explain that; a step back to \
              a value that the session had not read before is seen by monotonic-writes and linearizable"
@@ -46,10 +46,12 @@ pub(super) fn notes(
     notes
 }
 
-/// A note if the times are probably counted since 1970 in a larger unit than the nanoseconds that they were taken for.
-fn other_unit(file: &HistoryFile) -> Option<String> {
-    let spans = file.spans();
-    // From 2008 to 2033. Nanoseconds since the start of a test are rarely all in these ranges, so this only asks.
+/// A note if the timestamps look like Unix time in milliseconds or microseconds, although they were read as
+/// nanoseconds.
+fn time_unit_note(file: &HistoryFile) -> Option<String> {
+    let spans = file.time_ranges();
+    // From 2008 to 2033. Nanoseconds since the start of a test could also fall in these ranges, though rarely, so this
+    // is only a hint.
     let all_are_in =
         |unit: i128| spans.iter().all(|(first, last)| *first >= 1_200_000_000 * unit && *last < 2_000_000_000 * unit);
     let (name, long) = [(1_000, ("ms", "milliseconds")), (1_000_000, ("us", "microseconds"))]
@@ -60,8 +62,8 @@ fn other_unit(file: &HistoryFile) -> Option<String> {
     ))
 }
 
-/// What is to be known of several logs that were taken as one history.
-pub(super) fn merged(file: &HistoryFile, clock_error: i128) -> Vec<String> {
+/// Caveats about merging several logs into one history.
+pub(super) fn merge_notes(file: &HistoryFile, clock_error: i128) -> Vec<String> {
     let mut notes = Vec::new();
     if clock_error == 0 {
         notes.push(
@@ -69,7 +71,7 @@ pub(super) fn merged(file: &HistoryFile, clock_error: i128) -> Vec<String> {
                 .to_owned(),
         );
     }
-    let spans = file.spans();
+    let spans = file.time_ranges();
     let is_apart = |(first, last): &(i128, i128)| {
         spans.iter().all(|(begin, end)| (begin, end) == (first, last) || end < first || last < begin)
     };
@@ -83,25 +85,27 @@ pub(super) fn merged(file: &HistoryFile, clock_error: i128) -> Vec<String> {
     notes
 }
 
-fn unjudged(
-    model: ModelWord,
+/// A note on the reads that could not be checked because the history does not record their results.
+fn unchecked_reads_note(
+    model: ModelArg,
     observed: &Observed,
-    dialect: ReadingWord,
-    judged: &Judged,
+    dialect: InputDialectArg,
+    judged: &CheckerResult,
     setup: &Setup,
 ) -> Option<String> {
-    let count = observed.ops().iter().filter(|op| is_unsaid(op)).count();
+    let count = observed.ops().iter().filter(|op| has_unrecorded_result(op)).count();
     if count == 0 {
         return None;
     }
     let reads = if count == 1 { "1 read was".to_owned() } else { format!("{count} reads were") };
-    if dialect != ReadingWord::Jepsen {
+    if dialect != InputDialectArg::Jepsen {
         return Some(format!("{reads} not judged: the history does not say what was read"));
     }
     let said = format!("{reads} not judged: what was read is null, which says nothing in the dialect jepsen");
-    let plain = remedies::tried(model, &replayed(observed, 0..observed.len(), |_, end| as_nothing(end)), setup);
-    Some(match plain.word() {
-        word if word == judged.word() => said,
+    let plain =
+        remedies::recheck(model, &reordered(observed, 0..observed.len(), |_, end| unknown_reads_as_nil(end)), setup);
+    Some(match plain.verdict_name() {
+        word if word == judged.verdict_name() => said,
         "undecided" => format!("{said}; where null means that nothing is there, say --dialect plain"),
         word => {
             format!("{said}; where null means that nothing is there, say --dialect plain: then the history is {word}")
@@ -109,21 +113,23 @@ fn unjudged(
     })
 }
 
-/// An end whose unknown results are nothing.
-fn as_nothing(end: &End) -> End {
+/// Returns the completion with every unrecorded read result replaced by `nil`.
+fn unknown_reads_as_nil(end: &Completion) -> Completion {
     let told = |step: &Access| match step {
         Access::Read(name, None) => Access::Read(name.clone(), Some(Datum::Nil)),
         other => other.clone(),
     };
     match end {
-        End::Ok(Answer::Unsaid) => End::Ok(Answer::Value(Datum::Nil)),
-        End::Ok(Answer::Transacted(steps)) => End::Ok(Answer::Transacted(steps.iter().map(told).collect())),
+        Completion::Ok(OpResponse::Unsaid) => Completion::Ok(OpResponse::Value(Datum::Nil)),
+        Completion::Ok(OpResponse::Transacted(steps)) => {
+            Completion::Ok(OpResponse::Transacted(steps.iter().map(told).collect()))
+        }
         other => other.clone(),
     }
 }
 
-/// The keys of `--data` that the history does not have.
-fn unknown_keys(observed: &Observed, setup: &Setup) -> Option<String> {
+/// A note on the keys in `--data` that don't occur in the history.
+fn unknown_keys_note(observed: &Observed, setup: &Setup) -> Option<String> {
     let is_unknown = |key: &&std::sync::Arc<str>| !observed.ops().iter().any(|op| op.key.as_ref() == Some(*key));
     let unknown: Vec<&str> = setup.data.keys().filter(is_unknown).map(|key| &**key).collect();
     (!unknown.is_empty()).then(|| format!("--data names what no operation here is about: {}", unknown.join(", ")))

@@ -4,7 +4,7 @@ mod decode;
 mod edn;
 mod format;
 mod json;
-mod other;
+mod non_event;
 mod records;
 mod text;
 
@@ -16,95 +16,95 @@ use netsplit::check::EventLine;
 
 use super::clock;
 use crate::Failure;
-use crate::args::{FormatWord, UnitWord};
+use crate::args::{HistoryFormat, TimeUnitArg};
 
-/// The largest file that is read. It is kept in memory as a whole, and its history needs several times as much.
+/// The maximum file size. The whole file is held in memory, and its history takes several times as much.
 const BYTES_MAX: u64 = 1 << 30;
 
 /// The events of a file, in the order of their lines.
-pub(super) struct Source {
+pub(super) struct EventFile {
     pub(super) name: String,
-    pub(super) format: FormatWord,
-    /// Each event with its line, from 1.
+    pub(super) format: HistoryFormat,
+    /// Each event with its one-based line number.
     pub(super) events: Vec<(usize, EventLine)>,
-    /// How many lines and objects are no events.
-    pub(super) passed_over: usize,
+    /// How many lines and objects were skipped because they are not events.
+    pub(super) skipped_count: usize,
 }
 
-/// What is found in a file: an event, or something that does not try to be one and is passed over.
-type Found = Option<EventLine>;
+/// A parsed record: an event, or `None` for something that isn't meant to be one and is skipped.
+type ParsedRecord = Option<EventLine>;
 
 /// An error in a file, with its line.
 #[derive(Debug)]
-pub(super) struct Bad {
+pub(super) struct LineError {
     pub(super) line: usize,
     pub(super) what: String,
 }
 
-impl Bad {
+impl LineError {
     pub(super) fn at(line: usize, what: &str) -> Self {
         Self { line, what: what.to_owned() }
     }
 
-    /// An error right after a text.
+    /// An error located at the end of `text`.
     fn after(text: &str, what: &str) -> Self {
         Self::at(text.matches('\n').count() + 1, what)
     }
 
     /// The error as it is printed, with the file's name.
-    pub(super) fn of(self, name: &str) -> Failure {
+    pub(super) fn into_failure(self, name: &str) -> Failure {
         Failure::Input(format!("{name}:{}: {}", self.line, self.what))
     }
 }
 
-impl Source {
-    /// Reads a file, or stdin if the path is `-`. Without a format, its first event tells it.
-    pub(super) fn read(path: &Path, format: Option<FormatWord>, unit: Option<UnitWord>) -> Result<Self, Failure> {
+impl EventFile {
+    /// Reads a file, or stdin if the path is `-`. If no format is given, it is detected from the first event.
+    pub(super) fn read(path: &Path, format: Option<HistoryFormat>, unit: Option<TimeUnitArg>) -> Result<Self, Failure> {
         let name = path.display().to_string();
-        let text = decode::text(bytes(path, &name)?).map_err(|bad| bad.of(&name))?;
-        let format = format.unwrap_or_else(|| FormatWord::of(&text));
-        let mut source = Self { name, format, events: Vec::new(), passed_over: 0 };
-        source.take(&text).map_err(|bad| bad.of(&source.name))?;
-        clock::set(&mut source.events, unit);
+        let text = decode::decode_text(read_bytes(path, &name)?).map_err(|bad| bad.into_failure(&name))?;
+        let format = format.unwrap_or_else(|| HistoryFormat::detect(&text));
+        let mut source = Self { name, format, events: Vec::new(), skipped_count: 0 };
+        source.parse_events(&text).map_err(|bad| bad.into_failure(&source.name))?;
+        clock::normalize_times(&mut source.events, unit);
         Ok(source)
     }
 
-    fn take(&mut self, text: &str) -> Result<(), Bad> {
+    fn parse_events(&mut self, text: &str) -> Result<(), LineError> {
         let mut first = None;
         for found in self.format.events(text) {
             match found? {
                 (line, Some(event)) => self.events.push((line, event)),
                 (line, None) => {
-                    self.passed_over += 1;
+                    self.skipped_count += 1;
                     first.get_or_insert(line);
                 }
             }
         }
         match first {
             Some(line) if self.events.is_empty() => {
-                let is_table = text.lines().nth(line - 1).is_some_and(is_row);
-                Err(Bad::at(line, if is_table { TABLE } else { NO_EVENT }))
+                let is_table = text.lines().nth(line - 1).is_some_and(is_csv_row);
+                Err(LineError::at(line, if is_table { CSV_ERROR } else { NO_EVENTS_ERROR }))
             }
             _ => Ok(()),
         }
     }
 }
 
-/// Whether a line is a row of a table of events, or its head, with commas or semicolons between the cells.
-fn is_row(line: &str) -> bool {
+/// Whether a line looks like a row or the header of an event table, separated by commas or semicolons.
+fn is_csv_row(line: &str) -> bool {
     let cells: Vec<String> =
         line.split([',', ';']).map(|cell| cell.trim().trim_matches(['"', ':']).to_ascii_lowercase()).collect();
     let has = |word: &str| cells.iter().any(|cell| cell == word);
     has("process") && has("type") || cells.len() > 2 && ["invoke", "ok", "fail", "info"].into_iter().any(has)
 }
 
-const TABLE: &str = "this is a table with commas or semicolons between its cells: save it with tabs between them, in the order process, \
+const CSV_ERROR: &str = "this is a table with commas or semicolons between its cells: save it with tabs between them, in the order process, \
                      type, f and value";
 
-const NO_EVENT: &str = "nothing in this file is an event, from this line on: an event is a JSON object or an EDN map with `process`, \
+const NO_EVENTS_ERROR: &str = "nothing in this file is an event, from this line on: an event is a JSON object or an EDN map with `process`, \
                         `type` (invoke, ok, fail or info), `f` and `value`, or a line such as `0 :invoke :write 1`";
 
-fn bytes(path: &Path, name: &str) -> Result<Vec<u8>, Failure> {
+fn read_bytes(path: &Path, name: &str) -> Result<Vec<u8>, Failure> {
     let refuse = |error: io::Error| Failure::Input(format!("error: cannot read {name}: {error}"));
     let mut bytes = Vec::new();
     if path == Path::new("-") {

@@ -1,53 +1,61 @@
-//! What may explain a violation besides a wrong system: a value from the start that no option names, or a time-out that is marked as a
-//! failure. Each remedy is tried: only one that changes the verdict is told.
+//! Looks for explanations of a violation other than a faulty system: an initial value that no option declares, or a
+//! timeout recorded as a failure. Each candidate is tested, and only suggested if it changes the verdict.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use netsplit::check::{Access, Answer, Ask, Datum, End, Observed, ObservedOp, Setup, Undecided, Verdict, Violation};
+use netsplit::check::{
+    Access, Completion, Datum, Observed, ObservedOp, OpRequest, OpResponse, Setup, Undecided, Verdict, Violation,
+};
 
 use super::history::HistoryFile;
-use super::judge::{Judged, judge};
-use super::model::ModelWord;
-use super::order::replayed;
-use super::start::{argument, quoted, written};
+use super::initial_values::{format_value, shell_argument, shell_quote};
+use super::judge::{CheckerResult, run_checker};
+use super::model::ModelArg;
+use super::order::reordered;
 
-/// The most keys whose start is guessed, and the most failures that are tried one by one. Each costs a search.
+/// The maximum number of keys whose initial value is guessed, and of failed operations that are tried one by one. Each
+/// costs a search.
 const TRIES_MAX: usize = 8;
 
-/// The most steps of each of these searches: to find a remedy must not take longer than the verdict.
+/// The step limit for each of these searches: finding a remedy must not take longer than the verdict.
 const BUDGET: u64 = 500_000;
 
-/// The remedy for a violation, if there is one.
-pub(super) fn remedy(model: ModelWord, file: &HistoryFile, violation: &Violation, setup: &Setup) -> Option<String> {
-    let again = |observed: &Observed, setup: &Setup| match tried(model, observed, setup).verdict {
+/// Suggests a change to the options or the history that would explain a violation.
+pub(super) fn suggest_remedy(
+    model: ModelArg,
+    file: &HistoryFile,
+    violation: &Violation,
+    setup: &Setup,
+) -> Option<String> {
+    let again = |observed: &Observed, setup: &Setup| match recheck(model, observed, setup).verdict {
         Verdict::Violated(violation) => Some(violation),
-        // Nobody knows whether that would mend it.
+        // The search ran out of budget, so assume that the violation remains.
         Verdict::Undecided(Undecided::Budget(_)) => Some(violation.clone()),
         Verdict::Satisfied(_) | Verdict::Undecided(_) => None,
     };
-    not_failed(file, violation, |observed| again(observed, setup))
-        .or_else(|| from_the_start(&file.observed, violation, setup, |setup| again(&file.observed, setup)))
+    suggest_unknown_outcome(file, violation, |observed| again(observed, setup))
+        .or_else(|| suggest_initial_values(&file.observed, violation, setup, |setup| again(&file.observed, setup)))
 }
 
-/// The verdict on a history that is a little different.
-pub(super) fn tried(model: ModelWord, observed: &Observed, setup: &Setup) -> Judged {
-    judge(model, observed, &Setup { budget: setup.budget.min(BUDGET), ..setup.clone() })
+/// Checks a modified history or setup, with a reduced budget.
+pub(super) fn recheck(model: ModelArg, observed: &Observed, setup: &Setup) -> CheckerResult {
+    run_checker(model, observed, &Setup { budget: setup.budget.min(BUDGET), ..setup.clone() })
 }
 
-/// Whether a violation is gone, or another operation is now the wrong one.
-fn is_mended(before: &Violation, after: Option<&Violation>) -> bool {
+/// Whether a violation is gone, or has moved to another, later operation.
+fn is_resolved(before: &Violation, after: Option<&Violation>) -> bool {
     after.is_none_or(|after| after.operation != before.operation && after.event > before.event)
 }
 
-/// The operations on the same object that had begun before this one ended.
-fn before<'o>(observed: &'o Observed, op: &'o ObservedOp) -> impl Iterator<Item = (usize, &'o ObservedOp)> {
+/// The operations on the same object that were invoked before this one completed.
+fn ops_invoked_before<'o>(observed: &'o Observed, op: &'o ObservedOp) -> impl Iterator<Item = (usize, &'o ObservedOp)> {
     let end = op.end.as_ref().map_or(usize::MAX, |(end, _)| *end);
     observed.ops().iter().enumerate().filter(move |(_, other)| other.key == op.key && other.invoked < end)
 }
 
-/// A failed operation that may have taken effect all the same.
-fn not_failed(
+/// Suggests a failed operation that may have taken effect after all.
+fn suggest_unknown_outcome(
     file: &HistoryFile,
     violation: &Violation,
     again: impl Fn(&Observed) -> Option<Violation>,
@@ -55,10 +63,10 @@ fn not_failed(
     let observed = &file.observed;
     let op = &observed.ops()[violation.operation];
     let explains = |(_, other): &(usize, &ObservedOp)| other.has_failed() && may_explain(&other.ask, op);
-    let failed: Vec<usize> = before(observed, op).filter(explains).map(|(at, _)| at).collect();
+    let failed: Vec<usize> = ops_invoked_before(observed, op).filter(explains).map(|(at, _)| at).collect();
     let is_it = |unknown: &[usize]| {
-        let end = |at: usize, end: &End| if unknown.contains(&at) { End::Unknown } else { end.clone() };
-        is_mended(violation, again(&replayed(observed, 0..observed.len(), end)).as_ref())
+        let end = |at: usize, end: &Completion| if unknown.contains(&at) { Completion::Unknown } else { end.clone() };
+        is_resolved(violation, again(&reordered(observed, 0..observed.len(), end)).as_ref())
     };
     // The latest is the likeliest.
     let found = failed.iter().rev().take(TRIES_MAX).find(|at| is_it(&[**at]))?;
@@ -73,27 +81,27 @@ fn not_failed(
     ))
 }
 
-/// Whether an operation saw what another one would have left.
-fn may_explain(ask: &Ask, op: &ObservedOp) -> bool {
+/// Whether `op` observed the effect that `ask` would have had.
+fn may_explain(ask: &OpRequest, op: &ObservedOp) -> bool {
     let has = |value: &Datum, part: &Datum| match (value, part) {
         (Datum::List(list), part) => list.contains(part),
         (Datum::Text(text), Datum::Text(part)) => text.contains(&**part),
         _ => false,
     };
     let is_left = |seen: &Datum| match ask {
-        Ask::Write(value) | Ask::CompareAndSet { value, .. } => value == seen,
-        Ask::Append(element) | Ask::Include(element) => has(seen, element),
-        Ask::Exclude(element) => !has(seen, element),
-        Ask::Delete => *seen == Datum::Nil,
-        Ask::Add(_) | Ask::Acquire | Ask::Release => true,
-        Ask::Read | Ask::KeepAlive | Ask::Save(_) | Ask::Transact(_) => false,
+        OpRequest::Write(value) | OpRequest::CompareAndSet { value, .. } => value == seen,
+        OpRequest::Append(element) | OpRequest::Include(element) => has(seen, element),
+        OpRequest::Exclude(element) => !has(seen, element),
+        OpRequest::Delete => *seen == Datum::Nil,
+        OpRequest::Add(_) | OpRequest::Acquire | OpRequest::Release => true,
+        OpRequest::Read | OpRequest::KeepAlive | OpRequest::Save(_) | OpRequest::Transact(_) => false,
     };
-    match (&op.ask, op.answer()) {
-        (Ask::Read, Some(Answer::Value(value))) => value.alternatives().iter().any(is_left),
-        (Ask::CompareAndSet { expect, .. }, Some(Answer::Done)) => is_left(expect),
-        (Ask::Acquire | Ask::Release, _) => matches!(ask, Ask::Acquire | Ask::Release),
-        (Ask::Transact(_), Some(Answer::Transacted(steps))) => {
-            let Ask::Transact(written) = ask else { return false };
+    match (&op.ask, op.response()) {
+        (OpRequest::Read, Some(OpResponse::Value(value))) => value.alternatives().iter().any(is_left),
+        (OpRequest::CompareAndSet { expect, .. }, Some(OpResponse::Done)) => is_left(expect),
+        (OpRequest::Acquire | OpRequest::Release, _) => matches!(ask, OpRequest::Acquire | OpRequest::Release),
+        (OpRequest::Transact(_), Some(OpResponse::Transacted(steps))) => {
+            let OpRequest::Transact(written) = ask else { return false };
             steps.iter().any(|step| match step {
                 Access::Read(name, Some(value)) => written.contains(&Access::Write(name.clone(), value.clone())),
                 _ => false,
@@ -103,8 +111,8 @@ fn may_explain(ask: &Ask, op: &ObservedOp) -> bool {
     }
 }
 
-/// Values that nobody wrote, and that may therefore have been there before the history began.
-fn from_the_start(
+/// Suggests initial values for reads of values that no operation wrote.
+fn suggest_initial_values(
     observed: &Observed,
     first: &Violation,
     setup: &Setup,
@@ -116,14 +124,14 @@ fn from_the_start(
     let mut violation = Some(first.clone());
     while let Some(wrong) = violation.clone().filter(|_| found.len() < TRIES_MAX) {
         let op = &observed.ops()[wrong.operation];
-        let Some((said, start)) = unwritten(observed, op, &now) else { break };
+        let Some((said, start)) = find_unwritten_value(observed, op, &now) else { break };
         let mut next = now.clone();
         match &op.key {
             Some(key) => drop(next.data.insert(key.clone(), start.clone())),
             None => next.initial = Some(start.clone()),
         }
         violation = again(&next);
-        if !is_mended(&wrong, violation.as_ref()) {
+        if !is_resolved(&wrong, violation.as_ref()) {
             violation = Some(wrong);
             break;
         }
@@ -137,13 +145,13 @@ fn from_the_start(
     let is_for_all = found.iter().all(|(key, other)| key.is_none() || other == start)
         && again(&for_all).map(|violation| violation.event) == violation.as_ref().map(|violation| violation.event);
     let data = |(key, start): &(Option<Arc<str>>, Datum)| {
-        key.as_ref().map(|key| format!("--data {}", quoted(&format!("{key}={}", written(start)))))
+        key.as_ref().map(|key| format!("--data {}", shell_quote(&format!("{key}={}", format_value(start)))))
     };
     let data: Vec<String> = found.iter().filter_map(data).collect();
     let options = match (is_for_all, data.len()) {
-        (true, 0) => format!("--init {}", argument(start)),
-        (true, 1) => format!("--init {}, or {} for this key alone", argument(start), data[0]),
-        (true, _) => format!("--init {}", argument(start)),
+        (true, 0) => format!("--init {}", shell_argument(start)),
+        (true, 1) => format!("--init {}, or {} for this key alone", shell_argument(start), data[0]),
+        (true, _) => format!("--init {}", shell_argument(start)),
         (false, _) => data.join(" "),
     };
     let then = match &violation {
@@ -153,27 +161,34 @@ fn from_the_start(
     Some(format!("{} before: if it was there at the start, say {options}{then}", what?))
 }
 
-/// What an operation saw that nobody had written, in words, and what its object then held at the start.
-fn unwritten(observed: &Observed, op: &ObservedOp, setup: &Setup) -> Option<(String, Datum)> {
-    let others: Vec<&ObservedOp> = before(observed, op).map(|(_, other)| other).collect();
+/// If an operation observed something that was never written, returns a description and the initial value that would
+/// explain it.
+fn find_unwritten_value(observed: &Observed, op: &ObservedOp, setup: &Setup) -> Option<(String, Datum)> {
+    let others: Vec<&ObservedOp> = ops_invoked_before(observed, op).map(|(_, other)| other).collect();
     let start = op.key.as_ref().and_then(|key| setup.data.get(key)).or(setup.initial.as_ref());
-    match (&op.ask, op.answer()?) {
-        (Ask::Read, Answer::Value(Datum::List(members))) if others.iter().any(|other| is_of_set(&other.ask)) => {
+    match (&op.ask, op.response()?) {
+        (OpRequest::Read, OpResponse::Value(Datum::List(members)))
+            if others.iter().any(|other| is_set_operation(&other.ask)) =>
+        {
             let known = if let Some(Datum::List(list)) = start { list.to_vec() } else { Vec::new() };
             let is_new = |member: &&Datum| {
-                !known.contains(member) && !others.iter().any(|other| other.ask == Ask::Include((*member).clone()))
+                !known.contains(member)
+                    && !others.iter().any(|other| other.ask == OpRequest::Include((*member).clone()))
             };
             let new: Vec<Datum> = members.iter().filter(is_new).cloned().collect();
             Some((format!("nobody added {}", new.first()?), Datum::list(known.into_iter().chain(new))))
         }
-        (Ask::Read, Answer::Value(value)) | (Ask::CompareAndSet { expect: value, .. }, Answer::Done) => {
+        (OpRequest::Read, OpResponse::Value(value))
+        | (OpRequest::CompareAndSet { expect: value, .. }, OpResponse::Done) => {
             let is_known = |value: &Datum| {
-                *value == Datum::Nil || start == Some(value) || others.iter().any(|other| may_have_made(other, value))
+                *value == Datum::Nil
+                    || start == Some(value)
+                    || others.iter().any(|other| may_have_written(other, value))
             };
             let is_new = !value.alternatives().iter().any(is_known);
             is_new.then(|| (format!("nobody wrote {value}"), value.clone()))
         }
-        (Ask::Transact(_), Answer::Transacted(steps)) => {
+        (OpRequest::Transact(_), OpResponse::Transacted(steps)) => {
             let registers = unwritten_registers(&others, steps, start);
             let (name, value) = registers.first_key_value()?;
             let what = format!("nobody wrote {value} to {name}");
@@ -185,22 +200,22 @@ fn unwritten(observed: &Observed, op: &ObservedOp, setup: &Setup) -> Option<(Str
     }
 }
 
-const fn is_of_set(ask: &Ask) -> bool {
-    matches!(ask, Ask::Include(_) | Ask::Exclude(_))
+const fn is_set_operation(ask: &OpRequest) -> bool {
+    matches!(ask, OpRequest::Include(_) | OpRequest::Exclude(_))
 }
 
-/// Whether an operation can have produced this value, alone or as its beginning.
-fn may_have_made(op: &ObservedOp, value: &Datum) -> bool {
+/// Whether an operation could have produced this value, or a prefix of it.
+fn may_have_written(op: &ObservedOp, value: &Datum) -> bool {
     if op.has_failed() {
         return false;
     }
     match (&op.ask, value) {
-        (Ask::Write(made) | Ask::CompareAndSet { value: made, .. }, _) if made == value => true,
-        (Ask::Write(Datum::Text(made)) | Ask::Append(Datum::Text(made)), Datum::Text(value)) => {
+        (OpRequest::Write(made) | OpRequest::CompareAndSet { value: made, .. }, _) if made == value => true,
+        (OpRequest::Write(Datum::Text(made)) | OpRequest::Append(Datum::Text(made)), Datum::Text(value)) => {
             value.starts_with(&**made) && !made.is_empty()
         }
-        (Ask::Append(made), Datum::List(list)) => list.first() == Some(made),
-        (Ask::Add(_), _) => true,
+        (OpRequest::Append(made), Datum::List(list)) => list.first() == Some(made),
+        (OpRequest::Add(_), _) => true,
         _ => false,
     }
 }
@@ -209,7 +224,7 @@ fn may_have_made(op: &ObservedOp, value: &Datum) -> bool {
 fn unwritten_registers(others: &[&ObservedOp], steps: &[Access], start: Option<&Datum>) -> BTreeMap<Arc<str>, Datum> {
     let is_written = |name: &Arc<str>, value: &Datum| {
         let is_it = |step: &Access| matches!(step, Access::Write(other, made) if other == name && made == value);
-        others.iter().any(|other| matches!(&other.ask, Ask::Transact(steps) if steps.iter().any(is_it)))
+        others.iter().any(|other| matches!(&other.ask, OpRequest::Transact(steps) if steps.iter().any(is_it)))
     };
     let is_held =
         |name: &Arc<str>| matches!(start, Some(Datum::Map(held)) if held.iter().any(|(other, _)| other == name));

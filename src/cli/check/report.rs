@@ -4,34 +4,34 @@ use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::fmt;
 
-use netsplit::check::{Access, Answer, BadPattern, ObservedOp, Undecided, Verdict, Violation};
+use netsplit::check::{Access, BadPattern, ObservedOp, OpResponse, Undecided, Verdict, Violation};
 
 use super::history::HistoryFile;
-use super::judge::Judged;
-use super::model::ModelWord;
+use super::judge::CheckerResult;
+use super::model::ModelArg;
 use super::verdict_sentences;
-use crate::args::{OrderWord, ReadingWord};
-use crate::{BAD_INPUT, FALSE, UNDECIDED};
+use crate::args::{EventOrder, InputDialectArg};
+use crate::{BAD_INPUT, CHECK_FAILED, UNDECIDED};
 
 #[derive(Debug, Serialize)]
-pub(super) struct Report {
+pub(super) struct CheckReport {
     /// The model's name on the command line.
     model: &'static str,
     dialect: &'static str,
     /// The most steps that each search may take.
     budget: u64,
     /// The worst verdict of all files.
-    verdict: Said,
+    verdict: FileVerdict,
     pub(super) exit_code: u8,
     files: Vec<FileReport>,
     /// Whether all files were taken as logs of one test.
     merged: bool,
 }
 
-/// The possible verdicts, from good to bad.
+/// The possible verdicts, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-enum Said {
+enum FileVerdict {
     Satisfied,
     Undecided,
     Violated,
@@ -42,15 +42,15 @@ enum Said {
 #[derive(Debug, Serialize)]
 pub(super) struct FileReport {
     file: String,
-    verdict: Said,
+    verdict: FileVerdict,
     operations: usize,
     sessions: usize,
     keys: usize,
     /// The operation that cannot be explained.
-    operation: Option<Shown>,
+    operation: Option<ReportedOp>,
     /// The operations that it contradicts.
-    against: Vec<Shown>,
-    /// The lines in which the operations begin, in an order that explains the history.
+    against: Vec<ReportedOp>,
+    /// The invocation lines of the operations, in a witness order that explains the history.
     order: Option<Vec<usize>>,
     /// Counts and durations, if the checker provides some besides its verdict.
     #[serde(serialize_with = "as_map", skip_serializing_if = "Vec::is_empty")]
@@ -62,15 +62,15 @@ pub(super) struct FileReport {
     reason: Option<String>,
     /// The format of the file.
     format: Option<String>,
-    /// How many operations returned something that the history does not contain, so that they could not be judged.
+    /// How many operations could not be checked because the history does not record their results.
     unjudged_reads: usize,
     /// Notes on the verdict.
     notes: Vec<String>,
-    /// How many lines and objects of the file are no events.
+    /// How many lines and objects were skipped because they are not events.
     passed_over: usize,
     /// What ordered the events.
     ordered_by: Option<&'static str>,
-    /// If there are several files, the one of each line in `order`.
+    /// If there are several files, the file of each line in `order`.
     #[serde(skip_serializing_if = "Option::is_none")]
     order_files: Option<Vec<String>>,
     /// The verdict in words.
@@ -78,14 +78,14 @@ pub(super) struct FileReport {
     words: String,
     #[serde(skip)]
     dialect: &'static str,
-    /// Whether a larger budget might decide it.
+    /// Whether the search ran out of budget, so that a larger one might decide it.
     #[serde(skip)]
     is_spent: bool,
 }
 
 /// An operation with its lines in the file.
 #[derive(Debug, Serialize)]
-struct Shown {
+struct ReportedOp {
     /// The operation in words.
     text: String,
     key: Option<String>,
@@ -98,28 +98,28 @@ struct Shown {
     file: Option<String>,
 }
 
-/// The most operations that are listed. Others are counted.
+/// The maximum number of conflicting operations listed. The rest are only counted.
 const AGAINST_MAX: usize = 10;
 
-impl Report {
-    pub(super) fn new(model: &'static str, dialect: ReadingWord, budget: u64, merged: bool) -> Self {
+impl CheckReport {
+    pub(super) fn new(model: &'static str, dialect: InputDialectArg, budget: u64, merged: bool) -> Self {
         let dialect = dialect.name();
-        Self { model, dialect, budget, verdict: Said::Satisfied, exit_code: 0, files: Vec::new(), merged }
+        Self { model, dialect, budget, verdict: FileVerdict::Satisfied, exit_code: 0, files: Vec::new(), merged }
     }
 
     pub(super) fn add(&mut self, file: FileReport) {
         self.verdict = self.verdict.max(file.verdict);
         self.exit_code = match self.verdict {
-            Said::Satisfied => 0,
-            Said::Undecided => UNDECIDED,
-            Said::Violated => FALSE,
-            Said::BadInput => BAD_INPUT,
+            FileVerdict::Satisfied => 0,
+            FileVerdict::Undecided => UNDECIDED,
+            FileVerdict::Violated => CHECK_FAILED,
+            FileVerdict::BadInput => BAD_INPUT,
         };
         self.files.push(file);
     }
 }
 
-impl Shown {
+impl ReportedOp {
     fn new(file: &HistoryFile, at: usize) -> Self {
         let op: &ObservedOp = &file.observed.ops()[at];
         Self {
@@ -133,23 +133,23 @@ impl Shown {
 }
 
 impl FileReport {
-    pub(super) fn checked(file: &HistoryFile, judged: &Judged, model: ModelWord) -> Self {
+    pub(super) fn from_result(file: &HistoryFile, judged: &CheckerResult, model: ModelArg) -> Self {
         let ops = file.observed.ops();
         let mut report = Self {
             operations: ops.len(),
             sessions: ops.iter().map(|op| op.session).collect::<BTreeSet<_>>().len(),
             keys: ops.iter().map(|op| &op.key).collect::<BTreeSet<_>>().len(),
             format: Some(file.format()),
-            unjudged_reads: ops.iter().filter(|op| is_unsaid(op)).count(),
-            figures: judged.figures.clone(),
+            unjudged_reads: ops.iter().filter(|op| has_unrecorded_result(op)).count(),
+            figures: judged.stats.clone(),
             pattern: judged.pattern.map(BadPattern::name),
-            passed_over: file.passed_over(),
+            passed_over: file.skipped_count(),
             ordered_by: Some(file.order.name()),
-            ..Self::empty(file.name(), Said::Satisfied)
+            ..Self::empty(file.name(), FileVerdict::Satisfied)
         };
         match &judged.verdict {
             Verdict::Satisfied(order) => {
-                report.words = model.say(verdict_sentences::Said::Kept);
+                report.words = model.verdict_text(verdict_sentences::PhraseKind::Satisfied);
                 let line = |at: &usize| file.line(ops[*at].invoked);
                 report.order = order.as_ref().map(|order| order.iter().filter_map(line).collect());
                 let name = |at: &usize| file.file(ops[*at].invoked).map(str::to_owned);
@@ -157,15 +157,17 @@ impl FileReport {
                 report.order_files = files.filter(|files: &Vec<String>| !files.is_empty());
             }
             Verdict::Violated(Violation { operation, against, .. }) => {
-                report.verdict = Said::Violated;
-                report.words = judged.no.map_or_else(|| model.say(verdict_sentences::Said::Broken), str::to_owned);
-                report.operation = Some(Shown::new(file, *operation));
-                report.against = against.iter().map(|at| Shown::new(file, *at)).collect();
+                report.verdict = FileVerdict::Violated;
+                report.words = judged
+                    .violation_text
+                    .map_or_else(|| model.verdict_text(verdict_sentences::PhraseKind::Violated), str::to_owned);
+                report.operation = Some(ReportedOp::new(file, *operation));
+                report.against = against.iter().map(|at| ReportedOp::new(file, *at)).collect();
                 report.reason = Some(judged.pattern.map_or(model.explanation(), BadPattern::meaning).to_owned());
             }
             Verdict::Undecided(why) => {
-                report.verdict = Said::Undecided;
-                report.words = model.say(verdict_sentences::Said::Open);
+                report.verdict = FileVerdict::Undecided;
+                report.words = model.verdict_text(verdict_sentences::PhraseKind::Undecided);
                 report.is_spent = matches!(why, Undecided::Budget(_));
                 report.reason = Some(why.to_string());
             }
@@ -174,15 +176,15 @@ impl FileReport {
     }
 
     /// Adds the notes, and the dialect in which the file was read.
-    pub(super) fn with_notes(self, notes: Vec<String>, dialect: ReadingWord) -> Self {
+    pub(super) fn with_notes(self, notes: Vec<String>, dialect: InputDialectArg) -> Self {
         Self { notes, dialect: dialect.name(), ..self }
     }
 
-    pub(super) fn bad(name: String, reason: String) -> Self {
-        Self { reason: Some(reason), ..Self::empty(name, Said::BadInput) }
+    pub(super) fn bad_input(name: String, reason: String) -> Self {
+        Self { reason: Some(reason), ..Self::empty(name, FileVerdict::BadInput) }
     }
 
-    fn empty(file: String, verdict: Said) -> Self {
+    fn empty(file: String, verdict: FileVerdict) -> Self {
         Self {
             file,
             verdict,
@@ -207,7 +209,7 @@ impl FileReport {
         }
     }
 
-    fn write_figures(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn write_stats(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.figures.is_empty() {
             return Ok(());
         }
@@ -215,7 +217,7 @@ impl FileReport {
         writeln!(f, "  {}", shown.join(", "))
     }
 
-    fn size(&self) -> String {
+    fn size_summary(&self) -> String {
         let counted = |count: usize, word: &str| format!("{count} {word}{}", if count == 1 { "" } else { "s" });
         let sizes = [(self.operations, "operation"), (self.sessions, "session"), (self.keys, "key")];
         let sizes = sizes.map(|(count, word)| counted(count, word)).join(", ");
@@ -229,16 +231,16 @@ impl FileReport {
     }
 }
 
-/// Whether the operation returned something, and the history does not say what.
-pub(super) fn is_unsaid(op: &ObservedOp) -> bool {
-    match op.answer() {
-        Some(Answer::Unsaid) => true,
-        Some(Answer::Transacted(steps)) => steps.iter().any(|step| matches!(step, Access::Read(_, None))),
+/// Whether the operation returned a result that the history does not record.
+pub(super) fn has_unrecorded_result(op: &ObservedOp) -> bool {
+    match op.response() {
+        Some(OpResponse::Unsaid) => true,
+        Some(OpResponse::Transacted(steps)) => steps.iter().any(|step| matches!(step, Access::Read(_, None))),
         _ => false,
     }
 }
 
-impl OrderWord {
+impl EventOrder {
     /// The order's name on the command line.
     pub(super) const fn name(self) -> &'static str {
         match self {
@@ -249,7 +251,7 @@ impl OrderWord {
     }
 }
 
-impl ReadingWord {
+impl InputDialectArg {
     /// The dialect's name on the command line.
     pub(super) const fn name(self) -> &'static str {
         match self {
@@ -264,11 +266,11 @@ fn as_map<S: Serializer>(figures: &[(&'static str, u64)], serializer: S) -> Resu
     serializer.collect_map(figures.iter().copied())
 }
 
-impl fmt::Display for Report {
+impl fmt::Display for CheckReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.files.iter().try_for_each(|file| file.fmt(f))?;
         match (self.merged, self.files.len()) {
-            (true, _) if self.verdict == Said::BadInput => {
+            (true, _) if self.verdict == FileVerdict::BadInput => {
                 writeln!(f, "--merge needs all files, so nothing was judged")
             }
             (true, _) | (false, 0 | 1) => Ok(()),
@@ -282,14 +284,14 @@ impl fmt::Display for Report {
 impl fmt::Display for FileReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let verdict = match self.verdict {
-            Said::Satisfied => "satisfied",
-            Said::Undecided => "undecided",
-            Said::Violated => "violated",
+            FileVerdict::Satisfied => "satisfied",
+            FileVerdict::Undecided => "undecided",
+            FileVerdict::Violated => "violated",
             // The error was printed to stderr.
-            Said::BadInput => return writeln!(f, "{}: bad input, not checked", self.file),
+            FileVerdict::BadInput => return writeln!(f, "{}: bad input, not checked", self.file),
         };
-        writeln!(f, "{}: {verdict}: {} ({})", self.file, self.words, self.size())?;
-        self.write_figures(f)?;
+        writeln!(f, "{}: {verdict}: {} ({})", self.file, self.words, self.size_summary())?;
+        self.write_stats(f)?;
         self.pattern.iter().try_for_each(|pattern| writeln!(f, "  {pattern}"))?;
         self.operation.iter().try_for_each(|shown| writeln!(f, "  \u{2717} {shown}"))?;
         self.reason.iter().try_for_each(|reason| writeln!(f, "  {reason}"))?;
@@ -307,7 +309,7 @@ impl fmt::Display for FileReport {
     }
 }
 
-impl fmt::Display for Shown {
+impl fmt::Display for ReportedOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.text.fmt(f)?;
         let of = self.file.as_ref().map_or(String::new(), |file| format!(" of {file}"));

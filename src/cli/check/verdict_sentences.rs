@@ -1,27 +1,27 @@
-//! Verdicts in words: for a history that keeps a promise, for one that does not, and for an undecided one.
+//! The wording of verdicts, for a history that satisfies a model, violates it, or is undecided.
 
 use netsplit::check::Consistency;
 
-use super::model::ModelWord;
+use super::model::ModelArg;
 
-/// What `check` says of a promise.
-pub(super) struct Words {
+/// The phrases that `check` prints for a consistency model.
+pub(super) struct VerdictPhrases {
     /// Its name on the command line.
     pub(super) name: &'static str,
-    /// If a history keeps it.
-    pub(super) yes: &'static str,
-    /// If it does not.
-    pub(super) no: &'static str,
-    /// If that is undecided. It follows "cannot tell whether".
-    pub(super) open: &'static str,
+    /// The phrase for a history that satisfies the model.
+    pub(super) satisfied: &'static str,
+    /// The phrase for a history that violates it.
+    pub(super) violated: &'static str,
+    /// The phrase for an undecided history. It follows "cannot tell whether".
+    pub(super) undecided: &'static str,
 }
 
-const REPLACED: &str = "It returned what had been replaced before it began: the write below had been acknowledged by then, and it \
+const STALE_READ_EXPLANATION: &str = "It returned what had been replaced before it began: the write below had been acknowledged by then, and it \
                         had begun after the one that was read was acknowledged. Where no write stands below, nobody wrote \
                         what it returned.";
 
-pub(super) const fn words(promise: Consistency) -> Words {
-    let (name, yes, no, open) = match promise {
+pub(super) const fn verdict_phrases(consistency: Consistency) -> VerdictPhrases {
+    let (name, yes, no, open) = match consistency {
         Consistency::Linearizable => ("linearizable", "linearizable", "not linearizable", "it is linearizable"),
         Consistency::Sequential => {
             ("sequential", "sequentially consistent", "not sequentially consistent", "it is sequentially consistent")
@@ -86,13 +86,13 @@ pub(super) const fn words(promise: Consistency) -> Words {
             "tokens kept their order",
         ),
     };
-    Words { name, yes, no, open }
+    VerdictPhrases { name, satisfied: yes, violated: no, undecided: open }
 }
 
-/// What a violation of a promise means.
-const fn explanation(promise: Consistency) -> &'static str {
-    match promise {
-        // `BadPattern::meaning` says it by the pattern that was found.
+/// Explains what a violation of a consistency model means.
+const fn explanation(consistency: Consistency) -> &'static str {
+    match consistency {
+        // `BadPattern::meaning` explains these, based on the pattern that was found.
         Consistency::Causal | Consistency::CausalConvergence | Consistency::CausalMemory => "",
         Consistency::Fenced => {
             "The operation below had a higher token and was acknowledged before this one began, or it acquired the lock with the \
@@ -125,7 +125,7 @@ const fn explanation(promise: Consistency) -> &'static str {
             "The last reads show neither this write nor anything that may have come after it, though its client was \
              told that it is done."
         }
-        Consistency::Safe | Consistency::Regular => REPLACED,
+        Consistency::Safe | Consistency::Regular => STALE_READ_EXPLANATION,
         Consistency::SetFull => {
             "An element that was acknowledged or seen is missing from the last read that could show it, or a read \
              shows an element twice, or one that nobody had added. Below stand the operation that made a lost \
@@ -146,34 +146,34 @@ const fn explanation(promise: Consistency) -> &'static str {
     }
 }
 
-/// The verdict on one history in words.
-pub(super) enum Said {
-    Kept,
-    Broken,
-    Open,
+/// Selects which of a model's verdict phrases to print.
+pub(super) enum PhraseKind {
+    Satisfied,
+    Violated,
+    Undecided,
 }
 
-impl ModelWord {
-    pub(super) fn say(self, said: Said) -> String {
+impl ModelArg {
+    pub(super) fn verdict_text(self, kind: PhraseKind) -> String {
         let words = match self {
             Self::Object(object) => {
-                let what = format!("linearizable as {}", object.called);
-                return match said {
-                    Said::Kept => what,
-                    Said::Broken => format!("not {what}"),
-                    Said::Open => format!("cannot tell whether it is {what}"),
+                let what = format!("linearizable as {}", object.display_name);
+                return match kind {
+                    PhraseKind::Satisfied => what,
+                    PhraseKind::Violated => format!("not {what}"),
+                    PhraseKind::Undecided => format!("cannot tell whether it is {what}"),
                 };
             }
-            Self::Promise(promise) => words(promise),
+            Self::Consistency(consistency) => verdict_phrases(consistency),
             Self::Staleness => {
                 let (yes, no, open) = ("no read was stale", "reads were stale", "reads were stale");
-                Words { name: self.name(), yes, no, open }
+                VerdictPhrases { name: self.name(), satisfied: yes, violated: no, undecided: open }
             }
         };
-        match said {
-            Said::Kept => words.yes.to_owned(),
-            Said::Broken => words.no.to_owned(),
-            Said::Open => format!("cannot tell whether {}", words.open),
+        match kind {
+            PhraseKind::Satisfied => words.satisfied.to_owned(),
+            PhraseKind::Violated => words.violated.to_owned(),
+            PhraseKind::Undecided => format!("cannot tell whether {}", words.undecided),
         }
     }
 
@@ -181,8 +181,8 @@ impl ModelWord {
     pub(super) const fn explanation(self) -> &'static str {
         match self {
             Self::Object(_) => explanation(Consistency::Linearizable),
-            Self::Promise(promise) => explanation(promise),
-            Self::Staleness => REPLACED,
+            Self::Consistency(consistency) => explanation(consistency),
+            Self::Staleness => STALE_READ_EXPLANATION,
         }
     }
 }

@@ -1,31 +1,33 @@
-//! The marks of a class as a table, for a terminal or as CSV. Names are what learners typed: they stay text in both.
+//! Prints a class's grades as a table, for a terminal or as CSV. Names are typed by learners, so both formats sanitize
+//! them.
 
 use std::io::{self, Write};
 
-use netsplit::session::homework::Mark;
+use netsplit::session::homework::GoalGrade;
 
-use super::Row;
+use super::GradedFile;
 
-const COUNTED: [Mark; 4] = [Mark::Alone, Mark::WithHints, Mark::Shown, Mark::Skipped];
+const GOAL_COLUMNS: [GoalGrade; 4] = [GoalGrade::Alone, GoalGrade::WithHints, GoalGrade::Shown, GoalGrade::Skipped];
 
 const KEY: &str = "\
 right: questions answered rightly at the first attempt. attempts: answers given in all.
 alone, hints, shown, skipped: the goals. Those under alone and hints were replayed.
 The learner's word: hints, what was shown, which attempt came first, and the minutes.";
 
-/// A text without what a terminal would take for an order, or what turns the direction of writing.
+/// Replaces control characters and bidirectional overrides, which a terminal would interpret.
 fn printable(text: &str) -> String {
-    let is_order = |it: char| it.is_control() || matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    text.chars().map(|letter| if is_order(letter) { '\u{fffd}' } else { letter }).collect()
+    let is_unsafe = |it: char| it.is_control() || matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    text.chars().map(|letter| if is_unsafe(letter) { '\u{fffd}' } else { letter }).collect()
 }
 
-impl Row {
-    /// Right, questions, attempts, the four counts of goals, minutes. Empty if it was not graded.
+impl GradedFile {
+    /// The numeric columns: correct answers, questions, attempts, the four goal counts and minutes. Empty if the file
+    /// was not graded.
     fn numbers(&self) -> [String; 8] {
         let Some((marks, homework)) = self.marks.as_ref().zip(self.homework.as_ref()) else {
             return Default::default();
         };
-        let [alone, hints, shown, skipped] = COUNTED.map(|mark| marks.count(&mark));
+        let [alone, hints, shown, skipped] = GOAL_COLUMNS.map(|mark| marks.count(&mark));
         [marks.right, marks.questions, marks.attempts, alone, hints, shown, skipped, homework.minutes() as usize]
             .map(|it| it.to_string())
     }
@@ -35,7 +37,7 @@ impl Row {
     }
 }
 
-pub(super) fn text(rows: &[Row], out: &mut impl Write) -> io::Result<()> {
+pub(super) fn write_text(rows: &[GradedFile], out: &mut impl Write) -> io::Result<()> {
     for rows in rows.chunk_by(|one, other| one.lesson_and_name().0 == other.lesson_and_name().0) {
         let lesson = Some(rows[0].lesson_and_name().0).filter(|it| !it.is_empty()).unwrap_or("other files");
         let width = rows.iter().map(|row| row.lesson_and_name().1.chars().count()).max().unwrap_or(0).max(4);
@@ -62,7 +64,7 @@ pub(super) fn text(rows: &[Row], out: &mut impl Write) -> io::Result<()> {
     writeln!(out, "{KEY}\nFiles: {}. Flagged with !: {flagged}.", rows.len())
 }
 
-pub(super) fn csv(rows: &[Row], out: &mut impl Write) -> io::Result<()> {
+pub(super) fn write_csv(rows: &[GradedFile], out: &mut impl Write) -> io::Result<()> {
     // A spreadsheet takes a cell that begins with one of these for a formula.
     let cell =
         |text: &str| format!("{}{}", if text.starts_with(['=', '+', '-', '@']) { "'" } else { "" }, printable(text));

@@ -1,4 +1,4 @@
-//! `netsplit lesson new`: a short lesson to begin with. It is the one that docs/lessons.md explains.
+//! `netsplit lesson new`: writes a short starter lesson, the one that docs/lessons.md explains.
 
 use std::fs::File;
 use std::io::{ErrorKind, Write};
@@ -14,9 +14,9 @@ const ID: &str = "one-crash";
 
 /// Writes the example into a new file.
 pub(crate) fn new(file: Option<&Path>) -> Result<bool, Failure> {
-    let file = file.map_or_else(|| PathBuf::from(LESSONS.file(ID)), named);
+    let file = file.map_or_else(|| PathBuf::from(LESSONS.file_name(ID)), with_md_extension);
     let refuse = |why: &str| Failure::Input(format!("error: cannot write {}: {why}", file.display()));
-    let id = id(&file);
+    let id = id_from_file_name(&file);
     if LESSONS.text(&id).is_some() {
         return Err(refuse(&format!("`{id}` is a lesson that comes with Netsplit, so yours needs another name")));
     }
@@ -31,8 +31,8 @@ pub(crate) fn new(file: Option<&Path>) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// A lesson is Markdown, whatever was asked for: in a TOML file it would be taken for an interview question.
-fn named(file: &Path) -> PathBuf {
+/// Forces the `.md` extension: a lesson is Markdown, and a TOML file would be mistaken for an interview question.
+fn with_md_extension(file: &Path) -> PathBuf {
     match file.extension() {
         Some(extension) if extension.eq_ignore_ascii_case("md") => file.to_owned(),
         Some(extension) if extension.eq_ignore_ascii_case("toml") => file.with_extension("md"),
@@ -40,8 +40,8 @@ fn named(file: &Path) -> PathBuf {
     }
 }
 
-/// An id like the file's name: lower-case words with hyphens.
-fn id(file: &Path) -> String {
+/// Derives an id from the file name: lower-case words joined by hyphens.
+fn id_from_file_name(file: &Path) -> String {
     let stem = file.file_stem().unwrap_or_default().to_string_lossy().to_lowercase();
     let words = stem.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let id: String = words.collect::<Vec<_>>().join("-").chars().take(60).collect();

@@ -1,5 +1,5 @@
-//! The whole page as one HTML file, which opens from a disk. Browsers let such a file fetch nothing beside it, so it holds every file
-//! that the page asks for.
+//! The whole page as one HTML file that opens from disk. Browsers don't let such a file fetch its neighbours, so it
+//! embeds every file that the page requests.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use std::collections::BTreeMap;

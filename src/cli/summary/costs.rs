@@ -1,82 +1,83 @@
-//! What requests cost, by kind: how long they took, how far reads were behind, how many were refused. The same figures as on the page.
+//! Request statistics by type: latency, staleness of reads and rejections. These are the same figures as on the page.
 
 use std::fmt;
 
 use netsplit::base::SimDuration;
-use netsplit::view::readings::{self, Spread};
+use netsplit::view::readings::{self, DurationStats};
 use serde::Serialize;
 
-/// The costs of some requests.
+/// Latency, staleness and outcome counts for a group of requests.
 #[derive(Debug, Serialize)]
-pub(super) struct Cost {
+pub(super) struct RequestStats {
     /// The region or client that made them; none for all requests.
     whose: Option<String>,
-    write: Length,
-    read: Length,
-    stale_reads: Stale,
+    write: LatencyStats,
+    read: LatencyStats,
+    stale_reads: StalenessStats,
     ended: usize,
     refused: usize,
     unknown: usize,
     open: usize,
 }
 
-/// How long requests of a kind took. Refused ones do not count; an open one counts with its age.
+/// The latency of one type of request. Rejected requests are excluded, and a pending one counts with its age.
 #[derive(Debug, Serialize)]
-struct Length {
+struct LatencyStats {
     count: usize,
     p50_us: Option<u64>,
-    /// Only from a hundred requests on.
+    /// Only present with at least 100 requests.
     p99_us: Option<u64>,
     max_us: Option<u64>,
 }
 
-/// Answered reads of registers, and how long the newest write that a stale one missed had been confirmed when it began.
+/// The staleness of completed register reads. A stale read's lag is how long the newest write it missed had been
+/// acknowledged when the read began.
 #[derive(Debug, Serialize)]
-struct Stale {
+struct StalenessStats {
     reads: usize,
     stale: usize,
     behind_p50_us: Option<u64>,
     behind_max_us: Option<u64>,
-    /// For how long at most a returned value had been out of date: from the first write that the read missed.
+    /// The longest that a returned value had been out of date, measured from the first write that the read missed.
     out_of_date_max_us: Option<u64>,
 }
 
-/// The costs of all requests, then those of each region or client.
-pub(super) fn costs(costs: &readings::Costs) -> Vec<Cost> {
-    [&costs.all].into_iter().chain(&costs.parts).map(cost).collect()
+/// The statistics for all requests, then for each region or client.
+pub(super) fn costs(costs: &readings::CostReport) -> Vec<RequestStats> {
+    [&costs.overall].into_iter().chain(&costs.breakdown).map(cost).collect()
 }
 
-fn us(length: Option<SimDuration>) -> Option<u64> {
+fn micros(length: Option<SimDuration>) -> Option<u64> {
     length.map(|SimDuration(us)| us)
 }
 
-fn cost(cost: &readings::Cost) -> Cost {
-    let length = |spread: &Spread| Length {
+fn cost(cost: &readings::RequestCosts) -> RequestStats {
+    let length = |spread: &DurationStats| LatencyStats {
         count: spread.count,
-        p50_us: us(spread.median),
-        p99_us: us(spread.p99),
-        max_us: us(spread.max),
+        p50_us: micros(spread.median),
+        p99_us: micros(spread.p99),
+        max_us: micros(spread.max),
     };
-    Cost {
-        whose: Some(cost.whose.clone()).filter(|whose| !whose.is_empty()),
-        write: length(&cost.write),
-        read: length(&cost.read),
-        stale_reads: Stale {
-            reads: cost.stale.reads,
-            stale: cost.stale.behind.count,
-            behind_p50_us: us(cost.stale.behind.median),
-            behind_max_us: us(cost.stale.behind.max),
-            out_of_date_max_us: us(cost.stale.out_of_date),
+    RequestStats {
+        whose: Some(cost.label.clone()).filter(|whose| !whose.is_empty()),
+        write: length(&cost.write_latency),
+        read: length(&cost.read_latency),
+        stale_reads: StalenessStats {
+            reads: cost.staleness.reads,
+            stale: cost.staleness.lag.count,
+            behind_p50_us: micros(cost.staleness.lag.median),
+            behind_max_us: micros(cost.staleness.lag.max),
+            out_of_date_max_us: micros(cost.staleness.max_out_of_date),
         },
-        ended: cost.ended,
-        refused: cost.refused,
+        ended: cost.completed,
+        refused: cost.rejected,
         unknown: cost.unknown,
-        open: cost.waiting,
+        open: cost.pending,
     }
 }
 
-impl fmt::Display for Cost {
-    /// A line for each kind of request that there was, and one for stale reads.
+impl fmt::Display for RequestStats {
+    /// Prints a line for each type of request that occurred, and one for stale reads.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let length = |us: u64| SimDuration(us);
         for (kind, it) in [("writes", &self.write), ("reads", &self.read)] {
@@ -87,7 +88,7 @@ impl fmt::Display for Cost {
                 (None, max) => writeln!(f, ", maximum {}", length(max.unwrap_or(median)))?,
             }
         }
-        let Stale { reads, stale, .. } = self.stale_reads;
+        let StalenessStats { reads, stale, .. } = self.stale_reads;
         match (self.stale_reads.behind_p50_us, self.stale_reads.behind_max_us) {
             (Some(median), Some(max)) => {
                 let (median, max) = (length(median), length(max));

@@ -1,4 +1,4 @@
-//! The summary as people read it.
+//! The human-readable form of the summary.
 
 use std::fmt;
 
@@ -9,11 +9,11 @@ use super::Summary;
 /// The most entries of a list that are shown.
 const SHOWN_MAX: usize = 20;
 
-fn seconds(us: u64) -> String {
+fn format_seconds(us: u64) -> String {
     format!("{}.{:06} s", us / 1_000_000, us % 1_000_000)
 }
 
-fn length(us: u64) -> String {
+fn format_duration(us: u64) -> String {
     SimDuration(us).to_string()
 }
 
@@ -23,14 +23,14 @@ impl fmt::Display for Summary {
             writeln!(f, "RULES SWITCHED OFF: {}", self.break_it.join(", "))?;
         }
         writeln!(f, "{} (scenario {}, seed {})", self.title, self.scenario, self.seed)?;
-        writeln!(f, "ran for {}: {} events, {} records", length(self.time_us), self.events, self.records)?;
+        writeln!(f, "ran for {}: {} events, {} records", format_duration(self.time_us), self.events, self.records)?;
         match (self.as_saved, &self.otherwise) {
             (Some(true), _) => writeln!(f, "a saved run: it went as it did when it was saved")?,
             (_, Some(otherwise)) => writeln!(f, "{otherwise}")?,
             _ => {}
         }
         if let Some(halt) = &self.halted {
-            writeln!(f, "stood still before its end, {}: {halt}", length(self.until_us))?;
+            writeln!(f, "stood still before its end, {}: {halt}", format_duration(self.until_us))?;
         }
         self.show_leaders(f)?;
         self.show_operations(f)?;
@@ -50,8 +50,8 @@ impl Summary {
         }
         writeln!(f, "\nleaders")?;
         for led in self.leaders.iter().take(SHOWN_MAX) {
-            let until = led.until_us.map_or("the end".to_owned(), seconds);
-            writeln!(f, "  {:<4} term {:<3} from {} to {until}", led.node, led.term, seconds(led.from_us))?;
+            let until = led.until_us.map_or("the end".to_owned(), format_seconds);
+            writeln!(f, "  {:<4} term {:<3} from {} to {until}", led.node, led.term, format_seconds(led.from_us))?;
         }
         show_rest(self.leaders.len(), f)
     }
@@ -64,10 +64,10 @@ impl Summary {
         }
         writeln!(f)?;
         let Some(median) = self.latency.p50_us else { return Ok(()) };
-        write!(f, "latency     p50 {}", length(median))?;
+        write!(f, "latency     p50 {}", format_duration(median))?;
         match (self.latency.p99_us, self.latency.max_us) {
-            (Some(p99), _) => writeln!(f, ", p99 {}", length(p99))?,
-            (None, Some(max)) => writeln!(f, ", maximum {} (too few for a p99)", length(max))?,
+            (Some(p99), _) => writeln!(f, ", p99 {}", format_duration(p99))?,
+            (None, Some(max)) => writeln!(f, ", maximum {} (too few for a p99)", format_duration(max))?,
             (None, None) => writeln!(f)?,
         }
         self.costs.first().map_or(Ok(()), |all| write!(f, "{all}"))
@@ -79,7 +79,7 @@ impl Summary {
         }
         writeln!(f, "\ncommands")?;
         for command in self.commands.iter().take(SHOWN_MAX) {
-            writeln!(f, "  {}  {}", seconds(command.time_us), command.text)?;
+            writeln!(f, "  {}  {}", format_seconds(command.time_us), command.text)?;
         }
         show_rest(self.commands.len(), f)
     }
@@ -90,7 +90,7 @@ impl Summary {
         }
         write!(f, "\nclaims")?;
         if !self.is_claimed {
-            let (seed, until) = (self.own.seed, length(self.own.until.0));
+            let (seed, until) = (self.own.seed, format_duration(self.own.until.0));
             write!(f, "      about seed {seed} over {until}; for this run they are only reported")?;
         }
         writeln!(f)?;
@@ -100,7 +100,7 @@ impl Summary {
                 continue;
             }
             let mark = if claim.holds { '\u{2713}' } else { '\u{2717}' };
-            let when = claim.decided_at_us.map_or(String::new(), |us| format!(" (decided at {})", seconds(us)));
+            let when = claim.decided_at_us.map_or(String::new(), |us| format!(" (decided at {})", format_seconds(us)));
             writeln!(f, "  {mark} {}{when}", claim.name)?;
         }
         Ok(())
@@ -114,7 +114,7 @@ impl Summary {
         for broken in &self.invariants {
             let (mark, claimed) =
                 if broken.is_claimed { ('\u{2713}', "broken, as claimed,") } else { ('\u{2717}', "broken") };
-            writeln!(f, "  {mark} {}: {claimed} at {}: {}", broken.name, seconds(broken.time_us), broken.seen)?;
+            writeln!(f, "  {mark} {}: {claimed} at {}: {}", broken.name, format_seconds(broken.time_us), broken.seen)?;
         }
         Ok(())
     }

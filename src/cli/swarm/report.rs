@@ -6,26 +6,26 @@ use std::fmt;
 
 use netsplit::base::SimTime;
 use netsplit::sim::TRACE_HASH_NAME;
-use netsplit::swarm::{Class, FailureKind, Reduced, Trial};
+use netsplit::swarm::{FailureKind, FaultClass, Reduced, Trial};
 use netsplit::view::describe;
 
-use super::tested::Tested;
+use super::target::TestTarget;
 
 /// The version of the JSON format.
 const REPORT_FORMAT: u32 = 1;
 /// The most commands of a reduced scenario that are printed.
 const COMMANDS_SHOWN: usize = 40;
 
-pub(super) struct Report {
-    classes: Vec<Class>,
-    tested: Tested,
+pub(super) struct SwarmReport {
+    classes: Vec<FaultClass>,
+    target: TestTarget,
     totals: Totals,
     /// How often the runs went through certain situations, by name.
     coverage: Vec<(&'static str, u64)>,
-    each: Option<Vec<Each>>,
-    pub(super) failures: Vec<Failed>,
-    /// What could not be asked of a run, and why.
-    unasked: Vec<String>,
+    fingerprints: Option<Vec<SeedFingerprint>>,
+    pub(super) failures: Vec<FailedSeed>,
+    /// The checks that were skipped in a run, and why.
+    skipped_checks: Vec<String>,
     pub(super) wall_seconds: f64,
     pub(super) is_interrupted: bool,
 }
@@ -35,7 +35,7 @@ pub(super) struct Report {
 struct Totals {
     runs: u64,
     events: u64,
-    model_us: u64,
+    simulated_us: u64,
     invoked: u64,
     ok: u64,
     failed: u64,
@@ -44,27 +44,27 @@ struct Totals {
 }
 
 #[derive(Serialize)]
-struct Each {
-    class: Class,
+struct SeedFingerprint {
+    class: FaultClass,
     seed: u32,
     fingerprint: String,
 }
 
-pub(super) struct Failed {
-    class: Class,
+pub(super) struct FailedSeed {
+    class: FaultClass,
     seed: u32,
     pub(super) kind: FailureKind,
     what: String,
     at: SimTime,
     /// The other failures of the same run.
-    also: Vec<String>,
+    other_failures: Vec<String>,
     pub(super) replay: String,
-    pub(super) smaller: Option<Smaller>,
+    pub(super) reduced: Option<ReductionSummary>,
     pub(super) file: Option<String>,
 }
 
 /// A smaller scenario that fails in the same way.
-pub(super) struct Smaller {
+pub(super) struct ReductionSummary {
     runs: u32,
     commands_before: usize,
     commands: Vec<(SimTime, String)>,
@@ -73,8 +73,8 @@ pub(super) struct Smaller {
     what: String,
 }
 
-impl Failed {
-    pub(super) fn new(class: Class, tested: &Tested, trial: &Trial) -> Self {
+impl FailedSeed {
+    pub(super) fn new(class: FaultClass, tested: &TestTarget, trial: &Trial) -> Self {
         let (worst, others) = trial.failures.split_first().expect("only what failed is made one of these");
         Self {
             class,
@@ -82,27 +82,30 @@ impl Failed {
             kind: worst.kind.clone(),
             what: worst.what.clone(),
             at: worst.at,
-            also: others.iter().map(|other| format!("{} at {}: {}", other.kind, other.at, other.what)).collect(),
-            replay: tested.command(class, trial.seed),
-            smaller: None,
+            other_failures: others
+                .iter()
+                .map(|other| format!("{} at {}: {}", other.kind, other.at, other.what))
+                .collect(),
+            replay: tested.replay_command(class, trial.seed),
+            reduced: None,
             file: None,
         }
     }
 
     fn json(&self) -> Value {
-        let Self { class, seed, kind, what, at, also, replay, smaller, file } = self;
+        let Self { class, seed, kind, what, at, other_failures: also, replay, reduced: smaller, file } = self;
         json!({
             "class": class, "seed": seed, "kind": kind.to_string(), "what": what, "at_us": at.0, "also": also,
-            "replay": replay, "reduced": smaller.as_ref().map(Smaller::json), "file": file,
+            "replay": replay, "reduced": smaller.as_ref().map(ReductionSummary::json), "file": file,
         })
     }
 }
 
-impl Smaller {
+impl ReductionSummary {
     pub(super) fn new(reduced: &Reduced) -> Self {
         let world = &reduced.scenario.world;
         let names = describe::Names::new(world);
-        let shown = |(time, command): &(SimTime, _)| (*time, describe::command(command, &names));
+        let shown = |(time, command): &(SimTime, _)| (*time, describe::describe_command(command, &names));
         Self {
             runs: reduced.runs,
             commands_before: reduced.commands_before,
@@ -123,39 +126,39 @@ impl Smaller {
     }
 }
 
-impl Report {
-    pub(super) fn new(classes: &[Class], tested: &Tested, with_each: bool) -> Self {
+impl SwarmReport {
+    pub(super) fn new(classes: &[FaultClass], tested: &TestTarget, with_each: bool) -> Self {
         Self {
             classes: classes.to_vec(),
-            tested: tested.clone(),
+            target: tested.clone(),
             totals: Totals::default(),
             coverage: Vec::new(),
-            each: with_each.then(Vec::new),
+            fingerprints: with_each.then(Vec::new),
             failures: Vec::new(),
-            unasked: Vec::new(),
+            skipped_checks: Vec::new(),
             wall_seconds: 0.0,
             is_interrupted: false,
         }
     }
 
-    pub(super) fn add(&mut self, class: Class, trial: &Trial, fingerprint: u64) {
+    pub(super) fn add(&mut self, class: FaultClass, trial: &Trial, fingerprint: u64) {
         let totals = &mut self.totals;
         totals.runs += 1;
         totals.events += trial.end.events;
-        totals.model_us += trial.end.time.0;
+        totals.simulated_us += trial.end.time.0;
         totals.invoked += trial.counters.invoked;
         totals.ok += trial.counters.ok;
         totals.failed += trial.counters.failed;
         totals.unknown += trial.counters.unknown;
         totals.fingerprint = totals.fingerprint.wrapping_add(fingerprint);
-        self.unasked.extend(trial.unasked.iter().cloned());
+        self.skipped_checks.extend(trial.unasked.iter().cloned());
         // All trials of a swarm count the same things, in the same order.
         self.coverage.resize(trial.counts.len(), ("", 0));
         for (sum, (name, count)) in self.coverage.iter_mut().zip(&trial.counts) {
             *sum = (name, sum.1 + count);
         }
-        if let Some(each) = &mut self.each {
-            each.push(Each { class, seed: trial.seed, fingerprint: hex(trial.fingerprint) });
+        if let Some(each) = &mut self.fingerprints {
+            each.push(SeedFingerprint { class, seed: trial.seed, fingerprint: hex(trial.fingerprint) });
         }
     }
 
@@ -167,8 +170,8 @@ impl Report {
         if self.wall_seconds > 0.0 { self.totals.runs as f64 / self.wall_seconds } else { 0.0 }
     }
 
-    fn each_in_order(&self) -> Vec<&Each> {
-        let mut each: Vec<&Each> = self.each.iter().flatten().collect();
+    fn sorted_fingerprints(&self) -> Vec<&SeedFingerprint> {
+        let mut each: Vec<&SeedFingerprint> = self.fingerprints.iter().flatten().collect();
         each.sort_by_key(|run| (run.class, run.seed));
         each
     }
@@ -177,15 +180,15 @@ impl Report {
         let totals = &self.totals;
         let coverage: Map<String, Value> =
             self.coverage.iter().map(|(name, count)| ((*name).to_owned(), (*count).into())).collect();
-        let failures: Vec<Value> = self.failures.iter().map(Failed::json).collect();
+        let failures: Vec<Value> = self.failures.iter().map(FailedSeed::json).collect();
         let mut report = json!({
             "format": REPORT_FORMAT,
             "classes": self.classes,
-            "break": self.tested.rules(),
+            "break": self.target.disabled_rules(),
             "seeds": totals.runs,
             "failed": failures.len(),
             "events": totals.events,
-            "model_seconds": totals.model_us as f64 / 1e6,
+            "model_seconds": totals.simulated_us as f64 / 1e6,
             "operations": {
                 "invoked": totals.invoked, "ok": totals.ok, "failed": totals.failed, "unknown": totals.unknown,
             },
@@ -196,16 +199,16 @@ impl Report {
             "coverage": coverage,
             "failures": failures,
             "interrupted": self.is_interrupted,
-            "not_asked": self.unasked,
+            "not_asked": self.skipped_checks,
         });
-        if self.each.is_some() {
-            report["each"] = json!(self.each_in_order());
+        if self.fingerprints.is_some() {
+            report["each"] = json!(self.sorted_fingerprints());
         }
         report
     }
 }
 
-fn counted(count: usize, word: &str) -> String {
+fn pluralize(count: usize, word: &str) -> String {
     format!("{count} {word}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -213,19 +216,19 @@ fn hex(number: u64) -> String {
     format!("{number:016x}")
 }
 
-impl fmt::Display for Report {
+impl fmt::Display for SwarmReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let rules = self.tested.rules();
+        let rules = self.target.disabled_rules();
         if !rules.is_empty() {
             writeln!(f, "RULES SWITCHED OFF: {}", rules.join(", "))?;
         }
-        for Each { class, seed, fingerprint } in self.each_in_order() {
+        for SeedFingerprint { class, seed, fingerprint } in self.sorted_fingerprints() {
             writeln!(f, "{class} {seed} {fingerprint}")?;
         }
         for failed in &self.failures {
             failed.fmt(f)?;
         }
-        for unasked in &self.unasked {
+        for unasked in &self.skipped_checks {
             writeln!(f, "not asked: {unasked}")?;
         }
         let totals = &self.totals;
@@ -233,7 +236,7 @@ impl fmt::Display for Report {
         writeln!(f, "classes     {}", classes.join(", "))?;
         let (failed, word) = (self.failures.len(), if self.is_interrupted { ", interrupted" } else { "" });
         writeln!(f, "seeds       {}, {failed} failed{word}", totals.runs)?;
-        let model_seconds = totals.model_us as f64 / 1e6;
+        let model_seconds = totals.simulated_us as f64 / 1e6;
         writeln!(f, "events      {} in {model_seconds:.0} s of simulated time", totals.events)?;
         let Totals { invoked, ok, failed, unknown, .. } = totals;
         writeln!(f, "operations  {invoked}: {ok} ok, {failed} failed, {unknown} unknown")?;
@@ -251,14 +254,14 @@ impl fmt::Display for Report {
     }
 }
 
-impl fmt::Display for Failed {
+impl fmt::Display for FailedSeed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "failed: {} {}: {} at {}: {}", self.class, self.seed, self.kind, self.at, self.what)?;
-        for other in &self.also {
+        for other in &self.other_failures {
             writeln!(f, "  also: {other}")?;
         }
         writeln!(f, "  replay: {}", self.replay)?;
-        if let Some(smaller) = &self.smaller {
+        if let Some(smaller) = &self.reduced {
             smaller.fmt(f)?;
         }
         if let Some(file) = &self.file {
@@ -270,15 +273,15 @@ impl fmt::Display for Failed {
     }
 }
 
-impl fmt::Display for Smaller {
+impl fmt::Display for ReductionSummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { runs, commands_before, commands, nodes, clients, what } = self;
         writeln!(
             f,
             "  reduced: {commands_before} timed commands to {} in {runs} runs, {}, {}: {what}",
             commands.len(),
-            counted(usize::from(*nodes), "server"),
-            counted(*clients, "client"),
+            pluralize(usize::from(*nodes), "server"),
+            pluralize(*clients, "client"),
         )?;
         for (time, text) in commands.iter().take(COMMANDS_SHOWN) {
             writeln!(f, "    {:<14} {text}", time.to_string())?;

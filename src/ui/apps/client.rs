@@ -1,27 +1,27 @@
-//! A client's app: what it last read, the status of its last request, and its controls. Everything that it does is a request to
-//! the database, which may refuse it or never answer.
+//! A client's app: what it last read, the status of its last request, and its controls. Everything it does is a request
+//! to the database, which may reject it or never respond.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::protocol::{Element, Key};
 use netsplit_sim::sim::Command;
-use netsplit_view::apps::{App, AppDeed, AppKind, AppStatus, Shown};
+use netsplit_view::apps::{AppAction, AppContent, AppKind, AppStatus, ClientApp};
 
-use crate::ui::lab::use_lab;
+use crate::ui::run_state::use_run_state;
 
 /// The card of a client, which shows one of its apps.
 #[component]
-pub(super) fn ClientCard(apps: Memo<Vec<App>>) -> impl IntoView {
-    let lab = use_lab();
+pub(super) fn ClientCard(apps: Memo<Vec<ClientApp>>) -> impl IntoView {
+    let run_state = use_run_state();
     let chosen = RwSignal::new(None::<Key>);
     let app = Memo::new(move |_| {
         let (apps, chosen) = (apps.read(), chosen.get());
         apps.iter().find(|app| Some(&app.key) == chosen.as_ref()).or(apps.first()).cloned()
     });
-    let act = Callback::new(move |deed: AppDeed| {
+    let act = Callback::new(move |action: AppAction| {
         if let Some(app) = app.get_untracked() {
-            let operation = app.operation(deed);
-            lab.act(&Command::Invoke { client: app.client, operation, contact: None });
+            let operation = app.operation(action);
+            run_state.apply(&Command::Invoke { client: app.client, operation, contact: None });
         }
     });
     let kinds = Memo::new(move |_| apps.read().iter().map(|app| (app.key.clone(), app.kind)).collect::<Vec<_>>());
@@ -35,13 +35,13 @@ pub(super) fn ClientCard(apps: Memo<Vec<App>>) -> impl IntoView {
     let word = move || match kinds.get().as_slice() {
         [] => ().into_any(),
         [(_, only)] => only.word().into_any(),
-        several => choice(several, kind, Callback::new(choose)).into_any(),
+        several => app_select(several, kind, Callback::new(choose)).into_any(),
     };
-    let may = Signal::derive(move || lab.allows(Tool::Write));
+    let may = Signal::derive(move || run_state.allows(Tool::Write));
     // Render the content only when it changes: a finger may be on a button.
-    let read = Memo::new(move |_| app.read().as_ref().map(|app| (app.kind, app.shown.clone())));
-    let body = move || read.get().map(|(kind, read)| shown(kind, &read, act, may));
-    let foot = move || kind.get().map(|kind| deeds(kind, app, act, may));
+    let read = Memo::new(move |_| app.read().as_ref().map(|app| (app.kind, app.content.clone())));
+    let body = move || read.get().map(|(kind, read)| read_result_view(kind, &read, act, may));
+    let foot = move || kind.get().map(|kind| app_controls(kind, app, act, may));
     view! {
         <section class="app client-app" aria-label=title>
             <header>
@@ -50,8 +50,8 @@ pub(super) fn ClientCard(apps: Memo<Vec<App>>) -> impl IntoView {
                 <button
                     type="button"
                     class="link"
-                    disabled=move || !lab.allows(Tool::Read)
-                    on:click=move |_| act.run(AppDeed::Refresh)
+                    disabled=move || !run_state.allows(Tool::Read)
+                    on:click=move |_| act.run(AppAction::Refresh)
                 >
                     "Refresh"
                 </button>
@@ -65,7 +65,11 @@ pub(super) fn ClientCard(apps: Memo<Vec<App>>) -> impl IntoView {
 }
 
 /// The choice between a client's apps.
-fn choice(kinds: &[(Key, AppKind)], shown: Memo<Option<AppKind>>, choose: Callback<String>) -> impl IntoView + use<> {
+fn app_select(
+    kinds: &[(Key, AppKind)],
+    shown: Memo<Option<AppKind>>,
+    choose: Callback<String>,
+) -> impl IntoView + use<> {
     let options = kinds.iter().map(|(_, kind)| {
         let kind = *kind;
         view! { <option value=kind.word() selected=move || shown.get() == Some(kind)>{kind.word()}</option> }
@@ -77,53 +81,58 @@ fn choice(kinds: &[(Key, AppKind)], shown: Memo<Option<AppKind>>, choose: Callba
     }
 }
 
-fn status(app: &Option<App>) -> (&'static str, String) {
+/// The CSS class and text for the status of an app's last request.
+fn status(app: &Option<ClientApp>) -> (&'static str, String) {
     match app.as_ref().map(|app| app.status.clone()) {
         None | Some(AppStatus::Idle) => ("idle", "No requests yet".to_owned()),
-        Some(AppStatus::Waits(words)) => ("waits", words),
-        Some(AppStatus::Done(words)) => ("ok", words),
-        Some(AppStatus::Refused(words)) => ("failed", words),
+        Some(AppStatus::Pending(words)) => ("waits", words),
+        Some(AppStatus::Acknowledged(words)) => ("ok", words),
+        Some(AppStatus::Rejected(words)) => ("failed", words),
         Some(AppStatus::Unknown(words)) => ("unknown", words),
     }
 }
 
 /// What the client read last.
-fn shown(kind: AppKind, read: &Shown, act: Callback<AppDeed>, may: Signal<bool>) -> AnyView {
+fn read_result_view(kind: AppKind, read: &AppContent, act: Callback<AppAction>, may: Signal<bool>) -> AnyView {
     match (read, kind) {
-        (Shown::NotRead, _) => view! { <p class="none">"Not loaded yet"</p> }.into_any(),
-        (Shown::Several(all), _) => {
+        (AppContent::NotRead, _) => view! { <p class="none">"Not loaded yet"</p> }.into_any(),
+        (AppContent::Siblings(all), _) => {
             let versions = all.iter().map(|one| view! { <li>{one.clone()}</li> });
             view! { <p class="none">{all.len()} " conflicting versions"</p> <ul>{versions.collect_view()}</ul> }
                 .into_any()
         }
-        (Shown::One(items), AppKind::Cart) if items.is_empty() => view! { <p class="none">"Empty"</p> }.into_any(),
-        (Shown::One(items), AppKind::Cart) => {
-            let items = items.iter().cloned().map(|item| thing(item, act, may));
+        (AppContent::Single(items), AppKind::Cart) if items.is_empty() => {
+            view! { <p class="none">"Empty"</p> }.into_any()
+        }
+        (AppContent::Single(items), AppKind::Cart) => {
+            let items = items.iter().cloned().map(|item| cart_item(item, act, may));
             view! { <ul class="things">{items.collect_view()}</ul> }.into_any()
         }
-        (Shown::One(items), AppKind::Feed) if items.is_empty() => view! { <p class="none">"No posts"</p> }.into_any(),
-        (Shown::One(items), AppKind::Feed) => {
-            let posts = items.iter().rev().map(|post| view! { <li>{word(post)}</li> });
+        (AppContent::Single(items), AppKind::Feed) if items.is_empty() => {
+            view! { <p class="none">"No posts"</p> }.into_any()
+        }
+        (AppContent::Single(items), AppKind::Feed) => {
+            let posts = items.iter().rev().map(|post| view! { <li>{element_text(post)}</li> });
             view! { <ul class="posts">{posts.collect_view()}</ul> }.into_any()
         }
-        (Shown::One(items), AppKind::Likes) => {
-            let likes = items.first().map_or_else(|| "0".to_owned(), word);
+        (AppContent::Single(items), AppKind::Likes) => {
+            let likes = items.first().map_or_else(|| "0".to_owned(), element_text);
             view! { <p class="likes"><span class="heart" aria-hidden="true">"♥"</span> {likes}</p> }.into_any()
         }
-        (Shown::One(items), AppKind::Page) => {
-            let text = items.iter().map(word).collect::<Vec<_>>().join(", ");
+        (AppContent::Single(items), AppKind::Page) => {
+            let text = items.iter().map(element_text).collect::<Vec<_>>().join(", ");
             view! { <p class="wiki">{if text.is_empty() { "An empty page".to_owned() } else { text }}</p> }.into_any()
         }
     }
 }
 
-fn word(element: &Element) -> String {
+fn element_text(element: &Element) -> String {
     element.to_string().trim_matches('"').to_owned()
 }
 
 /// An item in the cart.
-fn thing(item: Element, act: Callback<AppDeed>, may: Signal<bool>) -> impl IntoView {
-    let name = word(&item);
+fn cart_item(item: Element, act: Callback<AppAction>, may: Signal<bool>) -> impl IntoView {
+    let name = element_text(&item);
     let label = format!("Remove {name}");
     view! {
         <li>
@@ -132,7 +141,7 @@ fn thing(item: Element, act: Callback<AppDeed>, may: Signal<bool>) -> impl IntoV
                 type="button"
                 aria-label=label
                 disabled=move || !may.get()
-                on:click=move |_| act.run(AppDeed::Remove(item.clone()))
+                on:click=move |_| act.run(AppAction::RemoveItem(item.clone()))
             >
                 "×"
             </button>
@@ -141,14 +150,14 @@ fn thing(item: Element, act: Callback<AppDeed>, may: Signal<bool>) -> impl IntoV
 }
 
 /// The controls of an app.
-fn deeds(kind: AppKind, app: Memo<Option<App>>, act: Callback<AppDeed>, may: Signal<bool>) -> AnyView {
+fn app_controls(kind: AppKind, app: Memo<Option<ClientApp>>, act: Callback<AppAction>, may: Signal<bool>) -> AnyView {
     let is_off = move || !may.get();
     match kind {
         AppKind::Cart => {
-            let offer = Memo::new(move |_| app.read().as_ref().and_then(App::offer));
+            let offer = Memo::new(move |_| app.read().as_ref().and_then(ClientApp::suggested_item));
             let put = move |_| {
                 if let Some(thing) = offer.get_untracked() {
-                    act.run(AppDeed::Put(thing.to_owned()));
+                    act.run(AppAction::AddItem(thing.to_owned()));
                 }
             };
             view! {
@@ -161,22 +170,27 @@ fn deeds(kind: AppKind, app: Memo<Option<App>>, act: Callback<AppDeed>, may: Sig
             .into_any()
         }
         AppKind::Likes => view! {
-            <button type="button" class="go quiet" disabled=is_off on:click=move |_| act.run(AppDeed::Like)>"Like"</button>
+            <button type="button" class="go quiet" disabled=is_off on:click=move |_| act.run(AppAction::Like)>"Like"</button>
         }
         .into_any(),
-        AppKind::Page => words(("Rewrite the page", "Save"), act, may).into_any(),
-        AppKind::Feed => words(("Say something", "Post"), act, may).into_any(),
+        AppKind::Page => text_form(("Rewrite the page", "Save"), act, may).into_any(),
+        AppKind::Feed => text_form(("Say something", "Post"), act, may).into_any(),
     }
 }
 
-fn words((label, button): (&'static str, &'static str), act: Callback<AppDeed>, may: Signal<bool>) -> impl IntoView {
+/// A text field with a submit button.
+fn text_form(
+    (label, button): (&'static str, &'static str),
+    act: Callback<AppAction>,
+    may: Signal<bool>,
+) -> impl IntoView {
     let text = RwSignal::new(String::new());
     // Handle the button's click, which Enter triggers too, and not the form's submission: a sandboxed frame may forbid forms.
     let say = move |event: leptos::ev::MouseEvent| {
         event.prevent_default();
         let words = text.get_untracked().trim().to_owned();
         if !words.is_empty() {
-            act.run(AppDeed::Say(words));
+            act.run(AppAction::Post(words));
             text.set(String::new());
         }
     };

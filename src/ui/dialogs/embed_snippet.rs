@@ -1,25 +1,26 @@
-//! The scene as it is now for other pages and slides: what it will look like there, what to copy, and a still for those that take no frame.
+//! The Embed tab of the share dialog: a preview, a snippet to paste into a page or slide, and image export for places
+//! that can't show an iframe.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use web_sys::Url;
 
-use super::file::{save, save_data};
-use super::share::{page_address, share_address};
-use super::to_copy::ToCopy;
+use super::copy_field::CopyField;
+use super::file::{save_data_url, save_text};
+use super::share::{page_url, share_url};
 use crate::ui::export_picture;
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
-/// Where a scene can go.
+/// The kind of document that an embed snippet is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum EmbedTarget {
     Page,
     Reveal,
     Slidev,
     Markdown,
 }
 
-impl Place {
+impl EmbedTarget {
     const ALL: [(Self, &'static str); 4] = [
         (Self::Page, "Web page (HTML)"),
         (Self::Reveal, "reveal.js"),
@@ -31,9 +32,9 @@ impl Place {
         matches!(self, Self::Reveal | Self::Slidev)
     }
 
-    /// What to copy.
-    fn text(self, address: &str, title: &str) -> String {
-        let (address, title) = (escaped(address), escaped(title));
+    /// The code to paste.
+    fn snippet(self, address: &str, title: &str) -> String {
+        let (address, title) = (escape_html(address), escape_html(title));
         match self {
             Self::Page => format!(
                 "<iframe src=\"{address}\" title=\"Netsplit: {title}\" width=\"960\" height=\"540\" loading=\"lazy\" \
@@ -43,24 +44,24 @@ impl Place {
                 "<section><iframe data-src=\"{address}\" data-preload title=\"Netsplit: {title}\" \
                  style=\"width: 100%; height: 600px; border: 0\"></iframe></section>"
             ),
-            // In its front matter, an address is a text like any other.
+            // Slidev's front matter is YAML, so the URL must not be HTML-escaped.
             Self::Slidev => format!("---\nlayout: iframe\nurl: \"{}\"\n---\n", address.replace("&amp;", "&")),
             Self::Markdown => format!("[{}]({})", title.replace(['[', ']'], " "), address.replace("&amp;", "&")),
         }
     }
 }
 
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// The address of the scene. The first screen before its first cut is a story of its own.
-fn address_of(lab: Lab, place: Place) -> Result<String, String> {
+/// The URL to embed. An untouched first screen is embedded as the home story, not as a shared run.
+fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
     let is_fresh = lab.is_home.get_untracked()
-        && lab.read(|playback| playback.session().active_branch().commands().is_empty()) == Some(true);
-    let address = if is_fresh { page_address() } else { share_address(lab)? };
+        && lab.with_playback(|playback| playback.session().active_branch().commands().is_empty()) == Some(true);
+    let address = if is_fresh { page_url() } else { share_url(lab)? };
     let Ok(address) = Url::new(&address) else { return Err("this page has no address".to_owned()) };
-    if place != Place::Markdown {
+    if place != EmbedTarget::Markdown {
         address.search_params().set("embed", "1");
     }
     if place.is_slide() {
@@ -70,43 +71,43 @@ fn address_of(lab: Lab, place: Place) -> Result<String, String> {
 }
 
 #[component]
-pub(super) fn Embed() -> impl IntoView {
-    let lab = use_lab();
-    let place = RwSignal::new(Place::Page);
-    let title = lab.about().0;
+pub(super) fn EmbedTab() -> impl IntoView {
+    let lab = use_run_state();
+    let place = RwSignal::new(EmbedTarget::Page);
+    let title = lab.title_and_summary().0;
     let said = RwSignal::new(String::new());
     let save_svg = move |_| match export_picture::svg() {
-        Some(svg) => said.set(save(&svg, "image/svg+xml", "netsplit.svg")),
+        Some(svg) => said.set(save_text(&svg, "image/svg+xml", "netsplit.svg")),
         None => said.set("There is no picture yet.".to_owned()),
     };
     let save_png = move |_| {
         spawn_local(async move {
             said.set(match export_picture::png().await {
-                Ok(address) => save_data(&address, "netsplit.png"),
+                Ok(address) => save_data_url(&address, "netsplit.png"),
                 Err(why) => format!("No picture: {why}."),
             });
         });
     };
-    let options = Place::ALL.map(|(it, words)| {
-        view! { <option value=words selected=it == Place::Page>{words}</option> }
+    let options = EmbedTarget::ALL.map(|(it, words)| {
+        view! { <option value=words selected=it == EmbedTarget::Page>{words}</option> }
     });
     let choose = move |event| {
         let chosen = event_target_value(&event);
-        place.set(Place::ALL.iter().find(|(_, words)| *words == chosen).map_or(Place::Page, |(it, _)| *it));
+        place.set(EmbedTarget::ALL.iter().find(|(_, words)| *words == chosen).map_or(EmbedTarget::Page, |(it, _)| *it));
     };
     view! {
         <div class="embed-code">
         <label class="address">"For " <select id="embed-for" on:change=choose>{options.into_iter().collect_view()}</select></label>
-        {move || match address_of(lab, place.get()) {
+        {move || match embed_url(lab, place.get()) {
             Err(why) => view! { <p>"This run does not fit into an address: " {why} "."</p> }.into_any(),
             Ok(address) => {
-                let text = place.get().text(&address, &title);
-                let preview = (place.get() != Place::Markdown).then(|| {
+                let text = place.get().snippet(&address, &title);
+                let preview = (place.get() != EmbedTarget::Markdown).then(|| {
                     view! { <div class="preview"><iframe src=address.clone() title="What it will look like"></iframe></div> }
                 });
                 view! {
                     {preview}
-                    <ToCopy label="Code" text id="embed-code" />
+                    <CopyField label="Code" text id="embed-code" />
                 }
                 .into_any()
             }

@@ -8,28 +8,28 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use netsplit_session::session::{RunRecord, link};
 use web_sys::{Blob, BlobPropertyBag, Event, HtmlAnchorElement, HtmlInputElement, Url};
 
-use super::to_copy::ToCopy;
-use crate::ui::desk::SavedRuns;
-use crate::ui::lab::use_lab;
+use super::copy_field::CopyField;
+use crate::ui::page_layout::SavedRuns;
+use crate::ui::run_state::use_run_state;
 
-const NAME: &str = "netsplit-run.txt";
+const FILE_NAME: &str = "netsplit-run.txt";
 
 /// How long the object URL stays valid. Safari fetches it after the click, and the user may be asked for a file name first.
-const FETCHED: Duration = Duration::from_secs(60);
+const OBJECT_URL_LIFETIME: Duration = Duration::from_secs(60);
 
 /// Saves the run as a file, and opens one.
 #[component]
 pub(super) fn RunFile(record: RunRecord) -> impl IntoView {
-    let lab = use_lab();
+    let run_state = use_run_state();
     let saved = expect_context::<SavedRuns>();
     let done = RwSignal::new(String::new());
     let text = RwSignal::new(None::<String>);
     let save = move |_| {
         let run = link::encode_whole(&record);
         // The browser does not tell whether a file was saved: a frame, a setting or the user may prevent it.
-        let _ = download(&run, "text/plain", NAME);
+        let _ = download(&run, "text/plain", FILE_NAME);
         done.set(format!(
-            "Saving {NAME} to your downloads. If no file appears, downloads are not allowed here. Copy this text into \
+            "Saving {FILE_NAME} to your downloads. If no file appears, downloads are not allowed here. Copy this text into \
              a text file instead: it opens the same run."
         ));
         text.set(Some(run));
@@ -42,8 +42,8 @@ pub(super) fn RunFile(record: RunRecord) -> impl IntoView {
         text.set(None);
         done.set("Opening …".to_owned());
         spawn_local(async move {
-            match saved.open_file(lab, file).await {
-                Ok(()) => lab.dialog.set(None),
+            match saved.open_file(run_state, file).await {
+                Ok(()) => run_state.dialog.set(None),
                 Err(reason) => done.set(format!("{reason}.")),
             }
         });
@@ -57,30 +57,30 @@ pub(super) fn RunFile(record: RunRecord) -> impl IntoView {
                 <input type="file" class="unseen" on:change=open />
             </label>
             <p role="status">{move || done.get()}</p>
-            {move || text.get().map(|text| view! { <ToCopy label="Text" text id="run-text" /> })}
+            {move || text.get().map(|text| view! { <CopyField label="Text" text id="run-text" /> })}
         </div>
     }
 }
 
-/// Saves a text as a file, and says so.
-pub(crate) fn save(text: &str, kind: &str, name: &str) -> String {
-    told(&download(text, kind, name), name)
+/// Downloads text as a file of MIME type `kind`, and returns a status message.
+pub(crate) fn save_text(text: &str, kind: &str, name: &str) -> String {
+    download_status(&download(text, kind, name), name)
 }
 
-/// Saves what a `data:` address holds, and says so.
-pub(super) fn save_data(address: &str, name: &str) -> String {
-    told(&click(address, name), name)
+/// Downloads the contents of a `data:` URL, and returns a status message.
+pub(super) fn save_data_url(address: &str, name: &str) -> String {
+    download_status(&click_download_link(address, name), name)
 }
 
-/// The browser does not tell whether a file was saved.
-fn told(done: &Result<(), JsValue>, name: &str) -> String {
+/// The status message for a download. It is hedged, because browsers don't report whether a file was saved.
+fn download_status(done: &Result<(), JsValue>, name: &str) -> String {
     match done {
         Ok(()) => format!("Saving {name} to your downloads. If no file appears, downloads are not allowed here."),
         Err(_) => "This browser makes no files here.".to_owned(),
     }
 }
 
-fn click(address: &str, name: &str) -> Result<(), JsValue> {
+fn click_download_link(address: &str, name: &str) -> Result<(), JsValue> {
     let anchor: HtmlAnchorElement = document().create_element("a")?.dyn_into().map_err(|_| JsValue::NULL)?;
     anchor.set_href(address);
     anchor.set_download(name);
@@ -95,7 +95,7 @@ fn download(text: &str, kind: &str, name: &str) -> Result<(), JsValue> {
     let parts = js_sys::Array::of1(&JsValue::from_str(text));
     let blob = Blob::new_with_str_sequence_and_options(&parts, &options)?;
     let address = Url::create_object_url_with_blob(&blob)?;
-    click(&address, name)?;
-    set_timeout(move || drop(Url::revoke_object_url(&address)), FETCHED);
+    click_download_link(&address, name)?;
+    set_timeout(move || drop(Url::revoke_object_url(&address)), OBJECT_URL_LIFETIME);
     Ok(())
 }

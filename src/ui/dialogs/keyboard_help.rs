@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 
-const KEYS: [(&str, &[(&str, &str)]); 5] = [
+/// Each section's title, with its keys and what they do.
+const SHORTCUTS: [(&str, &[(&str, &str)]); 5] = [
     (
         "Move in the diagram",
         &[
@@ -54,12 +55,13 @@ const KEYS: [(&str, &[(&str, &str)]); 5] = [
 ];
 
 #[component]
-pub(super) fn Keyboard() -> impl IntoView {
-    KEYS.map(|(title, keys)| {
-        let rows =
-            keys.iter().map(|(key, words)| view! { <dt><kbd>{*key}</kbd></dt> <dd>{*words}</dd> }).collect_view();
-        view! { <h3>{title}</h3> <dl class="key-list">{rows}</dl> }
-    })
-    .into_iter()
-    .collect_view()
+pub(super) fn KeyboardHelp() -> impl IntoView {
+    SHORTCUTS
+        .map(|(title, keys)| {
+            let rows =
+                keys.iter().map(|(key, words)| view! { <dt><kbd>{*key}</kbd></dt> <dd>{*words}</dd> }).collect_view();
+            view! { <h3>{title}</h3> <dl class="key-list">{rows}</dl> }
+        })
+        .into_iter()
+        .collect_view()
 }

@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 
-use crate::ui::prefs::{Theme, choice, choose, chosen, use_theme};
+use crate::ui::prefs::{Theme, choice, preference, set_preference, use_theme};
 
 /// A preference: its name in storage, its label, an explanation, and its options, each with value and label. The first option is
 /// the default, and has an empty value.
-type Question = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
+type PreferenceSpec = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
 
-const QUESTIONS: [Question; 4] = [
+const PREFERENCES: [PreferenceSpec; 4] = [
     (
         choice::MOTION,
         "Motion",
@@ -28,7 +28,7 @@ const QUESTIONS: [Question; 4] = [
         &[("", "On"), ("off", "Off")],
     ),
     (
-        choice::WORDS,
+        choice::ANNOUNCEMENTS,
         "Announcements",
         "What a screen reader says while a run plays.",
         &[("", "Everything important"), ("outcomes", "Outcomes only")],
@@ -49,16 +49,16 @@ pub(super) fn Preferences() -> impl IntoView {
         let is_chosen = theme.get_untracked() == value;
         radio("theme", words, is_chosen, move || theme.set(value))
     });
-    let others = QUESTIONS.map(|(name, words, about, answers)| {
-        let now = chosen(name);
+    let others = PREFERENCES.map(|(name, words, about, answers)| {
+        let now = preference(name);
         let answers =
-            answers.iter().map(|&(value, words)| radio(name, words, now == value, move || choose(name, value)));
-        question(words, about, answers.collect_view())
+            answers.iter().map(|&(value, words)| radio(name, words, now == value, move || set_preference(name, value)));
+        radio_group(words, about, answers.collect_view())
     });
-    view! { <div class="wishes">{question("Theme", "", themes.into_iter().collect_view())} {others.into_iter().collect_view()}</div> }
+    view! { <div class="wishes">{radio_group("Theme", "", themes.into_iter().collect_view())} {others.into_iter().collect_view()}</div> }
 }
 
-fn question(words: &'static str, about: &'static str, answers: impl IntoView) -> impl IntoView {
+fn radio_group(words: &'static str, about: &'static str, answers: impl IntoView) -> impl IntoView {
     let about = (!about.is_empty()).then(|| view! { <p class="detail">{about}</p> });
     view! {
         <fieldset>

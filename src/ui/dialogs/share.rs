@@ -3,33 +3,33 @@
 use leptos::prelude::*;
 use netsplit_session::session::link;
 
-use super::embed_snippet::Embed;
+use super::copy_field::CopyField;
+use super::embed_snippet::EmbedTab;
 use super::file::RunFile;
-use super::to_copy::ToCopy;
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
-/// The address of the page with this run as it is now; in a lesson, that of the step.
+/// The URL of this run in its current state; in a lesson, the URL of the step.
 ///
 /// # Errors
-/// When there is no run, or it is too long for a link.
-pub(crate) fn share_address(lab: Lab) -> Result<String, String> {
-    let record = lab.record().ok_or("There is no run yet")?;
-    let place = lab.guided.address.get_untracked();
+/// If there is no run, or it is too long for a link.
+pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
+    let record = run_state.record().ok_or("There is no run yet")?;
+    let place = run_state.guided.lesson_query.get_untracked();
     let fragment = match link::encode(&record) {
         Ok(fragment) => format!("#{fragment}"),
         Err(_) if !place.is_empty() => String::new(),
         Err(error) => return Err(error.to_string()),
     };
-    Ok(format!("{}{place}{fragment}", page_address()))
+    Ok(format!("{}{place}{fragment}", page_url()))
 }
 
-/// The address of the page without its parameters.
-pub(crate) fn page_address() -> String {
+/// The page's URL without its query and fragment.
+pub(crate) fn page_url() -> String {
     let address = window().location().href().unwrap_or_default();
     address.split(['#', '?']).next().unwrap_or_default().to_owned()
 }
 
-/// A link to this run, or the run in another page.
+/// The share dialog's two tabs: a link to this run, and a snippet that embeds it.
 #[component]
 pub(super) fn Share() -> impl IntoView {
     let is_embed = RwSignal::new(false);
@@ -45,7 +45,7 @@ pub(super) fn Share() -> impl IntoView {
         <div class="tabs" role="tablist" aria-label="Ways to share">{tab(false, "Link")} {tab(true, "Embed")}</div>
         <div role="tabpanel">
             <Show when=move || is_embed.get() fallback=|| view! { <ShareLink /> }>
-                <Embed />
+                <EmbedTab />
             </Show>
         </div>
     }
@@ -54,10 +54,10 @@ pub(super) fn Share() -> impl IntoView {
 /// The link, which is copied at once, and a button that copies it again.
 #[component]
 fn ShareLink() -> impl IntoView {
-    let lab = use_lab();
-    let made = share_address(lab);
+    let run_state = use_run_state();
+    let made = share_url(run_state);
     // In a lesson, the link leads to the step, with the run as it is there.
-    let is_in_lesson = !lab.guided.address.read_untracked().is_empty();
+    let is_in_lesson = !run_state.guided.lesson_query.read_untracked().is_empty();
     let has_run = made.as_ref().is_ok_and(|address| address.contains('#'));
     let about = match (is_in_lesson, has_run) {
         (false, _) => "Anyone who opens this link sees the same run, event for event, at this moment.",
@@ -67,7 +67,7 @@ fn ShareLink() -> impl IntoView {
              starts from the beginning."
         }
     };
-    let in_file = lab.record().map(|record| view! { <RunFile record /> });
+    let in_file = run_state.record().map(|record| view! { <RunFile record /> });
     let link = match made {
         Ok(address) => {
             let _ = window()
@@ -75,7 +75,7 @@ fn ShareLink() -> impl IntoView {
                 .and_then(|history| history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address)));
             view! {
                 <p>{about}</p>
-                <ToCopy label="Link" text=address id="share-link" at_once=true />
+                <CopyField label="Link" text=address id="share-link" at_once=true />
             }
             .into_any()
         }

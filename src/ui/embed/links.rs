@@ -1,5 +1,5 @@
-//! Links in a scene: one to a lesson keeps the scene's settings, any other opens outside of the frame. Where links are unwanted, none does
-//! anything.
+//! Link clicks in a scene. A link to a lesson opens in the frame with the same options, and any other opens in a new
+//! window. If links are disabled, clicks do nothing.
 
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
@@ -9,14 +9,14 @@ use web_sys::{HtmlAnchorElement, UrlSearchParams};
 use super::Scene;
 use crate::ui::new_window;
 
-pub(super) fn follow(scene: Scene, event: &MouseEvent) {
+pub(super) fn handle_click(scene: Scene, event: &MouseEvent) {
     let element = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let link = element.and_then(|element| element.closest("a[href]").ok().flatten());
     let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else { return };
     if event.default_prevented() {
         return;
     }
-    if scene.wishes.with_value(|wishes| wishes.has_no_links) {
+    if scene.options.with_value(|options| options.has_no_links) {
         event.prevent_default();
         return;
     }
@@ -30,7 +30,7 @@ pub(super) fn follow(scene: Scene, event: &MouseEvent) {
             event.prevent_default();
             open_inside(&[("lesson", lesson)], "");
         }
-        None => new_window::open(scene.lab, event, &link),
+        None => new_window::open(scene.run_state, event, &link),
     }
 }
 

@@ -1,36 +1,36 @@
-//! Messages between a scene and the page around it, as plain objects. What comes in is an outsider's: every field is read by its type, and
-//! whatever else is in it is left alone.
+//! Messages between a scene and its host page, as plain JavaScript objects. Incoming ones are untrusted: each field is
+//! read with a type check, and unknown fields are ignored.
 
 use js_sys::{Array, JSON, Object, Reflect};
 use wasm_bindgen::JsValue;
 
-/// An object that came in.
+/// An untrusted object received through `postMessage`.
 #[derive(Clone, Debug)]
-pub(crate) struct Letter(JsValue);
+pub(crate) struct IncomingMessage(JsValue);
 
-/// The most characters that are read.
-const MOST: u32 = 65_536;
+/// The length limit for a message, in characters.
+const MAX_LENGTH: u32 = 65_536;
 
-/// A message that is meant for a scene has more characters than anybody needs.
+/// A message addressed to a scene exceeds `MAX_LENGTH`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TooLong;
 
-impl Letter {
-    /// Reads an object, or the text of one. `None` if it is not meant for a scene.
+impl IncomingMessage {
+    /// Reads an object or its JSON text. `None` if it isn't addressed to a scene.
     pub(crate) fn read(data: &JsValue) -> Result<Option<Self>, TooLong> {
         let Some(text) = data.as_string() else {
-            let letter = Self(data.clone());
-            let is_too_long = || JSON::stringify(data).map_or(true, |text| text.length() > MOST);
-            return match letter.is_for_scenes() {
+            let message = Self(data.clone());
+            let is_too_long = || JSON::stringify(data).map_or(true, |text| text.length() > MAX_LENGTH);
+            return match message.is_for_scenes() {
                 true if is_too_long() => Err(TooLong),
-                true => Ok(Some(letter)),
+                true => Ok(Some(message)),
                 false => Ok(None),
             };
         };
         if !text.contains("\"netsplit\"") {
             return Ok(None);
         }
-        if text.len() > MOST as usize {
+        if text.len() > MAX_LENGTH as usize {
             return Err(TooLong);
         }
         Ok(JSON::parse(&text).ok().map(Self).filter(Self::is_for_scenes))
@@ -52,26 +52,26 @@ impl Letter {
         self.get(name)?.as_f64().filter(|number| number.is_finite())
     }
 
-    pub(crate) fn says(&self, name: &str) -> bool {
+    pub(crate) fn is_truthy(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| value.is_truthy())
     }
 
-    /// A text, or a number as a text.
-    pub(super) fn word(&self, name: &str) -> Option<String> {
+    /// A string field, or a numeric field converted to a string.
+    pub(super) fn text_or_number(&self, name: &str) -> Option<String> {
         self.text(name).or_else(|| self.number(name).map(|number| number.to_string()))
     }
 
-    pub(super) fn words(&self, name: &str) -> Option<Vec<String>> {
-        self.get(name).map(|list| words_of(&list))
+    pub(super) fn string_list(&self, name: &str) -> Option<Vec<String>> {
+        self.get(name).map(|list| to_strings(&list))
     }
 
-    pub(super) fn groups(&self, name: &str) -> Option<Vec<Vec<String>>> {
+    pub(super) fn string_lists(&self, name: &str) -> Option<Vec<Vec<String>>> {
         let list = self.get(name).filter(Array::is_array)?;
-        Some(Array::from(&list).iter().map(|group| words_of(&group)).collect())
+        Some(Array::from(&list).iter().map(|group| to_strings(&group)).collect())
     }
 }
 
-fn words_of(list: &JsValue) -> Vec<String> {
+fn to_strings(list: &JsValue) -> Vec<String> {
     if !Array::is_array(list) {
         return list.as_string().into_iter().collect();
     }
@@ -79,7 +79,7 @@ fn words_of(list: &JsValue) -> Vec<String> {
 }
 
 /// Makes an object of names and values.
-pub(crate) fn object(fields: &[(&str, JsValue)]) -> JsValue {
+pub(crate) fn js_object(fields: &[(&str, JsValue)]) -> JsValue {
     let object = Object::new();
     for (name, value) in fields.iter().filter(|(_, value)| !value.is_undefined()) {
         let _ = Reflect::set(&object, &(*name).into(), value);
@@ -87,6 +87,6 @@ pub(crate) fn object(fields: &[(&str, JsValue)]) -> JsValue {
     object.into()
 }
 
-pub(super) fn list<T: Into<JsValue>>(items: impl IntoIterator<Item = T>) -> JsValue {
+pub(super) fn js_array<T: Into<JsValue>>(items: impl IntoIterator<Item = T>) -> JsValue {
     items.into_iter().map(Into::into).collect::<Array>().into()
 }

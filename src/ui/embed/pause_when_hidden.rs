@@ -1,4 +1,4 @@
-//! Whether the scene is in sight. One that is not costs nothing: it stands still, and goes on when it is seen again.
+//! Pauses a scene while it is outside the viewport, so that it costs nothing, and resumes it when it is visible again.
 
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -7,23 +7,23 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 
 use super::{Scene, events_to_host, remote};
 
-pub(super) fn follow(scene: Scene) {
+pub(super) fn observe_visibility(scene: Scene) {
     let notice = move |entries: js_sys::Array| {
         let Some(last) = entries.iter().last().and_then(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok())
         else {
             return;
         };
         let is_seen = last.is_intersecting();
-        if scene.is_seen.try_get_untracked().flatten() == Some(is_seen) {
+        if scene.is_visible.try_get_untracked().flatten() == Some(is_seen) {
             return;
         }
-        scene.is_seen.set(Some(is_seen));
+        scene.is_visible.set(Some(is_seen));
         if is_seen {
-            remote::appear(scene)
+            remote::resume_if_visible(scene)
         } else {
-            remote::vanish(scene)
+            remote::suspend(scene)
         }
-        events_to_host::tell_state(scene);
+        events_to_host::send_state(scene);
     };
     let notice = Closure::<dyn FnMut(js_sys::Array)>::new(notice);
     if let Ok(observer) = IntersectionObserver::new(notice.as_ref().unchecked_ref())

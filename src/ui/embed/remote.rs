@@ -1,166 +1,169 @@
-//! A speaker's remote: a press goes on by one step of the scene, and once there is none left, it is handed to the page around it. The same
-//! presses come from the keys in the frame (`slide_keys`) and, by message, from those outside of it.
+//! Presentation remotes. A press advances the scene by one step, and is forwarded to the host page once there are none
+//! left. Presses come from keys in the frame (`slide_keys`) or, as messages, from keys outside it.
 
 use leptos::prelude::*;
 use netsplit_session::session::ScenarioRef;
 use wasm_bindgen::JsCast;
 
 use super::{Scene, events_to_host};
-use crate::ui::first_screen::story::{advance as advance_story, goes_on};
+use crate::ui::first_screen::story::{advance as advance_story, has_more};
 use crate::ui::playback::undo;
 use crate::ui::prefs;
 
-/// Where a press leads.
+/// The direction of a press on a presentation remote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Press {
-    On,
+pub(super) enum RemotePress {
+    Forward,
     Back,
 }
 
-impl Press {
-    /// The keys of remotes and of decks: some send PageDown and PageUp, others the right and the left arrow. Others steer the stage.
-    pub(super) fn of(key: &str) -> Option<Self> {
+impl RemotePress {
+    /// Maps the keys that remotes and decks send: PageDown and PageUp, the right and left arrows, and Space. Other keys
+    /// are left to the stage.
+    pub(super) fn from_key(key: &str) -> Option<Self> {
         match key {
-            "PageDown" | "ArrowRight" | " " => Some(Self::On),
+            "PageDown" | "ArrowRight" | " " => Some(Self::Forward),
             "PageUp" | "ArrowLeft" => Some(Self::Back),
             _ => None,
         }
     }
 }
 
-/// On a slide, an address with one step is a scene of that step alone; `3-5` are three steps.
-pub(super) fn set_bounds(scene: Scene, steps: Option<&str>) {
-    let Some(steps) = steps.filter(|_| scene.is_slide() && !scene.is_wall()).map(str::to_owned) else { return };
+/// Limits a slide to the steps that its URL names: a single step, or a range such as `3-5`.
+pub(super) fn set_step_range(scene: Scene, steps: Option<&str>) {
+    let Some(steps) = steps.filter(|_| scene.is_slide() && !scene.is_projector()).map(str::to_owned) else { return };
     Effect::new(move |_| {
-        if let Some(bounds) = scene.course.get().and_then(|course| course.bounds(&steps)) {
-            scene.bounds.set(bounds);
+        if let Some(bounds) = scene.player.get().and_then(|player| player.step_range(&steps)) {
+            scene.step_range.set(bounds);
         }
     });
 }
 
-/// What was clicked last lets go: a press goes on.
-pub(super) fn let_go() {
+/// Takes the focus from whatever was clicked last, which also closes an open menu.
+pub(super) fn release_focus() {
     // A menu closes when the focus goes elsewhere.
     if matches!(document().query_selector(".menu"), Ok(Some(_))) {
         let scene = document().query_selector("main.scene").ok().flatten();
         let _ = scene.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()).map(|it| it.focus());
     }
-    // Whoever was clicked last must not wear a ring in front of an audience.
+    // Don't leave a focus ring in front of an audience.
     let focused = document().active_element().and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok());
     let _ = focused.map(|it| it.blur());
 }
 
-/// Takes a press. Returns whether the scene had a use for it.
-pub(super) fn take(scene: Scene, press: Press) -> bool {
-    let_go();
+/// Handles a press. Returns whether the scene used it.
+pub(super) fn handle_press(scene: Scene, press: RemotePress) -> bool {
+    release_focus();
     // The frame of a slide that was left may still have the focus.
     scene.is_slide()
-        && !scene.is_left.get_value()
+        && !scene.is_slide_inactive.get_value()
         && match press {
-            Press::On => advance(scene),
-            Press::Back => retreat(scene),
+            RemotePress::Forward => advance(scene),
+            RemotePress::Back => retreat(scene),
         }
 }
 
-/// Takes a press, or hands it on.
-pub(super) fn take_or_hand_on(scene: Scene, press: Press, key: &str) -> bool {
-    let is_taken = take(scene, press);
+/// Handles a press, or forwards it to the host page if the scene can't use it. Returns whether the scene used it.
+pub(super) fn handle_or_forward(scene: Scene, press: RemotePress, key: &str) -> bool {
+    let is_taken = handle_press(scene, press);
     if !is_taken {
-        events_to_host::hand_on(scene, press, key);
+        events_to_host::forward_key(scene, press, key);
     }
     is_taken
 }
 
-/// Whether a press has anything left to do. Tracked.
-pub(super) fn is_left(scene: Scene, press: Press) -> bool {
-    let (lab, (first, last)) = (scene.lab, scene.bounds.get());
-    let is_story = lab.is_plain.get();
-    match (scene.course.get(), press) {
-        (Some(course), Press::On) => course.onward(last).is_some(),
-        (Some(course), Press::Back) => course.seen().number > first + 1,
-        (None, Press::On) if is_story => goes_on(lab),
-        (None, Press::Back) if is_story => {
-            lab.clock.track();
-            lab.read(|playback| playback.session().applied() > 0) == Some(true)
+/// Whether a press in this direction would do anything. Tracked.
+pub(super) fn can_move(scene: Scene, press: RemotePress) -> bool {
+    let (run_state, (first, last)) = (scene.run_state, scene.step_range.get());
+    let is_story = run_state.is_simplified.get();
+    match (scene.player.get(), press) {
+        (Some(player), RemotePress::Forward) => player.remote_action(last).is_some(),
+        (Some(player), RemotePress::Back) => player.step_info().number > first + 1,
+        (None, RemotePress::Forward) if is_story => has_more(run_state),
+        (None, RemotePress::Back) if is_story => {
+            run_state.status.track();
+            run_state.with_playback(|playback| playback.session().applied() > 0) == Some(true)
         }
         // A run has one step: it plays.
-        (None, Press::On) => !lab.clock.get().is_playing && !has_begun(scene),
-        (None, Press::Back) => false,
+        (None, RemotePress::Forward) => !run_state.status.get().is_playing && !has_begun(scene),
+        (None, RemotePress::Back) => false,
     }
 }
 
-/// Whether a run has left its beginning.
+/// Whether the run has moved from the position at which it was loaded.
 pub(super) fn has_begun(scene: Scene) -> bool {
-    scene.lab.read(|it| it.session().now()) != scene.begins_at()
+    scene.run_state.with_playback(|it| it.session().now()) != scene.initial_moment()
 }
 
+/// Goes forward by one press. Returns whether there was anything left to do.
 pub(super) fn advance(scene: Scene) -> bool {
-    let lab = scene.lab;
-    if let Some(course) = scene.course.get_untracked() {
-        return course.advance(scene.bounds.get_untracked().1);
+    let run_state = scene.run_state;
+    if let Some(player) = scene.player.get_untracked() {
+        return player.advance(scene.step_range.get_untracked().1);
     }
-    if lab.is_plain.get_untracked() {
-        return advance_story(lab);
+    if run_state.is_simplified.get_untracked() {
+        return advance_story(run_state);
     }
-    let waits = untrack(|| is_left(scene, Press::On));
+    let waits = untrack(|| can_move(scene, RemotePress::Forward));
     if waits {
-        lab.play();
+        run_state.play();
     }
     waits
 }
 
+/// Goes back by one press. Returns whether there was anything to go back to.
 pub(super) fn retreat(scene: Scene) -> bool {
-    if let Some(course) = scene.course.get_untracked() {
-        return course.retreat(scene.bounds.get_untracked().0);
+    if let Some(player) = scene.player.get_untracked() {
+        return player.retreat(scene.step_range.get_untracked().0);
     }
-    // The story goes back by what was done last.
-    let is_left = untrack(|| is_left(scene, Press::Back));
+    // In the story, going back undoes the last action.
+    let is_left = untrack(|| can_move(scene, RemotePress::Back));
     if is_left {
-        undo(scene.lab);
+        undo(scene.run_state);
     }
     is_left
 }
 
 /// Shows the scene as it was at its beginning, whatever was done since.
 pub(super) fn start_over(scene: Scene) {
-    let lab = scene.lab;
-    if let Some(course) = scene.course.get_untracked() {
-        return course.go_to(scene.bounds.get_untracked().0);
+    let run_state = scene.run_state;
+    if let Some(player) = scene.player.get_untracked() {
+        return player.go_to(scene.step_range.get_untracked().0);
     }
-    let Some(first) = scene.first.get_value() else { return };
-    lab.pause();
+    let Some(first) = scene.initial_session.get_value() else { return };
+    run_state.pause();
     let scenario = ScenarioRef::Inline(Box::new(first.scenario().clone()));
-    lab.change_run(first, scenario);
-    lab.change(|playback| playback.stop_at(scene.end()));
+    run_state.replace_run(first, scenario);
+    run_state.update(|playback| playback.stop_at(scene.end_time()));
 }
 
-/// The scene came into sight, or its slide was entered: whatever should play goes on.
-pub(super) fn appear(scene: Scene) {
-    let may_move = !prefs::wants_still();
-    let is_hidden = scene.is_seen.get_untracked() == Some(false) || scene.is_covered.get_value();
-    if !scene.rests.get_value() || is_hidden || !may_move {
+/// Starts playback if it is pending, provided that the scene is visible and loaded and motion is allowed.
+pub(super) fn resume_if_visible(scene: Scene) {
+    let may_move = !prefs::prefers_reduced_motion();
+    let is_hidden = scene.is_visible.get_untracked() == Some(false) || scene.is_blacked_out.get_value();
+    if !scene.wants_to_play.get_value() || is_hidden || !may_move {
         return;
     }
-    if matches!(scene.loaded.get_untracked(), super::Loaded::Waiting) {
+    if matches!(scene.loaded.get_untracked(), super::LoadState::Waiting) {
         return;
     }
-    scene.rests.set_value(false);
+    scene.wants_to_play.set_value(false);
     play(scene);
 }
 
-/// It went out of sight, or its slide was left.
-pub(super) fn vanish(scene: Scene) {
-    if scene.lab.clock.get_untracked().is_playing {
-        scene.rests.set_value(true);
-        scene.lab.pause();
+/// Pauses a scene that has been hidden, and remembers to resume it.
+pub(super) fn suspend(scene: Scene) {
+    if scene.run_state.status.get_untracked().is_playing {
+        scene.wants_to_play.set_value(true);
+        scene.run_state.pause();
     }
 }
 
 pub(super) fn play(scene: Scene) {
-    match scene.course.get_untracked() {
-        // Its run is still computed: it plays as soon as it is there.
-        Some(course) if !untrack(|| course.is_ready()) => scene.rests.set_value(true),
-        Some(course) => course.start(),
-        None => scene.lab.play(),
+    match scene.player.get_untracked() {
+        // The step's run is still being computed, so play it once it is ready.
+        Some(player) if !untrack(|| player.is_ready()) => scene.wants_to_play.set_value(true),
+        Some(player) => player.autoplay(),
+        None => scene.run_state.play(),
     }
 }

@@ -1,5 +1,6 @@
-//! What a scene and a deck's script (`assets/embed/netsplit-deck.js`) say to each other, so that the scene's steps count as the slide's own.
-//! In the speaker's window the same scene is a preview: it goes by presses to where the audience's is, or one press further.
+//! The protocol between a scene and a deck's script (`assets/embed/netsplit-deck.js`), which makes the scene's steps
+//! count as the slide's own. In the speaker's window the same scene is a preview: it replays presses to reach the
+//! audience's position, or one press beyond it.
 
 use std::time::Duration;
 
@@ -8,162 +9,167 @@ use netsplit_sim::base::SimTime;
 use netsplit_view::first_screen;
 use wasm_bindgen::JsValue;
 
-use super::commands_from_host::{Done, refused};
-use super::message::Letter;
-use super::remote::{self, Press};
+use super::commands_from_host::{CommandResult, reject};
+use super::message::IncomingMessage;
+use super::remote::{self, RemotePress};
 use super::{Scene, events_to_host};
-use crate::ui::first_screen::story::{advance as advance_story, next_deed};
+use crate::ui::first_screen::story::{advance as advance_story, next_action};
 use crate::ui::prefs;
 
-/// Where a scene is.
+/// How far a presentation has advanced within a scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct ScenePosition {
     /// A lesson's step, from 0.
     pub(super) step: usize,
-    /// How much of it was shown: a number that grows with each press.
-    pub(super) shown: usize,
-    pub(super) plays: bool,
+    /// How much of the step has been shown; it grows with each press.
+    pub(super) progress: usize,
+    pub(super) is_playing: bool,
 }
 
-/// Where a preview is to go.
+/// The position that a presenter's preview should reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Aim {
-    place: Place,
-    /// Whether it is to show what the next press does.
+pub(super) struct PreviewTarget {
+    position: ScenePosition,
+    /// Whether to go one press further, to show what comes next.
     is_ahead: bool,
 }
 
-/// Tells the deck's script, once there is one, what is left to do here.
-pub(super) fn follow(scene: Scene) {
-    let now = Memo::new(move |_| if scene.is_counted.get() { left(scene) } else { None });
-    Effect::new(move |_| tell(scene, now.get()));
+/// Keeps the deck's script, once there is one, informed of the scene's position.
+pub(super) fn report_position(scene: Scene) {
+    let now = Memo::new(move |_| if scene.is_deck_driven.get() { navigation_state(scene) } else { None });
+    Effect::new(move |_| send_navigation_state(scene, now.get()));
 }
 
-/// Whether a press on and one back have anything left to do, and where the scene is. Tracked.
-fn left(scene: Scene) -> Option<(bool, bool, Place)> {
-    let place = place(scene)?;
-    Some((remote::is_left(scene, Press::On), remote::is_left(scene, Press::Back), place))
+/// Whether the scene can go forward, whether it can go back, and its position. Tracked.
+fn navigation_state(scene: Scene) -> Option<(bool, bool, ScenePosition)> {
+    let place = current_position(scene)?;
+    Some((remote::can_move(scene, RemotePress::Forward), remote::can_move(scene, RemotePress::Back), place))
 }
 
-fn tell(scene: Scene, left: Option<(bool, bool, Place)>) {
+fn send_navigation_state(scene: Scene, left: Option<(bool, bool, ScenePosition)>) {
     if let Some((has_next, has_prev, place)) = left {
-        events_to_host::tell_left(scene, has_next, has_prev, place);
+        events_to_host::send_position(scene, has_next, has_prev, place);
     }
 }
 
-/// The deck counts this scene's steps, and says whether its screen is black. Nothing moves behind that.
-pub(super) fn cover(scene: Scene, letter: &Letter) {
-    let is_black = letter.says("black");
-    scene.is_covered.set_value(is_black);
+/// Hands control of the steps to the deck, and pauses while the deck's screen is blacked out.
+pub(super) fn handle_deck_message(scene: Scene, message: &IncomingMessage) {
+    let is_black = message.is_truthy("black");
+    scene.is_blacked_out.set_value(is_black);
     if is_black {
-        remote::vanish(scene)
+        remote::suspend(scene)
     } else {
-        remote::appear(scene)
+        remote::resume_if_visible(scene)
     }
-    scene.is_counted.set(true);
+    scene.is_deck_driven.set(true);
     // A deck that asks again may have lost the last answer.
-    tell(scene, untrack(|| left(scene)));
+    send_navigation_state(scene, untrack(|| navigation_state(scene)));
 }
 
-/// Where the scene is; `None` while that is being computed. Tracked.
-fn place(scene: Scene) -> Option<Place> {
-    if matches!(scene.loaded.get(), super::Loaded::Waiting) {
+/// The scene's position; `None` while its run is loading or being computed. Tracked.
+fn current_position(scene: Scene) -> Option<ScenePosition> {
+    if matches!(scene.loaded.get(), super::LoadState::Waiting) {
         return None;
     }
-    let plays = scene.lab.clock.get().is_playing;
-    let (step, shown) = match scene.course.get() {
-        Some(course) => course.place()?,
-        None if scene.lab.is_plain.get() => (0, scene.lab.read(first_screen::told)?),
+    let plays = scene.run_state.status.get().is_playing;
+    let (step, shown) = match scene.player.get() {
+        Some(player) => player.position()?,
+        None if scene.run_state.is_simplified.get() => (0, scene.run_state.with_playback(first_screen::progress_step)?),
         None => (0, usize::from(remote::has_begun(scene))),
     };
-    Some(Place { step, shown, plays })
+    Some(ScenePosition { step, progress: shown, is_playing: plays })
 }
 
-/// Shows what the audience sees, or what its next press will do.
-pub(super) fn show(scene: Scene, letter: &Letter) -> Done {
-    let number = |name| letter.number(name).map(|number| number as usize);
+/// Makes this preview show what the audience sees, or what the next press will do.
+pub(super) fn handle_show_message(scene: Scene, message: &IncomingMessage) -> CommandResult {
+    let number = |name| message.number(name).map(|number| number as usize);
     let (Some(step), Some(shown)) = (number("step"), number("shown")) else {
-        return refused("“step” and “shown” must be numbers");
+        return reject("“step” and “shown” must be numbers");
     };
-    let is_ahead = letter.says("ahead");
-    // What comes next is the same whether the audience still watches or not.
-    let place = Place { step, shown, plays: !is_ahead && letter.says("plays") };
-    let aim = Aim { place, is_ahead };
-    prefs::keep_nothing();
-    if scene.aim.get_value() != Some(aim) {
-        scene.aim.set_value(Some(aim));
-        scene.rests.set_value(false);
-        go_towards(scene, aim, Way { is_ahead: false, went_back: false, last: None, left: PATIENCE });
+    let is_ahead = message.is_truthy("ahead");
+    // What comes next is the same whether or not the audience's run is still playing.
+    let place = ScenePosition { step, progress: shown, is_playing: !is_ahead && message.is_truthy("plays") };
+    let aim = PreviewTarget { position: place, is_ahead };
+    prefs::disable_storage();
+    if scene.preview_target.get_value() != Some(aim) {
+        scene.preview_target.set_value(Some(aim));
+        scene.wants_to_play.set_value(false);
+        approach_target(
+            scene,
+            aim,
+            PreviewProgress { is_ahead: false, has_restarted: false, last_press: None, polls_left: MAX_POLLS },
+        );
     }
     Ok(JsValue::TRUE)
 }
 
-/// How far a preview has come.
+/// The state of a preview on its way to a `PreviewTarget`.
 #[derive(Clone, Copy)]
-struct Way {
-    /// Whether it has left the aimed place for the one that the next press leads to.
+struct PreviewProgress {
+    /// Whether it has reached the target and made the one extra press.
     is_ahead: bool,
-    /// Whether it had to begin again.
-    went_back: bool,
-    /// Where the last press was made, and how many looks ago.
-    last: Option<(Place, u32)>,
-    /// How many looks are left before it gives up.
-    left: u32,
+    /// Whether it had to restart the step.
+    has_restarted: bool,
+    /// The position at the last press, and how many polls ago that was.
+    last_press: Option<(ScenePosition, u32)>,
+    /// How many polls remain before it gives up.
+    polls_left: u32,
 }
 
-/// How often a preview looks whether a press has led somewhere, for how many looks it waits for that, and how many it takes in all.
-const LOOK: Duration = Duration::from_millis(50);
-const WAIT: u32 = 60;
-const PATIENCE: u32 = 600;
+/// How often a preview checks whether its last press has taken effect.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const MAX_POLLS_PER_PRESS: u32 = 60;
+const MAX_POLLS: u32 = 600;
 
-/// Makes the next press towards an aim, and looks again a little later, until it is there or another aim is set.
-fn go_towards(scene: Scene, aim: Aim, mut way: Way) {
-    let is_aim = scene.aim.try_get_value().flatten() == Some(aim);
-    if !is_aim || way.left == 0 {
+/// Makes the next press towards the target and polls again shortly, until it arrives or the target changes.
+fn approach_target(scene: Scene, aim: PreviewTarget, mut way: PreviewProgress) {
+    let is_aim = scene.preview_target.try_get_value().flatten() == Some(aim);
+    if !is_aim || way.polls_left == 0 {
         return;
     }
-    way.left -= 1;
-    let goes_on = match (untrack(|| place(scene)), &mut way.last) {
+    way.polls_left -= 1;
+    let goes_on = match (untrack(|| current_position(scene)), &mut way.last_press) {
         (None, _) => true,
-        (Some(here), Some((place, looks))) if *place == here && *looks < WAIT => {
+        (Some(here), Some((place, looks))) if *place == here && *looks < MAX_POLLS_PER_PRESS => {
             *looks += 1;
             true
         }
         (Some(here), _) => {
-            way.last = Some((here, 0));
-            press(scene, aim, &mut way, here)
+            way.last_press = Some((here, 0));
+            press_towards_target(scene, aim, &mut way, here)
         }
     };
     if goes_on {
-        set_timeout(move || go_towards(scene, aim, way), LOOK);
+        set_timeout(move || approach_target(scene, aim, way), POLL_INTERVAL);
     }
 }
 
-/// Does the next thing on the way. Returns whether there was one.
-fn press(scene: Scene, aim: Aim, way: &mut Way, here: Place) -> bool {
-    let is_same_step = here.step == aim.place.step;
-    let is_past = !is_same_step || here.shown > aim.place.shown;
+/// Takes the next action towards the target. Returns whether there was one.
+fn press_towards_target(scene: Scene, aim: PreviewTarget, way: &mut PreviewProgress, here: ScenePosition) -> bool {
+    let is_same_step = here.step == aim.position.step;
+    let is_past = !is_same_step || here.progress > aim.position.progress;
     // A question that was answered before is never shown as new again.
-    let is_there = is_same_step && (here.shown == aim.place.shown || is_past && way.went_back);
-    if is_there && !aim.is_ahead && aim.place.plays {
-        // What the audience watches is watched here too. If it had paused, this was told to its end meanwhile, and begins again.
-        let is_told = !here.plays && here.shown > 0 && !way.went_back;
+    let is_there = is_same_step && (here.progress == aim.position.progress || is_past && way.has_restarted);
+    if is_there && !aim.is_ahead && aim.position.is_playing {
+        // The audience's run is playing, so play here too. If it had been paused, this preview skipped to the end
+        // meanwhile and must restart.
+        let is_told = !here.is_playing && here.progress > 0 && !way.has_restarted;
         if is_told {
-            way.went_back = true;
+            way.has_restarted = true;
             go_back(scene, here.step);
         }
         return is_told;
     }
-    if here.plays {
-        finish(scene);
+    if here.is_playing {
+        skip_to_end(scene);
         return true;
     }
     if way.is_ahead || is_there && !aim.is_ahead {
         return false;
     }
     if is_past && !is_there {
-        way.went_back = true;
-        go_back(scene, aim.place.step);
+        way.has_restarted = true;
+        go_back(scene, aim.position.step);
         return true;
     }
     way.is_ahead = is_there;
@@ -171,24 +177,26 @@ fn press(scene: Scene, aim: Aim, way: &mut Way, here: Place) -> bool {
 }
 
 fn go_back(scene: Scene, step: usize) {
-    match scene.course.get_untracked() {
-        Some(course) => course.go_to(step),
+    match scene.player.get_untracked() {
+        Some(player) => player.go_to(step),
         None => remote::start_over(scene),
     }
 }
 
-/// Tells what is playing to its end.
-fn finish(scene: Scene) {
-    let lab = scene.lab;
+/// Skips to the end of whatever is playing.
+fn skip_to_end(scene: Scene) {
+    let run_state = scene.run_state;
     match () {
-        () if scene.course.get_untracked().is_some() => drop(remote::advance(scene)),
-        () if lab.is_plain.get_untracked() && untrack(|| next_deed(lab)).is_none() => drop(advance_story(lab)),
-        () if lab.is_plain.get_untracked() => lab.pause(),
+        () if scene.player.get_untracked().is_some() => drop(remote::advance(scene)),
+        () if run_state.is_simplified.get_untracked() && untrack(|| next_action(run_state)).is_none() => {
+            drop(advance_story(run_state))
+        }
+        () if run_state.is_simplified.get_untracked() => run_state.pause(),
         () => {
-            let until = lab.scenario().map_or(SimTime::ZERO, |scenario| scenario.until);
-            lab.change(|playback| {
+            let until = run_state.scenario().map_or(SimTime::ZERO, |scenario| scenario.until);
+            run_state.update(|playback| {
                 playback.pause();
-                playback.seek(scene.end().unwrap_or(until));
+                playback.seek(scene.end_time().unwrap_or(until));
             });
         }
     }

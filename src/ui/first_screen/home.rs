@@ -4,22 +4,22 @@ use leptos::prelude::*;
 use netsplit_view::pace::Speed;
 use netsplit_view::stage::LinkState;
 
-use crate::ui::embed::{by_touch, use_scene};
-use crate::ui::lab::{Lab, Tool, use_lab};
+use crate::ui::embed::{is_touch_device, use_scene};
+use crate::ui::run_state::{RunState, StageTool, use_run_state};
 
 /// A hint on the stage that shows the one thing to do: a stroke is drawn over the links twice, then disappears.
 #[component]
 pub(crate) fn KnifeHint() -> impl IntoView {
-    let lab = use_lab();
+    let run_state = use_run_state();
     let is_due = Memo::new(move |_| {
-        lab.is_plain.get()
-            && lab.clock.get().events > 0
-            && lab.frame.read().links.iter().all(|link| link.state == LinkState::Up)
-            // Who has intervened does not need it.
-            && lab.read(|playback| playback.session().active_branch().commands().is_empty()) == Some(true)
+        run_state.is_simplified.get()
+            && run_state.status.get().events > 0
+            && run_state.frame.read().links.iter().all(|link| link.state == LinkState::Up)
+            // A user who has already intervened doesn't need the hint.
+            && run_state.with_playback(|playback| playback.session().active_branch().commands().is_empty()) == Some(true)
     });
-    // In a frame, a finger that goes down would scroll the page around it.
-    let stroke = if use_scene().is_some() && by_touch() { "M6 58L94 52" } else { "M66 8L44 82" };
+    // In a frame, a vertical swipe would scroll the host page.
+    let stroke = if use_scene().is_some() && is_touch_device() { "M6 58L94 52" } else { "M66 8L44 82" };
     view! {
         <Show when=move || is_due.get()>
             <svg class="hint" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -29,21 +29,21 @@ pub(crate) fn KnifeHint() -> impl IntoView {
     }
 }
 
-/// Prepares an empty laboratory for the first screen.
-pub(crate) fn begin(lab: Lab) {
-    show(lab, true);
+/// Puts an empty `RunState` into first-screen mode.
+pub(crate) fn enter(run_state: RunState) {
+    set_first_screen_mode(run_state, true);
 }
 
-/// Another run takes the place of the first screen's.
-pub(crate) fn leave(lab: Lab) {
-    if lab.is_plain.get_untracked() {
-        show(lab, false);
+/// Leaves first-screen mode, because another run is replacing its run.
+pub(crate) fn leave(run_state: RunState) {
+    if run_state.is_simplified.get_untracked() {
+        set_first_screen_mode(run_state, false);
     }
 }
 
-fn show(lab: Lab, is_first: bool) {
-    lab.is_plain.set(is_first);
+fn set_first_screen_mode(run_state: RunState, is_first: bool) {
+    run_state.is_simplified.set(is_first);
     // On the first screen any drag cuts, also one that begins on a node.
-    lab.tool.set(if is_first { Tool::Knife } else { Tool::Move });
-    lab.set_speed(if is_first { Speed::Answers } else { Speed::Story { skip_quiet: true } });
+    run_state.tool.set(if is_first { StageTool::Knife } else { StageTool::Move });
+    run_state.set_speed(if is_first { Speed::Requests } else { Speed::Story { skip_quiet: true } });
 }

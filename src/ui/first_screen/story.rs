@@ -1,92 +1,101 @@
-//! What the reader of the first screen can do next, and a speaker with one press.
+//! The actions that advance the first screen's story, from a button or a presentation remote.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_view::first_screen::{self, Deed, Story};
-use netsplit_view::partition_preview::offered;
+use netsplit_view::first_screen::{self, IntroAction, IntroStory};
+use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
-use crate::ui::desk::load;
-use crate::ui::lab::Lab;
+use crate::ui::page_layout::load;
+use crate::ui::run_state::RunState;
 use crate::ui::settings::run_again::run_again;
 use crate::ui::{interventions, prefs};
 
-/// What a button of this story says, and what it does; a link for the last ones.
-pub(crate) fn button(lab: Lab, deed: Deed) -> AnyView {
-    let (id, words, press): (_, _, fn(Lab)) = match deed {
-        Deed::Cut => ("cut-for-me", "Cut it for me", cut),
-        Deed::BothAnswer => ("both-answer", "What if both sides answered?", answer_both),
-        Deed::Mend => ("mend", "Mend the cable", mend),
-        Deed::Again => ("again", "Try your own cut", load::begin_again),
-        Deed::Learn => {
-            let (lesson, minutes) = first_screen::LESSON;
+/// The button for one of the story's actions, or a link for the one that leads to a lesson.
+pub(crate) fn action_button(run_state: RunState, action: IntroAction) -> AnyView {
+    let (id, words, press): (_, _, fn(RunState)) = match action {
+        IntroAction::Partition => ("cut-for-me", "Cut it for me", partition_cluster),
+        IntroAction::ReplayAsAvailable => ("both-answer", "What if both sides answered?", rerun_as_available),
+        IntroAction::Heal => ("mend", "Mend the cable", heal_cluster),
+        IntroAction::Restart => ("again", "Try your own cut", load::restart_home_run),
+        IntroAction::OpenLesson => {
+            let (lesson, minutes) = first_screen::FIRST_LESSON;
             let words = format!("Why? Learn it in {minutes} minutes");
             return view! { <a class="go" id="learn" href=format!("?lesson={lesson}")>{words}</a> }.into_any();
         }
     };
-    view! { <button type="button" class="go" id=id on:click=move |_| press(lab)>{words}</button> }.into_any()
+    view! { <button type="button" class="go" id=id on:click=move |_| press(run_state)>{words}</button> }.into_any()
 }
 
-/// What a speaker can do next; `None` while that is still to be told. Tracked.
-pub(crate) fn next_deed(lab: Lab) -> Option<Deed> {
-    let frame = lab.frame.get();
-    lab.read(|playback| Story::of(playback, &frame)).unwrap_or_default().next.first().copied()
+/// The story's next action; `None` while the current part is still playing out. Tracked.
+pub(crate) fn next_action(run_state: RunState) -> Option<IntroAction> {
+    let frame = run_state.frame.get();
+    run_state
+        .with_playback(|playback| IntroStory::at_cursor(playback, &frame))
+        .unwrap_or_default()
+        .next_actions
+        .first()
+        .copied()
 }
 
-/// Whether a press of a speaker's remote has anything left to tell. Tracked.
-pub(crate) fn goes_on(lab: Lab) -> bool {
-    !matches!(next_deed(lab), Some(Deed::Learn | Deed::Again))
+/// Whether a remote's Next key can still advance the story. Tracked.
+pub(crate) fn has_more(run_state: RunState) -> bool {
+    !matches!(next_action(run_state), Some(IntroAction::OpenLesson | IntroAction::Restart))
 }
 
-/// Goes on in the story by one press. Returns whether there was anything left to tell.
-pub(crate) fn advance(lab: Lab) -> bool {
-    match untrack(|| next_deed(lab)) {
-        Some(Deed::Cut) => cut(lab),
-        Some(Deed::BothAnswer) => answer_both(lab),
-        Some(Deed::Mend) => mend(lab),
-        Some(Deed::Learn | Deed::Again) => return false,
-        // What will be said next comes at once.
-        None => skip(lab),
+/// Advances the story by one press. Returns whether there was anything left to show.
+pub(crate) fn advance(run_state: RunState) -> bool {
+    match untrack(|| next_action(run_state)) {
+        Some(IntroAction::Partition) => partition_cluster(run_state),
+        Some(IntroAction::ReplayAsAvailable) => rerun_as_available(run_state),
+        Some(IntroAction::Heal) => heal_cluster(run_state),
+        Some(IntroAction::OpenLesson | IntroAction::Restart) => return false,
+        // Skip ahead to the next narration.
+        None => skip_to_next_narration(run_state),
     }
     true
 }
 
-fn cut(lab: Lab) {
-    let frame = lab.frame.get_untracked();
-    lab.act(&first_screen::split(&offered(&frame), frame.clients.len()));
-    go_on(lab);
+fn partition_cluster(run_state: RunState) {
+    let frame = run_state.frame.get_untracked();
+    run_state.apply(&first_screen::partition_command(&suggested_sides(&frame), frame.clients.len()));
+    resume(run_state);
 }
 
-fn mend(lab: Lab) {
-    interventions::heal_all(lab);
-    go_on(lab);
+fn heal_cluster(run_state: RunState) {
+    interventions::heal_all(run_state);
+    resume(run_state);
 }
 
-/// Shows the same cut with servers that all answer.
-fn answer_both(lab: Lab) {
-    let prepared = lab.read(|playback| first_screen::both_answer(playback, &lab.former_classes.get_value()));
+/// Replays the same partition on a system in which both sides keep responding.
+fn rerun_as_available(run_state: RunState) {
+    let prepared = run_state.with_playback(|playback| {
+        first_screen::replay_as_available(playback, &run_state.scenarios_by_class.get_value())
+    });
     let Some(Ok(prepared)) = prepared else { return };
     spawn_local(async move {
-        run_again(lab, prepared, &[]).await;
-        go_on(lab);
+        run_again(run_state, prepared, &[]).await;
+        resume(run_state);
     });
 }
 
-/// What was done takes effect: time runs. Who wants no motion sees the result at once.
-pub(crate) fn go_on(lab: Lab) {
-    if prefs::wants_still() { skip(lab) } else { lab.play() }
+/// Lets time run after an action, or skips straight to the result under reduced motion.
+pub(crate) fn resume(run_state: RunState) {
+    if prefs::prefers_reduced_motion() { skip_to_next_narration(run_state) } else { run_state.play() }
 }
 
 /// Goes to the next moment at which there is something to say.
-fn skip(lab: Lab) {
-    lab.change(|playback: &mut Playback| {
+fn skip_to_next_narration(run_state: RunState) {
+    run_state.update(|playback: &mut Playback| {
         playback.play();
-        for _ in 0..FRAMES {
-            playback.tick(FRAME);
-            let frame = StageFrame::of(playback.session().cluster(), SeenBy::Observer);
-            let story = Story::of(playback, &frame);
-            if story.is_over || !story.is_broken && !story.next.is_empty() && !story.line.is_empty() {
+        for _ in 0..MAX_SKIPPED_FRAMES {
+            playback.tick(SKIPPED_FRAME_US);
+            let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
+            let story = IntroStory::at_cursor(playback, &frame);
+            if story.is_finished
+                || !story.shows_violation && !story.next_actions.is_empty() && !story.headline.is_empty()
+            {
                 break;
             }
         }
@@ -94,6 +103,6 @@ fn skip(lab: Lab) {
     });
 }
 
-/// The frames that are passed at once at most, and their length in microseconds: 20 s in all.
-const FRAMES: usize = 200;
-const FRAME: u64 = 100_000;
+/// The most frames that one skip simulates: 20 s in all.
+const MAX_SKIPPED_FRAMES: usize = 200;
+const SKIPPED_FRAME_US: u64 = 100_000;

@@ -2,25 +2,30 @@
 
 use leptos::html::Input;
 use leptos::prelude::*;
-use netsplit_session::lesson::{Asked, Entry};
-use netsplit_view::story::address;
+use netsplit_session::lesson::{CommonQuestion, ScenarioEntry};
+use netsplit_view::story::url_for;
 
 #[component]
-pub(super) fn Found(search: RwSignal<String>, entries: Vec<Entry>, questions: Vec<Asked>) -> impl IntoView {
+pub(super) fn ScenarioSearch(
+    search: RwSignal<String>,
+    entries: Vec<ScenarioEntry>,
+    questions: Vec<CommonQuestion>,
+) -> impl IntoView {
     let field = NodeRef::<Input>::new();
     let count = entries.len();
     let found = Memo::new(move |_| {
         let search = search.read();
-        let is_found = |entry: &&Entry| !search.trim().is_empty() && entry.has_words(&search);
-        entries.iter().filter(is_found).cloned().collect::<Vec<Entry>>()
+        let is_found = |entry: &&ScenarioEntry| !search.trim().is_empty() && entry.has_words(&search);
+        entries.iter().filter(is_found).cloned().collect::<Vec<ScenarioEntry>>()
     });
     // Those that share most words come first.
     let asked = Memo::new(move |_| {
         let search = search.read();
-        let mut alike: Vec<(usize, Asked)> = questions.iter().map(|it| (it.likeness(&search), it.clone())).collect();
+        let mut alike: Vec<(usize, CommonQuestion)> =
+            questions.iter().map(|it| (it.match_score(&search), it.clone())).collect();
         alike.retain(|(likeness, _)| *likeness > 0);
         netsplit_sim::base::sort_by_key(&mut alike, |(likeness, _)| std::cmp::Reverse(*likeness));
-        alike.into_iter().take(4).map(|(_, it)| it).collect::<Vec<Asked>>()
+        alike.into_iter().take(4).map(|(_, it)| it).collect::<Vec<CommonQuestion>>()
     });
     let said = move || match (search.read().trim(), found.read().len()) {
         ("", _) => String::new(),
@@ -36,7 +41,7 @@ pub(super) fn Found(search: RwSignal<String>, entries: Vec<Entry>, questions: Ve
             let _ = field.focus();
         }
     };
-    let item = |entry: Entry| {
+    let item = |entry: ScenarioEntry| {
         view! { <li><a href=format!("?scenario={}", entry.id)>{entry.title}</a><p>{entry.summary}</p></li> }
     };
     view! {
@@ -56,7 +61,7 @@ pub(super) fn Found(search: RwSignal<String>, entries: Vec<Entry>, questions: Ve
                 "Back to the chosen runs"
             </button>
             <ul class="found">{move || {
-                let item = |it: Asked| view! { <li><a href=address(&it.open)>{it.ask}</a></li> };
+                let item = |it: CommonQuestion| view! { <li><a href=url_for(&it.open)>{it.ask}</a></li> };
                 asked.get().into_iter().map(item).collect_view()
             }}</ul>
             <ul class="found">{move || found.get().into_iter().map(item).collect_view()}</ul>

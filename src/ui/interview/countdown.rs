@@ -1,19 +1,19 @@
-//! The clock beside the answer. It starts when it is asked to, stands still while a run plays, and only counts down: nothing ends with
-//! it.
+//! The timer next to the answer. It starts on request and pauses while a run plays. Nothing happens when it reaches
+//! zero.
 
 use gloo_timers::callback::Interval;
 use leptos::prelude::*;
 
-use super::use_talk;
-use crate::ui::settings::classes::Half;
+use super::use_interview;
+use crate::ui::settings::classes::ToggleButton;
 use crate::ui::time_slice::now;
 
-/// 0 is no clock.
+/// The durations on offer; 0 turns the timer off.
 const MINUTES: [u32; 4] = [0, 2, 5, 15];
 
 #[component]
-pub(super) fn Clock() -> impl IntoView {
-    let lab = use_talk().lab;
+pub(super) fn CountdownTimer() -> impl IntoView {
+    let run_state = use_interview().run_state;
     let (minutes, left_ms) = (RwSignal::new(0), RwSignal::new(0.0));
     let ticks = StoredValue::new_local(None::<Interval>);
     on_cleanup(move || drop(ticks.try_update_value(Option::take)));
@@ -23,7 +23,7 @@ pub(super) fn Clock() -> impl IntoView {
         let mut last = now();
         let tick = move || {
             let passed = now() - std::mem::replace(&mut last, now());
-            if lab.clock.try_get_untracked().is_some_and(|clock| !clock.is_playing) {
+            if run_state.status.try_get_untracked().is_some_and(|clock| !clock.is_playing) {
                 left_ms.try_update(|left| *left -= passed);
             }
         };
@@ -32,7 +32,7 @@ pub(super) fn Clock() -> impl IntoView {
     let ways = MINUTES.map(|to| {
         let word = if to == 0 { "no clock".to_owned() } else { format!("{to} min") };
         let is_on = Signal::derive(move || minutes.get() == to);
-        view! { <Half is_on on:click=move |_| set(to)>{word}</Half> }
+        view! { <ToggleButton is_on on:click=move |_| set(to)>{word}</ToggleButton> }
     });
     let left = Memo::new(move |_| match (left_ms.get() / 1_000.0).ceil() as u64 {
         0 => "Time is up".to_owned(),

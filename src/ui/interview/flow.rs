@@ -1,18 +1,18 @@
-//! The decision flow on the page. What it says is in `interview::flow`.
+//! Renders the guide that leads from a requirement to a design choice. Its text is in `interview::flow`.
 
 use leptos::prelude::*;
 use netsplit_interview::NEEDS;
 
-use super::use_talk;
+use super::use_interview;
 
 #[component]
-pub(super) fn Flow() -> impl IntoView {
-    let talk = use_talk();
+pub(super) fn DecisionGuide() -> impl IntoView {
+    let interview = use_interview();
     let needs = NEEDS.iter().map(|it| {
         let see = move |_| {
-            if let Some((at, id)) = talk.questions.with_value(|all| it.run(all.iter().map(|it| &**it))) {
-                talk.open(Some(at));
-                talk.play_design(id);
+            if let Some((at, id)) = interview.questions.with_value(|all| it.run(all.iter().map(|it| &**it))) {
+                interview.open(Some(at));
+                interview.play_design(id);
             }
         };
         view! {

@@ -1,39 +1,42 @@
-//! What came of a run: its headline, a dot for each person, the things and who has them, the waits against the target. After a change
-//! of the design, the outcome before it stays beside the new one.
+//! The outcome of a run: its headline, a dot for each user, who got which resource, and latencies against the target.
+//! After a design change, the previous outcome stays next to the new one.
 
 use leptos::prelude::*;
-use netsplit_interview::{Count, Counts, Dots, Interview, Part, Played, RunId, Task, Waits, grouped};
+use netsplit_interview::{
+    BusinessMetric, CountedRun, Counts, DotGrid, Interview, InterviewPhase, RunId, Task, WaitChart, format_number,
+};
 use netsplit_sim::base::SimTime;
-use netsplit_view::stage::values_on_discs::spoken_of;
+use netsplit_view::stage::values_on_discs::displayed_key;
 
 use super::prices::dollars;
-use super::talk::scroll_to;
-use super::use_talk;
+use super::state::scroll_to;
+use super::use_interview;
 use crate::ui::lessons::line;
 
-/// Up to so many things are shown with the names of those who have them.
-const NAMED: usize = 3;
+/// Up to this many resources (such as seats) are listed with their holders' names. More are drawn as dots.
+const MAX_NAMED_RESOURCES: usize = 3;
 
 #[component]
 pub(super) fn Outcomes() -> impl IntoView {
-    let talk = use_talk();
-    let is_own = move || talk.attempt.read().part != Part::Model;
-    let shown = Memo::new(move |_| talk.shown.get().filter(|_| !is_own() || talk.designed().is_some()));
-    let before = Memo::new(move |_| talk.attempt.read().before(shown.get().filter(|_| is_own())?));
+    let interview = use_interview();
+    let is_own = move || interview.attempt.read().part != InterviewPhase::Model;
+    let shown =
+        Memo::new(move |_| interview.shown_run.get().filter(|_| !is_own() || interview.designed_run().is_some()));
+    let before = Memo::new(move |_| interview.attempt.read().previous_design(shown.get().filter(|_| is_own())?));
     let key = Memo::new(move |_| {
-        talk.lab.frame.track();
-        talk.lab.read(spoken_of).flatten()
+        interview.run_state.frame.track();
+        interview.run_state.with_playback(displayed_key).flatten()
     });
     let said = move || {
-        let (id, question) = (shown.get().filter(|_| !talk.runs.get())?, talk.question());
-        let (_, say) = question.tasks[id.task].told(id.run, &talk.played(id).counts)?;
+        let (id, question) = (shown.get().filter(|_| !interview.is_run_unfinished.get())?, interview.question());
+        let (_, say) = question.tasks[id.task].outcome_text(id.run, &interview.run_results(id).counts)?;
         let invites = untrack(is_own) && question.tasks[id.task].runs.len() > 1;
         let notes = question.run(id).notes.iter().map(|note| view! { <p class="quiet">{line(note)}</p> });
         Some(view! {
             <p class="because">{line(&say)}</p>
             {invites.then(|| view! {
                 <p class="invites">
-                    <button type="button" class="link" id="change-one" on:click=|_| to_choices()>"Change one choice"</button>
+                    <button type="button" class="link" id="change-one" on:click=|_| focus_choices()>"Change one choice"</button>
                     ", and see both outcomes side by side."
                 </p>
             })}
@@ -44,11 +47,11 @@ pub(super) fn Outcomes() -> impl IntoView {
         <section class="outcomes" aria-label="What came of it" tabindex="0">
             {move || key.get().map(|key| view! { <p class="quiet key-shown">"Each circle is a server, with its copy of " <code>{key.to_string()}</code> ", which was asked for last."</p> })}
             <div class="both">
-                {move || before.get().map(|id| view! { <Outcome id when="Before: " now=Signal::stored(SimTime(u64::MAX)) /> })}
+                {move || before.get().map(|id| view! { <OutcomeCard id when="Before: " now=Signal::stored(SimTime(u64::MAX)) /> })}
                 {move || match shown.get() {
                     Some(id) => {
                         let when = if before.get().is_some() { "Now: " } else { "" };
-                        view! { <Outcome id when now=Signal::derive(move || talk.lab.clock.get().time) /> }.into_any()
+                        view! { <OutcomeCard id when now=Signal::derive(move || interview.run_state.status.get().time) /> }.into_any()
                     }
                     None => view! { <p class="quiet">"Choose, and run it. What becomes of the people shows here."</p> }.into_any(),
                 }}
@@ -58,26 +61,28 @@ pub(super) fn Outcomes() -> impl IntoView {
     }
 }
 
-fn to_choices() {
+/// Scrolls to the design decisions and focuses an alternative that is not selected.
+fn focus_choices() {
     scroll_to(".decision");
     if let Ok(Some(other)) = document().query_selector(".alternative[aria-pressed=false]") {
         let _ = wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(other).focus();
     }
 }
 
+/// The outcome of one run as of the simulated time `now`. `when` is a prefix for its caption.
 #[component]
-fn Outcome(id: RunId, when: &'static str, now: Signal<SimTime>) -> impl IntoView {
-    let talk = use_talk();
-    let (question, played) = (StoredValue::new(talk.question()), StoredValue::new(talk.played(id)));
-    // Nothing changes between two answers, or two arrivals.
+fn OutcomeCard(id: RunId, when: &'static str, now: Signal<SimTime>) -> impl IntoView {
+    let interview = use_interview();
+    let (question, played) = (StoredValue::new(interview.question()), StoredValue::new(interview.run_results(id)));
+    // Nothing changes between one response or arrival and the next.
     let moment = Memo::new(move |_| played.read_value().last_change(now.get()));
-    let is_over = Memo::new(move |_| now.get() >= played.read_value().shown().1);
+    let is_over = Memo::new(move |_| now.get() >= played.read_value().playback_range().1);
     let headline = move || {
-        let told = question.read_value().tasks[id.task].told(id.run, &played.read_value().counts);
+        let told = question.read_value().tasks[id.task].outcome_text(id.run, &played.read_value().counts);
         told.filter(|_| is_over.get()).map(|(headline, _)| headline)
     };
     let cost = move || {
-        let (question, attempt) = (question.read_value(), talk.attempt.read());
+        let (question, attempt) = (question.read_value(), interview.attempt.read());
         let cents = attempt.cost(&question, id.task, &played.read_value().counts);
         (is_over.get() && !question.tasks[id.task].prices.is_empty()).then(|| format!("harm costs {}", dollars(cents)))
     };
@@ -86,29 +91,29 @@ fn Outcome(id: RunId, when: &'static str, now: Signal<SimTime>) -> impl IntoView
         let task = &question.tasks[id.task];
         view! {
             <div class="pictures">
-                {dots(played.people_at(now, &task.words), format!("{} asking", grouped(played.people.len() as f64)))}
-                {things(&played, now)}
-                {played.waits_at(now).map(waits)}
+                {dot_chart(played.user_dots_at(now, &task.words), format!("{} asking", format_number(played.people.len() as f64)))}
+                {resource_holders(&played, now)}
+                {played.waits_at(now).map(latency_plot)}
             </div>
-            {counts(task, &played.counts_at(now))}
+            {count_list(task, &played.counts_at(now))}
         }
     };
     view! {
         <div class="outcome" class:before=when.starts_with('B') class:over=is_over>
-            <p class="quiet design"><span>{when} {design_of(&talk.question(), id)}</span> " " <b>{cost}</b></p>
+            <p class="quiet design"><span>{when} {design_label(&interview.question(), id)}</span> " " <b>{cost}</b></p>
             <h2 class="headline" aria-live="polite">{headline}</h2>
             {picture}
         </div>
     }
 }
 
-/// What is chosen in a run: "Cassandra at ONE · Look, then write".
-pub(super) fn design_of(question: &Interview, id: RunId) -> String {
+/// The choices behind a run as one label: "Cassandra at ONE · Look, then write".
+pub(super) fn design_label(question: &Interview, id: RunId) -> String {
     let labels: Vec<&str> = question.design(id).map(|it| it.label.as_str()).collect();
     if labels.is_empty() { question.tasks[id.task].name.clone() } else { labels.join(" · ") }
 }
 
-fn dots(Dots { columns, rows, kinds }: Dots, caption: String) -> impl IntoView {
+fn dot_chart(DotGrid { columns, rows, kinds }: DotGrid, caption: String) -> impl IntoView {
     let paths =
         kinds.into_iter().map(|(class, count, path)| view! { <path class=class data-count=count d=path></path> });
     view! {
@@ -121,7 +126,8 @@ fn dots(Dots { columns, rows, kinds }: Dots, caption: String) -> impl IntoView {
     }
 }
 
-fn services(played: &Played, now: SimTime) -> AnyView {
+/// The keys of each service, with their values up to `now`.
+fn service_states(played: &CountedRun, now: SimTime) -> AnyView {
     let each = played.counting.services.iter().map(|service| {
         let rows = played.rows.iter().filter(|row| service.keys.contains(&row.key));
         let rows = rows.map(|row| view! { <span>{row.key.to_string()}</span> <b>{row.trail(now)}</b> });
@@ -130,13 +136,15 @@ fn services(played: &Played, now: SimTime) -> AnyView {
     each.collect_view().into_any()
 }
 
-fn things(played: &Played, now: SimTime) -> AnyView {
+/// Who holds each contested resource at `now`.
+fn resource_holders(played: &CountedRun, now: SimTime) -> AnyView {
     if !played.rows.is_empty() {
-        return services(played, now);
+        return service_states(played, now);
     }
-    if played.things.len() > NAMED {
+    if played.things.len() > MAX_NAMED_RESOURCES {
         let name = played.counting.things.clone().unwrap_or_default();
-        return dots(played.things_at(now), format!("{} × {name}", grouped(played.things.len() as f64))).into_any();
+        return dot_chart(played.item_dots_at(now), format!("{} × {name}", format_number(played.things.len() as f64)))
+            .into_any();
     }
     let each = played.things.iter().map(|thing| {
         let holders: Vec<&str> = played.holders(thing, now).map(|it| it.name.as_str()).collect();
@@ -152,7 +160,7 @@ fn things(played: &Played, now: SimTime) -> AnyView {
     each.collect_view().into_any()
 }
 
-fn waits(Waits { target, target_at, marks }: Waits) -> impl IntoView {
+fn latency_plot(WaitChart { target, target_at, marks }: WaitChart) -> impl IntoView {
     let marks = marks.into_iter().map(|(at, is_slow)| view! { <i class:slow=is_slow style:left=format!("{at}%")></i> });
     view! {
         <figure class="waits">
@@ -162,11 +170,11 @@ fn waits(Waits { target, target_at, marks }: Waits) -> impl IntoView {
     }
 }
 
-/// The counts that matter, in the question's words. They are the legend of the dots.
-pub(super) fn counts(task: &Task, counts: &Counts) -> impl IntoView + use<> {
-    let row = |(count, word): &(Count, String)| {
+/// The outcome counts that matter for a task, in the question's own wording. They double as the dot chart's legend.
+pub(super) fn count_list(task: &Task, counts: &Counts) -> impl IntoView + use<> {
+    let row = |(count, word): &(BusinessMetric, String)| {
         let number = counts.of(*count);
-        (number > 0).then(|| view! { <li class=count.word() class:wrong=count.is_wrong()><b>{grouped(number as f64)}</b> " " {word.clone()}</li> })
+        (number > 0).then(|| view! { <li class=count.word() class:wrong=count.is_wrong()><b>{format_number(number as f64)}</b> " " {word.clone()}</li> })
     };
     let longest = (counts.longest.0 > 0)
         .then(|| view! { <li class="longest">"longest wait " <b>{counts.longest_wait()}</b></li> });

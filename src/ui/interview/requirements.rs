@@ -1,17 +1,19 @@
-//! What the interviewer says, what a candidate may ask back, and the estimates that follow from the answers.
+//! The interviewer's prompt, the clarifying questions that a candidate can ask, and the estimates that follow from the
+//! answers.
 
 use leptos::html::Input;
 use leptos::prelude::*;
-use netsplit_interview::{Clarify, Estimate, grouped, number_in};
+use netsplit_interview::{ClarifyingQuestion, Estimate, format_number, number_in};
 
-use super::use_talk;
+use super::use_interview;
 use crate::ui::lessons::{blocks, line};
 
 #[component]
 pub(super) fn Requirements() -> impl IntoView {
-    let question = use_talk().question();
-    let clarify = question.clarify.iter().cloned().enumerate().map(|(at, it)| view! { <AskBack at it /> });
-    let estimates = question.estimates.iter().cloned().enumerate().map(|(at, it)| view! { <Guess at it /> });
+    let question = use_interview().question();
+    let clarify =
+        question.clarify.iter().cloned().enumerate().map(|(at, it)| view! { <ClarifyingQuestionButton at it /> });
+    let estimates = question.estimates.iter().cloned().enumerate().map(|(at, it)| view! { <EstimateField at it /> });
     view! {
         <div class="prompt">{blocks(&question.prompt)}</div>
         <h2>"Ask before you design"</h2>
@@ -22,13 +24,13 @@ pub(super) fn Requirements() -> impl IntoView {
 }
 
 #[component]
-fn AskBack(at: usize, it: Clarify) -> impl IntoView {
-    let talk = use_talk();
-    let is_asked = Memo::new(move |_| talk.attempt.read().asked.contains(&at));
-    let Clarify { ask, answer, is_worth } = it;
+fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView {
+    let interview = use_interview();
+    let is_asked = Memo::new(move |_| interview.attempt.read().asked.contains(&at));
+    let ClarifyingQuestion { ask, answer, is_worth } = it;
     view! {
         <li>
-            <button type="button" class="choice" aria-pressed=move || is_asked.get().to_string() on:click=move |_| talk.change(|it| _ = it.asked.insert(at))>
+            <button type="button" class="choice" aria-pressed=move || is_asked.get().to_string() on:click=move |_| interview.update_attempt(|it| _ = it.asked.insert(at))>
                 <span>{line(&ask)}</span>
             </button>
             <div role="status">
@@ -40,14 +42,15 @@ fn AskBack(at: usize, it: Clarify) -> impl IntoView {
     }
 }
 
+/// A back-of-the-envelope estimate that the candidate types and compares with the expected figure.
 #[component]
-fn Guess(at: usize, it: Estimate) -> impl IntoView {
-    let talk = use_talk();
+fn EstimateField(at: usize, it: Estimate) -> impl IntoView {
+    let interview = use_interview();
     let (id, field) = (format!("estimate-{at}"), NodeRef::<Input>::new());
-    let guess = Memo::new(move |_| talk.attempt.read().guesses.get(&at).cloned());
+    let guess = Memo::new(move |_| interview.attempt.read().guesses.get(&at).cloned());
     let compare = move || {
         let typed = field.get_untracked().map(|field| field.value()).unwrap_or_default();
-        talk.change(|attempt| _ = attempt.guesses.insert(at, typed));
+        interview.update_attempt(|attempt| _ = attempt.guesses.insert(at, typed));
     };
     let ask = line(&it.ask);
     let told = move || {
@@ -59,7 +62,7 @@ fn Guess(at: usize, it: Estimate) -> impl IntoView {
             (None, _) => "There is no number in that. ",
         };
         Some(
-            view! { <p class="came"><b>{verdict}</b> {format!("{} ≈ {}. ", it.how, grouped(it.is))} {line(&it.so)}</p> },
+            view! { <p class="came"><b>{verdict}</b> {format!("{} ≈ {}. ", it.how, format_number(it.is))} {line(&it.so)}</p> },
         )
     };
     // Not a form: a sandboxed frame would not submit it.

@@ -1,47 +1,50 @@
-//! The rubric, with the candidate's own sentence for each point, and the model answer, whose claims are runs.
+//! The self-grading rubric, which shows the candidate's best-matching sentence for each point, and the model answer,
+//! whose claims link to runs.
 
 use leptos::prelude::*;
-use netsplit_interview::{LEVELS, Point, sentence_with, with_most};
-use netsplit_session::lesson::text::{Block, plain};
+use netsplit_interview::{LEVELS, RubricPoint, best_keyword_match, sentence_with};
+use netsplit_session::lesson::text::{Block, plain_text};
 
-use super::use_talk;
+use super::use_interview;
 use crate::ui::lessons::blocks;
-use crate::ui::settings::classes::Half;
+use crate::ui::settings::classes::ToggleButton;
 
 #[component]
 pub(super) fn Rubric() -> impl IntoView {
-    let talk = use_talk();
-    let points = talk.question().points.clone();
+    let interview = use_interview();
+    let points = interview.question().points.clone();
     let all = points.len();
     let sum = move || {
-        let grades = talk.attempt.read().grades.clone();
+        let grades = interview.attempt.read().grades.clone();
         let made = grades.values().filter(|is_made| **is_made).count();
         (!grades.is_empty()).then(|| format!("You made {made} of {all} points; {} are not graded.", all - grades.len()))
     };
     view! {
         <p>"For each point, the sentence of yours that may carry it. It is found by its words alone, so you decide. Press a grade again to clear it."</p>
-        <ol class="rubric">{points.into_iter().enumerate().map(|(at, point)| view! { <Graded at point /> }).collect_view()}</ol>
+        <ol class="rubric">{points.into_iter().enumerate().map(|(at, point)| view! { <RubricPointRow at point /> }).collect_view()}</ol>
         <p role="status">{sum}</p>
     }
 }
 
 #[component]
-fn Graded(at: usize, point: Point) -> impl IntoView {
-    let talk = use_talk();
-    let Point { say, level, words } = point;
-    let question = talk.question();
+fn RubricPointRow(at: usize, point: RubricPoint) -> impl IntoView {
+    let interview = use_interview();
+    let RubricPoint { say, level, words } = point;
+    let question = interview.question();
     let lines = question.answer.iter().flat_map(|it| &it.say).flat_map(Block::lines);
-    let paragraphs: Vec<String> = lines.map(plain).collect();
-    let model = with_most(paragraphs.iter().map(String::as_str).collect(), &words).map(str::to_owned);
-    let is_missed = move || talk.attempt.read().grades.get(&at) == Some(&false);
-    let sentence = Memo::new(move |_| sentence_with(&talk.words.read(), &words).map(str::to_owned));
+    let paragraphs: Vec<String> = lines.map(plain_text).collect();
+    let model = best_keyword_match(paragraphs.iter().map(String::as_str).collect(), &words).map(str::to_owned);
+    let is_missed = move || interview.attempt.read().grades.get(&at) == Some(&false);
+    let sentence = Memo::new(move |_| sentence_with(&interview.answer_text.read(), &words).map(str::to_owned));
     let ways = [(true, "I said it"), (false, "I missed it")].map(|(to, word)| {
-        let is_on = Signal::derive(move || talk.attempt.read().grades.get(&at) == Some(&to));
+        let is_on = Signal::derive(move || interview.attempt.read().grades.get(&at) == Some(&to));
         let set = move |_| {
             let was_on = is_on.get_untracked();
-            talk.change(|attempt| _ = if was_on { attempt.grades.remove(&at) } else { attempt.grades.insert(at, to) });
+            interview.update_attempt(|attempt| {
+                _ = if was_on { attempt.grades.remove(&at) } else { attempt.grades.insert(at, to) }
+            });
         };
-        view! { <Half is_on on:click=set>{word}</Half> }
+        view! { <ToggleButton is_on on:click=set>{word}</ToggleButton> }
     });
     view! {
         <li>
@@ -58,10 +61,10 @@ fn Graded(at: usize, point: Point) -> impl IntoView {
 
 #[component]
 pub(super) fn ModelAnswer() -> impl IntoView {
-    let talk = use_talk();
-    let question = talk.question();
+    let interview = use_interview();
+    let question = interview.question();
     let passages = question.answer.iter().map(|passage| {
-        let see = passage.run.map(|id| view! { <p><button type="button" class="link" on:click=move |_| talk.play(id)>"See the run"</button></p> });
+        let see = passage.run.map(|id| view! { <p><button type="button" class="link" on:click=move |_| interview.play(id)>"See the run"</button></p> });
         view! { {passage.heading.clone().map(|it| view! { <h2>{it}</h2> })} {blocks(&passage.say)} {see} }
     });
     view! {

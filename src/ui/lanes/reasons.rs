@@ -1,48 +1,54 @@
-//! The numbers 1, 2, 3 that link the sentence, the stage and the lanes: when they are shown, and where they stand.
+//! The numbered badges that tie the causes of a bad response to the stage and the lanes: when they are shown, and
+//! where.
 
 use leptos::prelude::*;
 use netsplit_sim::base::Endpoint;
+use netsplit_view::client_cards::{ExplanationStep, explain_bad_response};
 use netsplit_view::lanes::Lanes;
 use netsplit_view::layout::{Layout, Point};
-use netsplit_view::people::{Reason, why};
 use netsplit_view::stage::SeenBy;
 
 use crate::ui::embed::use_scene;
-use crate::ui::lab::Lab;
-use crate::ui::time_cable::Slider;
+use crate::ui::run_state::RunState;
+use crate::ui::timeline::Slider;
 
 const RADIUS: f32 = 10.0;
 
-/// Keeps the reasons current while the caller is on the page. They are for a single run that stands still, and take the line below the
-/// sentence: not while a bet, a lesson or a frame needs it.
-pub(super) fn follow(lab: Lab) {
+/// Keeps the causes up to date while the caller is mounted. They are shown only for a single paused run, and not while
+/// a prediction, a lesson or an embedded view needs their line below the narration.
+pub(super) fn keep_updated(run_state: RunState) {
     let has_room = use_scene().is_none();
     Effect::new(move |_| {
-        let is_free = lab.guided.address.read().is_empty() && lab.twin.read().is_none() && lab.hides_after().is_none();
-        let is_shown = has_room && is_free && !lab.clock.read().is_playing && lab.seen_by.get() == SeenBy::Observer;
-        let reasons = is_shown.then(|| lab.read(why)).flatten().unwrap_or_default();
-        if *lab.reasons.read_untracked() != reasons {
-            lab.reasons.set(reasons);
+        let is_free = run_state.guided.lesson_query.read().is_empty()
+            && run_state.comparison.read().is_none()
+            && run_state.hides_after().is_none();
+        let is_shown =
+            has_room && is_free && !run_state.status.read().is_playing && run_state.seen_by.get() == SeenBy::Observer;
+        let reasons = is_shown.then(|| run_state.with_playback(explain_bad_response)).flatten().unwrap_or_default();
+        if *run_state.reasons.read_untracked() != reasons {
+            run_state.reasons.set(reasons);
         }
     });
-    on_cleanup(move || drop(lab.reasons.try_set(Vec::new())));
+    on_cleanup(move || drop(run_state.reasons.try_set(Vec::new())));
 }
 
-/// On a person's lane it stands left of their answer.
-pub(super) fn on_lanes(reasons: &[Reason], lanes: &Lanes, slider: Slider) -> AnyView {
-    let view = slider.view.get();
-    numbers(reasons, &|reason| {
-        let row = lanes.lanes.iter().position(|lane| lane.end == reason.end)?;
-        let x = slider.scale.with_value(|scale| scale.share(reason.at)) * view.zoom * slider.room() - view.left;
-        let label = lanes.answers.iter().find(|it| it.row == row && (it.left..=it.left + it.width).contains(&x));
+/// The numbered badges on the lanes. On a client's lane, the badge sits left of the response.
+pub(super) fn on_lanes(reasons: &[ExplanationStep], lanes: &Lanes, slider: Slider) -> AnyView {
+    let view = slider.viewport.get();
+    badges(reasons, &|reason| {
+        let row = lanes.lanes.iter().position(|lane| lane.endpoint == reason.endpoint)?;
+        let x = slider.scale.with_value(|scale| scale.fraction_at(reason.at)) * view.zoom * slider.plot_width()
+            - view.scroll_left;
+        let label = lanes.responses.iter().find(|it| it.row == row && (it.left..=it.left + it.width).contains(&x));
         Some(Point::new(label.map_or(x as f32, |it| it.left as f32 - RADIUS), lanes.lanes[row].y as f32))
     })
 }
 
-pub(crate) fn on_stage(reasons: &[Reason], layout: &Layout) -> AnyView {
-    numbers(reasons, &|reason| match (reason.end, layout.handle.filter(|_| reason.is_cut)) {
+/// The numbered badges on the stage.
+pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout) -> AnyView {
+    badges(reasons, &|reason| match (reason.endpoint, layout.heal_handle.filter(|_| reason.is_partition)) {
         (_, Some((handle, radius))) => Some(handle.plus(Point::new(0.0, radius + 2.0 * RADIUS))),
-        _ if reason.is_cut => None,
+        _ if reason.is_partition => None,
         (Endpoint::Node(node), _) => layout.node(node).map(|it| it.centre.plus(Point::new(0.8, -0.8).times(it.radius))),
         (Endpoint::Client(client), _) => {
             layout.client(client).map(|it| Point::new(it.card.right() - 1.8 * RADIUS, it.card.y + 1.6 * RADIUS))
@@ -50,10 +56,10 @@ pub(crate) fn on_stage(reasons: &[Reason], layout: &Layout) -> AnyView {
     })
 }
 
-/// A number that would lie on a later one moves to the left of it.
-fn numbers(reasons: &[Reason], place: &dyn Fn(&Reason) -> Option<Point>) -> AnyView {
+/// Draws a numbered badge for each cause. One that would overlap a later one is moved to its left.
+fn badges(reasons: &[ExplanationStep], place: &dyn Fn(&ExplanationStep) -> Option<Point>) -> AnyView {
     let mut taken: Vec<Point> = Vec::new();
-    let number = |(before, reason): (usize, &Reason)| {
+    let number = |(before, reason): (usize, &ExplanationStep)| {
         let mut at = place(reason)?;
         for other in &taken {
             if other.distance(at) < 2.0 * RADIUS {

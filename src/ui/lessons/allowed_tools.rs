@@ -1,13 +1,13 @@
 //! What a step allows and highlights: translates the lesson's names of tools for the stage.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::{Mark, Tool};
+use netsplit_session::lesson::{StageHighlight, Tool};
 use netsplit_sim::base::Endpoint;
 
-use crate::ui::lab::{Lab, Tool as InHand};
+use crate::ui::run_state::{RunState, StageTool as InHand};
 
 /// The lesson's name for a tool of the stage; `None` if lessons have none for it.
-fn word(tool: InHand) -> Option<Tool> {
+fn lesson_tool(tool: InHand) -> Option<Tool> {
     match tool {
         InHand::Knife => Some(Tool::Knife),
         InHand::Write => Some(Tool::Write),
@@ -18,33 +18,33 @@ fn word(tool: InHand) -> Option<Tool> {
 }
 
 /// Whether the stage offers a tool.
-pub(crate) fn offers(lab: Lab, tool: InHand) -> bool {
-    match word(tool) {
-        Some(word) => lab.allows(word),
-        None => tool == InHand::Move || lab.guided.allowed.read().is_none(),
+pub(crate) fn is_tool_offered(run_state: RunState, tool: InHand) -> bool {
+    match lesson_tool(tool) {
+        Some(word) => run_state.allows(word),
+        None => tool == InHand::Move || run_state.guided.allowed_tools.read().is_none(),
     }
 }
 
 /// Whether a lesson highlights a tool of the stage.
-pub(crate) fn is_cued(lab: Lab, tool: InHand) -> bool {
-    lab.guided.cue.get().is_some_and(|cue| word(tool) == Some(cue))
+pub(crate) fn is_cued(run_state: RunState, tool: InHand) -> bool {
+    run_state.guided.cued_tool.get().is_some_and(|cue| lesson_tool(tool) == Some(cue))
 }
 
-/// Whether nodes can be moved on the stage, and nothing else can be done there.
-pub(crate) fn has_no_tools(lab: Lab) -> bool {
+/// Whether the lesson allows none of the toolbar's tools.
+pub(crate) fn has_no_tools(run_state: RunState) -> bool {
     let on_stage = [Tool::Knife, Tool::Write, Tool::Crash, Tool::Pause, Tool::Partition, Tool::Heal];
-    !on_stage.into_iter().any(|tool| lab.allows(tool))
+    !on_stage.into_iter().any(|tool| run_state.allows(tool))
 }
 
 /// Whether a node or client is highlighted.
-pub(crate) fn is_marked(lab: Lab, end: Endpoint) -> bool {
-    lab.guided.marked.read().contains(&Mark::End(end))
+pub(crate) fn is_marked(run_state: RunState, end: Endpoint) -> bool {
+    run_state.guided.highlights.read().contains(&StageHighlight::End(end))
 }
 
 /// Whether a link is highlighted.
-pub(crate) fn is_link_marked(lab: Lab, one: Endpoint, other: Endpoint) -> bool {
-    lab.guided.marked.read().iter().any(|mark| match mark {
-        Mark::Link(wire) => (wire.from, wire.to) == (one, other) || (wire.to, wire.from) == (one, other),
-        Mark::End(_) => false,
+pub(crate) fn is_link_marked(run_state: RunState, one: Endpoint, other: Endpoint) -> bool {
+    run_state.guided.highlights.read().iter().any(|mark| match mark {
+        StageHighlight::Link(wire) => (wire.from, wire.to) == (one, other) || (wire.to, wire.from) == (one, other),
+        StageHighlight::End(_) => false,
     })
 }

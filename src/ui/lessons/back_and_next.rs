@@ -2,67 +2,70 @@
 
 use leptos::prelude::*;
 
-use super::button_labels::{leads_to, why_not};
-use super::state::{Course, Phase, use_course};
+use super::button_labels::{blocked_reason, label_leading_to};
+use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::embed::use_scene;
-use crate::ui::misclick_guard::Rest;
+use crate::ui::misclick_guard::MisclickGuard;
 
 /// What the Next button does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Does {
+pub(super) enum NextAction {
     Nothing,
     Play,
     Skip,
-    /// Plays the two runs of a twin step.
+    /// Plays the two runs of a comparison step.
     PlayPair,
-    GoOn,
+    NextStep,
     /// Returns to the guided lesson.
     Return,
     /// Opens the next lesson, or the list of lessons.
     Leave,
 }
 
-/// The Next button.
+/// The current label and action of the Next button.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Next {
-    says: String,
-    pub(super) does: Does,
-    /// Why it does nothing, or which lesson it opens.
-    about: String,
+pub(super) struct NextButton {
+    label: String,
+    pub(super) action: NextAction,
+    /// Why the button is disabled, or which lesson it opens.
+    note: String,
 }
 
-impl Course {
-    pub(super) fn next(self) -> Next {
-        let (phase, here) = (self.phase.get(), self.here.get());
-        let open = |says: &str, does| Next { says: says.to_owned(), does, about: String::new() };
-        if self.roams.get() {
-            return open("Back to the lesson", Does::Return);
+impl LessonPlayer {
+    pub(super) fn next_button(self) -> NextButton {
+        let (phase, here) = (self.phase.get(), self.current_step.get());
+        let open = |says: &str, does| NextButton { label: says.to_owned(), action: does, note: String::new() };
+        if self.is_exploring.get() {
+            return open("Back to the lesson", NextAction::Return);
         }
         let shut = || {
-            let missing = self.missing.get().filter(|_| phase == Phase::Ready);
-            let about = missing.unwrap_or_else(|| self.with_step(here, |step| why_not(step, &phase)).to_owned());
-            Next { about, ..open("Next", Does::Nothing) }
+            let missing = self.goal_feedback.get().filter(|_| phase == StepPhase::Ready);
+            let about = missing.unwrap_or_else(|| self.with_step(here, |step| blocked_reason(step, &phase)).to_owned());
+            NextButton { note: about, ..open("Next", NextAction::Nothing) }
         };
         let onward = || match (self.is_last(here), self.next_lesson.get()) {
-            (false, _) => open(self.with_step(here + 1, leads_to), Does::GoOn),
-            (true, _) if self.is_homework() => open("Hand in", Does::Leave),
-            (true, None) => open("All lessons", Does::Leave),
-            (true, Some(next)) => {
-                Next { about: format!("{}, {} min", next.title, next.minutes), ..open("Next lesson", Does::Leave) }
-            }
+            (false, _) => open(self.with_step(here + 1, label_leading_to), NextAction::NextStep),
+            (true, _) if self.is_homework() => open("Hand in", NextAction::Leave),
+            (true, None) => open("All lessons", NextAction::Leave),
+            (true, Some(next)) => NextButton {
+                note: format!("{}, {} min", next.title, next.minutes),
+                ..open("Next lesson", NextAction::Leave)
+            },
         };
         match phase {
-            Phase::Walking | Phase::Failed(_) => shut(),
-            Phase::Running => open("Skip to the end", Does::Skip),
-            Phase::Done if self.owes_verdict() => {
-                Next { about: "The first of these runs shows whether you were right.".to_owned(), ..shut() }
+            StepPhase::Computing | StepPhase::Failed(_) => shut(),
+            StepPhase::Running => open("Skip to the end", NextAction::Skip),
+            StepPhase::Done if self.has_unsettled_prediction() => {
+                NextButton { note: "The first of these runs shows whether you were right.".to_owned(), ..shut() }
             }
-            Phase::Done => onward(),
-            Phase::Ready => match self.with_step(here, |step| step.kind.word()) {
-                netsplit_session::lesson::StepWord::Run => open("Play", Does::Play),
-                netsplit_session::lesson::StepWord::Twin => self.next_of_twin(),
+            StepPhase::Done => onward(),
+            StepPhase::Ready => match self.with_step(here, |step| step.kind.word()) {
+                netsplit_session::lesson::StepKeyword::Run => open("Play", NextAction::Play),
+                netsplit_session::lesson::StepKeyword::Twin => self.next_button_for_comparison(),
                 // A chosen run is paused before its end: the learner has changed it, or has undone that.
-                netsplit_session::lesson::StepWord::Vary if self.shown.get().is_some() => open("Play on", Does::Play),
+                netsplit_session::lesson::StepKeyword::Vary if self.shown_option.get().is_some() => {
+                    open("Play on", NextAction::Play)
+                }
                 // A step that was completed before can be left at once.
                 _ if self.is_done(here) => onward(),
                 _ => shut(),
@@ -70,47 +73,47 @@ impl Course {
         }
     }
 
-    fn next_of_twin(self) -> Next {
-        let says = if self.is_at_parting() { "Play on" } else { "Play both" };
-        Next { says: says.to_owned(), does: Does::PlayPair, about: String::new() }
+    fn next_button_for_comparison(self) -> NextButton {
+        let says = if self.is_at_divergence() { "Play on" } else { "Play both" };
+        NextButton { label: says.to_owned(), action: NextAction::PlayPair, note: String::new() }
     }
 
-    pub(super) fn press(self) {
-        match untrack(|| self.next()).does {
-            Does::Nothing => {}
-            Does::Play => self.play(),
-            Does::PlayPair => self.play_pair(),
-            Does::Skip if self.is_twin() => self.skip_pair(),
-            Does::Skip => self.skip(),
-            Does::GoOn => self.go_on(),
-            Does::Return => {
-                // It is about the run that the learner leaves.
-                self.lab.notice.set(None);
-                self.again();
+    pub(super) fn press_next(self) {
+        match untrack(|| self.next_button()).action {
+            NextAction::Nothing => {}
+            NextAction::Play => self.play(),
+            NextAction::PlayPair => self.play_pair(),
+            NextAction::Skip if self.is_comparison_step() => self.skip_pair(),
+            NextAction::Skip => self.skip(),
+            NextAction::NextStep => self.go_to_next_step(),
+            NextAction::Return => {
+                // Any notice refers to the run that the learner is leaving.
+                self.run_state.notice.set(None);
+                self.restart_step();
             }
-            Does::Leave => self.leave_lesson(),
+            NextAction::Leave => self.leave_lesson(),
         }
     }
 }
 
 /// The panel's footer.
 #[component]
-pub(super) fn Foot() -> impl IntoView {
-    let course = use_course();
-    let next = Memo::new(move |_| course.next());
+pub(super) fn LessonFooter() -> impl IntoView {
+    let player = use_lesson_player();
+    let next = Memo::new(move |_| player.next_button());
     let is_framed = use_scene().is_some();
     let slide = use_scene().filter(|scene| scene.is_slide());
-    let rest = Rest::after(move || next.read().does == Does::Skip);
-    let is_shut = move || (next.read().does == Does::Nothing || rest.is_on()) && slide.is_none();
-    let is_first = move || course.here.get() == 0;
+    let rest = MisclickGuard::new(move || next.read().action == NextAction::Skip);
+    let is_shut = move || (next.read().action == NextAction::Nothing || rest.is_blocking()) && slide.is_none();
+    let is_first = move || player.current_step.get() == 0;
     // Pulses once when a step is done that the learner had to watch or to solve.
-    let pulses = move || course.phase.get() == Phase::Done && has_an_end(course);
+    let pulses = move || player.phase.get() == StepPhase::Done && has_an_end(player);
     view! {
         <footer class="lesson-foot">
             <p class="why-not" id="why-not">
-                {move || next.read().about.clone()}
-                // No host can help that, and its readers expect no more of a frame.
-                {move || (course.is_unkept.get() && !is_framed).then_some(" Not saved here: this browser blocks storage for this page.")}
+                {move || next.read().note.clone()}
+                // Skip this in a frame: the host can't fix it, and users don't expect a frame to save anything.
+                {move || (player.is_unsaved.get() && !is_framed).then_some(" Not saved here: this browser blocks storage for this page.")}
             </p>
             <div class="go-keys">
                 <button
@@ -118,7 +121,7 @@ pub(super) fn Foot() -> impl IntoView {
                     class="go plain"
                     id="back"
                     aria-disabled=move || if is_first() { "true" } else { "false" }
-                    on:click=move |_| course.go_back()
+                    on:click=move |_| player.go_back()
                 >
                     "Back"
                 </button>
@@ -126,26 +129,27 @@ pub(super) fn Foot() -> impl IntoView {
                     type="button"
                     class="go"
                     class:pulse=pulses
-                    class:plain=move || next.read().does == Does::Skip
+                    class:plain=move || next.read().action == NextAction::Skip
                     id="next"
                     aria-disabled=move || if is_shut() { "true" } else { "false" }
                     aria-describedby="why-not"
                     on:click=move |_| match slide {
-                        Some(scene) => scene.press_on(),
-                        None if untrack(|| rest.is_on()) => {}
+                        Some(scene) => scene.press_next(),
+                        None if untrack(|| rest.is_blocking()) => {}
                         None => {
-                            rest.skip();
-                            course.press();
+                            rest.mark_skipped();
+                            player.press_next();
                         }
                     }
                 >
-                    {move || if slide.is_some() && next.read().does == Does::GoOn { "Next".to_owned() } else { next.read().says.clone() }}
+                    {move || if slide.is_some() && next.read().action == NextAction::NextStep { "Next".to_owned() } else { next.read().label.clone() }}
                 </button>
             </div>
         </footer>
     }
 }
 
-fn has_an_end(course: Course) -> bool {
-    course.with_step(course.here.get(), |step| step.kind.word().has_an_end())
+/// Whether the current step has something to finish, such as a run to watch or a goal to reach.
+fn has_an_end(player: LessonPlayer) -> bool {
+    player.with_step(player.current_step.get(), |step| step.kind.word().has_an_end())
 }

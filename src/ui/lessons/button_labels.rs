@@ -1,19 +1,19 @@
 //! The texts of the panel's buttons.
 
-use netsplit_session::lesson::Step;
+use netsplit_session::lesson::LessonStep;
 
-use super::state::Phase;
+use super::state::StepPhase;
 
 /// The label of the button that leads to a step.
-pub(super) fn leads_to(step: &Step) -> &'static str {
-    step.kind.word().way().leads_to
+pub(super) fn label_leading_to(step: &LessonStep) -> &'static str {
+    step.kind.word().properties().leads_to
 }
 
 /// Why a step cannot be left yet.
-pub(super) fn why_not(step: &Step, phase: &Phase) -> &'static str {
+pub(super) fn blocked_reason(step: &LessonStep, phase: &StepPhase) -> &'static str {
     match phase {
-        Phase::Walking => "One moment: preparing the run.",
-        Phase::Failed(_) => "This step cannot be shown.",
-        Phase::Ready | Phase::Running | Phase::Done => step.kind.word().way().first,
+        StepPhase::Computing => "One moment: preparing the run.",
+        StepPhase::Failed(_) => "This step cannot be shown.",
+        StepPhase::Ready | StepPhase::Running | StepPhase::Done => step.kind.word().properties().first,
     }
 }

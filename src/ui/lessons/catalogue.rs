@@ -5,20 +5,20 @@ use std::collections::BTreeMap;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::{LessonEntry, Level, Topic};
-use saved_progress::Done;
+use saved_progress::LessonProgress;
 
 use super::{fetching, saved_progress};
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
 
 /// The learner's progress, by lesson.
-type Kept = BTreeMap<String, Done>;
+type ProgressByLesson = BTreeMap<String, LessonProgress>;
 
 #[component]
 pub(crate) fn CataloguePage() -> impl IntoView {
     let lessons = RwSignal::new(None::<Result<Vec<LessonEntry>, FetchError>>);
     document().set_title("Lessons – Netsplit");
-    spawn_local(async move { lessons.set(Some(fetching::index().await)) });
+    spawn_local(async move { lessons.set(Some(fetching::fetch_index().await)) });
     view! {
         <div class="catalogue">
             <ListHeader here="?page=lessons" />
@@ -26,14 +26,14 @@ pub(crate) fn CataloguePage() -> impl IntoView {
                 <h1>"Lessons"</h1>
                 <p class="line">"Each lesson is a real run that you control. Say what will happen, then see it happen."</p>
                 <p class="quiet">"An interview soon? " <a href="?page=interview">"Design a system, and run your answer"</a> "."</p>
-                {(!saved_progress::is_possible()).then(|| view! {
+                {(!saved_progress::is_storage_available()).then(|| view! {
                     <p class="card unkept" role="status">"Your progress is not saved, because this browser stores \
                                                           nothing for this page. The lessons still work."</p>
                 })}
                 {move || match lessons.get() {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),
-                    Some(Err(error)) => view! { <Failed error /> }.into_any(),
-                    Some(Ok(lessons)) => view! { <Path lessons /> }.into_any(),
+                    Some(Err(error)) => view! { <CatalogueFailed error /> }.into_any(),
+                    Some(Ok(lessons)) => view! { <LessonList lessons /> }.into_any(),
                 }}
             </main>
         </div>
@@ -42,7 +42,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
 
 /// Shown when the list could not be fetched.
 #[component]
-fn Failed(error: FetchError) -> impl IntoView {
+fn CatalogueFailed(error: FetchError) -> impl IntoView {
     view! {
         <section class="trouble" role="alert">
             <p>"The list of lessons could not be loaded: " {error.to_string()} "."</p>
@@ -52,8 +52,8 @@ fn Failed(error: FetchError) -> impl IntoView {
 }
 
 #[component]
-fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
-    let done = RwSignal::new(saved_progress::all());
+fn LessonList(lessons: Vec<LessonEntry>) -> impl IntoView {
+    let done = RwSignal::new(saved_progress::load_all());
     let is_any = Memo::new(move |_| !done.read().is_empty());
     let titles: Vec<(String, String)> =
         lessons.iter().map(|lesson| (lesson.id.clone(), lesson.title.clone())).collect();
@@ -74,7 +74,7 @@ fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
     });
     let cards = move || {
         let done = done.get();
-        found.read().iter().map(|(at, lesson)| card(at + 1, lesson, &done, &titles)).collect_view()
+        found.read().iter().map(|(at, lesson)| lesson_card(at + 1, lesson, &done, &titles)).collect_view()
     };
     let said = move || match found.read().len() {
         0 => "No lesson has that. Try fewer words, or another topic.".to_owned(),
@@ -82,13 +82,13 @@ fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
         _ => String::new(),
     };
     view! {
-        {move || start(&lessons, &done.read())}
+        {move || start_card(&lessons, &done.read())}
         <section aria-labelledby="path">
             <h2 id="path">"All lessons, in a good order to take them"</h2>
             <Show when=move || is_any.get()>
                 <p class="facts" id="finished">{move || format!("{} of {count} done", finished.get())}</p>
             </Show>
-            <Find search topic />
+            <LessonFilter search topic />
             <p class="facts" id="found" role="status">{said}</p>
             <ol class="lessons">{cards}</ol>
         </section>
@@ -96,8 +96,8 @@ fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
             <p class="forget">
                 "Your progress is kept in this browser only. Safari deletes it after seven days without a visit. "
                 <button type="button" class="link" on:click=move |_| {
-                    saved_progress::forget();
-                    done.set(saved_progress::all());
+                    saved_progress::delete_all();
+                    done.set(saved_progress::load_all());
                 }>
                     "Forget it"
                 </button>
@@ -108,7 +108,7 @@ fn Path(lessons: Vec<LessonEntry>) -> impl IntoView {
 
 /// Finds lessons by words, and by the topic of a lecture.
 #[component]
-fn Find(search: RwSignal<String>, topic: RwSignal<Option<Topic>>) -> impl IntoView {
+fn LessonFilter(search: RwSignal<String>, topic: RwSignal<Option<Topic>>) -> impl IntoView {
     let key = |(_, it, _): (&str, Topic, &str)| {
         let is_chosen = move || topic.get() == Some(it);
         let choose = move |_| topic.set((!is_chosen()).then_some(it));
@@ -124,7 +124,7 @@ fn Find(search: RwSignal<String>, topic: RwSignal<Option<Topic>>) -> impl IntoVi
 }
 
 /// Where to start or to continue: the first lesson that was begun and not finished, else the first that is not finished.
-fn start(lessons: &[LessonEntry], done: &Kept) -> AnyView {
+fn start_card(lessons: &[LessonEntry], done: &ProgressByLesson) -> AnyView {
     let is_finished = |lesson: &&LessonEntry| done.get(&lesson.id).is_some_and(|done| done.is_finished);
     let is_begun = |lesson: &&LessonEntry| done.contains_key(&lesson.id) && !is_finished(lesson);
     let next = lessons.iter().find(is_begun).or_else(|| lessons.iter().find(|lesson| !is_finished(lesson)));
@@ -137,7 +137,7 @@ fn start(lessons: &[LessonEntry], done: &Kept) -> AnyView {
         }
         .into_any();
     };
-    let here = done.get(&next.id).map(|done| done.here.clone()).filter(|here| next.steps.contains(here));
+    let here = done.get(&next.id).map(|done| done.current_step.clone()).filter(|here| next.steps.contains(here));
     let (lead, address) = match (done.is_empty(), here) {
         (true, _) => ("Start here: ", format!("?lesson={}", next.id)),
         (false, Some(here)) => ("Continue: ", format!("?lesson={}&step={here}", next.id)),
@@ -156,12 +156,17 @@ fn start(lessons: &[LessonEntry], done: &Kept) -> AnyView {
     .into_any()
 }
 
-fn card(number: usize, lesson: &LessonEntry, all: &Kept, titles: &[(String, String)]) -> impl IntoView + use<> {
+fn lesson_card(
+    number: usize,
+    lesson: &LessonEntry,
+    all: &ProgressByLesson,
+    titles: &[(String, String)],
+) -> impl IntoView + use<> {
     let done = all.get(&lesson.id);
     let count = lesson.steps.len();
-    let steps = done.map_or(0, |done| lesson.steps.iter().filter(|step| done.steps.contains(*step)).count());
+    let steps = done.map_or(0, |done| lesson.steps.iter().filter(|step| done.completed_steps.contains(*step)).count());
     let is_finished = done.is_some_and(|done| done.is_finished);
-    let here = done.map(|done| done.here.clone()).filter(|here| lesson.steps.contains(here));
+    let here = done.map(|done| done.current_step.clone()).filter(|here| lesson.steps.contains(here));
     let begin = format!("?lesson={}", lesson.id);
     let go_on = here.filter(|_| !is_finished).map(|here| {
         let at = lesson.steps.iter().position(|step| *step == here).unwrap_or(0) + 1;
@@ -196,7 +201,7 @@ fn card(number: usize, lesson: &LessonEntry, all: &Kept, titles: &[(String, Stri
             <p>{lesson.summary.clone()}</p>
             <p class="facts">
                 <span>{format!("{} min", lesson.minutes)}</span>
-                <span>{level(lesson.level)}</span>
+                <span>{level_label(lesson.level)}</span>
                 <span>{format!("{count} steps")}</span>
                 <a class="to-pack" href=format!("?page=pack&lesson={}", lesson.id)>"For teachers"<span class="unseen">": " {lesson.id.replace('-', " ")}</span></a>
                 {state.map(|state| view! { <span class="state" class:promised=is_finished>{state}</span> })}
@@ -208,7 +213,7 @@ fn card(number: usize, lesson: &LessonEntry, all: &Kept, titles: &[(String, Stri
     }
 }
 
-fn level(level: Level) -> &'static str {
+fn level_label(level: Level) -> &'static str {
     match level {
         Level::Beginner => "for everyone",
         Level::Intermediate => "you know what a replica is",

@@ -7,26 +7,26 @@ use leptos::task::spawn_local;
 use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
 
 use super::saved_progress;
-use super::state::Course;
+use super::state::LessonPlayer;
 use crate::ui::fetch::{FetchError, packed};
 
 const FOLDER: &str = "lessons";
 
 /// Fetches the list of lessons.
-pub(super) async fn index() -> Result<Vec<LessonEntry>, FetchError> {
+pub(super) async fn fetch_index() -> Result<Vec<LessonEntry>, FetchError> {
     let file = format!("{FOLDER}/index.bin");
     let index: LessonIndex = packed(&file).await?;
-    known(&file, index.format, LESSON_INDEX_FORMAT)?;
+    check_format(&file, index.format, LESSON_INDEX_FORMAT)?;
     Ok(index.lessons)
 }
 
-impl Course {
+impl LessonPlayer {
     /// Finds the lesson to go on with: the first after this one in the catalogue that is not finished, else the first of all.
     pub(super) fn find_next_lesson(self) {
         spawn_local(async move {
-            let Ok(all) = index().await else { return };
+            let Ok(all) = fetch_index().await else { return };
             let own = self.lesson.with_value(|lesson| lesson.id.clone());
-            let done = saved_progress::all();
+            let done = saved_progress::load_all();
             let is_new =
                 |lesson: &&LessonEntry| lesson.id != own && !done.get(&lesson.id).is_some_and(|done| done.is_finished);
             let here = all.iter().position(|lesson| lesson.id == own).unwrap_or_default();
@@ -36,7 +36,7 @@ impl Course {
     }
 }
 
-/// Fetches a lesson, and finds the step in the address: by its name, or by its position from 1.
+/// Fetches a lesson, and finds the step that the URL names, by id or by number from 1.
 pub(crate) async fn fetch(id: &str, step: Option<&str>) -> Result<(Arc<Lesson>, usize), String> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
         return Err("A lesson's name consists of lower-case letters, digits and hyphens".to_owned());
@@ -46,31 +46,31 @@ pub(crate) async fn fetch(id: &str, step: Option<&str>) -> Result<(Arc<Lesson>, 
         FetchError::Status { status: 404, .. } => format!("There is no lesson \"{id}\""),
         other => format!("The lesson \"{id}\" could not be loaded: {other}"),
     })?;
-    known(&file, lesson.format, LESSON_FORMAT).map_err(|error| error.to_string())?;
-    let first = step.and_then(|wanted| bounds(&lesson, wanted)).map_or(0, |(first, _)| first);
+    check_format(&file, lesson.format, LESSON_FORMAT).map_err(|error| error.to_string())?;
+    let first = step.and_then(|wanted| step_range(&lesson, wanted)).map_or(0, |(first, _)| first);
     Ok((Arc::new(lesson), first))
 }
 
-/// A step by its name, or by its position from 1; that may be beyond the end.
-pub(super) fn find(lesson: &Lesson, wanted: &str) -> Option<usize> {
+/// The index of a step, by id or by number from 1. It may be out of range.
+pub(super) fn find_step(lesson: &Lesson, wanted: &str) -> Option<usize> {
     let wanted = wanted.trim();
     lesson.step_named(wanted).or_else(|| wanted.parse::<usize>().ok()?.checked_sub(1))
 }
 
-/// The first and the last of the steps that an address names: one, or several such as `3-5` or `3-`. A position beyond the end leads to
-/// the last step: the lesson may have become shorter since the link was made.
-pub(super) fn bounds(lesson: &Lesson, wanted: &str) -> Option<(usize, usize)> {
+/// The first and last step that a URL names: a single step, or a range such as `3-5` or `3-`. Numbers past the end mean
+/// the last step, since the lesson may have been shortened since the link was made.
+pub(super) fn step_range(lesson: &Lesson, wanted: &str) -> Option<(usize, usize)> {
     let last_of_all = lesson.steps.len().saturating_sub(1);
     let several = || {
         let (first, last) = wanted.split_once('-')?;
-        let last = if last.trim().is_empty() { last_of_all } else { find(lesson, last)? };
-        Some((find(lesson, first)?, last))
+        let last = if last.trim().is_empty() { last_of_all } else { find_step(lesson, last)? };
+        Some((find_step(lesson, first)?, last))
     };
-    let (first, last) = find(lesson, wanted).map(|step| (step, step)).or_else(several)?;
+    let (first, last) = find_step(lesson, wanted).map(|step| (step, step)).or_else(several)?;
     Some((first.min(last_of_all), last.min(last_of_all)))
 }
 
-fn known(file: &str, format: u32, own: u32) -> Result<(), FetchError> {
+fn check_format(file: &str, format: u32, own: u32) -> Result<(), FetchError> {
     if format == own {
         return Ok(());
     }

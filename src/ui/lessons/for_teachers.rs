@@ -1,11 +1,11 @@
-//! Fetches the lesson of a page for teachers: its pack, or the window that steers the wall.
+//! Fetches the lesson for a teacher's page: either the teacher's pack or the window that controls the projector.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::fetching::{NoLesson, fetch};
-use super::pack::Pack;
-use super::teacher::Teacher;
+use super::teacher::TeacherWindow;
+use super::teacher_pack::TeacherPack;
 use crate::ui::url_parameters::Query;
 
 #[component]
@@ -17,12 +17,12 @@ pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
         Some(Err(reason)) => view! { <main class="page"><NoLesson reason /></main> }.into_any(),
-        Some(Ok((lesson, _))) if is_pack => view! { <Pack lesson /> }.into_any(),
-        Some(Ok((lesson, step))) => view! { <Teacher lesson step /> }.into_any(),
+        Some(Ok((lesson, _))) if is_pack => view! { <TeacherPack lesson /> }.into_any(),
+        Some(Ok((lesson, step))) => view! { <TeacherWindow lesson step /> }.into_any(),
     }
 }
 
-/// Whether the page has an address that only this computer can open.
+/// Whether the page's URL only works on this computer.
 pub(super) fn is_local() -> bool {
     ["", "localhost", "127.0.0.1", "[::1]"].contains(&window().location().hostname().unwrap_or_default().as_str())
 }

@@ -4,27 +4,27 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_session::lesson::{Lesson, StepWord};
+use netsplit_session::lesson::{Lesson, StepKeyword};
 use netsplit_session::session::Session;
-use netsplit_session::session::homework::{Actions, HandedIn, Homework, NAME_MAX, Work, seed_for};
+use netsplit_session::session::homework::{GoalActions, Homework, NAME_MAX, StepWork, Submission, seed_for};
 
-use super::state::{Course, use_course};
-use crate::ui::dialogs::file::save;
-use crate::ui::dialogs::to_copy::ToCopy;
-use crate::ui::lab::Dialog;
+use super::state::{LessonPlayer, use_lesson_player};
+use crate::ui::dialogs::copy_field::CopyField;
+use crate::ui::dialogs::file::save_text;
+use crate::ui::run_state::Dialog;
 use crate::ui::{prefs, time_slice};
 
 /// The prefix in storage of each lesson's file.
-pub(super) const KEY: &str = "homework.";
+pub(super) const KEY_PREFIX: &str = "homework.";
 
-/// The name under which the way through a lesson is stored while it is homework: what was practised before does not count.
+/// The name under which progress is stored while a lesson is homework, so that earlier practice doesn't count.
 pub(super) fn progress_name(lesson: &str) -> String {
     format!("{lesson}+homework")
 }
 
 /// The homework that was begun in this browser, unless the lesson has other seeds by now.
-pub(super) fn stored(lesson: &Lesson) -> Option<Homework> {
-    let homework = HandedIn::read(&prefs::read(&format!("{KEY}{}", lesson.id))?).ok()?.homework;
+pub(super) fn load_homework(lesson: &Lesson) -> Option<Homework> {
+    let homework = Submission::read(&prefs::read(&format!("{KEY_PREFIX}{}", lesson.id))?).ok()?.homework;
     (homework.seed == seed_for(lesson, &homework.name)).then_some(homework)
 }
 
@@ -36,7 +36,7 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<Homework>>) ->
     let begin = move || {
         let lesson = lesson.get_value();
         let Some(homework) = Homework::new(&lesson, &name.get_untracked()) else { return is_missing.set(true) };
-        super::saved_progress::keep(&progress_name(&lesson.id), &super::saved_progress::Done::default());
+        super::saved_progress::save(&progress_name(&lesson.id), &super::saved_progress::LessonProgress::default());
         begun.set(Some(homework));
     };
     view! {
@@ -60,39 +60,39 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<Homework>>) ->
     }
 }
 
-impl Course {
+impl LessonPlayer {
     pub(super) fn is_homework(self) -> bool {
         self.homework.with_value(Option::is_some)
     }
 
-    /// Changes what the homework says of the current step, counts the time since the last change, and stores it.
-    pub(super) fn note_work(self, change: impl FnOnce(&mut Work)) {
-        let (step, now) = (self.id(self.here.get_untracked()), time_slice::now());
+    /// Updates the homework's record of the current step, adds the time since the last update, and saves it.
+    pub(super) fn record_work(self, change: impl FnOnce(&mut StepWork)) {
+        let (step, now) = (self.step_id(self.current_step.get_untracked()), time_slice::now());
         self.homework.update_value(|homework| {
             let Some(homework) = homework else { return };
             let work = homework.work_mut(&step);
-            work.ms = work.ms.saturating_add((now - self.counted.get_value()) as u32);
-            self.counted.set_value(now);
+            work.ms = work.ms.saturating_add((now - self.time_counted_until_ms.get_value()) as u32);
+            self.time_counted_until_ms.set_value(now);
             change(work);
-            prefs::write(&format!("{KEY}{}", homework.lesson), &homework.to_file());
+            prefs::write(&format!("{KEY_PREFIX}{}", homework.lesson), &homework.to_file());
         });
     }
 
-    /// A prediction counts when its step is left for a later one. Until then it can be changed.
-    pub(super) fn note_leaving(self, to: usize) {
-        let here = self.here.get_untracked();
-        let commits = to > here && self.with_step(here, |step| step.kind.word()) == StepWord::Predict;
+    /// Commits a prediction when the learner moves on to a later step. Until then it can be changed.
+    pub(super) fn record_leaving_step(self, to: usize) {
+        let here = self.current_step.get_untracked();
+        let commits = to > here && self.with_step(here, |step| step.kind.word()) == StepKeyword::Predict;
         let answer = untrack(|| self.answer(here)).flatten().map(|choice| choice as u8);
-        self.note_work(|work| {
+        self.record_work(|work| {
             if commits && work.answers.last() != Some(&answer) {
                 work.answers.push(answer);
             }
         });
     }
 
-    /// Notes help with a goal, unless the learner has reached it before.
-    pub(super) fn note_help(self, hints: usize, is_shown: bool) {
-        self.note_work(|work| {
+    /// Records the hints used and whether the solution was shown, unless the goal has already been reached.
+    pub(super) fn record_help(self, hints: usize, is_shown: bool) {
+        self.record_work(|work| {
             if work.actions.is_none() {
                 work.hints = work.hints.max(hints as u8);
                 work.was_shown |= is_shown;
@@ -100,44 +100,46 @@ impl Course {
         });
     }
 
-    /// Notes how a goal was first reached. It is replayed here as the teacher will, so that a learner hears at once if it would not count.
-    pub(super) fn note_reached(self, run: &Session) {
-        let here = self.here.get_untracked();
-        let place = self.keep.with_value(|keep| keep.entered[here].clone());
+    /// Records how a goal was first reached. The actions are replayed as the grader will replay them, so the learner is
+    /// told immediately if they wouldn't count.
+    pub(super) fn record_goal_reached(self, run: &Session) {
+        let here = self.current_step.get_untracked();
+        let place = self.runs.with_value(|keep| keep.entry_states[here].clone());
         let Some(place) = place else { return };
-        self.note_work(|work| {
+        self.record_work(|work| {
             if work.actions.is_some() || work.was_shown {
                 return;
             }
-            let actions = Actions::since(&place, run);
+            let actions = GoalActions::since(&place, run);
             match self.with_step(here, |step| actions.replay(step, &place)) {
                 Ok(()) => work.actions = Some(actions),
-                Err(why) => self.lab.notice.set(Some(format!(
+                Err(why) => self.run_state.notice.set(Some(format!(
                     "This way to the goal cannot be handed in: {why}. Restart this step, and try again"
                 ))),
             }
         });
     }
 
+    /// Opens the dialog for handing in the homework.
     pub(super) fn hand_in(self) {
-        self.note_work(|_| {});
-        let is_open = |step: &&netsplit_session::lesson::Step, homework: &Homework| {
+        self.record_work(|_| {});
+        let is_open = |step: &&netsplit_session::lesson::LessonStep, homework: &Homework| {
             let work = homework.work(&step.id).cloned().unwrap_or_default();
             match step.kind.word() {
-                StepWord::Goal => work.actions.is_none() && !work.was_shown,
+                StepKeyword::Goal => work.actions.is_none() && !work.was_shown,
                 _ => step.kind.question().is_some() && work.answers.is_empty(),
             }
         };
         let Some(homework) = self.homework.get_value() else { return };
         let open = self.lesson().steps.iter().filter(|step| is_open(step, &homework)).count();
-        self.lab.dialog.set(Some(Dialog::HandIn(Box::new(homework), open)));
+        self.run_state.dialog.set(Some(Dialog::HandIn(Box::new(homework), open)));
     }
 }
 
 #[component]
-pub(super) fn HandInKey() -> impl IntoView {
-    let course = use_course();
-    view! { <button type="button" class="link" id="hand-in" on:click=move |_| course.hand_in()>"Hand in"</button> }
+pub(super) fn HandInButton() -> impl IntoView {
+    let player = use_lesson_player();
+    view! { <button type="button" class="link" id="hand-in" on:click=move |_| player.hand_in()>"Hand in"</button> }
 }
 
 /// The file as it will be saved. `open` is how many questions and goals are not done.
@@ -150,7 +152,7 @@ pub(crate) fn HandIn(homework: Homework, open: usize) -> impl IntoView {
     let (file, lesson) = (text.clone(), homework.lesson);
     let start_over = move |_| {
         if asks.get_untracked() {
-            prefs::write(&format!("{KEY}{lesson}"), "");
+            prefs::write(&format!("{KEY_PREFIX}{lesson}"), "");
             let _ = window().location().set_search(&format!("?lesson={lesson}&homework=1"));
         }
         asks.set(true);
@@ -159,8 +161,8 @@ pub(crate) fn HandIn(homework: Homework, open: usize) -> impl IntoView {
         {(open > 0).then(|| view! { <p><strong>"Questions and goals that you have not done yet: " {open} "."</strong></p> })}
         <p>"This is all that the file holds. Its last line says the same in a code, with your exact actions, so that your teacher can \
             replay them. Do not change it."</p>
-        <ToCopy label="Text" text id="homework" />
-        <button type="button" class="go" id="save-homework" on:click=move |_| saved.set(save(&file, "text/plain", &name))>"Save the file"</button>
+        <CopyField label="Text" text id="homework" />
+        <button type="button" class="go" id="save-homework" on:click=move |_| saved.set(save_text(&file, "text/plain", &name))>"Save the file"</button>
         <p role="status">{move || saved.get()}</p>
         <button type="button" class="link" id="other-name" on:click=start_over>
             {move || if asks.get() { "Press again to delete this homework from the browser" } else { "Start over, or with another name" }}

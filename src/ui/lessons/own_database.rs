@@ -1,40 +1,41 @@
-//! The database that an address names beside a lesson. A lesson's text is proven for the lesson's own system alone, so the database does
-//! not take its place: each step offers its run on that database, outside of the lesson.
+//! The database that the URL names along with a lesson. A lesson's text is only verified for its own system, so the
+//! database doesn't replace that. Instead, each step offers to rerun on the database outside the lesson.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::KnownSystem;
 
-use super::state::{Course, Phase};
+use super::state::{LessonPlayer, StepPhase};
 use crate::ui::catalogue;
-use crate::ui::desk::title::take;
-use crate::ui::lab::Lab;
+use crate::ui::page_layout::title::switch_to_system;
+use crate::ui::run_state::RunState;
 use crate::ui::url_parameters::Query;
 
+/// Context: the database that the URL names, once it has been fetched.
 #[derive(Clone, Copy)]
-pub(super) struct OwnDatabase(RwSignal<Option<KnownSystem>>);
+pub(super) struct UserDatabase(RwSignal<Option<KnownSystem>>);
 
-impl OwnDatabase {
-    pub(super) fn fetch(lab: Lab) -> Self {
+impl UserDatabase {
+    pub(super) fn fetch(run_state: RunState) -> Self {
         let known = RwSignal::new(None);
         if let Some(word) = Query::read().system {
             spawn_local(async move {
-                match catalogue::system(&word).await {
+                match catalogue::fetch_system(&word).await {
                     Ok(placed) => drop(known.try_set(Some(placed.system))),
-                    Err(why) => lab.notice.set(Some(why)),
+                    Err(why) => run_state.notice.set(Some(why)),
                 }
             });
         }
         Self(known)
     }
 
-    pub(super) fn button(self, course: Course) -> Option<AnyView> {
+    pub(super) fn button(self, player: LessonPlayer) -> Option<AnyView> {
         let known = self.0.get()?;
         let says = format!("This run on {}", known.name);
         let go = move |_| {
-            course.roam();
-            take(course.lab, &known);
+            player.explore_freely();
+            switch_to_system(player.run_state, &known);
         };
-        Some(view! { <button type="button" class="link" id="own-database" disabled=move || course.phase.get() == Phase::Walking on:click=go>{says}</button> }.into_any())
+        Some(view! { <button type="button" class="link" id="own-database" disabled=move || player.phase.get() == StepPhase::Computing on:click=go>{says}</button> }.into_any())
     }
 }

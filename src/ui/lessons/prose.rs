@@ -2,43 +2,43 @@
 
 use leptos::html::Span as SpanElement;
 use leptos::prelude::*;
-use netsplit_session::lesson::text::{Block, Span, before_and_after};
-use netsplit_session::lesson::{GlossaryEntry, Source};
+use netsplit_session::lesson::text::{Block, TextSpan, before_and_after};
+use netsplit_session::lesson::{Citation, GlossaryEntry};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use super::state::Course;
-use crate::ui::lab::use_lab;
+use super::state::LessonPlayer;
 use crate::ui::new_window;
+use crate::ui::run_state::use_run_state;
 
 /// A line of text.
-pub(crate) fn line(spans: &[Span]) -> impl IntoView + use<> {
+pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
     spans.iter().map(span).collect_view()
 }
 
-fn span(span: &Span) -> AnyView {
+fn span(span: &TextSpan) -> AnyView {
     match span {
-        Span::Plain(text) => text.clone().into_any(),
-        Span::Strong(text) => view! { <strong>{text.clone()}</strong> }.into_any(),
-        Span::Em(text) => view! { <em>{text.clone()}</em> }.into_any(),
-        Span::Code(text) => view! { <code>{text.clone()}</code> }.into_any(),
+        TextSpan::Plain(text) => text.clone().into_any(),
+        TextSpan::Strong(text) => view! { <strong>{text.clone()}</strong> }.into_any(),
+        TextSpan::Em(text) => view! { <em>{text.clone()}</em> }.into_any(),
+        TextSpan::Code(text) => view! { <code>{text.clone()}</code> }.into_any(),
     }
 }
 
 /// Blocks of text, without glossary terms.
 pub(crate) fn blocks(blocks: &[Block]) -> impl IntoView + use<> {
-    blocks.iter().map(|it| block(it, &mut Terms::none())).collect_view()
+    blocks.iter().map(|it| block(it, &mut UnusedTerms::none())).collect_view()
 }
 
 /// The text of a step until it is done. The first use of each glossary term is a button.
-pub(super) fn step_text(course: Course, text: &[Block]) -> impl IntoView + use<> {
+pub(super) fn step_text(course: LessonPlayer, text: &[Block]) -> impl IntoView + use<> {
     let lesson = course.lesson();
-    let mut terms = Terms { left: lesson.glossary.iter().collect() };
+    let mut terms = UnusedTerms { remaining: lesson.glossary.iter().collect() };
     before_and_after(text).0.iter().map(|it| block(it, &mut terms)).collect_view()
 }
 
-fn block(block: &Block, terms: &mut Terms<'_>) -> AnyView {
-    let mut items = |items: &[Vec<Span>]| {
+fn block(block: &Block, terms: &mut UnusedTerms<'_>) -> AnyView {
+    let mut items = |items: &[Vec<TextSpan>]| {
         items.iter().map(|item| view! { <li>{terms.line(item)}</li> }.into_any()).collect::<Vec<AnyView>>()
     };
     match block {
@@ -50,21 +50,22 @@ fn block(block: &Block, terms: &mut Terms<'_>) -> AnyView {
 }
 
 /// The glossary terms that a text has not used yet.
-struct Terms<'a> {
-    left: Vec<&'a GlossaryEntry>,
+struct UnusedTerms<'a> {
+    remaining: Vec<&'a GlossaryEntry>,
 }
 
-impl Terms<'_> {
+impl UnusedTerms<'_> {
     fn none() -> Self {
-        Self { left: Vec::new() }
+        Self { remaining: Vec::new() }
     }
 
-    fn line(&mut self, spans: &[Span]) -> Vec<AnyView> {
+    /// Renders a line, turning the first use of each glossary term into a button.
+    fn line(&mut self, spans: &[TextSpan]) -> Vec<AnyView> {
         let mut out = Vec::new();
         for it in spans {
             match it {
-                Span::Plain(text) => self.split(text, &mut out),
-                Span::Strong(_) | Span::Em(_) | Span::Code(_) => out.push(span(it)),
+                TextSpan::Plain(text) => self.split(text, &mut out),
+                TextSpan::Strong(_) | TextSpan::Em(_) | TextSpan::Code(_) => out.push(span(it)),
             }
         }
         out
@@ -72,22 +73,27 @@ impl Terms<'_> {
 
     /// Splits a text at the glossary terms.
     fn split(&mut self, text: &str, out: &mut Vec<AnyView>) {
-        let found = self.left.iter().enumerate().filter_map(|(at, entry)| Some((find(text, &entry.word)?, at))).min();
+        let found = self
+            .remaining
+            .iter()
+            .enumerate()
+            .filter_map(|(at, entry)| Some((find_whole_word(text, &entry.word)?, at)))
+            .min();
         let Some((start, at)) = found else {
             out.push(text.to_owned().into_any());
             return;
         };
-        let entry = self.left.remove(at);
+        let entry = self.remaining.remove(at);
         let end = start + entry.word.len();
         out.push(text[..start].to_owned().into_any());
         let (word, meaning) = (text[start..end].to_owned(), entry.meaning.clone());
-        out.push(view! { <Term word meaning /> }.into_any());
+        out.push(view! { <GlossaryTerm word meaning /> }.into_any());
         self.split(&text[end..], out);
     }
 }
 
 /// Where a text contains a word, as a whole word.
-fn find(text: &str, word: &str) -> Option<usize> {
+fn find_whole_word(text: &str, word: &str) -> Option<usize> {
     let is_letter = |letter: Option<char>| letter.is_some_and(char::is_alphanumeric);
     text.match_indices(word)
         .map(|(at, _)| at)
@@ -96,7 +102,7 @@ fn find(text: &str, word: &str) -> Option<usize> {
 
 /// A glossary term as a button. It shows its meaning in a native popover, which Escape closes.
 #[component]
-fn Term(word: String, meaning: Vec<Span>) -> impl IntoView {
+fn GlossaryTerm(word: String, meaning: Vec<TextSpan>) -> impl IntoView {
     let id = format!("term-{}", word.replace(' ', "-"));
     let card = NodeRef::<SpanElement>::new();
     let target = id.clone();
@@ -125,16 +131,16 @@ fn window_width() -> f64 {
 }
 
 /// The sources of a step.
-pub(super) fn sources(all: &[Source], used: &[usize]) -> Option<impl IntoView + use<>> {
+pub(super) fn sources(all: &[Citation], used: &[usize]) -> Option<impl IntoView + use<>> {
     let items: Vec<AnyView> = used.iter().filter_map(|at| all.get(*at)).map(source).collect();
     (!items.is_empty())
         .then(|| view! { <details class="sources"><summary>"Sources"</summary><ul>{items}</ul></details> })
 }
 
-fn source(source: &Source) -> AnyView {
-    let (lab, title) = (use_lab(), source.title.clone());
+fn source(source: &Citation) -> AnyView {
+    let (run_state, title) = (use_run_state(), source.title.clone());
     match source.url.clone() {
-        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| new_window::follow(lab, &event)>{title}</a></li> }.into_any(),
+        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| new_window::handle_click(run_state, &event)>{title}</a></li> }.into_any(),
         None => view! { <li>{title}</li> }.into_any(),
     }
 }

@@ -3,58 +3,58 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{StepKind, StepWord, Tool, Until};
-use netsplit_session::session::walk::{self, Entry, Place, Progress};
+use netsplit_session::lesson::{StepKeyword, StepKind, Tool, WaitUntil};
+use netsplit_session::session::walk::{self, EntryPoint, LessonCursor, StepProgress};
 use netsplit_session::session::{BranchId, Session};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::Command;
 use netsplit_view::lessons::goal;
 
-use super::state::{Course, Phase};
-use super::walking::{EVENTS, Goes};
-use crate::ui::lab::Clock;
+use super::compute::{EVENTS_PER_CHECK, StepRequest};
+use super::state::{LessonPlayer, StepPhase};
 use crate::ui::prefs;
-use crate::ui::time_slice::Slice;
+use crate::ui::run_state::PlaybackStatus;
+use crate::ui::time_slice::TimeSlice;
 
-impl Course {
+impl LessonPlayer {
     /// Shows a run that plays no further than `end`. Without an end, it stays paused unless its step lets time pass. Captions
     /// leave out what was recorded before `tells_from`. A goal is checked after every event.
     pub(super) fn show_run(self, run: Session, end: Option<SimTime>, tells_from: u64) {
-        let lab = self.lab;
-        let lets_play = self.with_step(self.here.get_untracked(), |step| match &step.kind {
+        let run_state = self.run_state;
+        let lets_play = self.with_step(self.current_step.get_untracked(), |step| match &step.kind {
             StepKind::Goal { .. } => step.allow.contains(&Tool::Play),
             StepKind::Explore => true,
             _ => false,
         });
         let last = end.or((!lets_play).then_some(run.now().time));
-        lab.guided.floor.set(run.applied());
-        self.keep.update_value(|keep| keep.plan = Some(plan_of(&run)));
+        run_state.guided.undo_floor.set(run.applied());
+        self.runs.update_value(|keep| keep.command_version = Some(command_version(&run)));
         let goal = self.goal();
-        lab.show(run, tells_from);
-        lab.change(|playback| {
+        run_state.load_inline(run, tells_from);
+        run_state.update(|playback| {
             playback.stop_at(last);
             playback.stop_when(goal);
         });
     }
 
     /// What a goal step waits for, and since when.
-    fn goal(self) -> Option<(Until, Entry)> {
-        let since = self.keep.with_value(|keep| keep.place.as_ref().map(Place::since))?;
-        self.with_step(self.here.get_untracked(), |step| match step.kind {
-            StepKind::Goal { .. } => walk::until(step, 0),
+    fn goal(self) -> Option<(WaitUntil, EntryPoint)> {
+        let since = self.runs.with_value(|keep| keep.start.as_ref().map(LessonCursor::since))?;
+        self.with_step(self.current_step.get_untracked(), |step| match step.kind {
+            StepKind::Goal { .. } => walk::end_condition(step, 0),
             _ => None,
         })
         .map(|until| (until, since))
     }
 
     /// The record from which captions start.
-    fn tells_from(self) -> u64 {
-        self.keep.with_value(|keep| keep.place.as_ref().map_or(0, |place| place.since().records))
+    fn first_captioned_record(self) -> u64 {
+        self.runs.with_value(|keep| keep.start.as_ref().map_or(0, |place| place.since().records))
     }
 
-    /// When a run of the current step ends.
-    pub(super) fn end_of(self, side: usize) -> Option<SimTime> {
-        self.keep.with_value(|keep| {
+    /// When one of the current step's runs ends. `side` is 1 for the second run of a pair.
+    pub(super) fn end_time(self, side: usize) -> Option<SimTime> {
+        self.runs.with_value(|keep| {
             let end = keep.end.as_ref()?;
             let run = end.sides.get(side).map_or(&end.trunk, |side| &side.session);
             Some(run.now().time)
@@ -63,21 +63,21 @@ impl Course {
 
     /// Plays the run that is shown, with the stage scrolled into view.
     pub(super) fn play(self) {
-        self.phase.set(Phase::Running);
-        self.lab.guided.cue.set(None);
-        show_stage();
-        self.lab.play();
+        self.phase.set(StepPhase::Running);
+        self.run_state.guided.cued_tool.set(None);
+        scroll_stage_into_view();
+        self.run_state.play();
     }
 
     /// Skips to the end of the run that is shown.
     pub(super) fn skip(self) {
-        let run = self.keep.with_value(|keep| keep.end.as_ref().map(|end| end.shown().clone()));
+        let run = self.runs.with_value(|keep| keep.end.as_ref().map(|end| end.shown().clone()));
         let Some(run) = run else { return };
-        self.lab.guided.cue.set(None);
+        self.run_state.guided.cued_tool.set(None);
         let end = run.now().time;
-        self.show_run(run, Some(end), self.tells_from());
-        self.phase.set(Phase::Running);
-        self.look(self.lab.clock.get_untracked());
+        self.show_run(run, Some(end), self.first_captioned_record());
+        self.phase.set(StepPhase::Running);
+        self.check_progress(self.run_state.status.get_untracked());
     }
 
     /// Computes one of the runs of a vary step, and plays it.
@@ -87,116 +87,123 @@ impl Course {
 
     /// Computes one of the runs of a vary step, and shows it.
     pub(super) fn choose_then(self, option: usize, then: impl FnOnce() + 'static) {
-        let place = self.keep.with_value(|keep| keep.entered.get(self.here.get_untracked()).cloned().flatten());
+        let place =
+            self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
-        self.lab.pause();
-        self.lit.set(None);
-        self.lab.guided.marked.set(self.with_step(self.here.get_untracked(), |step| step.view.highlight.clone()));
-        self.shown.set(Some(option));
-        self.walk(Goes::Choose(option, place), move |made| {
-            let run = made.place.shown().clone();
+        self.run_state.pause();
+        self.deciding_moment.set(None);
+        self.run_state
+            .guided
+            .highlights
+            .set(self.with_step(self.current_step.get_untracked(), |step| step.view.highlight.clone()));
+        self.shown_option.set(Some(option));
+        self.compute(StepRequest::Choose(option, place), move |computed| {
+            let run = computed.start.shown().clone();
             self.is_changed.set(false);
-            self.keep.update_value(|keep| {
-                keep.place = Some(made.place);
-                keep.end = made.end;
+            self.runs.update_value(|keep| {
+                keep.start = Some(computed.start);
+                keep.end = computed.end;
             });
-            self.show_run(run, self.end_of(0), self.tells_from());
-            self.phase.set(Phase::Ready);
-            let allowed = self.with_step(self.here.get_untracked(), |step| self.allowed(step));
-            self.lab.guided.allowed.set(Some(allowed));
-            self.lead_here(self.here.get_untracked(), Some(option));
+            self.show_run(run, self.end_time(0), self.first_captioned_record());
+            self.phase.set(StepPhase::Ready);
+            let allowed = self.with_step(self.current_step.get_untracked(), |step| self.allowed_tools(step));
+            self.run_state.guided.allowed_tools.set(Some(allowed));
+            self.set_share_query(self.current_step.get_untracked(), Some(option));
             then();
         });
     }
 
     /// Shows the author's solution of a goal.
     pub(super) fn show_solution(self) {
-        let place = self.keep.with_value(|keep| keep.entered.get(self.here.get_untracked()).cloned().flatten());
+        let place =
+            self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
-        self.lab.pause();
-        self.note_help(0, true);
-        self.walk(Goes::Solve(place), move |made| {
-            let Some(end) = made.end else { return };
-            let since = made.place.since();
+        self.run_state.pause();
+        self.record_help(0, true);
+        self.compute(StepRequest::Solve(place), move |computed| {
+            let Some(end) = computed.end else { return };
+            let since = computed.start.since();
             let last = end.trunk.now().time;
             let takes_time = last > since.moment.time;
             let run =
                 if takes_time { end.trunk.fork_at(since.applied, since.moment.time, true) } else { end.trunk.clone() };
-            self.keep.update_value(|keep| keep.end = Some(end));
+            self.runs.update_value(|keep| keep.end = Some(end));
             self.show_run(run, Some(last), since.records);
-            self.phase.set(Phase::Running);
-            self.lab.guided.floor.set(since.applied);
+            self.phase.set(StepPhase::Running);
+            self.run_state.guided.undo_floor.set(since.applied);
             if takes_time {
                 self.play();
             } else {
-                self.look(self.lab.clock.get_untracked());
+                self.check_progress(self.run_state.status.get_untracked());
             }
         });
     }
 
-    /// Checks how far the step is. This runs after every change of `Lab::clock`: when something has moved, and after everything
-    /// that the user does.
-    pub(super) fn look(self, clock: Clock) {
+    /// Updates the step's phase. Runs after every change of `RunState::status`, which includes playback and every user
+    /// action.
+    pub(super) fn check_progress(self, clock: PlaybackStatus) {
         let phase = self.phase.get_untracked();
-        if self.roams.get_untracked()
-            || self.with_step(self.here.get_untracked(), |step| step.kind.word() == StepWord::Explore)
+        if self.is_exploring.get_untracked()
+            || self.with_step(self.current_step.get_untracked(), |step| step.kind.word() == StepKeyword::Explore)
         {
-            return self.look_at_deeds();
+            return self.play_after_intervention();
         }
-        if !matches!(phase, Phase::Ready | Phase::Running) {
+        if !matches!(phase, StepPhase::Ready | StepPhase::Running) {
             return;
         }
-        match self.with_step(self.here.get_untracked(), |step| step.kind.word()) {
-            StepWord::Goal => self.look_at_goal(),
-            StepWord::Run | StepWord::Vary => self.look_at_run(clock, &phase),
-            StepWord::Twin => self.look_at_pair(clock, &phase),
+        match self.with_step(self.current_step.get_untracked(), |step| step.kind.word()) {
+            StepKeyword::Goal => self.check_goal_progress(),
+            StepKeyword::Run | StepKeyword::Vary => self.check_run_progress(clock, &phase),
+            StepKeyword::Twin => self.check_pair_progress(clock, &phase),
             _ => {}
         }
     }
 
-    /// Where learners are on their own, time runs after what they do. What they take back is no deed.
-    fn look_at_deeds(self) {
-        let now = self.lab.read(|playback| plan_of(playback.session()));
-        let before = self.keep.try_update_value(|keep| std::mem::replace(&mut keep.plan, now)).flatten();
+    /// In free exploration, resumes playback after an intervention. An undo doesn't count as one.
+    fn play_after_intervention(self) {
+        let now = self.run_state.with_playback(|playback| command_version(playback.session()));
+        let before = self.runs.try_update_value(|keep| std::mem::replace(&mut keep.command_version, now)).flatten();
         let is_deed = before.zip(now).is_some_and(|(before, now)| now.0 != before.0 || now.1 > before.1);
-        if is_deed && !prefs::wants_still() {
-            self.lab.play();
+        if is_deed && !prefs::prefers_reduced_motion() {
+            self.run_state.play();
         }
     }
 
-    fn look_at_goal(self) {
-        let (lesson, step) = (self.lesson(), self.here.get_untracked());
-        let Some(since) = self.keep.with_value(|keep| keep.place.as_ref().map(Place::since)) else { return };
-        let reached = self.lab.read(|playback| {
+    fn check_goal_progress(self) {
+        let (lesson, step) = (self.lesson(), self.current_step.get_untracked());
+        let Some(since) = self.runs.with_value(|keep| keep.start.as_ref().map(LessonCursor::since)) else { return };
+        let reached = self.run_state.with_playback(|playback| {
             let run = playback.session();
             walk::is_reached(&lesson.steps[step], 0, run, &since).then(|| run.clone())
         });
         if let Some(run) = reached.flatten() {
-            self.note_reached(&run);
-            self.keep.update_value(|keep| keep.reached = Some(run));
-            self.lab.change(|playback| {
+            self.record_goal_reached(&run);
+            self.runs.update_value(|keep| keep.at_goal = Some(run));
+            self.run_state.update(|playback| {
                 playback.pause();
                 playback.stop_when(None);
             });
-            self.finish();
-        } else if self.lab.read(|playback| plan_of(playback.session())) != self.keep.with_value(|keep| keep.plan) {
+            self.complete_step();
+        } else if self.run_state.with_playback(|playback| command_version(playback.session()))
+            != self.runs.with_value(|keep| keep.command_version)
+        {
             let goal = match &lesson.steps[step].kind {
                 StepKind::Goal { reach, .. } => Some(reach),
                 _ => None,
             };
-            let missing = self.lab.read(|playback| goal::missing(goal?, playback.session()));
-            self.missing.set(missing.flatten());
-            self.run_on();
+            let missing = self.run_state.with_playback(|playback| goal::unmet_goal_hint(goal?, playback.session()));
+            self.goal_feedback.set(missing.flatten());
+            self.play_towards_goal();
         }
     }
 
-    /// The learner has done something towards a goal. Where time alone leads on from there, it runs by itself: to the goal, or to
-    /// the answer of who was made to ask. Under reduced motion the goal is shown at once.
-    fn run_on(self) {
-        let Some(mut run) = self.lab.read(|playback| playback.session().clone()) else { return };
-        let plan = plan_of(&run);
-        self.keep.update_value(|keep| keep.plan = Some(plan));
-        let step = self.here.get_untracked();
+    /// Called after an action towards a goal. Plays on if waiting is enough to reach the goal, or if the action was a
+    /// request that needs its response. Under reduced motion, a reachable goal is shown immediately.
+    fn play_towards_goal(self) {
+        let Some(mut run) = self.run_state.with_playback(|playback| playback.session().clone()) else { return };
+        let plan = command_version(&run);
+        self.runs.update_value(|keep| keep.command_version = Some(plan));
+        let step = self.current_step.get_untracked();
         let limit = self.with_step(step, |step| match step.kind {
             StepKind::Goal { limit, .. } if step.allow.contains(&Tool::Play) => Some(limit),
             _ => None,
@@ -206,74 +213,74 @@ impl Course {
         let has_asked = matches!(last, Some((_, Command::Invoke { .. })));
         run.forget_ahead();
         let limit = run.now().time.since(since.moment.time) + limit;
-        let until = Until { limit, ..until };
+        let until = WaitUntil { limit, ..until };
         spawn_local(async move {
-            let mut slice = Slice::start();
+            let mut slice = TimeSlice::start();
             let progress = loop {
-                match walk::play(&mut run, &until, &since, SimTime(u64::MAX), EVENTS) {
+                match walk::play(&mut run, &until, &since, SimTime(u64::MAX), EVENTS_PER_CHECK) {
                     (true, progress) => break progress,
-                    (false, _) if slice.is_over() => slice.next().await,
+                    (false, _) if slice.is_over() => slice.yield_now().await,
                     (false, _) => {}
                 }
             };
-            let is_still_there = self.here.try_get_untracked() == Some(step)
-                && self.phase.get_untracked() == Phase::Ready
-                && self.lab.read(|playback| plan_of(playback.session())) == Some(plan)
-                && !self.lab.clock.get_untracked().is_playing;
-            if !is_still_there || progress != Progress::Reached && !has_asked {
+            let is_still_there = self.current_step.try_get_untracked() == Some(step)
+                && self.phase.get_untracked() == StepPhase::Ready
+                && self.run_state.with_playback(|playback| command_version(playback.session())) == Some(plan)
+                && !self.run_state.status.get_untracked().is_playing;
+            if !is_still_there || progress != StepProgress::Reached && !has_asked {
                 return;
             }
-            if progress == Progress::Reached && prefs::wants_still() {
-                self.lab.change(|playback| playback.replace(run));
+            if progress == StepProgress::Reached && prefs::prefers_reduced_motion() {
+                self.run_state.update(|playback| playback.replace(run));
             } else {
-                show_stage();
-                self.lab.play();
+                scroll_stage_into_view();
+                self.run_state.play();
             }
         });
     }
 
-    fn look_at_run(self, clock: Clock, phase: &Phase) {
-        let plan = self.lab.read(|playback| plan_of(playback.session()));
-        if plan != self.keep.with_value(|keep| keep.plan) {
-            self.walk_anew(clock);
+    fn check_run_progress(self, clock: PlaybackStatus, phase: &StepPhase) {
+        let plan = self.run_state.with_playback(|playback| command_version(playback.session()));
+        if plan != self.runs.with_value(|keep| keep.command_version) {
+            self.recompute_after_intervention(clock);
             return;
         }
-        match self.end_of(0) {
-            Some(end) if clock.time >= end => self.is_run_over(),
-            Some(_) if clock.is_playing && *phase == Phase::Ready => self.phase.set(Phase::Running),
+        match self.end_time(0) {
+            Some(end) if clock.time >= end => self.on_run_finished(),
+            Some(_) if clock.is_playing && *phase == StepPhase::Ready => self.phase.set(StepPhase::Running),
             Some(_) | None => {}
         }
     }
 
     /// The learner has intervened in a run. The rest of its script still follows, but the run may end differently, so compute it
     /// again.
-    fn walk_anew(self, clock: Clock) {
-        let Some(run) = self.lab.read(|playback| playback.session().clone()) else { return };
-        let plan = plan_of(&run);
-        self.keep.update_value(|keep| keep.plan = Some(plan));
+    fn recompute_after_intervention(self, clock: PlaybackStatus) {
+        let Some(run) = self.run_state.with_playback(|playback| playback.session().clone()) else { return };
+        let plan = command_version(&run);
+        self.runs.update_value(|keep| keep.command_version = Some(plan));
         self.is_changed.set(true);
-        let Some(mut place) = self.keep.with_value(|keep| keep.place.clone()) else { return };
+        let Some(mut place) = self.runs.with_value(|keep| keep.start.clone()) else { return };
         *place.shown_mut() = run;
-        self.lab.pause();
-        self.walk(Goes::Resume(place), move |made| {
-            let now = self.lab.read(|playback| plan_of(playback.session()));
+        self.run_state.pause();
+        self.compute(StepRequest::Resume(place), move |computed| {
+            let now = self.run_state.with_playback(|playback| command_version(playback.session()));
             if now != Some(plan) {
                 // The learner has intervened again meanwhile.
-                self.walk_anew(clock);
+                self.recompute_after_intervention(clock);
                 return;
             }
-            let run = made.place.shown().clone();
-            self.is_changed.set(self.differs_from_own(&run));
-            self.keep.update_value(|keep| {
-                keep.plan = Some(plan_of(&run));
-                keep.end = made.end;
+            let run = computed.start.shown().clone();
+            self.is_changed.set(self.differs_from_authored(&run));
+            self.runs.update_value(|keep| {
+                keep.command_version = Some(command_version(&run));
+                keep.end = computed.end;
             });
-            let end = self.end_of(0);
-            self.lab.change(|playback| {
+            let end = self.end_time(0);
+            self.run_state.update(|playback| {
                 playback.replace(run);
                 playback.stop_at(end);
             });
-            self.phase.set(Phase::Ready);
+            self.phase.set(StepPhase::Ready);
             if clock.is_playing {
                 self.play();
             }
@@ -281,89 +288,90 @@ impl Course {
     }
 
     /// Whether a run has other commands than the lesson's own run.
-    pub(super) fn differs_from_own(self, run: &Session) -> bool {
-        self.keep.with_value(|keep| {
-            let own = keep.place.as_ref().map(|place| place.shown().active_branch().commands());
+    pub(super) fn differs_from_authored(self, run: &Session) -> bool {
+        self.runs.with_value(|keep| {
+            let own = keep.start.as_ref().map(|place| place.shown().active_branch().commands());
             own != Some(run.active_branch().commands())
         })
     }
 
     /// Takes back everything that the learner has done to a run: shows the lesson's own run, at the same time.
-    pub(super) fn untangle(self) {
-        let Some(place) = self.keep.with_value(|keep| keep.place.clone()) else { return };
-        let time = self.lab.clock.get_untracked().time;
-        self.lab.pause();
-        self.walk(Goes::Solve(place), move |made| {
-            let run = made.place.shown().clone();
+    pub(super) fn revert_changes(self) {
+        let Some(place) = self.runs.with_value(|keep| keep.start.clone()) else { return };
+        let time = self.run_state.status.get_untracked().time;
+        self.run_state.pause();
+        self.compute(StepRequest::Solve(place), move |computed| {
+            let run = computed.start.shown().clone();
             self.is_changed.set(false);
-            self.keep.update_value(|keep| keep.end = made.end);
-            let end = self.end_of(0);
-            self.show_run(run, end, self.tells_from());
-            if self.lab.clock.get_untracked().time < time {
-                self.lab.change(|playback| playback.seek(time.min(end.unwrap_or(time))));
+            self.runs.update_value(|keep| keep.end = computed.end);
+            let end = self.end_time(0);
+            self.show_run(run, end, self.first_captioned_record());
+            if self.run_state.status.get_untracked().time < time {
+                self.run_state.update(|playback| playback.seek(time.min(end.unwrap_or(time))));
             }
-            self.phase.set(Phase::Ready);
+            self.phase.set(StepPhase::Ready);
         });
     }
 
+    /// Whether the current step's run with this index has been watched to its end.
     pub(super) fn was_watched(self, side: usize) -> bool {
-        self.watched.read_untracked().contains_key(&(self.here.get_untracked(), side))
+        self.watched.read_untracked().contains_key(&(self.current_step.get_untracked(), side))
     }
 
-    fn is_run_over(self) {
-        let (step, shown) = (self.here.get_untracked(), self.shown.get_untracked());
-        let is_as_meant = self.is_as_meant();
+    fn on_run_finished(self) {
+        let (step, shown) = (self.current_step.get_untracked(), self.shown_option.get_untracked());
+        let is_as_meant = self.ended_as_intended();
         match shown {
             Some(option) => self.watched.update(|watched| {
                 watched.insert((step, option), is_as_meant);
             }),
-            None => self.went_otherwise.set(!is_as_meant),
+            None => self.ended_unexpectedly.set(!is_as_meant),
         }
-        self.bear_out();
-        self.finish();
+        self.settle_prediction();
+        self.complete_step();
         self.reveal();
         if !is_as_meant {
-            self.lab.spoken.set(super::steps::CHANGED.to_owned());
+            self.run_state.announcement.set(super::steps::CHANGED_RUN_TEXT.to_owned());
         }
     }
 
     /// Whether the run ended as the lesson intends.
-    fn is_as_meant(self) -> bool {
-        let (lesson, step) = (self.lesson(), self.here.get_untracked());
-        let option = self.shown.get_untracked().unwrap_or(0);
-        let until = walk::until(&lesson.steps[step], option);
-        self.keep.with_value(|keep| {
+    fn ended_as_intended(self) -> bool {
+        let (lesson, step) = (self.lesson(), self.current_step.get_untracked());
+        let option = self.shown_option.get_untracked().unwrap_or(0);
+        let until = walk::end_condition(&lesson.steps[step], option);
+        self.runs.with_value(|keep| {
             keep.end
                 .as_ref()
                 .zip(until)
-                .is_some_and(|(end, until)| walk::progress(&until, end.shown(), &end.since()) == Progress::Reached)
+                .is_some_and(|(end, until)| walk::progress(&until, end.shown(), &end.since()) == StepProgress::Reached)
         })
     }
 
     /// Marks the step as done, stores that, and announces the step's text alternative to screen readers.
-    pub(super) fn finish(self) {
-        let step = self.here.get_untracked();
-        self.phase.set(Phase::Done);
-        self.lab.guided.cue.set(None);
-        self.note(|done| {
-            done.steps.insert(self.id(step));
+    pub(super) fn complete_step(self) {
+        let step = self.current_step.get_untracked();
+        self.phase.set(StepPhase::Done);
+        self.run_state.guided.cued_tool.set(None);
+        self.update_progress(|done| {
+            done.completed_steps.insert(self.step_id(step));
         });
-        self.lab.spoken.set(self.with_step(step, |step| step.alt.clone()));
+        self.run_state.announcement.set(self.with_step(step, |step| step.alt.clone()));
     }
 
-    pub(super) fn is_twin(self) -> bool {
-        self.with_step(self.here.get_untracked(), |step| matches!(step.kind, StepKind::Twin { .. }))
+    pub(super) fn is_comparison_step(self) -> bool {
+        self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Twin { .. }))
     }
 }
 
 /// The branch of a run and its number of commands: if either changes, the learner has intervened.
-pub(super) fn plan_of(run: &Session) -> (BranchId, usize) {
+pub(super) fn command_version(run: &Session) -> (BranchId, usize) {
     let branch = run.active_branch();
     (branch.id(), branch.commands().len())
 }
 
 /// Scrolls the stage into view where it is above the text and was scrolled away: there is something to watch.
-fn show_stage() {
+fn scroll_stage_into_view() {
     let Ok(Some(stage)) = document().query_selector(".stages") else { return };
     let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
     if stage.get_bounding_client_rect().bottom() < 0.4 * height {

@@ -9,24 +9,24 @@ use crate::ui::prefs;
 const KEY: &str = "lessons";
 
 /// The prefix in storage of what the learner wrote in their own words.
-const WORDS: &str = "words.";
+const ANSWER_KEY_PREFIX: &str = "words.";
 
 /// The progress in one lesson. Steps are stored by name, since a lesson may change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Done {
+pub(super) struct LessonProgress {
     /// The step where the learner was last.
-    pub(super) here: String,
+    pub(super) current_step: String,
     /// Whether the lesson was completed.
     pub(super) is_finished: bool,
     /// The steps that were done.
-    pub(super) steps: BTreeSet<String>,
+    pub(super) completed_steps: BTreeSet<String>,
     /// The answers by step: the choice's number, or `None` for a skipped question.
     pub(super) answers: BTreeMap<String, Option<usize>>,
 }
 
-impl Done {
-    fn line(&self, lesson: &str) -> String {
-        let steps: Vec<&str> = self.steps.iter().map(String::as_str).collect();
+impl LessonProgress {
+    fn to_line(&self, lesson: &str) -> String {
+        let steps: Vec<&str> = self.completed_steps.iter().map(String::as_str).collect();
         let answers: Vec<String> = self
             .answers
             .iter()
@@ -35,10 +35,10 @@ impl Done {
             })
             .collect();
         let finished = if self.is_finished { "finished" } else { "open" };
-        format!("{lesson}|{}|{finished}|{}|{}", self.here, steps.join(","), answers.join(","))
+        format!("{lesson}|{}|{finished}|{}|{}", self.current_step, steps.join(","), answers.join(","))
     }
 
-    fn parse(line: &str) -> Option<(String, Done)> {
+    fn parse(line: &str) -> Option<(String, LessonProgress)> {
         let mut parts = line.split('|');
         let (lesson, here, finished) = (parts.next()?, parts.next()?, parts.next()?);
         let words = |part: Option<&str>| -> Vec<String> {
@@ -50,45 +50,53 @@ impl Done {
             Some((step.to_owned(), answer.parse().ok()))
         };
         let answers = words(parts.next()).into_iter().filter_map(answer).collect();
-        Some((lesson.to_owned(), Done { here: here.to_owned(), is_finished: finished == "finished", steps, answers }))
+        Some((
+            lesson.to_owned(),
+            LessonProgress {
+                current_step: here.to_owned(),
+                is_finished: finished == "finished",
+                completed_steps: steps,
+                answers,
+            },
+        ))
     }
 }
 
 /// The progress in every lesson. A line that cannot be parsed is ignored.
-pub(super) fn all() -> BTreeMap<String, Done> {
-    prefs::read(KEY).unwrap_or_default().lines().filter_map(Done::parse).collect()
+pub(super) fn load_all() -> BTreeMap<String, LessonProgress> {
+    prefs::read(KEY).unwrap_or_default().lines().filter_map(LessonProgress::parse).collect()
 }
 
-pub(super) fn of(lesson: &str) -> Done {
-    all().remove(lesson).unwrap_or_default()
+pub(super) fn load(lesson: &str) -> LessonProgress {
+    load_all().remove(lesson).unwrap_or_default()
 }
 
 /// Stores the progress in one lesson. Returns whether that worked.
-pub(super) fn keep(lesson: &str, done: &Done) -> bool {
-    let mut all = all();
+pub(super) fn save(lesson: &str, done: &LessonProgress) -> bool {
+    let mut all = load_all();
     all.insert(lesson.to_owned(), done.clone());
-    let lines: Vec<String> = all.iter().map(|(lesson, done)| done.line(lesson)).collect();
+    let lines: Vec<String> = all.iter().map(|(lesson, done)| done.to_line(lesson)).collect();
     prefs::write(KEY, &lines.join("\n"))
 }
 
 /// Deletes the progress in all lessons, what the learner wrote in them, and their homework.
-pub(super) fn forget() {
+pub(super) fn delete_all() {
     prefs::write(KEY, "");
-    prefs::delete_all(WORDS);
-    prefs::delete_all(super::homework::KEY);
+    prefs::delete_with_prefix(ANSWER_KEY_PREFIX);
+    prefs::delete_with_prefix(super::homework::KEY_PREFIX);
 }
 
 /// Whether the browser stores anything for this page.
-pub(super) fn is_possible() -> bool {
+pub(super) fn is_storage_available() -> bool {
     prefs::write("probe", "1")
 }
 
 /// What the learner wrote in their own words. It never leaves the browser.
-pub(super) fn own_words(lesson: &str, step: &str) -> String {
-    prefs::read(&format!("{WORDS}{lesson}.{step}")).unwrap_or_default()
+pub(super) fn load_written_answer(lesson: &str, step: &str) -> String {
+    prefs::read(&format!("{ANSWER_KEY_PREFIX}{lesson}.{step}")).unwrap_or_default()
 }
 
-/// Stores that. Returns whether it worked.
-pub(super) fn keep_own_words(lesson: &str, step: &str, words: &str) -> bool {
-    prefs::write(&format!("{WORDS}{lesson}.{step}"), words)
+/// Stores the learner's written answer to a step. Returns whether that worked.
+pub(super) fn save_written_answer(lesson: &str, step: &str, words: &str) -> bool {
+    prefs::write(&format!("{ANSWER_KEY_PREFIX}{lesson}.{step}"), words)
 }

@@ -1,28 +1,28 @@
-//! The learner's way through a lesson as the page holds it: the current step, its progress, the answers. `Course` consists of
-//! handles, so it is `Copy` and moves into every event handler. The runs live outside the reactive graph, in [`Keep`].
+//! The state of a lesson on the page: the current step, its phase, and the answers. `LessonPlayer` holds only handles,
+//! so it is `Copy` and moves into every event handler. The runs live outside the reactive graph, in [`StepRuns`].
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_session::lesson::{Lesson, LessonEntry, Step};
+use netsplit_session::lesson::{Lesson, LessonEntry, LessonStep};
 use netsplit_session::session::homework::Homework;
-use netsplit_session::session::walk::Place;
+use netsplit_session::session::walk::LessonCursor;
 use netsplit_session::session::{BranchId, Session};
 use netsplit_view::pace::Speed;
 
-use super::driven::Heard;
-use super::pair::Parting;
-use super::saved_progress::{self, Done};
+use super::comparison::StepDivergence;
+use super::remote_control::LearnerActivity;
+use super::saved_progress::{self, LessonProgress};
 use crate::ui::embed::{Scene, use_scene};
-use crate::ui::lab::Lab;
+use crate::ui::run_state::RunState;
 use crate::ui::time_slice;
 
 /// How far the current step is.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Phase {
+pub(super) enum StepPhase {
     /// The run that leads to it is being computed.
-    Walking,
+    Computing,
     /// It is at its beginning.
     Ready,
     /// Its run is playing.
@@ -34,106 +34,117 @@ pub(super) enum Phase {
 
 /// The runs behind a step.
 #[derive(Default)]
-pub(super) struct Keep {
-    /// Where each step was entered, for going back.
-    pub(super) entered: Vec<Option<Place>>,
-    /// Where the step, or the run that was chosen in it, began.
-    pub(super) place: Option<Place>,
-    /// Where it will end, if it runs.
-    pub(super) end: Option<Place>,
+pub(super) struct StepRuns {
+    /// The state in which each visited step was entered, for going back.
+    pub(super) entry_states: Vec<Option<LessonCursor>>,
+    /// The state at the start of the step, or of the run chosen in it.
+    pub(super) start: Option<LessonCursor>,
+    /// The state at the end of the step's run, if it has one.
+    pub(super) end: Option<LessonCursor>,
     /// The branch that is shown and its number of commands: if either differs, the learner has intervened.
-    pub(super) plan: Option<(BranchId, usize)>,
+    pub(super) command_version: Option<(BranchId, usize)>,
     /// The run at the time when the goal was reached.
-    pub(super) reached: Option<Session>,
+    pub(super) at_goal: Option<Session>,
     /// The speed that the step asks for, if any.
     pub(super) speed: Option<Speed>,
 }
 
+/// The state of the lesson that is open, with the methods that move through it.
 #[derive(Clone, Copy)]
-pub(crate) struct Course {
-    pub(super) lab: Lab,
+pub(crate) struct LessonPlayer {
+    pub(super) run_state: RunState,
     pub(super) lesson: StoredValue<Arc<Lesson>>,
-    pub(super) keep: StoredValue<Keep, LocalStorage>,
+    pub(super) runs: StoredValue<StepRuns, LocalStorage>,
     /// The current step, from 0.
-    pub(super) here: RwSignal<usize>,
-    pub(super) phase: RwSignal<Phase>,
+    pub(super) current_step: RwSignal<usize>,
+    pub(super) phase: RwSignal<StepPhase>,
     /// The progress in this lesson, as it is stored.
-    pub(super) done: RwSignal<Done>,
+    pub(super) progress: RwSignal<LessonProgress>,
     /// Whether the progress could not be stored.
-    pub(super) is_unkept: RwSignal<bool>,
+    pub(super) is_unsaved: RwSignal<bool>,
     /// The observations that were tried in this visit, as step and choice.
-    pub(super) tried: RwSignal<Vec<(usize, usize)>>,
+    pub(super) tried_choices: RwSignal<Vec<(usize, usize)>>,
     /// Which run of a vary step is shown.
-    pub(super) shown: RwSignal<Option<usize>>,
-    /// The runs of vary and twin steps that were watched to their end, as step and run, with whether they ended as intended.
+    pub(super) shown_option: RwSignal<Option<usize>>,
+    /// The runs of vary and comparison steps that were watched to the end, keyed by step and run, with whether each
+    /// ended as intended.
     pub(super) watched: RwSignal<BTreeMap<(usize, usize), bool>>,
-    /// What the deciding runs have confirmed, by the question's step: one of its answers, or none of them.
-    pub(super) borne_out: RwSignal<BTreeMap<usize, Option<usize>>>,
+    /// For each prediction step, the choice that the deciding run bore out; `None` if it matched no choice.
+    pub(super) actual_answers: RwSignal<BTreeMap<usize, Option<usize>>>,
     /// Whether the step's run has ended differently than its text says.
-    pub(super) went_otherwise: RwSignal<bool>,
+    pub(super) ended_unexpectedly: RwSignal<bool>,
     /// How many hints for the current goal are shown.
-    pub(super) hints: RwSignal<usize>,
+    pub(super) hints_shown: RwSignal<usize>,
     /// What is still wrong with what the learner has done towards the current goal.
-    pub(super) missing: RwSignal<Option<String>>,
+    pub(super) goal_feedback: RwSignal<Option<String>>,
     /// What happened in the deciding moment, once it is highlighted.
-    pub(super) lit: RwSignal<Option<String>>,
-    /// Where the two runs of a twin step diverge.
-    pub(super) parting: RwSignal<Option<Parting>>,
-    /// Whether the learner has seen them diverge.
-    pub(super) has_parted: RwSignal<bool>,
+    pub(super) deciding_moment: RwSignal<Option<String>>,
+    /// Where the two runs of a comparison step diverge.
+    pub(super) divergence: RwSignal<Option<StepDivergence>>,
+    /// Whether the learner has watched the two runs diverge.
+    pub(super) has_diverged: RwSignal<bool>,
     /// Whether the learner has changed the current run.
     pub(super) is_changed: RwSignal<bool>,
     /// Whether the learner has left the guided lesson to explore freely.
-    pub(super) roams: RwSignal<bool>,
+    pub(super) is_exploring: RwSignal<bool>,
     /// The lesson that the last step leads to, once it is known.
     pub(super) next_lesson: RwSignal<Option<LessonEntry>>,
-    /// What the learner has just said or done.
-    pub(crate) heard: RwSignal<Option<Heard>>,
+    /// The learner's latest answer or achievement, for the host page.
+    pub(crate) last_activity: RwSignal<Option<LearnerActivity>>,
     /// When the lesson was opened, in milliseconds of the page's clock.
-    pub(super) began: f64,
+    pub(super) opened_at_ms: f64,
     /// How often a step was shown from its beginning. From the second time on, its heading takes the focus.
-    pub(super) arrivals: RwSignal<u32>,
-    /// Incremented by each walk, so that the result of an outdated one is dropped.
-    pub(super) walks: StoredValue<u32>,
+    pub(super) steps_entered: RwSignal<u32>,
+    /// Incremented for each background computation, so that an outdated result is dropped.
+    pub(super) generation: StoredValue<u32>,
     /// What the learner will hand in, if the lesson is homework.
     pub(super) homework: StoredValue<Option<Homework>>,
-    /// Up to when its time is counted, in milliseconds of the page's clock.
-    pub(super) counted: StoredValue<f64>,
+    /// The page time up to which the homework's working time has been counted.
+    pub(super) time_counted_until_ms: StoredValue<f64>,
 }
 
-impl Course {
-    pub(super) fn new(lab: Lab, lesson: Arc<Lesson>, step: usize, homework: Option<Homework>) -> Course {
+impl LessonPlayer {
+    pub(super) fn new(
+        run_state: RunState,
+        lesson: Arc<Lesson>,
+        step: usize,
+        homework: Option<Homework>,
+    ) -> LessonPlayer {
         // What a teacher has answered in this browser must not show on the wall.
-        let is_wall = use_scene().is_some_and(Scene::is_wall);
-        let done = if is_wall { Done::default() } else { saved_progress::of(&stored_as(&lesson, homework.is_some())) };
-        let keep = Keep { entered: vec![None; lesson.steps.len()], ..Keep::default() };
-        Course {
-            lab,
+        let is_wall = use_scene().is_some_and(Scene::is_projector);
+        let done = if is_wall {
+            LessonProgress::default()
+        } else {
+            saved_progress::load(&storage_name(&lesson, homework.is_some()))
+        };
+        let keep = StepRuns { entry_states: vec![None; lesson.steps.len()], ..StepRuns::default() };
+        LessonPlayer {
+            run_state,
             lesson: StoredValue::new(lesson),
-            keep: StoredValue::new_local(keep),
-            here: RwSignal::new(step),
-            phase: RwSignal::new(Phase::Walking),
-            done: RwSignal::new(done),
-            is_unkept: RwSignal::new(false),
-            tried: RwSignal::new(Vec::new()),
-            shown: RwSignal::new(None),
+            runs: StoredValue::new_local(keep),
+            current_step: RwSignal::new(step),
+            phase: RwSignal::new(StepPhase::Computing),
+            progress: RwSignal::new(done),
+            is_unsaved: RwSignal::new(false),
+            tried_choices: RwSignal::new(Vec::new()),
+            shown_option: RwSignal::new(None),
             watched: RwSignal::new(BTreeMap::new()),
-            borne_out: RwSignal::new(BTreeMap::new()),
-            went_otherwise: RwSignal::new(false),
-            hints: RwSignal::new(0),
-            missing: RwSignal::new(None),
-            lit: RwSignal::new(None),
-            parting: RwSignal::new(None),
-            has_parted: RwSignal::new(false),
+            actual_answers: RwSignal::new(BTreeMap::new()),
+            ended_unexpectedly: RwSignal::new(false),
+            hints_shown: RwSignal::new(0),
+            goal_feedback: RwSignal::new(None),
+            deciding_moment: RwSignal::new(None),
+            divergence: RwSignal::new(None),
+            has_diverged: RwSignal::new(false),
             is_changed: RwSignal::new(false),
-            roams: RwSignal::new(false),
+            is_exploring: RwSignal::new(false),
             next_lesson: RwSignal::new(None),
-            heard: RwSignal::new(None),
-            began: time_slice::now(),
-            arrivals: RwSignal::new(0),
-            walks: StoredValue::new(0),
+            last_activity: RwSignal::new(None),
+            opened_at_ms: time_slice::now(),
+            steps_entered: RwSignal::new(0),
+            generation: StoredValue::new(0),
             homework: StoredValue::new(homework),
-            counted: StoredValue::new(time_slice::now()),
+            time_counted_until_ms: StoredValue::new(time_slice::now()),
         }
     }
 
@@ -142,12 +153,12 @@ impl Course {
     }
 
     /// Reads a step of the lesson.
-    pub(super) fn with_step<T>(self, step: usize, look: impl FnOnce(&Step) -> T) -> T {
+    pub(super) fn with_step<T>(self, step: usize, look: impl FnOnce(&LessonStep) -> T) -> T {
         self.lesson.with_value(|lesson| look(&lesson.steps[step]))
     }
 
     /// The name of a step, under which its progress is stored.
-    pub(super) fn id(self, step: usize) -> String {
+    pub(super) fn step_id(self, step: usize) -> String {
         self.with_step(step, |step| step.id.clone())
     }
 
@@ -157,28 +168,29 @@ impl Course {
 
     /// The answer to a step's question: `None` if there is none yet, `Some(None)` if the question was skipped.
     pub(super) fn answer(self, step: usize) -> Option<Option<usize>> {
-        let id = self.id(step);
-        self.done.read().answers.get(&id).copied()
+        let id = self.step_id(step);
+        self.progress.read().answers.get(&id).copied()
     }
 
     /// Whether a step was ever done.
     pub(super) fn is_done(self, step: usize) -> bool {
-        let id = self.id(step);
-        self.done.read().steps.contains(&id)
+        let id = self.step_id(step);
+        self.progress.read().completed_steps.contains(&id)
     }
 
     /// Changes the progress, and stores it.
-    pub(super) fn note(self, change: impl FnOnce(&mut Done)) {
-        self.done.update(change);
-        let is_kept = saved_progress::keep(&stored_as(&self.lesson(), self.is_homework()), &self.done.read_untracked());
-        self.is_unkept.set(!is_kept);
+    pub(super) fn update_progress(self, change: impl FnOnce(&mut LessonProgress)) {
+        self.progress.update(change);
+        let is_kept =
+            saved_progress::save(&storage_name(&self.lesson(), self.is_homework()), &self.progress.read_untracked());
+        self.is_unsaved.set(!is_kept);
     }
 }
 
-fn stored_as(lesson: &Lesson, is_homework: bool) -> String {
+fn storage_name(lesson: &Lesson, is_homework: bool) -> String {
     if is_homework { super::homework::progress_name(&lesson.id) } else { lesson.id.clone() }
 }
 
-pub(super) fn use_course() -> Course {
-    expect_context::<Course>()
+pub(super) fn use_lesson_player() -> LessonPlayer {
+    expect_context::<LessonPlayer>()
 }

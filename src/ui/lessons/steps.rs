@@ -2,42 +2,44 @@
 //! learner's own words.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::text::{Block, Span, before_and_after};
-use netsplit_session::lesson::{Step, StepKind, Variant};
+use netsplit_session::lesson::text::{Block, TextSpan, before_and_after};
+use netsplit_session::lesson::{LessonStep, StepKind, Variant};
 
 use super::prose::{blocks, line};
-use super::questions::{Lit, Observation, Prediction};
+use super::questions::{DecidingMoment, ObservationQuestion, PredictionQuestion};
 use super::saved_progress;
-use super::state::{Phase, use_course};
+use super::state::{StepPhase, use_lesson_player};
 
 /// Said in place of a run's text if the learner has changed the run, so that the text is not true of it.
-pub(super) const CHANGED: &str = "You changed this run, and it ended differently.";
+pub(super) const CHANGED_RUN_TEXT: &str = "You changed this run, and it ended differently.";
 
 /// The controls of a step's kind.
-pub(super) fn controls(step: &Step) -> AnyView {
+pub(super) fn controls(step: &LessonStep) -> AnyView {
     match step.kind.clone() {
-        StepKind::Predict(question) => view! { <Prediction question /> }.into_any(),
-        StepKind::Observe { question: Some(question), .. } => view! { <Observation question /> }.into_any(),
-        StepKind::Observe { question: None, .. } => view! { <Lit /> }.into_any(),
-        StepKind::Goal { .. } => view! { <Goal hints=step.hints.clone() after=after(step) /> }.into_any(),
-        StepKind::Explain { question, model } => view! { <OwnWords question model /> }.into_any(),
-        StepKind::Vary { options, .. } => view! { <Options options /> }.into_any(),
-        StepKind::Twin { first, second, .. } => view! { <Twin first=*first second=*second /> }.into_any(),
-        StepKind::Run { .. } => view! { <Meant after=after(step) /> <Lit /> }.into_any(),
+        StepKind::Predict(question) => view! { <PredictionQuestion question /> }.into_any(),
+        StepKind::Observe { question: Some(question), .. } => view! { <ObservationQuestion question /> }.into_any(),
+        StepKind::Observe { question: None, .. } => view! { <DecidingMoment /> }.into_any(),
+        StepKind::Goal { .. } => {
+            view! { <GoalControls hints=step.hints.clone() after=closing_text(step) /> }.into_any()
+        }
+        StepKind::Explain { question, model } => view! { <WrittenAnswer question model /> }.into_any(),
+        StepKind::Vary { options, .. } => view! { <VaryOptions options /> }.into_any(),
+        StepKind::Twin { first, second, .. } => view! { <ComparisonSummary first=*first second=*second /> }.into_any(),
+        StepKind::Run { .. } => view! { <ClosingText after=closing_text(step) /> <DecidingMoment /> }.into_any(),
         StepKind::Explore => ().into_any(),
     }
 }
 
 /// What is said once the step is done.
-fn after(step: &Step) -> Vec<Block> {
+fn closing_text(step: &LessonStep) -> Vec<Block> {
     before_and_after(&step.say).1.to_vec()
 }
 
-/// What a run meant, once it has been watched.
+/// The explanation shown once the step's run has been watched.
 #[component]
-fn Meant(after: Vec<Block>) -> impl IntoView {
-    let course = use_course();
-    let is_done = Memo::new(move |_| course.phase.get() == Phase::Done);
+fn ClosingText(after: Vec<Block>) -> impl IntoView {
+    let player = use_lesson_player();
+    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
     move || {
         (is_done.get() && !after.is_empty())
             .then(|| view! { <div class="meant news" role="status">{blocks(&after)}</div> })
@@ -46,8 +48,8 @@ fn Meant(after: Vec<Block>) -> impl IntoView {
 
 /// A goal's hints, one at a time, and a button that shows the solution.
 #[component]
-fn Goal(hints: Vec<Vec<Span>>, after: Vec<Block>) -> impl IntoView {
-    let course = use_course();
+fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
+    let player = use_lesson_player();
     let count = hints.len();
     let hints = StoredValue::new(hints);
     // The first paragraph stands in one line with "Done".
@@ -56,7 +58,7 @@ fn Goal(hints: Vec<Vec<Span>>, after: Vec<Block>) -> impl IntoView {
         _ => (Vec::new(), after),
     };
     let reached = StoredValue::new(reached);
-    let is_done = Memo::new(move |_| course.phase.get() == Phase::Done);
+    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
     view! {
         <Show when=move || is_done.get()>
             {reached.with_value(|(first, rest)| view! {
@@ -66,8 +68,8 @@ fn Goal(hints: Vec<Vec<Span>>, after: Vec<Block>) -> impl IntoView {
                 </div>
             })}
         </Show>
-        <ol class="hints" hidden=move || course.hints.get() == 0 aria-label="Hints" aria-live="polite">
-            {move || hints.with_value(|hints| hints.iter().take(course.hints.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view())}
+        <ol class="hints" hidden=move || player.hints_shown.get() == 0 aria-label="Hints" aria-live="polite">
+            {move || hints.with_value(|hints| hints.iter().take(player.hints_shown.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view())}
         </ol>
         <Show when=move || !is_done.get()>
             <p class="help">
@@ -75,20 +77,20 @@ fn Goal(hints: Vec<Vec<Span>>, after: Vec<Block>) -> impl IntoView {
                     type="button"
                     class="quiet-key edged"
                     id="hint"
-                    disabled=move || { course.hints.get() >= count }
+                    disabled=move || { player.hints_shown.get() >= count }
                     on:click=move |_| {
-                        course.hints.update(|hints| *hints += 1);
-                        course.note_help(course.hints.get_untracked(), false);
+                        player.hints_shown.update(|hints| *hints += 1);
+                        player.record_help(player.hints_shown.get_untracked(), false);
                     }
                 >
-                    {move || match course.hints.get() {
+                    {move || match player.hints_shown.get() {
                         0 => "Hint".to_owned(),
                         told if told < count => format!("Another hint ({told} of {count})"),
                         _ => "No more hints".to_owned(),
                     }}
                 </button>
-                <button type="button" class="quiet-key edged" id="show-me" on:click=move |_| course.show_solution()>"Show me"</button>
-                {course.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| course.go_on()>"Skip this goal"</button> })}
+                <button type="button" class="quiet-key edged" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
+                {player.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>"Skip this goal"</button> })}
             </p>
         </Show>
     }
@@ -96,24 +98,24 @@ fn Goal(hints: Vec<Vec<Span>>, after: Vec<Block>) -> impl IntoView {
 
 /// The runs to compare. The outcome of each stays visible.
 #[component]
-fn Options(options: Vec<Variant>) -> impl IntoView {
-    let course = use_course();
-    let step = course.here.get_untracked();
+fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
+    let player = use_lesson_player();
+    let step = player.current_step.get_untracked();
     let items = options.into_iter().enumerate().map(|(at, option)| {
-        let came = Memo::new(move |_| course.watched.read().get(&(step, at)).copied());
-        let is_shown = Memo::new(move |_| course.shown.get() == Some(at));
-        let runs = move || is_shown.get() && matches!(course.phase.get(), Phase::Running | Phase::Walking);
+        let came = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
+        let is_shown = Memo::new(move |_| player.shown_option.get() == Some(at));
+        let runs = move || is_shown.get() && matches!(player.phase.get(), StepPhase::Running | StepPhase::Computing);
         let say = StoredValue::new(option.say);
         view! {
             <li class:shown=move || is_shown.get()>
-                <button type="button" class="choice option" aria-pressed=move || if is_shown.get() { "true" } else { "false" } on:click=move |_| course.choose(at)>
+                <button type="button" class="choice option" aria-pressed=move || if is_shown.get() { "true" } else { "false" } on:click=move |_| player.choose(at)>
                     <span>{option.label}</span>
                     <span class="state">
                         {move || if runs() { "runs …" } else if came.get().is_some() { "run again" } else { "run" }}
                     </span>
                 </button>
                 {move || came.get().map(|is_as_meant| view! {
-                    <p class="came" class:news=move || is_shown.get()>{if is_as_meant { line(&say.get_value()).into_any() } else { CHANGED.into_any() }}</p>
+                    <p class="came" class:news=move || is_shown.get()>{if is_as_meant { line(&say.get_value()).into_any() } else { CHANGED_RUN_TEXT.into_any() }}</p>
                 })}
             </li>
         }
@@ -123,11 +125,11 @@ fn Options(options: Vec<Variant>) -> impl IntoView {
 
 /// Two runs side by side: what they are, where they diverge, and how each ended.
 #[component]
-fn Twin(first: Variant, second: Variant) -> impl IntoView {
-    let course = use_course();
-    let step = course.here.get_untracked();
+fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
+    let player = use_lesson_player();
+    let step = player.current_step.get_untracked();
     let sides = [(0, "First", first), (1, "Second", second)].map(|(at, name, side)| {
-        let came = Memo::new(move |_| course.watched.read().get(&(step, at)).copied());
+        let came = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
         let say = StoredValue::new(side.say);
         view! {
             <li>
@@ -136,8 +138,9 @@ fn Twin(first: Variant, second: Variant) -> impl IntoView {
             </li>
         }
     });
-    let parting =
-        Memo::new(move |_| course.parting.get().filter(|_| course.has_parted.get()).map(|parting| parting.words));
+    let parting = Memo::new(move |_| {
+        player.divergence.get().filter(|_| player.has_diverged.get()).map(|parting| parting.description)
+    });
     view! {
         <ul class="options pair" aria-label="Two runs">{sides.into_iter().collect_view()}</ul>
         {move || parting.get().map(|words| view! {
@@ -151,15 +154,15 @@ fn Twin(first: Variant, second: Variant) -> impl IntoView {
 
 /// The learner's own explanation first, then a model answer.
 #[component]
-fn OwnWords(question: Vec<Span>, model: Vec<Block>) -> impl IntoView {
-    let course = use_course();
-    let step = course.here.get_untracked();
-    let (lesson, id) = (course.lesson().id.clone(), course.id(step));
-    let written = saved_progress::own_words(&lesson, &id);
+fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
+    let player = use_lesson_player();
+    let step = player.current_step.get_untracked();
+    let (lesson, id) = (player.lesson().id.clone(), player.step_id(step));
+    let written = saved_progress::load_written_answer(&lesson, &id);
     let is_open = RwSignal::new(false);
     let keep = move |text: String| {
-        if !saved_progress::keep_own_words(&lesson, &id, &text) {
-            course.is_unkept.set(true);
+        if !saved_progress::save_written_answer(&lesson, &id, &text) {
+            player.is_unsaved.set(true);
         }
     };
     let answer = StoredValue::new(model);
@@ -174,7 +177,7 @@ fn OwnWords(question: Vec<Span>, model: Vec<Block>) -> impl IntoView {
             fallback=move || view! {
                 <button type="button" class="quiet-key edged" id="compare" on:click=move |_| {
                     is_open.set(true);
-                    course.finish();
+                    player.complete_step();
                 }>
                     "Compare with a model answer"
                 </button>

@@ -1,29 +1,29 @@
-//! The teacher's window: what to say and to ask, the answers, the wall and what comes next on it, and the time by the plan. It shows
-//! the answers, so the wall is a window of its own.
+//! The teacher's window: speaker notes, questions and answers, previews of the projector now and after the next press,
+//! and timing against the lesson plan. It shows the answers, so the projector view is a separate window.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::text::before_and_after;
-use netsplit_session::lesson::{Happening, Lesson, Step, StepKind, StepWord};
+use netsplit_session::lesson::{Lesson, LessonStep, StepActivity, StepKeyword, StepKind};
 use netsplit_view::lessons::plan;
 
 use super::for_teachers::is_local;
-use super::pack::asks;
+use super::projector_remote::{ProjectorPosition, ProjectorRemote};
 use super::prose::{blocks, line};
 use super::questions::without_yes;
-use super::wall_remote::{OnWall, Remote};
+use super::teacher_pack::question_text;
 use crate::ui::time_slice;
 
 #[component]
-pub(super) fn Teacher(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
+pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
     document().set_title(&format!("{}: teacher's window – Netsplit", lesson.title));
-    let remote = Remote::new(step);
-    let (title, count, minutes) = (lesson.title.clone(), lesson.steps.len(), plan::minutes(&lesson));
+    let remote = ProjectorRemote::new(step);
+    let (title, count, minutes) = (lesson.title.clone(), lesson.steps.len(), plan::step_minutes(&lesson));
     let pack = format!("?page=pack&lesson={}", lesson.id);
     let lesson = StoredValue::new(lesson);
-    let here = Memo::new(move |_| remote.on_wall.get().step.min(count - 1));
+    let here = Memo::new(move |_| remote.position.get().step.min(count - 1));
     let wall = move || format!("?lesson={}&step={}&mode=wall&api=1", lesson.read_value().id, here.get_untracked() + 1);
     let is_blocked = RwSignal::new(false);
     let keys = window_event_listener(leptos::ev::keydown, move |event| {
@@ -43,10 +43,10 @@ pub(super) fn Teacher(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
                 <a href=pack><b>{title}</b></a>
                 <span id="step-line" class="quiet">{move || format!("step {} of {count}", here.get() + 1)}</span>
             </header>
-            <section class="script" tabindex="0" aria-label="What to say">{move || script(&lesson.read_value().steps[here.get()])}</section>
+            <section class="script" tabindex="0" aria-label="What to say">{move || speaker_notes(&lesson.read_value().steps[here.get()])}</section>
             <aside>
-                <Show when=move || remote.wall.read().is_none()>
-                    <button type="button" class="go" id="open-wall" on:click=move |_| is_blocked.set(!remote.open_wall(&wall()))>"Open the wall"</button>
+                <Show when=move || remote.projector.read().is_none()>
+                    <button type="button" class="go" id="open-wall" on:click=move |_| is_blocked.set(!remote.open_projector(&wall()))>"Open the wall"</button>
                     <p class="quiet" role="status">{move || if is_blocked.get() {
                         "The browser has blocked the window. Allow pop-ups for this page."
                     } else {
@@ -63,10 +63,10 @@ pub(super) fn Teacher(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
                     type="button"
                     class="go"
                     id="next"
-                    aria-disabled=move || (!remote.on_wall.get().has_next).to_string()
+                    aria-disabled=move || (!remote.position.get().has_next).to_string()
                     on:click=move |_| remote.press("PageDown")
                 >
-                    {move || press_does(&lesson.read_value().steps[here.get()], remote.on_wall.get())}
+                    {move || next_press_label(&lesson.read_value().steps[here.get()], remote.position.get())}
                 </button>
                 <Timing remote here minutes />
             </footer>
@@ -75,33 +75,33 @@ pub(super) fn Teacher(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
 }
 
 /// What the next press does.
-fn press_does(step: &Step, wall: OnWall) -> &'static str {
-    match (step.kind.word(), step.kind.happening()) {
-        _ if wall.plays => "Skip to the end",
+fn next_press_label(step: &LessonStep, wall: ProjectorPosition) -> &'static str {
+    match (step.kind.word(), step.kind.activity()) {
+        _ if wall.is_playing => "Skip to the end",
         _ if !wall.has_next => "The end",
-        (StepWord::Predict, _) => "Show what happens",
-        (StepWord::Observe, _) if wall.shown == 0 => "Show the answer",
-        (StepWord::Goal, _) if wall.shown == 0 => "Show the solution",
-        (StepWord::Run | StepWord::Twin, _) if wall.shown == 0 => "Play",
-        (StepWord::Vary, Happening::Compared { runs, .. }) if wall.shown < runs.len() => "Play the next run",
+        (StepKeyword::Predict, _) => "Show what happens",
+        (StepKeyword::Observe, _) if wall.progress == 0 => "Show the answer",
+        (StepKeyword::Goal, _) if wall.progress == 0 => "Show the solution",
+        (StepKeyword::Run | StepKeyword::Twin, _) if wall.progress == 0 => "Play",
+        (StepKeyword::Vary, StepActivity::Compared { runs, .. }) if wall.progress < runs.len() => "Play the next run",
         _ => "Next",
     }
 }
 
-/// What a teacher says in a step, and what they answer to what the class says.
-fn script(step: &Step) -> AnyView {
+/// What the teacher says in a step, with a reply to each answer that the class may give.
+fn speaker_notes(step: &LessonStep) -> AnyView {
     let (before, after) = before_and_after(&step.say);
     let choices = step.kind.question().into_iter().flat_map(|question| ('A'..).zip(&question.choices));
     let choices = choices.map(|(letter, it)| {
         let right = it.is_right.then(|| view! { <span class="promised">" right"</span> });
         view! { <li class:right=it.is_right><p><b>{letter} " " {line(&it.text)}</b> {right}</p><p>{line(&without_yes(&it.why))}</p></li> }
     });
-    let runs = if let Happening::Compared { runs, .. } = step.kind.happening() { runs } else { Vec::new() };
+    let runs = if let StepActivity::Compared { runs, .. } = step.kind.activity() { runs } else { Vec::new() };
     let runs = runs.iter().map(|run| view! { <li><p><b>{run.label.clone()}</b></p><p>{line(&run.say)}</p></li> });
     let hints = step.hints.iter().map(|hint| view! { <li><p><b>"Hint"</b></p><p>{line(hint)}</p></li> });
     let ends = if let StepKind::Explain { model, .. } = &step.kind { model.as_slice() } else { after };
     view! {
-        <h1>{asks(step).map_or_else(|| step.title.clone().into_any(), |text| line(text).into_any())}</h1>
+        <h1>{question_text(step).map_or_else(|| step.title.clone().into_any(), |text| line(text).into_any())}</h1>
         <div class="say">{blocks(before)}</div>
         <p class="advice">{plan::advice(step)}</p>
         {step.notes.as_ref().map(|notes| view! { <div class="card notes"><b>"Notes"</b> {blocks(notes)}</div> })}
@@ -111,9 +111,10 @@ fn script(step: &Step) -> AnyView {
     .into_any()
 }
 
-/// The time that is left for this step, how late the class is, and all steps by their minutes. The clock runs while the wall is open.
+/// The time left for this step, how far behind plan the class is, and each step's minutes. The clock runs while the
+/// projector window is open.
 #[component]
-fn Timing(remote: Remote, here: Memo<usize>, minutes: Vec<u32>) -> impl IntoView {
+fn Timing(remote: ProjectorRemote, here: Memo<usize>, minutes: Vec<u32>) -> impl IntoView {
     let planned = |steps: &[u32]| 60 * i64::from(steps.iter().sum::<u32>());
     let skipped = planned(&minutes[..here.get_untracked()]);
     // The seconds so far, and at which of them this step was entered.
@@ -121,8 +122,8 @@ fn Timing(remote: Remote, here: Memo<usize>, minutes: Vec<u32>) -> impl IntoView
     let entered = Memo::new(move |_| (here.get(), passed.get_untracked() as i64));
     let tick = move || {
         let now = time_slice::now();
-        remote.look_at_wall();
-        if remote.wall.read_untracked().is_some() {
+        remote.poll_projector_closed();
+        if remote.projector.read_untracked().is_some() {
             passed.update(|passed| *passed += (now - looked.get_value()) / 1_000.0);
         }
         looked.set_value(now);

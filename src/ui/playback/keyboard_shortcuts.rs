@@ -5,30 +5,30 @@ use netsplit_view::playback::Playback;
 use wasm_bindgen::JsCast;
 
 use super::undo_and_redo::{redo, undo};
-use crate::ui::lab::Lab;
 use crate::ui::prefs::{self, choice};
+use crate::ui::run_state::RunState;
 
-/// The shortcuts of playback. They work only while the stage or the cable has the focus, and can be switched off (WCAG 2.1.4). Returns
-/// whether the key is one.
-pub(crate) fn shortcut(lab: Lab, key: &str) -> bool {
-    if prefs::chosen(choice::KEYS) == "off" {
+/// Handles the playback shortcuts, and returns whether the key was one. They only work while the stage or the timeline
+/// has the focus, and can be switched off (WCAG 2.1.4).
+pub(crate) fn handle_shortcut(run_state: RunState, key: &str) -> bool {
+    if prefs::preference(choice::KEYS) == "off" {
         return false;
     }
     match key {
-        "p" => lab.toggle(),
+        "p" => run_state.toggle_play(),
         "," => {
-            lab.change(Playback::step_back);
+            run_state.update(Playback::step_back);
         }
-        "." => lab.step(),
-        "u" => undo(lab),
-        "U" => redo(lab),
+        "." => run_state.step(),
+        "u" => undo(run_state),
+        "U" => redo(run_state),
         _ => return false,
     }
     true
 }
 
 /// Handles the usual shortcuts for undo and redo, wherever the focus is, except in a form field, which has an undo of its own.
-pub(crate) fn undo_by_keys(lab: Lab) {
+pub(crate) fn listen_for_undo_keys(run_state: RunState) {
     let handle = window_event_listener(leptos::ev::keydown, move |event| {
         let is_in_field = event
             .target()
@@ -38,8 +38,8 @@ pub(crate) fn undo_by_keys(lab: Lab) {
             return;
         }
         match (event.key().as_str(), event.shift_key()) {
-            ("z", false) => undo(lab),
-            ("z" | "Z", true) | ("y", false) => redo(lab),
+            ("z", false) => undo(run_state),
+            ("z" | "Z", true) | ("y", false) => redo(run_state),
             _ => return,
         }
         event.prevent_default();

@@ -1,33 +1,35 @@
-//! What undo and redo take back and bring again, and what is said if they cannot.
+//! Undo and redo across settings changes and interventions, with the messages shown when they fail.
 
 use leptos::prelude::*;
 
-use crate::ui::lab::Lab;
+use crate::ui::run_state::RunState;
 
 /// Undoes the last change of settings or the last intervention.
-pub(crate) fn undo(lab: Lab) {
-    let lab = lab.main();
-    if lab.undo_run() {
+pub(crate) fn undo(run_state: RunState) {
+    let run_state = run_state.main();
+    if run_state.undo_run() {
         return;
     }
-    let done = lab.read(|playback| playback.session().applied()).unwrap_or_default();
-    let done_beside = lab.free_twin().and_then(|twin| twin.lab.read(|playback| playback.session().applied()));
-    if done.max(done_beside.unwrap_or_default()) <= lab.guided.floor.get_untracked() {
-        lab.spoken.set("There is nothing to undo".to_owned());
+    let done = run_state.with_playback(|playback| playback.session().applied()).unwrap_or_default();
+    let done_beside = run_state
+        .editable_comparison()
+        .and_then(|comparison| comparison.run_state.with_playback(|playback| playback.session().applied()));
+    if done.max(done_beside.unwrap_or_default()) <= run_state.guided.undo_floor.get_untracked() {
+        run_state.announcement.set("There is nothing to undo".to_owned());
         return;
     }
-    if let Err(error) = lab.undo_deed() {
-        lab.notice.set(Some(format!("Nothing changed: {error}")));
+    if let Err(error) = run_state.undo_intervention() {
+        run_state.notice.set(Some(format!("Nothing changed: {error}")));
     }
 }
 
 /// Redoes what the last undo took back.
-pub(crate) fn redo(lab: Lab) {
-    let lab = lab.main();
-    if lab.redo_run() {
+pub(crate) fn redo(run_state: RunState) {
+    let run_state = run_state.main();
+    if run_state.redo_run() {
         return;
     }
-    if let Err(error) = lab.redo_deed() {
-        lab.notice.set(Some(format!("Nothing changed: {error}")));
+    if let Err(error) = run_state.redo_intervention() {
+        run_state.notice.set(Some(format!("Nothing changed: {error}")));
     }
 }

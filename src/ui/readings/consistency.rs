@@ -2,56 +2,65 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::{Consistency, Readers, Readings, Word};
+use netsplit_view::readings::{LinearizabilityReport, LinearizabilityResult, ReadCoverage, Readings};
 
-use super::parts::{figure, moment, select};
-use super::{Reading, Shown, Taken, always};
+use super::parts::{figure, seek_button, select_button};
+use super::{Meters, MetricContext, MetricSpec, any_system};
 use crate::ui::glossary::Term;
-use crate::ui::lab::Lab;
+use crate::ui::run_state::RunState;
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Consistency",
-    asked: &[(Asked::Consistency, always)],
+    selectors: &[(Asked::Consistency, any_system)],
     // While nobody has read, no answer can be wrong.
-    has: |all| all.readers != Readers::None || matches!(all.consistency.word, Word::NotLinearizable(_)),
-    view: |shown| view! { <Verdict shown /> }.into_any(),
+    has_value: |all| {
+        all.read_coverage != ReadCoverage::NoReads
+            || matches!(all.consistency.verdict, LinearizabilityResult::NotLinearizable(_))
+    },
+    view: |shown| view! { <VerdictView shown /> }.into_any(),
 };
 
-const MEANING: &str = "every answer is one that a single copy could have given, with each operation taking effect at one moment between \
+const LINEARIZABLE_DEFINITION: &str = "every answer is one that a single copy could have given, with each operation taking effect at one moment between \
                        its start and its end.";
 
 #[component]
-fn Verdict(shown: Shown) -> impl IntoView {
-    let Shown { lab, readings, taken } = shown;
+fn VerdictView(shown: MetricContext) -> impl IntoView {
+    let MetricContext { run_state, readings, meters: taken } = shown;
     // A memo of its own, so that the button keeps the focus while other readings change.
-    let consistency =
-        Memo::new(move |_| readings.read().as_ref().map(|all| (all.consistency.clone(), all.readers, all.has_lost())));
+    let consistency = Memo::new(move |_| {
+        readings.read().as_ref().map(|all| (all.consistency.clone(), all.read_coverage, all.has_lost_writes()))
+    });
     view! {
-        {move || consistency.get().map(|(it, readers, has_lost)| words(lab, &it, (readers, has_lost), taken))}
-        <Order lab readings taken />
+        {move || consistency.get().map(|(it, readers, has_lost)| render_verdict(run_state, &it, (readers, has_lost), taken))}
+        <Linearization run_state readings taken />
     }
 }
 
-fn words(lab: Lab, it: &Consistency, (readers, has_lost): (Readers, bool), taken: Taken) -> AnyView {
+fn render_verdict(
+    run_state: RunState,
+    it: &LinearizabilityReport,
+    (readers, has_lost): (ReadCoverage, bool),
+    taken: Meters,
+) -> AnyView {
     let checked = match it.checked {
         1 => "1 operation checked".to_owned(),
         count => format!("{count} operations checked"),
     };
-    match &it.word {
-        Word::Nothing => ().into_any(),
-        Word::Linearizable if readers == Readers::NoneSince => {
+    match &it.verdict {
+        LinearizabilityResult::NoOperations => ().into_any(),
+        LinearizabilityResult::Linearizable if readers == ReadCoverage::NoReadsSinceLoss => {
             view! { {figure("", "nobody has read since")} <p class="detail">"The loss has not shown in any answer yet."</p> }
                 .into_any()
         }
-        // The answers may be right while a write is lost: that is no good news.
-        Word::Linearizable if has_lost => {
+        // A history can be linearizable even though an acknowledged write is lost, so don't present it as good news.
+        LinearizabilityResult::Linearizable if has_lost => {
             let words = " The answers fit together, and yet a confirmed write is lost.";
             view! { {figure("", "no wrong answer yet")} <p class="detail">{checked} "." {words}</p> }.into_any()
         }
-        Word::Linearizable => {
+        LinearizabilityResult::Linearizable => {
             let label = move || if taken.shows_order.get() { "hide the order" } else { "show the order" };
             view! {
-                <p class="figure promised"><Term word="linearizable" meaning=MEANING place="reading" /></p>
+                <p class="figure promised"><Term word="linearizable" meaning=LINEARIZABLE_DEFINITION place="reading" /></p>
                 <p class="detail">
                     {checked} " · "
                     <button
@@ -66,41 +75,44 @@ fn words(lab: Lab, it: &Consistency, (readers, has_lost): (Readers, bool), taken
             }
             .into_any()
         }
-        Word::NotLinearizable(offender) => {
-            let not_promised = it.why_not();
+        LinearizabilityResult::NotLinearizable(offender) => {
+            let not_promised = it.why_not_guaranteed();
             view! {
                 {figure("broken", "not linearizable")}
                 <p class="detail">
                     "A single copy could not have given this answer: "
-                    {moment(lab, offender.words.clone(), offender.at, Some(offender.op))} ". " {not_promised}
+                    {seek_button(run_state, offender.description.clone(), offender.at, Some(offender.op))} ". " {not_promised}
                 </p>
             }
             .into_any()
         }
-        Word::Undecided(why) => {
+        LinearizabilityResult::Undecided(why) => {
             view! { {figure("unknown", "not decided")} <p class="detail">{checked} ", but " {why.clone()} "."</p> }
                 .into_any()
         }
     }
 }
 
-/// An order of the operations that explains every answer, if the user asks for it.
+/// An order of the operations that explains every response, shown on request.
 #[component]
-fn Order(lab: Lab, readings: Memo<Option<Readings>>, taken: Taken) -> impl IntoView {
+fn Linearization(run_state: RunState, readings: Memo<Option<Readings>>, taken: Meters) -> impl IntoView {
     let is_good = move || {
         readings.read().as_ref().is_some_and(|all| {
             // Without its button, the order could not be hidden again.
-            all.consistency.word == Word::Linearizable && all.readers == Readers::Some
+            all.consistency.verdict == LinearizabilityResult::Linearizable && all.read_coverage == ReadCoverage::Covered
         })
     };
     let order = Memo::new(move |_| {
         let _ = readings.read();
-        if taken.shows_order.get() && is_good() { taken.order(lab) } else { Vec::new() }
+        if taken.shows_order.get() && is_good() { taken.linearization(run_state) } else { Vec::new() }
     });
     move || {
         let order = order.get();
         (!order.is_empty()).then(|| {
-            let rows = order.into_iter().map(|(op, words)| view! { <li>{select(lab, words, op)}</li> }).collect_view();
+            let rows = order
+                .into_iter()
+                .map(|(op, words)| view! { <li>{select_button(run_state, words, op)}</li> })
+                .collect_view();
             view! {
                 <p class="detail">"One order that explains every answer, latest last:"</p>
                 <ol class="order">{rows}</ol>

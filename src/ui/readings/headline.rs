@@ -1,30 +1,30 @@
-//! What leads the readings: the worst that has happened so far, in one sentence.
+//! The headline above the metrics: the worst thing that has happened so far, in one sentence.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::{Headline, Tone};
+use netsplit_view::readings::{Headline, HeadlineSeverity};
 
-use super::parts::moment;
-use super::{Reading, always};
-use crate::ui::lab::Lab;
+use super::parts::seek_button;
+use super::{MetricSpec, any_system};
+use crate::ui::run_state::RunState;
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "So far",
-    asked: &[(Asked::Consistency, always), (Asked::Availability, always)],
-    has: |all| all.headline.tone != Tone::Plain,
-    view: |shown| shown.words(|lab, all| sentence(lab, all.headline.clone())),
+    selectors: &[(Asked::Consistency, any_system), (Asked::Availability, any_system)],
+    has_value: |all| all.headline.severity != HeadlineSeverity::Neutral,
+    view: |shown| shown.render(|run_state, all| sentence(run_state, all.headline.clone())),
 };
 
-fn sentence(lab: Lab, it: Headline) -> AnyView {
-    let class = match it.tone {
-        Tone::Broken | Tone::Wrong => "broken",
-        Tone::Unclear => "unknown",
-        Tone::Plain => "",
-        Tone::Good => "promised",
+fn sentence(run_state: RunState, it: Headline) -> AnyView {
+    let class = match it.severity {
+        HeadlineSeverity::Violation | HeadlineSeverity::WrongResponse => "broken",
+        HeadlineSeverity::Uncertain => "unknown",
+        HeadlineSeverity::Neutral => "",
+        HeadlineSeverity::Good => "promised",
     };
-    let words = lab.in_their_words(&it.words);
+    let words = run_state.with_key_names(&it.text);
     let words = match it.moment {
-        Some((at, op)) => moment(lab, words, at, op).into_any(),
+        Some((at, op)) => seek_button(run_state, words, at, op).into_any(),
         None => words.into_any(),
     };
     view! {

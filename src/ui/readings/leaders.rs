@@ -4,21 +4,21 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 use netsplit_view::readings::Leaders;
 
-use super::Reading;
+use super::MetricSpec;
 use super::parts::figure;
-use crate::ui::lab::{Lab, Selected};
-use crate::ui::time_labels::seconds;
+use crate::ui::run_state::{RunState, Selected};
+use crate::ui::time_labels::format_time;
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Leader changes",
-    asked: &[(Asked::Leaders, System::has_elections)],
-    has: |_| true,
-    view: |shown| shown.words(|lab, all| words(lab, &all.leaders)),
+    selectors: &[(Asked::Leaders, System::has_elections)],
+    has_value: |_| true,
+    view: |shown| shown.render(|run_state, all| render(run_state, &all.leaders)),
 };
 
-fn words(lab: Lab, it: &Leaders) -> AnyView {
-    let has_primary = lab.scenario().is_some_and(|scenario| scenario.system.has_primary());
-    let rows = it.now.iter().enumerate().map(|(at, (node, term, since))| {
+fn render(run_state: RunState, it: &Leaders) -> AnyView {
+    let has_primary = run_state.scenario().is_some_and(|scenario| scenario.system.has_primary());
+    let rows = it.current.iter().enumerate().map(|(at, (node, term, since))| {
         let node = *node;
         let says = match (at, has_primary) {
             (0, false) => " leads term ",
@@ -28,14 +28,14 @@ fn words(lab: Lab, it: &Leaders) -> AnyView {
         };
         view! {
             <li>
-                <button type="button" class="link" on:click=move |_| lab.selected.set(Some(Selected::Node(node)))>{node.to_string()}</button>
-                {says} {*term} ", since " {seconds(*since)}
+                <button type="button" class="link" on:click=move |_| run_state.selected.set(Some(Selected::Node(node)))>{node.to_string()}</button>
+                {says} {*term} ", since " {format_time(*since)}
             </li>
         }
     });
     let rows = rows.collect_view();
-    let nobody = it.now.is_empty().then(|| view! { <li>"Nobody leads."</li> });
-    let wanted = it.wanted.map(
+    let nobody = it.current.is_empty().then(|| view! { <li>"Nobody leads."</li> });
+    let wanted = it.failover_candidate.map(
         |to| view! { <li>"Failover is by hand: make " {to.to_string()} " the leader, which has the latest log."</li> },
     );
     view! { {figure("", it.changes.to_string())} <ul class="detail">{rows} {nobody} {wanted}</ul> }.into_any()

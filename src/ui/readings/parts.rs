@@ -1,49 +1,49 @@
-//! Building blocks of readings: a figure, and buttons that lead to what a reading mentions.
+//! Building blocks for metrics: a headline figure, and buttons that jump to what a metric mentions.
 
 use leptos::prelude::*;
 use netsplit_sim::base::{OpId, SimTime};
 
-use crate::ui::details::go_to;
-use crate::ui::lab::{Lab, Selected};
-use crate::ui::side_by_side::name_beside;
-use crate::ui::time_labels::seconds;
+use crate::ui::details::pause_at;
+use crate::ui::run_state::{RunState, Selected};
+use crate::ui::side_by_side::run_label;
+use crate::ui::time_labels::format_time;
 
 pub(super) fn figure(class: &'static str, text: impl Into<String>) -> impl IntoView {
     view! { <p class=format!("figure {class}")>{text.into()}</p> }
 }
 
-/// The name of one of two runs that stand beside each other. A column has room for the short name of a class only.
-pub(super) fn run_name(lab: Lab, given: Option<String>) -> String {
-    let class = lab.running().and_then(|scenario| scenario.system.class(scenario.world.nodes));
+/// The label of one of two compared runs. A column only has room for a PACELC class's short name.
+pub(super) fn run_name(run_state: RunState, given: Option<String>) -> String {
+    let class = run_state.tracked_scenario().and_then(|scenario| scenario.system.class(scenario.world.nodes));
     let given = given.or(class.map(|class| class.name().to_owned()));
-    name_beside(given, class)
+    run_label(given, class)
 }
 
 /// A button that seeks to a time, and selects the operation that it is about. Only the main run's can be selected.
-pub(super) fn moment(lab: Lab, words: String, at: SimTime, op: Option<OpId>) -> impl IntoView + use<> {
+pub(super) fn seek_button(run_state: RunState, words: String, at: SimTime, op: Option<OpId>) -> impl IntoView + use<> {
     view! {
         <button
             type="button"
             class="link"
             on:click=move |_| {
-                go_to(lab.main(), at);
-                if let Some(op) = op.filter(|_| lab.prefix.is_empty()) {
-                    lab.selected.set(Some(Selected::Operation(op)));
+                pause_at(run_state.main(), at);
+                if let Some(op) = op.filter(|_| run_state.id_prefix.is_empty()) {
+                    run_state.selected.set(Some(Selected::Operation(op)));
                 }
             }
         >
-            {words} ", at " {seconds(at)}
+            {words} ", at " {format_time(at)}
         </button>
     }
 }
 
-/// A button that selects an operation of the main run; only its words for one of the run beside it.
-pub(super) fn select(lab: Lab, words: String, op: OpId) -> AnyView {
-    if !lab.prefix.is_empty() {
+/// A button that selects an operation of the main run. For the comparison run it is plain text.
+pub(super) fn select_button(run_state: RunState, words: String, op: OpId) -> AnyView {
+    if !run_state.id_prefix.is_empty() {
         return words.into_any();
     }
     view! {
-        <button type="button" class="link" on:click=move |_| lab.selected.set(Some(Selected::Operation(op)))>{words}</button>
+        <button type="button" class="link" on:click=move |_| run_state.selected.set(Some(Selected::Operation(op)))>{words}</button>
     }
     .into_any()
 }

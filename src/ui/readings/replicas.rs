@@ -1,23 +1,23 @@
-//! How many copies of a key are up to date, in systems without a leader.
+//! How many replicas of a key are up to date, in leaderless systems.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::Replicas;
+use netsplit_view::readings::ReplicaConvergence;
 
 use super::parts::figure;
-use super::{Reading, is_leaderless};
+use super::{MetricSpec, is_leaderless};
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Copies up to date",
-    asked: &[(Asked::Consistency, is_leaderless)],
-    has: |all| all.replicas.as_ref().is_some_and(|replicas| replicas.worst.is_some()),
-    view: |shown| shown.words(|_, all| words(all.replicas.as_ref())),
+    selectors: &[(Asked::Consistency, is_leaderless)],
+    has_value: |all| all.convergence.as_ref().is_some_and(|replicas| replicas.least_converged.is_some()),
+    view: |shown| shown.render(|_, all| render(all.convergence.as_ref())),
 };
 
-fn words(it: Option<&Replicas>) -> AnyView {
-    let Some((it, worst)) = it.and_then(|it| Some((it, it.worst.as_ref()?))) else { return ().into_any() };
-    let looked = if it.keys < it.all_keys {
-        format!(" Only {} of {} keys were compared.", it.keys, it.all_keys)
+fn render(it: Option<&ReplicaConvergence>) -> AnyView {
+    let Some((it, worst)) = it.and_then(|it| Some((it, it.least_converged.as_ref()?))) else { return ().into_any() };
+    let looked = if it.compared_keys < it.total_keys {
+        format!(" Only {} of {} keys were compared.", it.compared_keys, it.total_keys)
     } else {
         String::new()
     };
@@ -26,19 +26,22 @@ fn words(it: Option<&Replicas>) -> AnyView {
         1 => " 1 hint is waiting to be handed over.".to_owned(),
         several => format!(" {several} hints are waiting to be handed over."),
     };
-    let versions = match worst.versions {
+    let versions = match worst.version_count {
         0 | 1 => String::new(),
         several => format!(", with {several} versions side by side"),
     };
-    let keys = if it.keys == 1 {
+    let keys = if it.compared_keys == 1 {
         format!("of {}{versions}.", worst.key)
-    } else if it.same == it.keys {
-        format!("of all {} keys{versions}.", it.keys)
+    } else if it.converged_keys == it.compared_keys {
+        format!("of all {} keys{versions}.", it.compared_keys)
     } else {
-        format!("of {}{versions}. {} of {} keys are the same everywhere.", worst.key, it.same, it.keys)
+        format!(
+            "of {}{versions}. {} of {} keys are the same everywhere.",
+            worst.key, it.converged_keys, it.compared_keys
+        )
     };
     view! {
-        {figure("", format!("{} of {}", worst.have, worst.of))}
+        {figure("", format!("{} of {}", worst.up_to_date, worst.replica_count))}
         <p class="detail">{keys} {looked} {hints}</p>
     }
     .into_any()

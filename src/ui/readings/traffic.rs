@@ -2,27 +2,27 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::Traffic;
+use netsplit_view::readings::TrafficRate;
 
 use super::parts::figure;
-use super::{Reading, always};
+use super::{MetricSpec, any_system};
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Traffic",
-    asked: &[(Asked::Messages, always)],
-    has: |all| all.traffic.messages > 0,
-    view: |shown| shown.words(|_, all| words(all.traffic)),
+    selectors: &[(Asked::Messages, any_system)],
+    has_value: |all| all.traffic.messages > 0,
+    view: |shown| shown.render(|_, all| render(all.traffic)),
 };
 
-fn words(traffic: Traffic) -> AnyView {
+fn render(traffic: TrafficRate) -> AnyView {
     view! {
         {figure("", format!("{} messages", traffic.messages))}
-        <p class="detail">{bytes(traffic.bytes)} " in the last second of simulated time"</p>
+        <p class="detail">{format_bytes(traffic.bytes)} " in the last second of simulated time"</p>
     }
     .into_any()
 }
 
-fn bytes(count: u64) -> String {
+fn format_bytes(count: u64) -> String {
     match count {
         0..10_000 => format!("{count} bytes"),
         10_000..10_000_000 => format!("{} kB", count / 1_000),

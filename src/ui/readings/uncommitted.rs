@@ -3,17 +3,17 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 
-use super::Reading;
+use super::MetricSpec;
 use super::parts::figure;
 
-pub(super) const READING: Reading = Reading {
+pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Entries without a majority",
-    asked: &[(Asked::Short, System::has_elections)],
-    has: |_| true,
-    view: |shown| shown.words(|_, all| words(all.short)),
+    selectors: &[(Asked::Short, System::has_elections)],
+    has_value: |_| true,
+    view: |shown| shown.render(|_, all| render(all.under_replicated)),
 };
 
-fn words(short: u64) -> AnyView {
+fn render(short: u64) -> AnyView {
     let words =
         if short == 0 { "Every entry is on the disks of a majority." } else { "On too few disks to be committed." };
     view! { {figure(if short > 0 { "unknown" } else { "" }, short.to_string())} <p class="detail">{words}</p> }

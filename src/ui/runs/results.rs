@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 
-use super::batch::{Batch, Done};
+use super::batch::{Batch, FinishedRun};
 
 #[component]
 pub(super) fn Results(batch: Batch) -> impl IntoView {
-    let wanted = Memo::new(move |_| batch.progress.read().map(|progress| progress.wanted));
+    let wanted = Memo::new(move |_| batch.progress.read().map(|progress| progress.total));
     // The first result of several must not flash up as the only one.
     let single = Memo::new(move |_| match batch.done.read().as_slice() {
         [one] if wanted.get().is_none_or(|wanted| wanted == 1) => Some(one.clone()),
@@ -14,18 +14,18 @@ pub(super) fn Results(batch: Batch) -> impl IntoView {
     });
     let many = Memo::new(move |_| batch.done.read().len() > 1);
     view! {
-        <Notice batch />
-        <Progress batch />
-        {move || single.get().map(|done| view! { <Single done /> })}
+        <BatchError batch />
+        <ProgressBar batch />
+        {move || single.get().map(|done| view! { <SingleResult done /> })}
         <Show when=move || many.get()>
-            <Table batch />
+            <ResultsTable batch />
         </Show>
     }
 }
 
 /// The last error, if there is one.
 #[component]
-fn Notice(batch: Batch) -> impl IntoView {
+fn BatchError(batch: Batch) -> impl IntoView {
     view! {
         <div role="alert" id="notice">
             {move || batch.notice.get().map(|text| view! { <p class="trouble">{text} "."</p> })}
@@ -34,7 +34,7 @@ fn Notice(batch: Batch) -> impl IntoView {
 }
 
 #[component]
-fn Progress(batch: Batch) -> impl IntoView {
+fn ProgressBar(batch: Batch) -> impl IntoView {
     // Announced only at the start and at the end: a screen reader cannot follow every update.
     let state = Memo::new(move |_| match (batch.progress.read().is_some(), batch.done.read().len()) {
         (true, _) => "Running …".to_owned(),
@@ -48,9 +48,9 @@ fn Progress(batch: Batch) -> impl IntoView {
         <div class="progress">
             <p role="status" id="state">{state}</p>
             <Show when=move || running.get()>
-                <progress max="1" aria-label="Progress of the runs" prop:value=move || now().share></progress>
+                <progress max="1" aria-label="Progress of the runs" prop:value=move || now().fraction></progress>
                 <span class="quiet" aria-hidden="true">
-                    {move || format!("{} of {}", now().done, now().wanted)}
+                    {move || format!("{} of {}", now().done, now().total)}
                 </span>
             </Show>
         </div>
@@ -59,7 +59,7 @@ fn Progress(batch: Batch) -> impl IntoView {
 
 /// A single run in full.
 #[component]
-fn Single(done: Done) -> impl IntoView {
+fn SingleResult(done: FinishedRun) -> impl IntoView {
     let outcome = done.outcome;
     view! {
         <section aria-labelledby="result-heading" class="result">
@@ -76,19 +76,19 @@ fn Single(done: Done) -> impl IntoView {
                 </div>
                 <div>
                     <dt>"Events"</dt>
-                    <dd id="events">{grouped(outcome.events)}</dd>
+                    <dd id="events">{with_thousands_separators(outcome.events)}</dd>
                 </div>
                 <div>
                     <dt><span class="mark ok" aria-hidden="true">"✓"</span> "Operations ok"</dt>
-                    <dd id="ok">{grouped(outcome.ok)}</dd>
+                    <dd id="ok">{with_thousands_separators(outcome.ok)}</dd>
                 </div>
                 <div>
                     <dt><span class="mark failed" aria-hidden="true">"✕"</span> "Operations failed"</dt>
-                    <dd id="failed">{grouped(outcome.failed)}</dd>
+                    <dd id="failed">{with_thousands_separators(outcome.failed)}</dd>
                 </div>
                 <div>
                     <dt><span class="mark unknown" aria-hidden="true">"?"</span> "Operations unknown"</dt>
-                    <dd id="unknown">{grouped(outcome.unknown)}</dd>
+                    <dd id="unknown">{with_thousands_separators(outcome.unknown)}</dd>
                 </div>
             </dl>
             {outcome.halted.map(|reason| view! { <p class="trouble">"The run stopped before its end: " {reason} "."</p> })}
@@ -109,7 +109,7 @@ fn SwitchedOff(rules: Vec<&'static str>) -> impl IntoView {
 
 /// Several runs, a line each.
 #[component]
-fn Table(batch: Batch) -> impl IntoView {
+fn ResultsTable(batch: Batch) -> impl IntoView {
     let rows = move || batch.done.get().into_iter().enumerate();
     view! {
         <section aria-labelledby="table-heading">
@@ -128,7 +128,7 @@ fn Table(batch: Batch) -> impl IntoView {
                         </tr>
                     </thead>
                     <tbody>
-                        <For each=rows key=|(place, done)| (done.call, *place) children=|(_, done)| view! { <Row done /> } />
+                        <For each=rows key=|(place, done)| (done.generation, *place) children=|(_, done)| view! { <ResultRow done /> } />
                     </tbody>
                 </table>
             </div>
@@ -137,7 +137,7 @@ fn Table(batch: Batch) -> impl IntoView {
 }
 
 #[component]
-fn Row(done: Done) -> impl IntoView {
+fn ResultRow(done: FinishedRun) -> impl IntoView {
     let outcome = done.outcome;
     view! {
         <tr data-scenario=done.scenario data-seed=done.seed>
@@ -148,16 +148,16 @@ fn Row(done: Done) -> impl IntoView {
             </th>
             <td class="number">{done.seed}</td>
             <td class="hash">{outcome.hash}</td>
-            <td class="number">{grouped(outcome.events)}</td>
-            <td class="number">{grouped(outcome.ok)}</td>
-            <td class="number">{grouped(outcome.failed)}</td>
-            <td class="number">{grouped(outcome.unknown)}</td>
+            <td class="number">{with_thousands_separators(outcome.events)}</td>
+            <td class="number">{with_thousands_separators(outcome.ok)}</td>
+            <td class="number">{with_thousands_separators(outcome.failed)}</td>
+            <td class="number">{with_thousands_separators(outcome.unknown)}</td>
         </tr>
     }
 }
 
 /// A number with commas between its thousands.
-fn grouped(number: u64) -> String {
+fn with_thousands_separators(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
     for (place, digit) in digits.chars().enumerate() {

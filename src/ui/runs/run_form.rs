@@ -4,22 +4,22 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::super::catalogue::Entry;
+use super::super::catalogue::ScenarioEntry;
 use super::super::url_parameters::Query;
 use super::batch::Batch;
 use super::seeds;
 
 /// The option for all scenarios.
-const EVERY: &str = "*";
+const ALL_SCENARIOS: &str = "*";
 
-/// The form. The address fills it in, and may start the batch.
+/// The form. URL parameters fill it in, and may start the batch.
 #[component]
-pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<Entry>>, query: Query) -> impl IntoView {
+pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<ScenarioEntry>>, query: Query) -> impl IntoView {
     let first = entries.first().map(|entry| entry.id.clone()).unwrap_or_default();
-    let known = query.scenario.clone().filter(|id| id == EVERY || entries.iter().any(|entry| entry.id == *id));
+    let known = query.scenario.clone().filter(|id| id == ALL_SCENARIOS || entries.iter().any(|entry| entry.id == *id));
     let unknown = query.scenario.filter(|_| known.is_none());
     let scenario = RwSignal::new(known.unwrap_or(first));
-    let text = RwSignal::new(query.seeds.unwrap_or_else(|| own_seed(&entries, &scenario.get_untracked())));
+    let text = RwSignal::new(query.seeds.unwrap_or_else(|| default_seeds(&entries, &scenario.get_untracked())));
     let problem = RwSignal::new(None::<String>);
     let entries = StoredValue::new(entries);
 
@@ -27,7 +27,7 @@ pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<Entry>>, query: Query) -> i
         Ok(seeds) => {
             problem.set(None);
             let chosen = scenario.get_untracked();
-            batch.run(entries.with_value(|entries| wishes(entries, &chosen, &seeds)));
+            batch.run(entries.with_value(|entries| jobs_for(entries, &chosen, &seeds)));
         }
         Err(error) => problem.set(Some(error.to_string())),
     };
@@ -52,17 +52,17 @@ pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<Entry>>, query: Query) -> i
 }
 
 /// Every chosen scenario with every seed.
-fn wishes(entries: &[Entry], chosen: &str, seeds: &[u32]) -> Vec<(Entry, u32)> {
-    let chosen = entries.iter().filter(|entry| chosen == EVERY || entry.id == chosen);
+fn jobs_for(entries: &[ScenarioEntry], chosen: &str, seeds: &[u32]) -> Vec<(ScenarioEntry, u32)> {
+    let chosen = entries.iter().filter(|entry| chosen == ALL_SCENARIOS || entry.id == chosen);
     chosen.flat_map(|entry| seeds.iter().map(|seed| (entry.clone(), *seed))).collect()
 }
 
 /// The seed that a scenario is shown with; for all scenarios, a range.
-fn own_seed(entries: &[Entry], chosen: &str) -> String {
+fn default_seeds(entries: &[ScenarioEntry], chosen: &str) -> String {
     entries.iter().find(|entry| entry.id == chosen).map_or_else(|| "0-9".to_owned(), |entry| entry.seed.to_string())
 }
 
-fn summary(entries: &[Entry], chosen: &str) -> String {
+fn summary(entries: &[ScenarioEntry], chosen: &str) -> String {
     match entries.iter().find(|entry| entry.id == chosen) {
         Some(entry) => entry.summary.clone(),
         None => format!("All {} scenarios, each with every seed.", entries.len()),
@@ -71,20 +71,20 @@ fn summary(entries: &[Entry], chosen: &str) -> String {
 
 #[component]
 fn ScenarioField(
-    entries: StoredValue<Arc<Vec<Entry>>>,
+    entries: StoredValue<Arc<Vec<ScenarioEntry>>>,
     scenario: RwSignal<String>,
     text: RwSignal<String>,
 ) -> impl IntoView {
     // Another scenario brings its own seed, unless the user has typed one.
     let choose = move |chosen: String| {
-        let own = |id: &str| entries.with_value(|entries| own_seed(entries, id));
+        let own = |id: &str| entries.with_value(|entries| default_seeds(entries, id));
         if text.get_untracked() == own(&scenario.get_untracked()) {
             text.set(own(&chosen));
         }
         scenario.set(chosen);
     };
     let options = entries.with_value(|entries| {
-        let option = |entry: &Entry| view! { <option value=entry.id.clone()>{entry.title.clone()}</option> };
+        let option = |entry: &ScenarioEntry| view! { <option value=entry.id.clone()>{entry.title.clone()}</option> };
         entries.iter().map(option).collect_view()
     });
     view! {
@@ -97,7 +97,7 @@ fn ScenarioField(
                 on:change=move |event| choose(event_target_value(&event))
             >
                 {options}
-                <option value=EVERY>"Every scenario"</option>
+                <option value=ALL_SCENARIOS>"Every scenario"</option>
             </select>
         </div>
     }

@@ -1,24 +1,24 @@
-//! One run, taken to its end in time slices. The only file of the bench that drives a session.
+//! Runs one scenario to its end in time slices. The only part of the batch runner that drives a session.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 
-use super::super::time_slice::Slice;
+use super::super::time_slice::TimeSlice;
 
 /// Events between two checks of the wall clock: well below a millisecond of work.
-const EVENTS: u64 = 500;
+const EVENTS_PER_CHECK: u64 = 500;
 
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Outcome {
+pub(super) struct RunSummary {
     /// The trace's hash, as the command line prints it.
     pub(super) hash: String,
     pub(super) events: u64,
     /// The simulated time that the run has reached.
     pub(super) time: String,
-    /// Operations that were confirmed.
+    /// Operations that were acknowledged.
     pub(super) ok: u64,
-    /// Operations that were definitely not done.
+    /// Operations that definitely had no effect.
     pub(super) failed: u64,
     /// Operations whose outcome their client does not know.
     pub(super) unknown: u64,
@@ -39,9 +39,9 @@ impl Runner {
     }
 
     /// Runs until the time slice or the run is over. Returns whether the run is.
-    pub(super) fn advance(&mut self, slice: &Slice) -> bool {
+    pub(super) fn advance(&mut self, slice: &TimeSlice) -> bool {
         let until = self.session.scenario().until;
-        while !self.session.advance_some(until, EVENTS) {
+        while !self.session.advance_some(until, EVENTS_PER_CHECK) {
             if slice.is_over() {
                 return false;
             }
@@ -56,9 +56,9 @@ impl Runner {
     }
 
     /// The result so far.
-    pub(super) fn outcome(&self) -> Outcome {
+    pub(super) fn outcome(&self) -> RunSummary {
         let counters = self.session.cluster().counters();
-        Outcome {
+        RunSummary {
             hash: format!("{:016x}", self.session.trace_hash()),
             events: self.session.now().events,
             time: self.session.now().time.to_string(),

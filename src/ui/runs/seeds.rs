@@ -1,7 +1,7 @@
 //! Parses seeds as a user writes them: `7`, `0-39`, or `1, 5, 10-12`.
 
-/// The most seeds at once: more are a typing error.
-pub(super) const MOST: usize = 2_000;
+/// The most seeds in one batch. More are assumed to be a typo.
+pub(super) const MAX_SEEDS: usize = 2_000;
 
 /// Why a list of seeds is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -9,14 +9,14 @@ pub(super) enum SeedsError {
     /// The text is empty.
     #[error("write a seed, such as 7, or a range, such as 0-39")]
     Empty,
-    /// Something that is no number, or too large a one.
+    /// Not a number, or too large.
     #[error("“{0}” is not a seed: seeds are whole numbers from 0 to 4294967295")]
-    NoSeed(String),
+    InvalidSeed(String),
     /// A range from high to low.
     #[error("the range {0}-{1} runs backwards")]
     Backwards(u32, u32),
     /// More than [`MOST`] seeds.
-    #[error("that is more than {MOST} seeds")]
+    #[error("that is more than {MAX_SEEDS} seeds")]
     TooMany,
 }
 
@@ -30,7 +30,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<u32>, SeedsError> {
             return Err(SeedsError::Backwards(first, last));
         }
         for seed in first..=last {
-            if seeds.len() == MOST {
+            if seeds.len() == MAX_SEEDS {
                 return Err(SeedsError::TooMany);
             }
             seeds.push(seed);
@@ -40,5 +40,5 @@ pub(super) fn parse(text: &str) -> Result<Vec<u32>, SeedsError> {
 }
 
 fn number(word: &str) -> Result<u32, SeedsError> {
-    word.trim().parse().map_err(|_| SeedsError::NoSeed(word.to_owned()))
+    word.trim().parse().map_err(|_| SeedsError::InvalidSeed(word.to_owned()))
 }

@@ -2,33 +2,33 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::Placed;
-use netsplit_view::settings::{Preset, like, presets};
+use netsplit_session::lesson::MeasuredSystem;
+use netsplit_view::settings::{NetworkPreset, presets, with_system};
 
-use super::Draft;
+use super::SettingsDraft;
 use crate::ui::catalogue;
 
 #[component]
-pub(super) fn Presets(draft: Draft) -> impl IntoView {
+pub(super) fn Presets(draft: SettingsDraft) -> impl IntoView {
     view! {
-        <Systems draft />
-        <Networks draft />
+        <SystemPresets draft />
+        <NetworkPresets draft />
     }
 }
 
-/// The databases that people know.
+/// Buttons that apply the default settings of well-known databases.
 #[component]
-fn Systems(draft: Draft) -> impl IntoView {
-    let known = RwSignal::new(Vec::<Placed>::new());
+fn SystemPresets(draft: SettingsDraft) -> impl IntoView {
+    let known = RwSignal::new(Vec::<MeasuredSystem>::new());
     spawn_local(async move {
         // Without the list, there is no system to choose, but every setting can still be changed.
-        known.try_set(catalogue::systems().await.unwrap_or_default());
+        known.try_set(catalogue::fetch_systems().await.unwrap_or_default());
     });
-    let chip = move |Placed { system, .. }: Placed| {
+    let chip = move |MeasuredSystem { system, .. }: MeasuredSystem| {
         let (name, setup) = (system.name.clone(), system.setup.clone());
         let take_over = move |_| {
             draft.change(None, |scenario| {
-                *scenario = like(scenario, &system.system);
+                *scenario = with_system(scenario, &system.system);
                 Ok(())
             });
         };
@@ -45,15 +45,16 @@ fn Systems(draft: Draft) -> impl IntoView {
 }
 
 #[component]
-fn Networks(draft: Draft) -> impl IntoView {
-    let chips = presets().map(|preset: Preset| {
-        let is_set = Memo::new(move |_| draft.scenario.read().as_ref().is_some_and(|scenario| preset.is_set(scenario)));
+fn NetworkPresets(draft: SettingsDraft) -> impl IntoView {
+    let chips = presets().map(|preset: NetworkPreset| {
+        let is_set =
+            Memo::new(move |_| draft.scenario.read().as_ref().is_some_and(|scenario| preset.is_applied(scenario)));
         view! {
             <button
                 type="button"
                 class="chip"
                 aria-pressed=move || if is_set.get() { "true" } else { "false" }
-                on:click=move |_| draft.change(None, |scenario| { preset.set(scenario); Ok(()) })
+                on:click=move |_| draft.change(None, |scenario| { preset.apply(scenario); Ok(()) })
             >
                 {preset.name}
             </button>

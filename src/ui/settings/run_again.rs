@@ -3,63 +3,66 @@
 use leptos::prelude::Set;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use netsplit_view::settings::{Rerun, rerun};
+use netsplit_view::settings::{Rerun, prepare_rerun};
 
-use crate::ui::lab::Lab;
+use crate::ui::run_state::RunState;
 use crate::ui::story::show_event_again;
-use crate::ui::time_slice::Slice;
+use crate::ui::time_slice::TimeSlice;
 
 /// Events between two checks of the wall clock.
-const EVENTS: u64 = 500;
+const EVENTS_PER_CHECK: u64 = 500;
 
-/// Reruns a session, replaces the current run by it, and shows what was `changed`. What a control shows anyway is better left out
-/// there, since a notice moves the stage. Another store on the same servers is rerun too.
-pub(crate) async fn run_again(lab: Lab, prepared: Rerun, changed: &[String]) {
-    let left_out = prepared.left_out.clone();
-    let store = lab.other_store();
+/// Reruns a session, replaces the current run with it, and lists `changed` in a notice. Omit changes that a control
+/// already shows, since a notice shifts the stage. A second store on the same nodes is rerun too.
+pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[String]) {
+    let left_out = prepared.dropped_commands.clone();
+    let store = run_state.other_store();
     let beside = store.and_then(|store| {
-        store
-            .read(|playback| rerun(playback.session(), playback.session().scenario().on_servers_of(&prepared.scenario)))
+        store.with_playback(|playback| {
+            prepare_rerun(playback.session(), playback.session().scenario().on_nodes_of(&prepared.scenario))
+        })
     });
     let done = match beside {
-        None => run(prepared).await.map(|run| vec![(lab, run)]),
+        None => execute_rerun(prepared).await.map(|run| vec![(run_state, run)]),
         Some(Err(problems)) => Err(problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")),
-        Some(Ok(beside)) => match (run(prepared).await, run(beside).await) {
-            (Ok(own), Ok(beside)) => Ok([(lab, own)].into_iter().chain(store.map(|store| (store, beside))).collect()),
+        Some(Ok(beside)) => match (execute_rerun(prepared).await, execute_rerun(beside).await) {
+            (Ok(own), Ok(beside)) => {
+                Ok([(run_state, own)].into_iter().chain(store.map(|store| (store, beside))).collect())
+            }
             (Err(error), _) | (_, Err(error)) => Err(error),
         },
     };
     match done {
         Ok(runs) => {
-            for (lab, (session, reference)) in runs {
-                lab.change_run(session, reference);
+            for (run_state, (session, reference)) in runs {
+                run_state.replace_run(session, reference);
             }
-            show_event_again(lab);
-            lab.notice.set(news(changed, &left_out));
+            show_event_again(run_state);
+            run_state.notice.set(rerun_notice(changed, &left_out));
         }
-        Err(error) => lab.notice.set(Some(format!("Nothing changed: {error}"))),
+        Err(error) => run_state.notice.set(Some(format!("Nothing changed: {error}"))),
     }
 }
 
-async fn run(prepared: Rerun) -> Result<(Session, ScenarioRef), String> {
+async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef), String> {
     let mut session = replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
-    session.seek(prepared.now);
+    session.seek(prepared.cursor_time);
     Ok((session, ScenarioRef::Inline(Box::new(prepared.scenario))))
 }
 
 async fn replay(scenario: &Scenario, record: RunRecord) -> Result<Session, SessionError> {
     let mut replay = Replay::new(scenario, record)?;
-    let mut slice = Slice::start();
-    while !replay.advance_some(EVENTS)? {
+    let mut slice = TimeSlice::start();
+    while !replay.advance_some(EVENTS_PER_CHECK)? {
         if slice.is_over() {
-            slice.next().await;
+            slice.yield_now().await;
         }
     }
     replay.finish()
 }
 
 /// The notice after a rerun: what was changed, and which commands had to be left out. `None` if there is neither.
-fn news(changed: &[String], left_out: &[String]) -> Option<String> {
+fn rerun_notice(changed: &[String], left_out: &[String]) -> Option<String> {
     let changed = (!changed.is_empty()).then(|| changed.join(", "));
     let lost = (!left_out.is_empty())
         .then(|| format!("Left out, because those nodes no longer exist: {}", left_out.join("; ")));

@@ -1,44 +1,44 @@
 //! Pointer input on the stage: clicks, dragging nodes, cutting links. Owns the state of the pointer and which element has the
 //! focus; what a click does to the run is in `interventions`.
 
-mod carrying;
+mod map_drag;
 mod press;
 
 use leptos::prelude::*;
 use leptos::svg::Svg;
 use netsplit_sim::base::{Endpoint, NodeId};
-use netsplit_view::layout::{Hit, Point, Rect};
+use netsplit_view::layout::{Point, Rect, StageHit};
 use web_sys::{MouseEvent, PointerEvent, WheelEvent};
 
-use super::placing::Placing;
+use super::layout_state::LayoutState;
 use super::zoom::{self, Zoom};
-use crate::ui::details::Details;
-use crate::ui::first_screen::story::go_on;
+use crate::ui::details::DetailsState;
+use crate::ui::first_screen::story::resume;
 use crate::ui::interventions;
-use crate::ui::lab::{Lab, Selected, Tool};
+use crate::ui::run_state::{RunState, Selected, StageTool};
 
 /// A press becomes a drag after this many pixels.
-const SLOP: f32 = 6.0;
+const DRAG_THRESHOLD: f32 = 6.0;
 
-/// How far a drag on the handle pushes the halves of the sheet until they meet.
-const FAR: f32 = 90.0;
+/// How far the heal handle must be dragged for the two sides of a partition to meet, in pixels.
+const HEAL_DRAG_DISTANCE: f32 = 90.0;
 
 /// The distance of a menu from the window's edges, in pixels.
-pub(crate) const EDGE: f32 = 8.0;
+pub(crate) const MENU_MARGIN: f32 = 8.0;
 
 /// What the pointer is doing.
 #[derive(Clone, Debug, Default, PartialEq)]
-enum Doing {
+enum Gesture {
     #[default]
-    Nothing,
+    Idle,
     /// It is down, and has not moved far.
-    Pressing { at: Point, on: Option<Hit> },
+    Pressing { at: Point, on: Option<StageHit> },
     /// It drags a node; the offset is from the pointer to the node's centre.
     Dragging { node: NodeId, offset: Point },
-    /// It carries a server or a person over the map; the offset is to the middle of what it holds.
-    Carrying { who: Endpoint, offset: Point },
-    /// It pushes the halves of the torn sheet together, since it was pressed here.
-    Pushing(Point),
+    /// It drags a node or client over the map; the offset is from the pointer to that element's centre.
+    DraggingOnMap { who: Endpoint, offset: Point },
+    /// It drags the heal handle from this point, pushing the sides of a partition together.
+    Healing(Point),
     /// It cuts links along these points.
     Cutting(Vec<Point>),
     /// It pans the enlarged stage; where it was last, in pixels of the layout.
@@ -47,42 +47,43 @@ enum Doing {
 
 /// An open menu.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Opened {
+pub(crate) struct OpenMenu {
     /// The element that the menu belongs to.
-    pub(crate) on: Selected,
+    pub(crate) target: Selected,
     /// Whether it lists the regions to which its element can move.
     pub(crate) has_regions: bool,
 }
 
+/// The stage's input state: the gesture in progress, the focus, the zoom and the open menu.
 #[derive(Clone, Copy)]
 pub(crate) struct Gestures {
-    lab: Lab,
-    placing: Placing,
+    run_state: RunState,
+    layout_state: LayoutState,
     svg: NodeRef<Svg>,
-    doing: RwSignal<Doing>,
+    gesture: RwSignal<Gesture>,
     /// Whether to ignore the next click, since it ends a drag or a long press.
-    swallow: StoredValue<bool>,
+    ignores_next_click: StoredValue<bool>,
     /// Incremented when a press ends or becomes a drag, which cancels the timeout of the long press.
-    presses: StoredValue<u32>,
+    press_generation: StoredValue<u32>,
     /// The only element of the stage that is a tab stop; the first node if `None`.
     focus: RwSignal<Option<Selected>>,
-    /// Only where the stage has a desk around it.
-    details: Option<Details>,
+    /// The *Details* panel's state, on pages that have one.
+    details: Option<DetailsState>,
     pub(super) zoom: RwSignal<Zoom>,
-    pub(crate) menu: RwSignal<Option<Opened>>,
-    /// Who is moved by keys, or to where the user clicks next.
+    pub(crate) menu: RwSignal<Option<OpenMenu>>,
+    /// The node or client that is being moved with the arrow keys or to the next click.
     pub(crate) moving: RwSignal<Option<Endpoint>>,
 }
 
 impl Gestures {
-    pub(crate) fn new(lab: Lab, placing: Placing, svg: NodeRef<Svg>) -> Gestures {
+    pub(crate) fn new(run_state: RunState, placing: LayoutState, svg: NodeRef<Svg>) -> Gestures {
         Gestures {
-            lab,
-            placing,
+            run_state,
+            layout_state: placing,
             svg,
-            doing: RwSignal::new(Doing::Nothing),
-            swallow: StoredValue::new(false),
-            presses: StoredValue::new(0),
+            gesture: RwSignal::new(Gesture::Idle),
+            ignores_next_click: StoredValue::new(false),
+            press_generation: StoredValue::new(0),
             focus: RwSignal::new(None),
             details: use_context(),
             zoom: RwSignal::new(Zoom::default()),
@@ -92,8 +93,8 @@ impl Gestures {
     }
 
     /// The CSS class for what a press would do: the knife cuts, and while the run is paused, a press selects the message under the pointer.
-    pub(super) fn in_hand(self) -> &'static str {
-        let takes = self.lab.hovered.get().is_some() && !self.lab.clock.with(|clock| clock.is_playing);
+    pub(super) fn cursor_class(self) -> &'static str {
+        let takes = self.run_state.hovered.get().is_some() && !self.run_state.status.with(|clock| clock.is_playing);
         match (self.is_cutting(), takes) {
             (true, _) => "knife",
             (false, true) => "takes",
@@ -103,13 +104,13 @@ impl Gestures {
 
     /// Whether the pointer cuts links.
     fn is_cutting(self) -> bool {
-        matches!(&*self.doing.read(), Doing::Cutting(_)) || self.lab.tool.get() == Tool::Knife
+        matches!(&*self.gesture.read(), Gesture::Cutting(_)) || self.run_state.tool.get() == StageTool::Knife
     }
 
     /// The SVG path along which links are being cut.
     pub(super) fn stroke_path(self) -> String {
-        let doing = self.doing.read();
-        let Doing::Cutting(points) = &*doing else { return String::new() };
+        let gesture = self.gesture.read();
+        let Gesture::Cutting(points) = &*gesture else { return String::new() };
         let mut path = String::new();
         for (at, point) in points.iter().enumerate() {
             path += &format!("{}{:.1} {:.1}", if at == 0 { "M" } else { "L" }, point.x, point.y);
@@ -117,185 +118,185 @@ impl Gestures {
         path
     }
 
-    pub(super) fn down(self, event: &PointerEvent) {
+    pub(super) fn on_pointer_down(self, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
             return;
         }
-        self.swallow.set_value(false);
-        let at = self.point(event);
-        let layout = self.placing.now();
-        if layout.handle.is_some_and(|(handle, radius)| handle.distance(at) <= radius) && self.may_mend() {
-            return self.doing.set(Doing::Pushing(at));
+        self.ignores_next_click.set_value(false);
+        let at = self.pointer_position(event);
+        let layout = self.layout_state.current();
+        if layout.heal_handle.is_some_and(|(handle, radius)| handle.distance(at) <= radius) && self.may_heal() {
+            return self.gesture.set(Gesture::Healing(at));
         }
-        let on = layout.hit(at);
-        self.doing.set(Doing::Pressing { at, on });
+        let on = layout.hit_test(at);
+        self.gesture.set(Gesture::Pressing { at, on });
         if event.pointer_type() == "touch" {
-            self.expect_long_press(on);
+            self.start_long_press_timer(on);
         }
     }
 
-    pub(super) fn moved(self, event: &PointerEvent) {
-        let at = self.point(event);
-        let doing = self.doing.get_untracked();
-        match doing {
-            Doing::Nothing => self.hover(self.message_at(at)),
-            Doing::Pressing { at: from, on } => {
-                if from.distance(at) > SLOP {
+    pub(super) fn on_pointer_move(self, event: &PointerEvent) {
+        let at = self.pointer_position(event);
+        let gesture = self.gesture.get_untracked();
+        match gesture {
+            Gesture::Idle => self.hover(self.message_at(at)),
+            Gesture::Pressing { at: from, on } => {
+                if from.distance(at) > DRAG_THRESHOLD {
                     self.begin_drag((from, at), on, event.shift_key());
                     self.capture(event);
                 }
             }
-            Doing::Dragging { node, offset } => self.carry(node, at.plus(offset)),
-            Doing::Carrying { who, offset } => self.hold(who, at.plus(offset)),
-            Doing::Panning(from) => self.pan(from, at),
-            Doing::Pushing(from) if from.distance(at) > SLOP => {
+            Gesture::Dragging { node, offset } => self.move_node(node, at.plus(offset)),
+            Gesture::DraggingOnMap { who, offset } => self.drag_on_map(who, at.plus(offset)),
+            Gesture::Panning(from) => self.pan(from, at),
+            Gesture::Healing(from) if from.distance(at) > DRAG_THRESHOLD => {
                 self.capture(event);
-                self.placing.push(from.distance(at) / FAR);
+                self.layout_state.preview_heal(from.distance(at) / HEAL_DRAG_DISTANCE);
             }
-            Doing::Pushing(_) => {}
-            Doing::Cutting(_) => self.doing.update(|doing| {
-                if let Doing::Cutting(points) = doing {
+            Gesture::Healing(_) => {}
+            Gesture::Cutting(_) => self.gesture.update(|gesture| {
+                if let Gesture::Cutting(points) = gesture {
                     points.push(at);
                 }
             }),
         }
     }
 
-    /// The pointer is over a message, or over none.
+    /// Sets or clears the hovered message.
     pub(super) fn hover(self, message: Option<netsplit_sim::base::RecordId>) {
-        if self.lab.hovered.get_untracked() != message {
-            self.lab.hovered.set(message);
+        if self.run_state.hovered.get_untracked() != message {
+            self.run_state.hovered.set(message);
         }
     }
 
-    pub(super) fn up(self, event: &PointerEvent) {
-        let doing = self.doing.get_untracked();
-        self.doing.set(Doing::Nothing);
-        self.presses.update_value(|presses| *presses += 1);
-        match doing {
-            Doing::Nothing => {}
-            Doing::Pressing { at, .. } if self.takes_message(at) => self.swallow.set_value(true),
-            Doing::Pressing { at, on: None } => {
+    pub(super) fn on_pointer_up(self, event: &PointerEvent) {
+        let gesture = self.gesture.get_untracked();
+        self.gesture.set(Gesture::Idle);
+        self.press_generation.update_value(|presses| *presses += 1);
+        match gesture {
+            Gesture::Idle => {}
+            Gesture::Pressing { at, .. } if self.try_select_message(at) => self.ignores_next_click.set_value(true),
+            Gesture::Pressing { at, on: None } => {
                 self.menu.set(None);
                 if let Some(who) = self.moving.get_untracked() {
                     self.moving.set(None);
-                    self.put(who, at);
+                    self.move_to_click(who, at);
                 } else {
-                    self.lab.selected.set(None);
+                    self.run_state.selected.set(None);
                 }
             }
-            Doing::Pressing { on: Some(Hit::Link(from, to)), .. } => {
+            Gesture::Pressing { on: Some(StageHit::Link(from, to)), .. } => {
                 // The layout's hit test reaches further than the link's element. Over the stage's background, the browser sends
                 // the link no click.
-                if event.target().is_some_and(|target| self.is_ground(&target)) {
-                    self.press(super::links::ordered(from, to));
+                if event.target().is_some_and(|target| self.is_background(&target)) {
+                    self.press(super::links::link_selection(from, to));
                 }
             }
-            Doing::Pressing { .. } => {}
-            Doing::Panning(_) => self.swallow.set_value(true),
-            Doing::Pushing(from) => {
-                let far = from.distance(self.point(event));
-                if far > 0.6 * FAR {
-                    self.mend();
-                } else if far > SLOP {
-                    self.placing.push(0.0);
+            Gesture::Pressing { .. } => {}
+            Gesture::Panning(_) => self.ignores_next_click.set_value(true),
+            Gesture::Healing(from) => {
+                let far = from.distance(self.pointer_position(event));
+                if far > 0.6 * HEAL_DRAG_DISTANCE {
+                    self.heal();
+                } else if far > DRAG_THRESHOLD {
+                    self.layout_state.preview_heal(0.0);
                 }
-                // Without a drag, the click that follows mends.
-                self.swallow.set_value(far > SLOP);
+                // Without a drag, the click that follows heals the partition.
+                self.ignores_next_click.set_value(far > DRAG_THRESHOLD);
             }
-            Doing::Dragging { node, offset } => {
-                self.swallow.set_value(true);
-                self.carry(node, self.point(event).plus(offset));
+            Gesture::Dragging { node, offset } => {
+                self.ignores_next_click.set_value(true);
+                self.move_node(node, self.pointer_position(event).plus(offset));
             }
-            Doing::Carrying { who, offset } => {
-                self.swallow.set_value(true);
-                self.hold(who, self.point(event).plus(offset));
-                self.put_down();
+            Gesture::DraggingOnMap { who, offset } => {
+                self.ignores_next_click.set_value(true);
+                self.drag_on_map(who, self.pointer_position(event).plus(offset));
+                self.drop_on_map();
             }
-            Doing::Cutting(points) => {
-                self.swallow.set_value(true);
-                interventions::cut_across(self.lab, self.placing, &points);
-                if self.lab.is_plain.get_untracked() {
-                    go_on(self.lab);
+            Gesture::Cutting(points) => {
+                self.ignores_next_click.set_value(true);
+                interventions::cut_across(self.run_state, self.layout_state, &points);
+                if self.run_state.is_simplified.get_untracked() {
+                    resume(self.run_state);
                 }
             }
         }
     }
 
-    /// Whether the user may mend what is cut.
-    fn may_mend(self) -> bool {
-        untrack(|| self.lab.allows(netsplit_session::lesson::Tool::Heal))
+    /// Whether the user may heal partitions.
+    fn may_heal(self) -> bool {
+        untrack(|| self.run_state.allows(netsplit_session::lesson::Tool::Heal))
     }
 
-    /// A click on the handle mends, unless it ends a drag.
+    /// Heals the partition on a click on the handle, unless the click ends a drag.
     pub(super) fn click_handle(self) {
-        if self.swallow.get_value() { self.swallow.set_value(false) } else { self.mend() }
+        if self.ignores_next_click.get_value() { self.ignores_next_click.set_value(false) } else { self.heal() }
     }
 
-    /// Mends every wire, by the handle on the tear.
-    pub(super) fn mend(self) {
-        interventions::heal_all(self.lab);
-        if self.lab.is_plain.get_untracked() {
-            go_on(self.lab);
+    /// Heals every link.
+    pub(super) fn heal(self) {
+        interventions::heal_all(self.run_state);
+        if self.run_state.is_simplified.get_untracked() {
+            resume(self.run_state);
         }
     }
 
-    /// While the run is paused, a press selects the message under the pointer. While messages move, the press is meant for the
-    /// link below.
-    fn takes_message(self, at: Point) -> bool {
-        let is_playing = self.lab.clock.with_untracked(|clock| clock.is_playing);
+    /// Selects the message under the pointer if the run is paused, and returns whether it did. During playback, a press
+    /// is meant for the link underneath.
+    fn try_select_message(self, at: Point) -> bool {
+        let is_playing = self.run_state.status.with_untracked(|clock| clock.is_playing);
         if is_playing || self.moving.get_untracked().is_some() {
             return false;
         }
         let message = self.message_at(at);
         if let Some(message) = message {
             self.menu.set(None);
-            self.lab.selected.set(Some(Selected::Message(message)));
+            self.run_state.selected.set(Some(Selected::Message(message)));
         }
         message.is_some()
     }
 
     /// The message at a point, unless a node or a client covers it.
     fn message_at(self, at: Point) -> Option<netsplit_sim::base::RecordId> {
-        let layout = self.placing.now();
-        let is_covered = matches!(layout.hit(at), Some(Hit::Node(_) | Hit::Client(_)));
-        if is_covered { None } else { super::messages::message_at(self.lab, &layout, at) }
+        let layout = self.layout_state.current();
+        let is_covered = matches!(layout.hit_test(at), Some(StageHit::Node(_) | StageHit::Client(_)));
+        if is_covered { None } else { super::messages::message_at(self.run_state, &layout, at) }
     }
 
     /// The browser has taken over the pointer, for example to scroll.
     pub(super) fn cancel(self) {
-        self.presses.update_value(|presses| *presses += 1);
-        if matches!(self.doing.get_untracked(), Doing::Pushing(_)) {
-            self.placing.push(0.0);
+        self.press_generation.update_value(|presses| *presses += 1);
+        if matches!(self.gesture.get_untracked(), Gesture::Healing(_)) {
+            self.layout_state.preview_heal(0.0);
         }
-        self.doing.set(Doing::Nothing);
-        self.placing.held.set(None);
+        self.gesture.set(Gesture::Idle);
+        self.layout_state.map_drag.set(None);
     }
 
-    pub(super) fn wheel(self, event: &WheelEvent) {
-        zoom::wheel(self.zoom, event, self.point(event), self.size());
+    pub(super) fn on_wheel(self, event: &WheelEvent) {
+        zoom::on_wheel(self.zoom, event, self.pointer_position(event), self.size());
     }
 
     /// The size of the layout, before zooming.
     pub(super) fn size(self) -> (f32, f32) {
-        let size = self.placing.size.get_untracked();
+        let size = self.layout_state.size.get_untracked();
         (size.width, size.height)
     }
 
-    /// Ends `is_in_hand` once effects have run, so that later layouts are animated again.
-    fn let_go(self) {
-        let placing = self.placing;
+    /// Clears `is_dragging` once effects have run, so that later layouts are animated again.
+    fn resume_animation_soon(self) {
+        let placing = self.layout_state;
         set_timeout(
             move || {
-                placing.is_in_hand.try_update_value(|is_in_hand| *is_in_hand = false);
+                placing.is_dragging.try_update_value(|is_in_hand| *is_in_hand = false);
             },
             std::time::Duration::ZERO,
         );
     }
 
-    /// Where an element is that can be acted on.
+    /// The centre of a node, client or link in the layout.
     pub(crate) fn anchor(self, on: Selected) -> Option<Point> {
-        let layout = self.placing.now();
+        let layout = self.layout_state.current();
         match on {
             Selected::Node(node) => layout.node(node).map(|place| place.centre),
             Selected::Client(client) => layout.client(client).map(|place| place.card.centre()),
@@ -310,9 +311,10 @@ impl Gestures {
         point.minus(zoom.corner).times(zoom.scale)
     }
 
-    /// The window, and the stage in it, in pixels from the stage's corner. A menu may be anywhere in the window.
-    pub(crate) fn room(self) -> (Rect, Rect) {
-        let size = self.placing.size.get_untracked();
+    /// The area available to a menu (the window minus a margin) and the stage's area, in pixels from the stage's
+    /// corner.
+    pub(crate) fn window_and_stage_rects(self) -> (Rect, Rect) {
+        let size = self.layout_state.size.get_untracked();
         let stage = Rect::new(0.0, 0.0, size.width, size.height);
         let Some(svg) = self.svg.get_untracked() else { return (stage, stage) };
         let corner = self.on_screen(Point::default());
@@ -323,43 +325,44 @@ impl Gestures {
         };
         let (width, height) =
             (length(window().inner_width(), size.width), length(window().inner_height(), size.height));
-        let room = Rect::new(EDGE - left, EDGE - top, width - 2.0 * EDGE, height - 2.0 * EDGE);
+        let room =
+            Rect::new(MENU_MARGIN - left, MENU_MARGIN - top, width - 2.0 * MENU_MARGIN, height - 2.0 * MENU_MARGIN);
         (room, stage)
     }
 
     /// Moves a node to a point; the layout keeps it clear of others.
-    pub(crate) fn carry(self, node: NodeId, to: Point) {
-        self.placing.is_in_hand.set_value(true);
-        self.let_go();
-        let (x, y) = self.placing.now().drop_at(node, to);
-        self.lab.places.update(|places| {
+    pub(crate) fn move_node(self, node: NodeId, to: Point) {
+        self.layout_state.is_dragging.set_value(true);
+        self.resume_animation_soon();
+        let (x, y) = self.layout_state.current().drop_position(node, to);
+        self.run_state.node_positions.update(|places| {
             places.retain(|(other, ..)| *other != node);
             places.push((node, x, y));
         });
     }
 
-    fn begin_drag(self, (from, at): (Point, Point), on: Option<Hit>, is_shifted: bool) {
-        self.presses.update_value(|presses| *presses += 1);
+    fn begin_drag(self, (from, at): (Point, Point), on: Option<StageHit>, is_shifted: bool) {
+        self.press_generation.update_value(|presses| *presses += 1);
         self.menu.set(None);
-        let tool = self.lab.tool.get_untracked();
-        let carried = self.to_carry(on).filter(|_| tool != Tool::Knife);
-        if let Some((who, middle)) = carried.zip(on.and_then(|on| self.anchor(selected(on)))) {
-            return self.doing.set(Doing::Carrying { who, offset: middle.minus(from) });
+        let tool = self.run_state.tool.get_untracked();
+        let carried = self.draggable_on_map(on).filter(|_| tool != StageTool::Knife);
+        if let Some((who, middle)) = carried.zip(on.and_then(|on| self.anchor(hit_to_selection(on)))) {
+            return self.gesture.set(Gesture::DraggingOnMap { who, offset: middle.minus(from) });
         }
         match on {
-            Some(Hit::Node(node)) if tool != Tool::Knife => {
-                let centre = self.placing.now().node(node).map_or(from, |place| place.centre);
-                self.doing.set(Doing::Dragging { node, offset: centre.minus(from) });
+            Some(StageHit::Node(node)) if tool != StageTool::Knife => {
+                let centre = self.layout_state.current().node(node).map_or(from, |place| place.centre);
+                self.gesture.set(Gesture::Dragging { node, offset: centre.minus(from) });
             }
-            _ if is_shifted => self.doing.set(Doing::Panning(at)),
-            _ => self.doing.set(Doing::Cutting(vec![from, at])),
+            _ if is_shifted => self.gesture.set(Gesture::Panning(at)),
+            _ => self.gesture.set(Gesture::Cutting(vec![from, at])),
         }
     }
 
     /// Pans the enlarged stage so that the same point of it stays under the pointer.
     fn pan(self, from: Point, at: Point) {
         let size = self.size();
-        self.zoom.update(|zoom| *zoom = zoom.moved(at.minus(from).times(zoom.scale), size));
+        self.zoom.update(|zoom| *zoom = zoom.panned(at.minus(from).times(zoom.scale), size));
     }
 
     fn capture(self, event: &PointerEvent) {
@@ -368,12 +371,13 @@ impl Gestures {
         }
     }
 
-    fn is_ground(self, target: &web_sys::EventTarget) -> bool {
+    fn is_background(self, target: &web_sys::EventTarget) -> bool {
         use wasm_bindgen::JsCast;
         target.dyn_ref::<web_sys::Element>().is_some_and(|element| element.tag_name() == "svg")
     }
 
-    fn point(self, event: &MouseEvent) -> Point {
+    /// The pointer's position in layout coordinates.
+    fn pointer_position(self, event: &MouseEvent) -> Point {
         let Some(svg) = self.svg.get_untracked() else { return Point::default() };
         let rect = svg.get_bounding_client_rect();
         let scale = f64::from(self.zoom.get_untracked().scale);
@@ -382,10 +386,10 @@ impl Gestures {
     }
 }
 
-fn selected(hit: Hit) -> Selected {
+fn hit_to_selection(hit: StageHit) -> Selected {
     match hit {
-        Hit::Node(node) => Selected::Node(node),
-        Hit::Client(client) => Selected::Client(client),
-        Hit::Link(from, to) => super::links::ordered(from, to),
+        StageHit::Node(node) => Selected::Node(node),
+        StageHit::Client(client) => Selected::Client(client),
+        StageHit::Link(from, to) => super::links::link_selection(from, to),
     }
 }

@@ -6,30 +6,32 @@ use netsplit_view::layout::{Direction, Point};
 use web_sys::KeyboardEvent;
 
 use super::gestures::Gestures;
-use super::placing::Placing;
+use super::layout_state::LayoutState;
 use super::zoom;
 use crate::ui::interventions;
-use crate::ui::lab::{Lab, Selected};
-use crate::ui::playback::shortcut;
+use crate::ui::playback::handle_shortcut;
+use crate::ui::run_state::{RunState, Selected};
 
 /// How far an arrow moves a grabbed node, in pixels; with Shift, less.
 const STEP: f32 = 16.0;
 const SMALL_STEP: f32 = 4.0;
 
 /// Handles a key that was pressed on the stage.
-pub(super) fn pressed(lab: Lab, placing: Placing, gestures: Gestures, event: &KeyboardEvent) {
+pub(super) fn on_key_down(run_state: RunState, placing: LayoutState, gestures: Gestures, event: &KeyboardEvent) {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
     }
     let key = event.key();
     let is_used = match gestures.moving.get_untracked() {
-        Some(who) if gestures.is_on_map() => travel(lab, placing, gestures, who, &key, event.shift_key()),
+        Some(who) if gestures.can_move_on_map() => {
+            handle_map_move_key(run_state, placing, gestures, who, &key, event.shift_key())
+        }
         Some(Endpoint::Client(_)) => false,
-        Some(Endpoint::Node(node)) => carry(lab, placing, gestures, node, &key, event.shift_key()),
+        Some(Endpoint::Node(node)) => handle_node_move_key(run_state, placing, gestures, node, &key, event.shift_key()),
         None => {
-            zoom::pressed(lab, gestures, &key, event.shift_key())
-                || shortcut(lab, &key)
-                || go(lab, placing, gestures, &key)
+            zoom::handle_key(run_state, gestures, &key, event.shift_key())
+                || handle_shortcut(run_state, &key)
+                || handle_focus_key(run_state, placing, gestures, &key)
         }
     };
     if is_used {
@@ -39,7 +41,14 @@ pub(super) fn pressed(lab: Lab, placing: Placing, gestures: Gestures, event: &Ke
 }
 
 /// Keys while a node is grabbed.
-fn carry(lab: Lab, placing: Placing, gestures: Gestures, node: NodeId, key: &str, is_small: bool) -> bool {
+fn handle_node_move_key(
+    run_state: RunState,
+    placing: LayoutState,
+    gestures: Gestures,
+    node: NodeId,
+    key: &str,
+    is_small: bool,
+) -> bool {
     let step = if is_small { SMALL_STEP } else { STEP };
     let by = match key {
         "ArrowLeft" => Point::new(-step, 0.0),
@@ -48,29 +57,41 @@ fn carry(lab: Lab, placing: Placing, gestures: Gestures, node: NodeId, key: &str
         "ArrowDown" => Point::new(0.0, step),
         "Enter" | " " => {
             gestures.moving.set(None);
-            lab.spoken.set(format!("{node} released"));
+            run_state.announcement.set(format!("{node} released"));
             return true;
         }
         "Escape" => {
             gestures.moving.set(None);
-            lab.places.update(|places| places.retain(|(other, ..)| *other != node));
-            lab.spoken.set(format!("{node} is back where it was"));
+            run_state.node_positions.update(|places| places.retain(|(other, ..)| *other != node));
+            run_state.announcement.set(format!("{node} is back where it was"));
             return true;
         }
         _ => return false,
     };
-    let layout = placing.now();
+    let layout = placing.current();
     if let Some(place) = layout.node(node) {
         let (to, size) = (place.centre.plus(by), layout.size);
-        gestures.carry(node, to);
+        gestures.move_node(node, to);
         let share = |part: f32, whole: f32| (100.0 * part / whole.max(1.0)) as i32;
-        lab.spoken.set(format!("{node} moved to {} %, {} %", share(to.x, size.width), share(to.y, size.height)));
+        run_state.announcement.set(format!(
+            "{node} moved to {} %, {} %",
+            share(to.x, size.width),
+            share(to.y, size.height)
+        ));
     }
     true
 }
 
-/// Keys while somebody is carried over the map: arrows go from region to region, with Shift anywhere.
-fn travel(lab: Lab, placing: Placing, gestures: Gestures, who: Endpoint, key: &str, is_free: bool) -> bool {
+/// Handles keys while a node or client is being moved on the map. Arrows go from region to region, or anywhere with
+/// Shift.
+fn handle_map_move_key(
+    run_state: RunState,
+    placing: LayoutState,
+    gestures: Gestures,
+    who: Endpoint,
+    key: &str,
+    is_free: bool,
+) -> bool {
     let (way, by) = match key {
         "ArrowLeft" => (Direction::Left, Point::new(-STEP, 0.0)),
         "ArrowRight" => (Direction::Right, Point::new(STEP, 0.0)),
@@ -78,78 +99,82 @@ fn travel(lab: Lab, placing: Placing, gestures: Gestures, who: Endpoint, key: &s
         "ArrowDown" => (Direction::Down, Point::new(0.0, STEP)),
         "Enter" | " " => {
             gestures.moving.set(None);
-            gestures.put_down();
+            gestures.drop_on_map();
             return true;
         }
         "Escape" => {
             gestures.moving.set(None);
-            placing.held.set(None);
-            lab.spoken.set("Move cancelled".to_owned());
+            placing.map_drag.set(None);
+            run_state.announcement.set("Move cancelled".to_owned());
             return true;
         }
         _ => return false,
     };
-    if let Some(aim) = gestures.hop(who, way, is_free.then_some(by)) {
-        let frame = lab.frame.get_untracked();
-        let far = frame.map.as_ref().map(|map| map.told(who, &placing.trips.get_untracked())).unwrap_or_default();
-        lab.spoken.set(format!("{}: {far}", aim.site.name));
+    if let Some(aim) = gestures.drag_by_key(who, way, is_free.then_some(by)) {
+        let frame = run_state.frame.get_untracked();
+        let far = frame
+            .map
+            .as_ref()
+            .map(|map| map.accessible_summary(who, &placing.round_trips.get_untracked()))
+            .unwrap_or_default();
+        run_state.announcement.set(format!("{}: {far}", aim.site.name));
     }
     true
 }
 
 /// Handles the keys that move the focus from one element to another, and those that act on the focused one.
-fn go(lab: Lab, placing: Placing, gestures: Gestures, key: &str) -> bool {
-    let Some(here) = focused(gestures, lab) else { return false };
+fn handle_focus_key(run_state: RunState, placing: LayoutState, gestures: Gestures, key: &str) -> bool {
+    let Some(here) = focused(gestures, run_state) else { return false };
     let node = match here {
         Selected::Node(node) => node,
         Selected::Link(Endpoint::Node(from), _) => from,
         Selected::Client(_) | Selected::Link(..) | Selected::Message(_) | Selected::Operation(_) => NodeId(1),
     };
     let next = match key {
-        "ArrowLeft" => placing.now().next_node(node, Direction::Left).map(Selected::Node),
-        "ArrowRight" => placing.now().next_node(node, Direction::Right).map(Selected::Node),
-        "ArrowUp" => placing.now().next_node(node, Direction::Up).map(Selected::Node),
-        "ArrowDown" => placing.now().next_node(node, Direction::Down).or_else_client(lab),
+        "ArrowLeft" => placing.current().next_node(node, Direction::Left).map(Selected::Node),
+        "ArrowRight" => placing.current().next_node(node, Direction::Right).map(Selected::Node),
+        "ArrowUp" => placing.current().next_node(node, Direction::Up).map(Selected::Node),
+        "ArrowDown" => placing.current().next_node(node, Direction::Down).or_else_client(run_state),
         "Home" => Some(Selected::Node(NodeId(1))),
-        "End" => lab.frame.read_untracked().nodes.last().map(|node| Selected::Node(node.id)),
-        "[" => neighbour(lab, here, node, false),
-        "]" => neighbour(lab, here, node, true),
-        " " => return act(lab, gestures, here),
-        "Enter" => return open(gestures, here),
-        "Escape" => return close(lab, gestures),
+        "End" => run_state.frame.read_untracked().nodes.last().map(|node| Selected::Node(node.id)),
+        "[" => adjacent_link(run_state, here, node, false),
+        "]" => adjacent_link(run_state, here, node, true),
+        " " => return activate(run_state, gestures, here),
+        "Enter" => return open_menu_for(gestures, here),
+        "Escape" => return dismiss(run_state, gestures),
         _ => return false,
     };
     if let Some(next) = next {
-        focus_on(lab, next);
+        focus_on(run_state, next);
     }
     true
 }
 
 /// With the arrow keys, the clients come below the lowest node.
 trait OrClient {
-    fn or_else_client(self, lab: Lab) -> Option<Selected>;
+    fn or_else_client(self, run_state: RunState) -> Option<Selected>;
 }
 
 impl OrClient for Option<NodeId> {
-    fn or_else_client(self, lab: Lab) -> Option<Selected> {
-        let client = || lab.frame.read_untracked().clients.first().map(|client| Selected::Client(client.id));
+    fn or_else_client(self, run_state: RunState) -> Option<Selected> {
+        let client = || run_state.frame.read_untracked().clients.first().map(|client| Selected::Client(client.id));
         self.map(Selected::Node).or_else(client)
     }
 }
 
-fn focused(gestures: Gestures, lab: Lab) -> Option<Selected> {
-    let nodes = lab.frame.read_untracked().nodes.len();
-    let is_stop = |on: &Selected| untrack(|| gestures.is_stop(*on));
+fn focused(gestures: Gestures, run_state: RunState) -> Option<Selected> {
+    let nodes = run_state.frame.read_untracked().nodes.len();
+    let is_stop = |on: &Selected| untrack(|| gestures.is_tab_stop(*on));
     let all_nodes = (1..=nodes as u8).map(|node| Selected::Node(NodeId(node)));
-    let frame = lab.frame.get_untracked();
+    let frame = run_state.frame.get_untracked();
     let links = frame.links.iter().map(|link| Selected::Link(link.from, link.to));
     let clients = frame.clients.iter().map(|client| Selected::Client(client.id));
     all_nodes.chain(links).chain(clients).find(is_stop)
 }
 
 /// The next or the previous link of a node.
-fn neighbour(lab: Lab, here: Selected, node: NodeId, is_next: bool) -> Option<Selected> {
-    let frame = lab.frame.get_untracked();
+fn adjacent_link(run_state: RunState, here: Selected, node: NodeId, is_next: bool) -> Option<Selected> {
+    let frame = run_state.frame.get_untracked();
     let own: Vec<Selected> = frame
         .links
         .iter()
@@ -168,34 +193,35 @@ fn neighbour(lab: Lab, here: Selected, node: NodeId, is_next: bool) -> Option<Se
 }
 
 /// Space cuts or heals a link, and opens the menu of anything else.
-fn act(lab: Lab, gestures: Gestures, here: Selected) -> bool {
+fn activate(run_state: RunState, gestures: Gestures, here: Selected) -> bool {
     match here {
         Selected::Link(from, to) => {
-            lab.selected.set(Some(here));
-            interventions::toggle_link(lab, from, to);
+            run_state.selected.set(Some(here));
+            interventions::toggle_link(run_state, from, to);
             true
         }
-        Selected::Node(_) | Selected::Client(_) => open(gestures, here),
+        Selected::Node(_) | Selected::Client(_) => open_menu_for(gestures, here),
         Selected::Message(_) | Selected::Operation(_) => false,
     }
 }
 
-fn open(gestures: Gestures, here: Selected) -> bool {
+fn open_menu_for(gestures: Gestures, here: Selected) -> bool {
     gestures.anchor(here).map(|_| gestures.open_menu(here)).is_some()
 }
 
-fn close(lab: Lab, gestures: Gestures) -> bool {
+/// Closes the menu, or clears the selection if no menu is open.
+fn dismiss(run_state: RunState, gestures: Gestures) -> bool {
     let was_open = gestures.menu.get_untracked().is_some();
     gestures.menu.set(None);
     if !was_open {
-        lab.selected.set(None);
+        run_state.selected.set(None);
     }
     true
 }
 
 /// Moves the keyboard focus to an element of the stage.
-pub(crate) fn focus_on(lab: Lab, on: Selected) {
-    let prefix = lab.prefix;
+pub(crate) fn focus_on(run_state: RunState, on: Selected) {
+    let prefix = run_state.id_prefix;
     let id = match on {
         Selected::Node(node) => format!("{prefix}node-{node}"),
         Selected::Client(client) => format!("{prefix}client-{client}"),

@@ -1,5 +1,6 @@
-//! Draws messages on a canvas above the stage, once per animation frame: those on their way, and those that were lost as they fall. One that
-//! brings a value is a small disc with it; all others are small shapes, or words where a lesson teaches the protocol.
+//! Draws messages on a canvas above the stage, once per animation frame: those in flight, and dropped ones as they
+//! fall. A message that carries a value is a small disc showing it. Others are small shapes, or words where a lesson
+//! teaches the protocol.
 
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
@@ -7,29 +8,30 @@ use std::f64::consts::TAU;
 use leptos::html::Canvas;
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, OpId, RecordId};
-use netsplit_view::chronicle::{MessageKind, Outline};
-use netsplit_view::layout::{Layout, Point, Spot};
+use netsplit_view::layout::{Layout, MessagePosition, Point};
 use netsplit_view::message_under_pointer;
-use netsplit_view::messages_in_flight::{Mover, Traffic};
+use netsplit_view::messages_in_flight::{FlyingMessage, MessageAnimations};
 use netsplit_view::stage::{Hue, LinkState, StageFrame};
+use netsplit_view::trace_index::{MessageKind, Outline};
 use web_sys::CanvasRenderingContext2d;
 
-use super::placing::Placing;
-use crate::ui::canvas::{pen, round_rect, stroke};
+use super::layout_state::LayoutState;
+use crate::ui::canvas::{prepare_context, round_rect, stroke_line};
 use crate::ui::canvas_colours::{Palette, use_palette};
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
 /// More messages than this in one direction of a link are drawn as a band with a count.
-const BAND: usize = 12;
+const BAND_THRESHOLD: usize = 12;
 
 /// The opacity of a heartbeat.
-const PULSE: f64 = 0.3;
+const HEARTBEAT_OPACITY: f64 = 0.3;
 
 /// Half the size of a message without a value.
-const SIZE: f64 = 5.0;
+const SHAPE_RADIUS: f64 = 5.0;
 
-/// How far behind a value its shadows are, as fractions of the way, with their strength and their size.
-const SHADOWS: [(f32, f64, f64); 2] = [(0.13, 0.25, 0.5), (0.07, 0.5, 0.66)];
+/// The discs that trail a value in flight: each one's distance behind as a fraction of the link, its opacity and its
+/// relative size.
+const TRAIL: [(f32, f64, f64); 2] = [(0.13, 0.25, 0.5), (0.07, 0.5, 0.66)];
 
 /// Four points with a waist between them, so that it is not taken for a diamond, however small it is.
 const STAR: [(f64, f64); 8] =
@@ -37,147 +39,160 @@ const STAR: [(f64, f64); 8] =
 
 #[component]
 pub(super) fn Messages() -> impl IntoView {
-    let (lab, placing) = (use_lab(), expect_context::<Placing>());
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let canvas = NodeRef::<Canvas>::new();
     let palette = use_palette();
     Effect::new(move |_| {
-        let traffic = lab.traffic.read();
-        let marked = lab.hovered.get();
+        let traffic = run_state.traffic.read();
+        let marked = run_state.hovered.get();
         let layout = placing.layout.get();
         let Some(canvas) = canvas.get() else { return };
         let size = (f64::from(layout.size.width), f64::from(layout.size.height));
-        let Some(pen) = pen(&canvas, size) else { return };
-        let frame = lab.frame.get_untracked();
-        let says = |message| crate::ui::log_board::says(lab, message);
+        let Some(pen) = prepare_context(&canvas, size) else { return };
+        let frame = run_state.frame.get_untracked();
+        let says = |message| crate::ui::log_board::message_label(run_state, message);
         palette.with(|ink| {
-            Picture { pen, layout: &layout, traffic: &traffic, frame: &frame, ink, says: &says }.draw(marked)
+            MessagePainter {
+                context: pen,
+                layout: &layout,
+                traffic: &traffic,
+                frame: &frame,
+                palette: ink,
+                label_of: &says,
+            }
+            .draw(marked)
         });
     });
     view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
 }
 
 /// The message nearest to a point of the stage, if one is close enough.
-pub(super) fn message_at(lab: Lab, layout: &Layout, at: Point) -> Option<RecordId> {
-    message_under_pointer::message_at(&lab.traffic.read_untracked(), layout, at)
+pub(super) fn message_at(run_state: RunState, layout: &Layout, at: Point) -> Option<RecordId> {
+    message_under_pointer::message_at(&run_state.traffic.read_untracked(), layout, at)
 }
 
-struct Picture<'a> {
-    pen: CanvasRenderingContext2d,
+/// Draws one frame of messages on the canvas.
+struct MessagePainter<'a> {
+    context: CanvasRenderingContext2d,
     layout: &'a Layout,
-    traffic: &'a Traffic,
+    traffic: &'a MessageAnimations,
     frame: &'a StageFrame,
-    ink: &'a Palette,
-    says: &'a dyn Fn(RecordId) -> Option<&'static str>,
+    palette: &'a Palette,
+    /// The word to draw on a message, if any.
+    label_of: &'a dyn Fn(RecordId) -> Option<&'static str>,
 }
 
-impl Picture<'_> {
+impl MessagePainter<'_> {
     fn draw(&self, marked: Option<RecordId>) {
         let mut lanes: BTreeMap<(Endpoint, Endpoint), usize> = BTreeMap::new();
-        for mover in &self.traffic.movers {
+        for mover in &self.traffic.in_flight {
             *lanes.entry((mover.from, mover.to)).or_default() += 1;
         }
-        for (&ends, &count) in lanes.iter().filter(|(_, count)| **count > BAND) {
-            self.band(ends, count);
+        for (&ends, &count) in lanes.iter().filter(|(_, count)| **count > BAND_THRESHOLD) {
+            self.draw_band(ends, count);
         }
-        for mover in self.traffic.movers.iter().filter(|mover| lanes[&(mover.from, mover.to)] <= BAND) {
-            self.mover(mover);
+        for mover in self.traffic.in_flight.iter().filter(|mover| lanes[&(mover.from, mover.to)] <= BAND_THRESHOLD) {
+            self.draw_in_flight(mover);
             if marked == Some(mover.message) {
-                self.ring(mover);
+                self.draw_hover_ring(mover);
             }
         }
-        for mark in self.traffic.marks.iter().filter(|mark| mark.is_foreground) {
-            let Some(fall) = self.layout.fall(mark.from, mark.to, mark.progress, mark.age) else { continue };
-            let turn = f64::from(fall.turn).to_radians();
-            self.message((mark.kind, mark.brings, None), fall.point, (0.0, turn), f64::from(fall.strength));
+        for mark in self.traffic.dropped.iter().filter(|mark| mark.is_foreground) {
+            let Some(fall) = self.layout.falling_message(mark.from, mark.to, mark.progress, mark.age) else { continue };
+            let turn = f64::from(fall.rotation).to_radians();
+            self.draw_message((mark.kind, mark.carried_write, None), fall.point, (0.0, turn), f64::from(fall.opacity));
         }
-        self.pen.set_global_alpha(1.0);
+        self.context.set_global_alpha(1.0);
     }
 
-    fn mover(&self, mover: &Mover) {
+    fn draw_in_flight(&self, mover: &FlyingMessage) {
         let at = |progress| self.layout.message_at(mover.from, mover.to, progress);
         let Some(spot) = at(mover.progress) else { return };
         if mover.is_foreground {
-            if let Some((_, hue)) = self.value(mover.brings) {
-                for (behind, strength, size) in SHADOWS.into_iter().filter(|(behind, ..)| *behind < mover.progress) {
+            if let Some((_, hue)) = self.carried_value(mover.carried_write) {
+                for (behind, strength, size) in TRAIL.into_iter().filter(|(behind, ..)| *behind < mover.progress) {
                     let Some(spot) = at(mover.progress - behind) else { continue };
-                    self.disc(spot.point, size * self.radius(), hue, strength);
+                    self.draw_disc(spot.point, size * self.value_radius(), hue, strength);
                 }
             }
-            self.message(
-                (mover.kind, mover.brings, (self.says)(mover.message)),
+            self.draw_message(
+                (mover.kind, mover.carried_write, (self.label_of)(mover.message)),
                 spot.point,
                 (f64::from(spot.heading).to_radians(), 0.0),
                 1.0,
             );
-        } else if self.is_within_a_shape(mover) {
+        } else if self.is_within_merged_shape(mover) {
             // It would run across the value that the shape holds.
-        } else if mover.can_be_followed(self.layout) {
-            self.pulse(spot);
+        } else if mover.is_slow_enough(self.layout) {
+            self.draw_heartbeat(spot);
         } else {
-            // Too fast to follow: the whole link lights up and goes out, or what hangs of it.
+            // Too fast to follow, so flash the whole link instead, or its stub if it is cut.
             let is_cut = self.frame.link(mover.from, mover.to).is_some_and(|link| link.state == LinkState::Cut);
             let end = |progress| at(progress).map_or(spot.point, |spot| spot.point);
             let light = 4.0 * f64::from(mover.progress * (1.0 - mover.progress));
-            self.line((end(0.0), end(if is_cut { 0.49 } else { 1.0 })), (PULSE * light, 4.0));
+            self.draw_line((end(0.0), end(if is_cut { 0.49 } else { 1.0 })), (HEARTBEAT_OPACITY * light, 4.0));
         }
     }
 
-    fn is_within_a_shape(&self, mover: &Mover) -> bool {
+    /// Whether both ends of a message are nodes that are drawn merged into one shape.
+    fn is_within_merged_shape(&self, mover: &FlyingMessage) -> bool {
         let Some((from, to)) = mover.from.node().zip(mover.to.node()) else { return false };
-        self.layout.shapes.iter().any(|shape| shape.contains(from) && shape.contains(to))
+        self.layout.merged_sets.iter().any(|shape| shape.contains(from) && shape.contains(to))
     }
 
-    /// What a message brings, and the colour of that.
-    fn value(&self, brings: Option<OpId>) -> Option<(&str, Hue)> {
-        let (op, text) = self.traffic.values.iter().find(|(op, _)| Some(*op) == brings)?;
-        Some((text, self.frame.rivals.hue_of(*op)))
+    /// The text and hue of the value that a message carries.
+    fn carried_value(&self, brings: Option<OpId>) -> Option<(&str, Hue)> {
+        let (op, text) = self.traffic.payload_labels.iter().find(|(op, _)| Some(*op) == brings)?;
+        Some((text, self.frame.write_colours.hue_of(*op)))
     }
 
     /// The radius of a value on its way.
-    fn radius(&self) -> f64 {
-        0.9 * f64::from(self.layout.text)
+    fn value_radius(&self) -> f64 {
+        0.9 * f64::from(self.layout.font_size)
     }
 
-    fn disc(&self, at: Point, radius: f64, hue: Hue, strength: f64) {
-        self.pen.set_global_alpha(strength);
-        self.pen.set_fill_style_str(&self.ink.hue(hue).0);
-        self.pen.begin_path();
-        let _ = self.pen.arc(f64::from(at.x), f64::from(at.y), radius, 0.0, TAU);
-        self.pen.fill();
+    fn draw_disc(&self, at: Point, radius: f64, hue: Hue, strength: f64) {
+        self.context.set_global_alpha(strength);
+        self.context.set_fill_style_str(&self.palette.hue(hue).0);
+        self.context.begin_path();
+        let _ = self.context.arc(f64::from(at.x), f64::from(at.y), radius, 0.0, TAU);
+        self.context.fill();
     }
 
-    /// A message with its heading, and how far it has turned since it fell.
-    fn message(
+    /// Draws a message with its heading and, if it was dropped, its rotation as it falls.
+    fn draw_message(
         &self,
         (kind, brings, says): (MessageKind, Option<OpId>, Option<&str>),
         at: Point,
         (heading, turn): (f64, f64),
         strength: f64,
     ) {
-        let pen = &self.pen;
-        let size = f64::from(self.layout.text);
-        let (text, fill, ink, radius, letters) = match (self.value(brings), says) {
-            (Some((text, hue)), _) => (text, &self.ink.hue(hue).0, &self.ink.hue(hue).1, self.radius(), 1.05 * size),
+        let pen = &self.context;
+        let size = f64::from(self.layout.font_size);
+        let (text, fill, ink, radius, letters) = match (self.carried_value(brings), says) {
+            (Some((text, hue)), _) => {
+                (text, &self.palette.hue(hue).0, &self.palette.hue(hue).1, self.value_radius(), 1.05 * size)
+            }
             // As with shapes, requests are filled and answers are open.
-            (None, Some(word)) if kind.is_answer() => (word, &self.ink.paper, &self.ink.ink, 0.75 * size, size),
-            (None, Some(word)) => (word, &self.ink.ink, &self.ink.paper, 0.75 * size, size),
+            (None, Some(word)) if kind.is_reply() => (word, &self.palette.paper, &self.palette.ink, 0.75 * size, size),
+            (None, Some(word)) => (word, &self.palette.ink, &self.palette.paper, 0.75 * size, size),
             (None, None) => {
                 pen.set_global_alpha(strength);
-                return self.shape(kind, (f64::from(at.x), f64::from(at.y)), heading + turn);
+                return self.draw_shape(kind, (f64::from(at.x), f64::from(at.y)), heading + turn);
             }
         };
         pen.save();
         let _ = pen.translate(f64::from(at.x), f64::from(at.y));
         let _ = pen.rotate(turn);
         pen.set_global_alpha(strength);
-        pen.set_font(&format!("700 {letters:.1}px {}", self.ink.font));
+        pen.set_font(&format!("700 {letters:.1}px {}", self.palette.font));
         pen.set_text_align("center");
         let wide = pen.measure_text(text).map_or(0.0, |it| it.width()) + 0.7 * letters;
         let half = radius.max(wide / 2.0);
         round_rect(pen, (-half, -radius), (2.0 * half, 2.0 * radius), radius);
         pen.set_fill_style_str(fill);
         pen.fill();
-        if kind.is_answer() {
+        if kind.is_reply() {
             pen.set_stroke_style_str(ink);
             pen.set_line_width(1.5);
             pen.stroke();
@@ -187,66 +202,81 @@ impl Picture<'_> {
         pen.restore();
     }
 
-    fn line(&self, (from, to): (Point, Point), (alpha, width): (f64, f64)) {
-        self.pen.set_global_alpha(alpha);
-        self.pen.set_stroke_style_str(&self.ink.ink);
-        self.pen.set_line_width(width);
-        self.pen.set_line_cap("round");
-        stroke(&self.pen, (f64::from(from.x), f64::from(from.y)), (f64::from(to.x), f64::from(to.y)));
+    fn draw_line(&self, (from, to): (Point, Point), (alpha, width): (f64, f64)) {
+        self.context.set_global_alpha(alpha);
+        self.context.set_stroke_style_str(&self.palette.ink);
+        self.context.set_line_width(width);
+        self.context.set_line_cap("round");
+        stroke_line(&self.context, (f64::from(from.x), f64::from(from.y)), (f64::from(to.x), f64::from(to.y)));
     }
 
     /// A ring around the message under the pointer, here or on the timeline.
-    fn ring(&self, mover: &Mover) {
+    fn draw_hover_ring(&self, mover: &FlyingMessage) {
         let Some(spot) = self.layout.message_at(mover.from, mover.to, mover.progress) else { return };
-        self.pen.set_global_alpha(1.0);
-        self.pen.set_stroke_style_str(&self.ink.ink);
-        self.pen.set_line_width(2.0);
-        self.pen.begin_path();
-        let _ = self.pen.arc(f64::from(spot.point.x), f64::from(spot.point.y), self.radius() + 4.0, 0.0, TAU);
-        self.pen.stroke();
+        self.context.set_global_alpha(1.0);
+        self.context.set_stroke_style_str(&self.palette.ink);
+        self.context.set_line_width(2.0);
+        self.context.begin_path();
+        let _ = self.context.arc(f64::from(spot.point.x), f64::from(spot.point.y), self.value_radius() + 4.0, 0.0, TAU);
+        self.context.stroke();
     }
 
     /// A heartbeat is a faint piece of the line that moves along.
-    fn pulse(&self, spot: Spot) {
+    fn draw_heartbeat(&self, spot: MessagePosition) {
         let heading = spot.heading.to_radians();
         let reach = Point::new(10.0 * libm::cosf(heading), 10.0 * libm::sinf(heading));
-        self.line((spot.point.minus(reach), spot.point.plus(reach)), (PULSE, 4.0));
+        self.draw_line((spot.point.minus(reach), spot.point.plus(reach)), (HEARTBEAT_OPACITY, 4.0));
     }
 
-    /// The shape of a message without a value: requests are filled, answers are open.
-    fn shape(&self, kind: MessageKind, at: (f64, f64), heading: f64) {
-        let (pen, shape) = (&self.pen, kind.shape());
+    /// Draws a message without a value: filled for a request, outlined for a response.
+    fn draw_shape(&self, kind: MessageKind, at: (f64, f64), heading: f64) {
+        let (pen, shape) = (&self.context, kind.shape());
         pen.begin_path();
         match shape.outline {
-            Outline::Triangle => polygon(pen, at, heading, &[(SIZE + 1.0, 0.0), (-SIZE, SIZE), (-SIZE, -SIZE)]),
+            Outline::Triangle => polygon(
+                pen,
+                at,
+                heading,
+                &[(SHAPE_RADIUS + 1.0, 0.0), (-SHAPE_RADIUS, SHAPE_RADIUS), (-SHAPE_RADIUS, -SHAPE_RADIUS)],
+            ),
             Outline::Diamond => {
-                let r = SIZE + 1.5;
+                let r = SHAPE_RADIUS + 1.5;
                 polygon(pen, at, 0.0, &[(r, 0.0), (0.0, r), (-r, 0.0), (0.0, -r)]);
             }
             Outline::Star => polygon(pen, at, 0.0, &STAR),
-            Outline::Square => polygon(pen, at, 0.0, &[(SIZE, SIZE), (-SIZE, SIZE), (-SIZE, -SIZE), (SIZE, -SIZE)]),
+            Outline::Square => polygon(
+                pen,
+                at,
+                0.0,
+                &[
+                    (SHAPE_RADIUS, SHAPE_RADIUS),
+                    (-SHAPE_RADIUS, SHAPE_RADIUS),
+                    (-SHAPE_RADIUS, -SHAPE_RADIUS),
+                    (SHAPE_RADIUS, -SHAPE_RADIUS),
+                ],
+            ),
             Outline::Circle => {
-                let _ = pen.arc(at.0, at.1, SIZE, 0.0, TAU);
+                let _ = pen.arc(at.0, at.1, SHAPE_RADIUS, 0.0, TAU);
             }
         }
         pen.set_line_join("round");
-        pen.set_stroke_style_str(if shape.is_filled { &self.ink.paper } else { &self.ink.line });
-        pen.set_fill_style_str(if shape.is_filled { &self.ink.line } else { &self.ink.paper });
+        pen.set_stroke_style_str(if shape.is_filled { &self.palette.paper } else { &self.palette.line });
+        pen.set_fill_style_str(if shape.is_filled { &self.palette.line } else { &self.palette.paper });
         pen.set_line_width(1.5);
         pen.fill();
         pen.stroke();
     }
 
     /// Many messages at once, as one band with their number.
-    fn band(&self, (from, to): (Endpoint, Endpoint), count: usize) {
+    fn draw_band(&self, (from, to): (Endpoint, Endpoint), count: usize) {
         let spot = |share: f32| self.layout.message_at(from, to, share).map(|spot| spot.point);
         let Some(((start, middle), end)) = spot(0.0).zip(spot(0.3)).zip(spot(0.49)) else { return };
-        self.line((start, end), (0.2, 9.0));
-        self.pen.set_global_alpha(1.0);
-        self.pen.set_font(&format!("600 12px {}", self.ink.font));
-        self.pen.set_text_align("center");
-        self.pen.set_fill_style_str(&self.ink.ink);
-        let _ = self.pen.fill_text(&count.to_string(), f64::from(middle.x), f64::from(middle.y) + 4.0);
+        self.draw_line((start, end), (0.2, 9.0));
+        self.context.set_global_alpha(1.0);
+        self.context.set_font(&format!("600 12px {}", self.palette.font));
+        self.context.set_text_align("center");
+        self.context.set_fill_style_str(&self.palette.ink);
+        let _ = self.context.fill_text(&count.to_string(), f64::from(middle.x), f64::from(middle.y) + 4.0);
     }
 }
 

@@ -1,25 +1,26 @@
-//! The servers: each is the value that it holds, with its name below. Each is a button; this file does not know what pressing it does.
+//! The nodes, each drawn as a disc with its value and its name below. Each is a button; this file doesn't know what
+//! pressing it does.
 
 use leptos::prelude::*;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_session::lesson::{Configures, Panel};
 use netsplit_sim::base::NodeId;
-use netsplit_view::layout::NodePlace;
-use netsplit_view::map::whole;
-use netsplit_view::stage::{ClockFace, Holding, Hue, Item, Look, NodeFrame, Shown};
+use netsplit_view::layout::NodeLayout;
+use netsplit_view::map::format_whole_ms;
+use netsplit_view::stage::{ClockSkew, DiscContent, DiscItem, DisplayRole, Hue, NodeFrame, ReplicaKeyState};
 
 use super::gestures::Gestures;
-use super::placing::Placing;
-use super::sheet::under;
-use crate::ui::lab::{Lab, Selected, use_lab};
+use super::layout_state::LayoutState;
+use super::sheet::hue_under_node;
 use crate::ui::lessons::is_marked;
 use crate::ui::prefs;
-use crate::ui::text_width::{Ruler, shortened};
+use crate::ui::run_state::{RunState, Selected, use_run_state};
+use crate::ui::text_width::{Ruler, ellipsize};
 
 #[component]
 pub(super) fn Nodes() -> impl IntoView {
-    let lab = use_lab();
-    let ids = Memo::new(move |_| lab.frame.read().nodes.iter().map(|node| node.id).collect::<Vec<NodeId>>());
+    let run_state = use_run_state();
+    let ids = Memo::new(move |_| run_state.frame.read().nodes.iter().map(|node| node.id).collect::<Vec<NodeId>>());
     view! {
         <g role="list" aria-label="Nodes">
             <For each=move || ids.get() key=|id| *id children=|id| view! { <Node id /> } />
@@ -29,28 +30,31 @@ pub(super) fn Nodes() -> impl IntoView {
 
 #[component]
 fn Node(id: NodeId) -> impl IntoView {
-    let (lab, placing, gestures) = (use_lab(), expect_context::<Placing>(), expect_context::<Gestures>());
-    let frame = Memo::new(move |_| lab.frame.read().node(id).cloned());
+    let (run_state, placing, gestures) =
+        (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
+    let frame = Memo::new(move |_| run_state.frame.read().node(id).cloned());
     let place = Memo::new(move |_| placing.layout.read().node(id).copied());
-    let shown = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.shown.clone()).unwrap_or_default());
-    let is_joined = Memo::new(move |_| place.read().as_ref().is_some_and(|place| place.is_joined));
-    let is_ring = Memo::new(move |_| placing.layout.read().texts.iter().any(|(nodes, _)| nodes.contains(id)));
-    let class =
-        Memo::new(move |_| classes(lab, id, frame.read().as_ref(), &shown.read(), (is_joined.get(), is_ring.get())));
-    let radius = Memo::new(move |_| place.read().as_ref().map_or((0.0, 0.0), |place| (place.radius, place.halo())));
+    let shown = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.disc.clone()).unwrap_or_default());
+    let is_joined = Memo::new(move |_| place.read().as_ref().is_some_and(|place| place.is_merged));
+    let is_ring = Memo::new(move |_| placing.layout.read().text_areas.iter().any(|(nodes, _)| nodes.contains(id)));
+    let class = Memo::new(move |_| {
+        classes(run_state, id, frame.read().as_ref(), &shown.read(), (is_joined.get(), is_ring.get()))
+    });
+    let radius =
+        Memo::new(move |_| place.read().as_ref().map_or((0.0, 0.0), |place| (place.radius, place.halo_radius())));
     let at = move || place.get().map(|place| format!("translate({:.1} {:.1})", place.centre.x, place.centre.y));
-    let spoken = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.name.clone()));
-    let tag = Memo::new(move |_| frame.read().as_ref().map(|frame| tag(lab, placing, frame)));
-    let broken = breaking(lab, shown);
+    let spoken = Memo::new(move |_| frame.read().as_ref().map(|frame| frame.accessible_name.clone()));
+    let tag = Memo::new(move |_| frame.read().as_ref().map(|frame| node_tag(run_state, placing, frame)));
+    let broken = watch_discarded_value(run_state, shown);
     view! {
         <g role="listitem" class=class data-node=id.to_string()>
             <g
-                id=format!("{}node-{id}", lab.prefix)
+                id=format!("{}node-{id}", run_state.id_prefix)
                 role="button"
                 aria-haspopup="menu"
                 aria-expanded=move || if gestures.has_menu(Selected::Node(id)) { "true" } else { "false" }
                 aria-label=spoken
-                tabindex=move || if gestures.is_stop(Selected::Node(id)) { "0" } else { "-1" }
+                tabindex=move || if gestures.is_tab_stop(Selected::Node(id)) { "0" } else { "-1" }
                 transform=at
                 on:focus=move |_| gestures.focus(Selected::Node(id))
                 on:click=move |event| gestures.click(Selected::Node(id), &event)
@@ -63,27 +67,27 @@ fn Node(id: NodeId) -> impl IntoView {
             </g>
             // Visible text is outside of the button, which has an accessible name of its own.
             <g class="holds" aria-hidden="true" transform=at>
-                {move || (!is_joined.get() && !is_ring.get()).then(|| values(&shown.read(), radius.get().0))}
-                {move || broken.get().map(|old| halves(lab.prefix, id, &old, radius.get_untracked().0))}
+                {move || (!is_joined.get() && !is_ring.get()).then(|| value_labels(&shown.read(), radius.get().0))}
+                {move || broken.get().map(|old| cracked_halves(run_state.id_prefix, id, &old, radius.get_untracked().0))}
             </g>
-            {move || place.get().zip(tag.get()).map(|(place, tag)| name(&place, tag))}
+            {move || place.get().zip(tag.get()).map(|(place, tag)| name_label(&place, tag))}
         </g>
     }
 }
 
 fn classes(
-    lab: Lab,
+    run_state: RunState,
     id: NodeId,
     frame: Option<&NodeFrame>,
-    shown: &Shown,
+    shown: &DiscContent,
     (is_joined, is_ring): (bool, bool),
 ) -> String {
-    let look = frame.map_or(Look::Unknown, |frame| frame.look);
-    let (dim, frozen) = frame.map_or((false, false), |frame| (frame.is_dim, frame.is_paused));
+    let look = frame.map_or(DisplayRole::Unknown, |frame| frame.role);
+    let (dim, frozen) = frame.map_or((false, false), |frame| (frame.is_hidden, frame.is_paused));
     let mut class = format!("node {} {}", look.class(), shown.hue.class());
-    let is_selected = lab.selected.get() == Some(Selected::Node(id));
+    let is_selected = run_state.selected.get() == Some(Selected::Node(id));
     for (is_so, name) in [
-        (!shown.is_confirmed && !shown.items.is_empty(), " open"),
+        (!shown.is_committed && !shown.items.is_empty(), " open"),
         (shown.items.is_empty(), " bare"),
         (shown.items.len() > 1, " several"),
         (is_joined, " joined"),
@@ -91,55 +95,57 @@ fn classes(
         (dim, " dim"),
         (frozen, " frozen"),
         (is_selected, " selected"),
-        (is_marked(lab, id.into()), " marked"),
+        (is_marked(run_state, id.into()), " marked"),
     ] {
         class += if is_so { name } else { "" };
     }
     class
 }
 
-/// A value is not written smaller than this, but cut off.
-const SMALLEST: f32 = 12.0;
+/// A value is truncated rather than drawn smaller than this.
+const MIN_FONT_SIZE: f32 = 12.0;
 
-/// What a disc says: one value as large as fits, or a few things, each at its place.
-pub(super) fn values(shown: &Shown, radius: f32) -> impl IntoView + use<> {
+/// The text in a node's disc: one value as large as fits, or up to three lines.
+pub(super) fn value_labels(shown: &DiscContent, radius: f32) -> impl IntoView + use<> {
     // A disc has three lines, and the number of the rest takes one of them.
-    let items = &shown.items[..shown.items.len().min(if shown.more > 0 { 2 } else { 3 })];
-    let more = shown.more + shown.items.len() - items.len();
+    let items = &shown.items[..shown.items.len().min(if shown.overflow_count > 0 { 2 } else { 3 })];
+    let more = shown.overflow_count + shown.items.len() - items.len();
     let count = items.len() + usize::from(more > 0);
     let step = radius * if count == 3 { 0.56 } else { 0.66 };
     let largest = if count > 1 { 0.92 * step } else { 0.98 * radius };
-    let line = |(at, item): (usize, &Item)| {
+    let line = |(at, item): (usize, &DiscItem)| {
         let y = step * (at as f32 - (count as f32 - 1.0) / 2.0);
         let room = 1.75 * (radius * radius - y * y).max(0.0).sqrt();
-        let size = (largest * (room / Ruler(largest).bold(&item.text).max(1.0)).min(1.0)).max(SMALLEST);
-        let text = shortened(&item.text, |text| size > SMALLEST || Ruler(size).bold(text) <= 1.05 * room);
-        let class = if item.is_gap { "value gap" } else { "value" };
+        let size = (largest * (room / Ruler(largest).bold_width(&item.text).max(1.0)).min(1.0)).max(MIN_FONT_SIZE);
+        let text = ellipsize(&item.text, |text| size > MIN_FONT_SIZE || Ruler(size).bold_width(text) <= 1.05 * room);
+        let class = if item.is_missing { "value gap" } else { "value" };
         let class = format!("{class} {}", if count > 1 { item.hue.class() } else { "" });
-        view! { <text class=class style=("font-size", format!("{size:.1}px")) y=format!("{:.1}", y + 0.355 * size)>{if item.is_gap { "–".to_owned() } else { text }}</text> }
+        view! { <text class=class style=("font-size", format!("{size:.1}px")) y=format!("{:.1}", y + 0.355 * size)>{if item.is_missing { "–".to_owned() } else { text }}</text> }
     };
-    let more = (more > 0).then(|| Item { text: format!("+{more}"), ..Item::default() });
+    let more = (more > 0).then(|| DiscItem { text: format!("+{more}"), ..DiscItem::default() });
     items.iter().chain(&more).enumerate().map(line).collect_view()
 }
 
-/// A value that has just lost against another, while the run plays and motion is wanted. It breaks and falls, and the winner is below it.
-fn breaking(lab: Lab, shown: Memo<Shown>) -> RwSignal<Option<Shown>> {
-    let broken = RwSignal::new(None::<Shown>);
+/// A signal with the value that has just lost a conflict, for the animation in which it cracks and falls off the
+/// winner. Set only during playback with motion enabled.
+fn watch_discarded_value(run_state: RunState, shown: Memo<DiscContent>) -> RwSignal<Option<DiscContent>> {
+    let broken = RwSignal::new(None::<DiscContent>);
     Effect::watch(
         move || shown.get(),
         move |new, old, _| {
-            let competed = |shown: &&Shown| !matches!(shown.hue, Hue::Calm | Hue::Old) && shown.items.len() == 1;
+            let competed =
+                |shown: &&DiscContent| !matches!(shown.hue, Hue::Neutral | Hue::Stale) && shown.items.len() == 1;
             // Texts are merged, and a lock is handed on: none of them loses.
             let can_lose =
-                lab.frame.with_untracked(|it| it.sides.is_empty() && it.texts.is_empty() && it.lock.is_none());
-            let plays = lab.clock.with_untracked(|clock| clock.is_playing);
+                run_state.frame.with_untracked(|it| it.sides.is_empty() && it.texts.is_empty() && it.lock.is_none());
+            let plays = run_state.status.with_untracked(|clock| clock.is_playing);
             let lost =
                 old.filter(competed).filter(|old| old.items[0].text != new.items.first().map_or("", |it| &it.text));
             // What follows a value from the same side, or from the one owner of its key, replaces it in order.
             let has_owner =
-                lab.scenario().is_some_and(|it| LeaderlessConfig::of(&it.system).is_some_and(|it| it.one_owner));
+                run_state.scenario().is_some_and(|it| LeaderlessConfig::of(&it.system).is_some_and(|it| it.one_owner));
             let lost = lost.filter(|old| old.hue != new.hue && !has_owner);
-            if can_lose && plays && lost.is_some() && !prefs::wants_still() {
+            if can_lose && plays && lost.is_some() && !prefs::prefers_reduced_motion() {
                 broken.set(lost.cloned());
             } else if !plays {
                 broken.set(None);
@@ -154,7 +160,7 @@ fn breaking(lab: Lab, shown: Memo<Shown>) -> RwSignal<Option<Shown>> {
 const CRACK: &str = "L.18 -.62L-.16 -.3L.2 .02L-.12 .34L.14 .66L-.06 1.1";
 
 /// The two halves of a disc that breaks.
-fn halves(prefix: &str, id: NodeId, old: &Shown, radius: f32) -> impl IntoView + use<> {
+fn cracked_halves(prefix: &str, id: NodeId, old: &DiscContent, radius: f32) -> impl IntoView + use<> {
     let half = |side: &'static str, far: f32| {
         let clip = format!("{prefix}crack-{side}-{id}");
         let crack = format!("M.06 -1.1{CRACK}L{far} 1.1L{far} -1.1Z");
@@ -162,7 +168,7 @@ fn halves(prefix: &str, id: NodeId, old: &Shown, radius: f32) -> impl IntoView +
             <clipPath id=clip.clone()><path transform=format!("scale({radius:.1})") d=crack></path></clipPath>
             <g class=format!("half {side}")><g clip-path=format!("url(#{clip})")>
                 <circle class="disc" r=radius></circle>
-                {values(old, radius)}
+                {value_labels(old, radius)}
             </g></g>
         }
     };
@@ -170,55 +176,72 @@ fn halves(prefix: &str, id: NodeId, old: &Shown, radius: f32) -> impl IntoView +
 }
 
 /// Whether the nodes are a primary and its backups, which have words of their own.
-fn has_primary(lab: Lab) -> bool {
-    lab.running().is_some_and(|scenario| scenario.system.has_primary())
+fn has_primary(run_state: RunState) -> bool {
+    run_state.tracked_scenario().is_some_and(|scenario| scenario.system.has_primary())
 }
 
-/// What stands with a node's name. It seldom changes, while the node does with each write.
+/// The annotation next to a node's name. It is memoized separately, since it rarely changes while the node changes with
+/// every write.
 #[derive(Clone, PartialEq)]
-struct Tag {
-    word: String,
-    meets: Option<&'static str>,
-    paper: Hue,
+struct NodeTag {
+    text: String,
+    /// During a read: whether the node is in the last write quorum, the read quorum, or both.
+    quorum_overlap: Option<&'static str>,
+    background: Hue,
     ruler: Ruler,
 }
 
-/// The one thing that matters besides a node's name: that it leads or does not run, that its clock is off, or on a
-/// map, how far it is from who leads. While a key is read, *Details* show where the quorums meet.
-fn tag(lab: Lab, placing: Placing, frame: &NodeFrame) -> Tag {
-    let ruler = Ruler(placing.layout.read().text);
-    let word = match frame.look {
-        Look::Leader if has_primary(lab) => "primary",
-        Look::StaleLeader if has_primary(lab) => "old primary",
-        Look::Leader => "leader",
-        Look::StaleLeader => "old leader",
-        Look::Candidate if lab.guided.panels.read().contains(&Panel::Terms) => "candidate",
-        Look::Down => "down",
-        Look::Arbiter => "votes",
+/// Picks the most important fact to show next to a node's name: its role or that it is down, its distance from the
+/// leader on a map, or its clock offset. Failing those, *Details* shows where the quorums overlap during a read.
+fn node_tag(run_state: RunState, placing: LayoutState, frame: &NodeFrame) -> NodeTag {
+    let ruler = Ruler(placing.layout.read().font_size);
+    let word = match frame.role {
+        DisplayRole::Leader if has_primary(run_state) => "primary",
+        DisplayRole::StaleLeader if has_primary(run_state) => "old primary",
+        DisplayRole::Leader => "leader",
+        DisplayRole::StaleLeader => "old leader",
+        DisplayRole::Candidate if run_state.guided.panels.read().contains(&Panel::Terms) => "candidate",
+        DisplayRole::Down => "down",
+        DisplayRole::Arbiter => "votes",
         _ if frame.is_paused => "frozen",
-        Look::Storage => "storage",
-        Look::Candidate | Look::Follower | Look::Learner | Look::Replica | Look::Unknown => "",
+        DisplayRole::Storage => "storage",
+        DisplayRole::Candidate
+        | DisplayRole::Follower
+        | DisplayRole::Learner
+        | DisplayRole::Replica
+        | DisplayRole::Unknown => "",
     };
-    let leads = |node: &&NodeFrame| node.look == Look::Leader;
-    let lead = || lab.frame.read().nodes.iter().find(leads).map(|node| node.id);
-    let trip = lead().and_then(|lead| placing.trips.read().between(lead.into(), frame.id.into())).map(whole);
-    let clock = || frame.clock.and_then(ClockFace::words);
+    let leads = |node: &&NodeFrame| node.role == DisplayRole::Leader;
+    let lead = || run_state.frame.read().nodes.iter().find(leads).map(|node| node.id);
+    let trip =
+        lead().and_then(|lead| placing.round_trips.read().between(lead.into(), frame.id.into())).map(format_whole_ms);
+    let clock = || frame.clock_skew.and_then(ClockSkew::label);
     let word = if word.is_empty() { trip.or_else(clock).unwrap_or_default() } else { word.to_owned() };
-    let meets = frame.holding.as_ref().filter(|_| word.is_empty()).and_then(Holding::meets);
-    Tag { word, meets, paper: under(&placing.layout.read(), &lab.frame.read(), frame.id), ruler }
+    let meets = frame.key_state.as_ref().filter(|_| word.is_empty()).and_then(ReplicaKeyState::quorum_overlap_label);
+    NodeTag {
+        text: word,
+        quorum_overlap: meets,
+        background: hue_under_node(&placing.layout.read(), &run_state.frame.read(), frame.id),
+        ruler,
+    }
 }
 
-/// A node's name, with its word if there is room.
-fn name(place: &NodePlace, Tag { word, meets, paper, ruler }: Tag) -> impl IntoView + use<> {
+/// A node's name, with its tag if there is room.
+fn name_label(
+    place: &NodeLayout,
+    NodeTag { text: word, quorum_overlap: meets, background: paper, ruler }: NodeTag,
+) -> impl IntoView + use<> {
     let id = place.node.to_string();
     let fits = !word.is_empty()
-        && ruler.plain(&id) + ruler.bold(&format!(", {word}")) <= place.name.width.max(2.0 * place.halo());
-    let at = place.name;
-    // On the disc of a shape there is room below the name. What the shape holds is in its middle: above it, both stand a line higher.
-    let is_above = place.is_joined && fits && at.centre().y < place.centre.y;
+        && ruler.plain_width(&id) + ruler.bold_width(&format!(", {word}"))
+            <= place.name_rect.width.max(2.0 * place.halo_radius());
+    let at = place.name_rect;
+    // In a merged shape the tag goes below the name. The shape's value is in the middle, so for nodes above it both
+    // move up a line.
+    let is_above = place.is_merged && fits && at.centre().y < place.centre.y;
     let y = at.bottom() - if is_above { 1.4 } else { 0.3 } * ruler.0;
-    let (dx, dy) = (place.is_joined.then(|| format!("{:.1}", at.centre().x)), place.is_joined.then_some("1.1em"));
-    let word = fits.then(|| view! { {if place.is_joined { "" } else { ", " }}<tspan x=dx dy=dy>{word}</tspan> });
+    let (dx, dy) = (place.is_merged.then(|| format!("{:.1}", at.centre().x)), place.is_merged.then_some("1.1em"));
+    let word = fits.then(|| view! { {if place.is_merged { "" } else { ", " }}<tspan x=dx dy=dy>{word}</tspan> });
     let class = format!("name {}", paper.class());
     (!at.is_empty()).then(|| {
         view! { <text class=class aria-hidden="true" x=format!("{:.1}", at.centre().x) y=format!("{y:.1}")>{id}{word}{meets.map(|meets| view! { <tspan class="meets">", " {meets}</tspan> })}</text> }

@@ -2,13 +2,15 @@
 //! protocol. The element exists before it has any text, so that screen readers announce the text.
 
 use leptos::prelude::*;
-use netsplit_view::switched_off;
+use netsplit_view::disabled_rules;
 
-use crate::ui::lab::use_lab;
+use crate::ui::run_state::use_run_state;
 
 #[component]
 pub(crate) fn RulesOff() -> impl IntoView {
-    let lab = use_lab();
-    let words = Memo::new(move |_| lab.running().and_then(|scenario| switched_off::words(&scenario.system)));
-    view! { <p class="rules-off" role="status" id=format!("{}rules-off", lab.prefix)>{move || words.get()}</p> }
+    let run_state = use_run_state();
+    let words = Memo::new(move |_| {
+        run_state.tracked_scenario().and_then(|scenario| disabled_rules::disabled_rules_warning(&scenario.system))
+    });
+    view! { <p class="rules-off" role="status" id=format!("{}rules-off", run_state.id_prefix)>{move || words.get()}</p> }
 }

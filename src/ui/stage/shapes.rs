@@ -1,56 +1,56 @@
-//! Servers that agree, where there are many: one shape made of their discs, with what they hold in its middle.
+//! In large clusters, nodes that agree are merged into one shape, with their shared value in the middle.
 
 use std::fmt::Write;
 
 use leptos::prelude::*;
 use netsplit_sim::base::NodeSet;
-use netsplit_view::layout::{Layout, NodePlace, Piece, Point};
+use netsplit_view::layout::{Layout, NodeLayout, Point, SheetPiece};
 use netsplit_view::sides::Side;
-use netsplit_view::stage::{Hue, Look, Shown, side_size};
+use netsplit_view::stage::{DiscContent, DisplayRole, Hue, side_size};
 
-use super::nodes::values;
-use super::placing::Placing;
-use super::sheet::ground;
-use crate::ui::lab::use_lab;
+use super::layout_state::LayoutState;
+use super::nodes::value_labels;
+use super::sheet::common_hue;
+use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 
 #[component]
-pub(super) fn Shapes() -> impl IntoView {
-    let (lab, placing) = (use_lab(), expect_context::<Placing>());
-    let sets = Memo::new(move |_| placing.layout.read().shapes.clone());
+pub(super) fn MergedShapes() -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let sets = Memo::new(move |_| placing.layout.read().merged_sets.clone());
     let sides = Memo::new(move |_| {
-        let frame = lab.frame.read();
-        let counted = frame.sides.iter().filter(|side| side.of > 0);
-        counted.map(|side| (*side, ground(&frame, side.nodes))).collect::<Vec<(Side, Hue)>>()
+        let frame = run_state.frame.read();
+        let counted = frame.sides.iter().filter(|side| side.total_voters > 0);
+        counted.map(|side| (*side, common_hue(&frame, side.nodes))).collect::<Vec<(Side, Hue)>>()
     });
     view! {
         <g class="shapes" aria-hidden="true">
-            <For each=move || sets.get() key=|set| *set children=|set| view! { <Shape set /> } />
-            {move || counts(&placing.layout.read(), &sides.read())}
+            <For each=move || sets.get() key=|set| *set children=|set| view! { <MergedShape set /> } />
+            {move || majority_counters(&placing.layout.read(), &sides.read())}
         </g>
     }
 }
 
-/// Below the servers of each piece, where there are many and a majority decides: how many of them are here. A line stands where a majority
-/// begins.
-fn counts(layout: &Layout, sides: &[(Side, Hue)]) -> Vec<impl IntoView + use<>> {
-    let count = |piece: &Piece| {
+/// In large majority-based clusters, shows below each side of a partition how many nodes it has, with a line at the
+/// majority threshold.
+fn majority_counters(layout: &Layout, sides: &[(Side, Hue)]) -> Vec<impl IntoView + use<>> {
+    let count = |piece: &SheetPiece| {
         let (side, hue) = sides.iter().find(|(side, _)| side.nodes == piece.nodes)?;
-        let (at, room) = layout.below_shapes(piece)?;
-        let (words, step) = (side_size(side), 0.8 * layout.text);
-        let (dots, text) = (step * f32::from(side.of), Ruler(layout.text).bold(&words));
+        let (at, room) = layout.caption_slot(piece)?;
+        let (words, step) = (side_size(side), 0.8 * layout.font_size);
+        let (dots, text) = (step * f32::from(side.total_voters), Ruler(layout.font_size).bold_width(&words));
         let dots = if dots + text + step > room { 0.0 } else { dots + step };
         let from = at.x - (dots + text) / 2.0;
         let dot = |vote: u8| {
             let x = from + step * (f32::from(vote) + 0.5);
             view! { <circle class=if vote < side.size() { "" } else { "empty" } cx=format!("{x:.1}") cy=format!("{:.1}", at.y) r=format!("{:.1}", 0.36 * step)></circle> }
         };
-        let line = from + step * f32::from(side.need());
+        let line = from + step * f32::from(side.majority_size());
         let line = format!("M{line:.1} {:.1}v{:.1}", at.y - 0.8 * step, 1.6 * step);
         Some(view! {
             <g class=format!("count {}", hue.class())>
-                {(dots > 0.0).then(|| view! { {(0..side.of).map(dot).collect_view()}<path d=line></path> })}
-                <text x=format!("{:.1}", from + dots) y=format!("{:.1}", at.y + 0.35 * layout.text)>{words}</text>
+                {(dots > 0.0).then(|| view! { {(0..side.total_voters).map(dot).collect_view()}<path d=line></path> })}
+                <text x=format!("{:.1}", from + dots) y=format!("{:.1}", at.y + 0.35 * layout.font_size)>{words}</text>
             </g>
         })
     };
@@ -58,26 +58,27 @@ fn counts(layout: &Layout, sides: &[(Side, Hue)]) -> Vec<impl IntoView + use<>> 
 }
 
 #[component]
-fn Shape(set: NodeSet) -> impl IntoView {
-    let (lab, placing) = (use_lab(), expect_context::<Placing>());
+fn MergedShape(set: NodeSet) -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let discs = Memo::new(move |_| {
         let layout = placing.layout.read();
-        layout.nodes.iter().filter(|place| set.contains(place.node)).copied().collect::<Vec<NodePlace>>()
+        layout.nodes.iter().filter(|place| set.contains(place.node)).copied().collect::<Vec<NodeLayout>>()
     });
     let shown = Memo::new(move |_| {
-        let frame = lab.frame.read();
-        set.iter().next().and_then(|node| frame.node(node)).map_or_else(Shown::default, |node| node.shown.clone())
+        let frame = run_state.frame.read();
+        set.iter().next().and_then(|node| frame.node(node)).map_or_else(DiscContent::default, |node| node.disc.clone())
     });
     let leads = Memo::new(move |_| {
-        let frame = lab.frame.read();
-        let is_leader = |place: &&NodePlace| frame.node(place.node).is_some_and(|node| node.look == Look::Leader);
-        discs.read().iter().filter(is_leader).copied().collect::<Vec<NodePlace>>()
+        let frame = run_state.frame.read();
+        let is_leader =
+            |place: &&NodeLayout| frame.node(place.node).is_some_and(|node| node.role == DisplayRole::Leader);
+        discs.read().iter().filter(is_leader).copied().collect::<Vec<NodeLayout>>()
     });
     let class = move || {
         let shown = shown.read();
         let open = if shown.items.is_empty() {
             " bare"
-        } else if shown.is_confirmed {
+        } else if shown.is_committed {
             ""
         } else {
             " open"
@@ -96,20 +97,20 @@ fn Shape(set: NodeSet) -> impl IntoView {
     });
     view! {
         <g class=class>
-            <path class="lead" d=move || circles(&leads.read(), |disc| disc.halo() + 3.0)></path>
-            <path class="halo" d=move || circles(&discs.read(), NodePlace::halo)></path>
+            <path class="lead" d=move || circles(&leads.read(), |disc| disc.halo_radius() + 3.0)></path>
+            <path class="halo" d=move || circles(&discs.read(), NodeLayout::halo_radius)></path>
             <path class="disc" d=move || circles(&discs.read(), |disc| disc.radius)></path>
             <path class="body" d=move || circles(&discs.read(), |disc| disc.radius - 2.0)></path>
-            <path class="body web" d=move || web(&discs.read()) stroke-width=move || 0.4 * middle.get().1></path>
+            <path class="body web" d=move || gap_filler_path(&discs.read()) stroke-width=move || 0.4 * middle.get().1></path>
             <g transform=move || format!("translate({:.1} {:.1})", middle.get().0.x, middle.get().0.y)>
-                {move || values(&shown.read(), middle.get().1)}
+                {move || value_labels(&shown.read(), middle.get().1)}
             </g>
         </g>
     }
 }
 
-/// The discs as one path, so that their light does not add up where they overlap.
-fn circles(discs: &[NodePlace], radius: impl Fn(&NodePlace) -> f32) -> String {
+/// The discs as one path, so that their translucent fills don't add up where they overlap.
+fn circles(discs: &[NodeLayout], radius: impl Fn(&NodeLayout) -> f32) -> String {
     let mut path = String::new();
     for disc in discs {
         let (r, Point { x, y }) = (radius(disc).max(0.0), disc.centre);
@@ -125,7 +126,7 @@ fn circles(discs: &[NodePlace], radius: impl Fn(&NodePlace) -> f32) -> String {
 }
 
 /// Lines between neighbours, which fill the holes between four discs.
-fn web(discs: &[NodePlace]) -> String {
+fn gap_filler_path(discs: &[NodeLayout]) -> String {
     let mut path = String::new();
     for (at, one) in discs.iter().enumerate() {
         for other in discs[..at].iter().filter(|other| other.centre.distance(one.centre) < 2.4 * one.radius) {

@@ -1,4 +1,5 @@
-//! The sheet of paper: its pieces in the colours of what their servers hold, and the handle that pushes them together.
+//! The stage's background, drawn as a sheet of paper that a partition tears into pieces. Each piece has the colour of
+//! its nodes' value. Also the handle that heals the partition.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
@@ -7,53 +8,55 @@ use netsplit_view::layout::Layout;
 use netsplit_view::stage::{Hue, LinkState, StageFrame};
 
 use super::gestures::Gestures;
-use super::placing::Placing;
-use crate::ui::lab::use_lab;
+use super::layout_state::LayoutState;
+use crate::ui::run_state::use_run_state;
 
 #[component]
 pub(super) fn Sheet() -> impl IntoView {
-    let placing = expect_context::<Placing>();
+    let placing = expect_context::<LayoutState>();
     // A new piece has its colour at once, and not that of the piece which was there before.
     let pieces = Memo::new(move |_| placing.layout.read().pieces.iter().map(|piece| piece.nodes).collect::<Vec<_>>());
     view! {
         <g class="sheet" aria-hidden="true">
-            <For each=move || pieces.get() key=|nodes| *nodes children=|nodes| view! { <Piece nodes /> } />
+            <For each=move || pieces.get() key=|nodes| *nodes children=|nodes| view! { <SheetPiece nodes /> } />
             <path class="span" d=move || {
-                let spans = &placing.layout.read().spans;
+                let spans = &placing.layout.read().bridge_lines;
                 spans.iter().map(|(from, to)| format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)).collect::<String>()
             }></path>
         </g>
     }
 }
 
+/// The background of one side of a partition.
 #[component]
-fn Piece(nodes: NodeSet) -> impl IntoView {
-    let (lab, placing) = (use_lab(), expect_context::<Placing>());
-    let hue = Memo::new(move |_| ground(&lab.frame.read(), nodes));
+fn SheetPiece(nodes: NodeSet) -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let hue = Memo::new(move |_| common_hue(&run_state.frame.read(), nodes));
     let path = move || placing.layout.read().pieces.iter().find(|piece| piece.nodes == nodes).map(|piece| piece.path());
     view! { <path class=move || hue.get().class() d=path></path> }
 }
 
-/// The colour of the paper under a server.
-pub(super) fn under(layout: &Layout, frame: &StageFrame, node: NodeId) -> Hue {
+/// The background hue under a node.
+pub(super) fn hue_under_node(layout: &Layout, frame: &StageFrame, node: NodeId) -> Hue {
     let piece = layout.pieces.iter().find(|piece| piece.nodes.contains(node));
-    piece.map_or(Hue::Calm, |piece| ground(frame, piece.nodes))
+    piece.map_or(Hue::Neutral, |piece| common_hue(frame, piece.nodes))
 }
 
-/// The colour on which all servers of a piece agree.
-pub(super) fn ground(frame: &StageFrame, nodes: NodeSet) -> Hue {
-    let mut hues = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| node.shown.hue);
+/// The hue that all these nodes share, or the neutral one if they disagree.
+pub(super) fn common_hue(frame: &StageFrame, nodes: NodeSet) -> Hue {
+    let mut hues = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| node.disc.hue);
     let first = hues.next().unwrap_or_default();
-    if hues.all(|hue| hue == first) { first } else { Hue::Calm }
+    if hues.all(|hue| hue == first) { first } else { Hue::Neutral }
 }
 
-/// The round handle on the tear: a press or a push mends the cable.
+/// The round handle on the tear. Clicking or dragging it heals the partition.
 #[component]
-pub(super) fn Handle() -> impl IntoView {
-    let (lab, placing, gestures) = (use_lab(), expect_context::<Placing>(), expect_context::<Gestures>());
-    let place = Memo::new(move |_| placing.layout.read().handle.filter(|_| lab.allows(Tool::Heal)));
+pub(super) fn HealHandle() -> impl IntoView {
+    let (run_state, placing, gestures) =
+        (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
+    let place = Memo::new(move |_| placing.layout.read().heal_handle.filter(|_| run_state.allows(Tool::Heal)));
     let is_there = Memo::new(move |_| {
-        place.read().is_some() && lab.frame.read().links.iter().any(|link| link.state == LinkState::Cut)
+        place.read().is_some() && run_state.frame.read().links.iter().any(|link| link.state == LinkState::Cut)
     });
     let at = move || {
         place.get().map(|(at, radius)| format!("translate({:.1} {:.1}) scale({:.3})", at.x, at.y, radius / 22.0))
@@ -64,7 +67,7 @@ pub(super) fn Handle() -> impl IntoView {
         <Show when=move || is_there.get()>
             <g
                 class="handle"
-                id=format!("{}handle", lab.prefix)
+                id=format!("{}handle", run_state.id_prefix)
                 role="button"
                 tabindex="0"
                 aria-label="Mend the cable"
@@ -77,7 +80,7 @@ pub(super) fn Handle() -> impl IntoView {
                     if matches!(event.key().as_str(), "Enter" | " ") {
                         event.prevent_default();
                         event.stop_propagation();
-                        gestures.mend();
+                        gestures.heal();
                     }
                 }
             >

@@ -5,48 +5,49 @@ use netsplit_session::lesson::Tool;
 use netsplit_view::stage::{Conflict, SeenBy, conflicts};
 
 use crate::ui::interventions;
-use crate::ui::lab::{Lab, use_lab};
+use crate::ui::run_state::{RunState, use_run_state};
 
 /// The question about the first conflict that is known from the current perspective.
 #[component]
 pub(super) fn Siblings() -> impl IntoView {
-    let lab = use_lab();
+    let run_state = use_run_state();
     let open = Memo::new(move |_| {
-        let frame = lab.frame.read();
-        let knows = |conflict: &Conflict| match lab.seen_by.get() {
+        let frame = run_state.frame.read();
+        let knows = |conflict: &Conflict| match run_state.seen_by.get() {
             SeenBy::Observer => true,
             SeenBy::Client(client) => client == conflict.client,
             SeenBy::Node(_) => false,
         };
-        // What clients were told may be part of the answer to a lesson's question.
-        // A story says itself what became of them.
-        let is_told = lab.reader.read().is_some();
-        if is_told || lab.guided.hides_outcomes.get() || !lab.allows(Tool::Write) {
+        // Clients' responses may give away the answer to a lesson's question, and a story explains conflicts itself.
+        let is_told = run_state.reader.read().is_some();
+        if is_told || run_state.guided.hides_outcomes.get() || !run_state.allows(Tool::Write) {
             return Vec::new();
         }
         let clients = frame.clients.len();
-        let all = lab.read(|playback| conflicts(playback.chronicle(), clients, playback.seen())).unwrap_or_default();
+        let all = run_state
+            .with_playback(|playback| conflicts(playback.trace_index(), clients, playback.records_at_cursor()))
+            .unwrap_or_default();
         all.into_iter().filter(knows).take(1).collect::<Vec<_>>()
     });
     view! {
         <div class="conflicts" aria-live="polite">
-            {move || open.get().into_iter().map(|conflict| offer(lab, conflict)).collect_view()}
+            {move || open.get().into_iter().map(|conflict| conflict_prompt(run_state, conflict)).collect_view()}
         </div>
     }
 }
 
-fn offer(lab: Lab, conflict: Conflict) -> impl IntoView {
-    let frame = lab.frame.get_untracked();
+fn conflict_prompt(run_state: RunState, conflict: Conflict) -> impl IntoView {
+    let frame = run_state.frame.get_untracked();
     let name = frame.clients.iter().find(|it| it.id == conflict.client).map(|it| it.name.clone()).unwrap_or_default();
     let count = conflict.values.len();
-    let says = lab.in_their_words(&format!(
+    let says = run_state.with_key_names(&format!(
         "{name} has read {count} conflicting versions of {}. Which one should stay?",
         conflict.key
     ));
-    let ways = conflict.ways_out().into_iter().map(|(words, value)| {
+    let ways = conflict.resolutions().into_iter().map(|(words, value)| {
         let conflict = conflict.clone();
         view! {
-            <button type="button" class="go quiet" on:click=move |_| interventions::settle(lab, &conflict, value.clone())>
+            <button type="button" class="go quiet" on:click=move |_| interventions::resolve_conflict(run_state, &conflict, value.clone())>
                 {words}
             </button>
         }

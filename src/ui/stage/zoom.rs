@@ -6,7 +6,7 @@ use netsplit_view::layout::Point;
 use web_sys::WheelEvent;
 
 use super::gestures::Gestures;
-use crate::ui::lab::{Lab, Selected};
+use crate::ui::run_state::{RunState, Selected};
 
 /// The scale of the stage, and which point of it is in the upper left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,7 +24,7 @@ impl Default for Zoom {
 }
 
 /// The maximum scale.
-const MOST: f32 = 4.0;
+const MAX_SCALE: f32 = 4.0;
 
 /// The factor of one press on a key.
 const STEP: f32 = 1.4;
@@ -35,15 +35,15 @@ const MARGIN: f32 = 60.0;
 impl Zoom {
     /// Zooms around a point, which stays in place, but never shows anything beyond the stage's edges.
     pub(super) fn around(self, point: Point, factor: f32, size: (f32, f32)) -> Self {
-        let scale = (self.scale * factor).clamp(1.0, MOST);
+        let scale = (self.scale * factor).clamp(1.0, MAX_SCALE);
         let kept = 1.0 - self.scale / scale;
         let corner = self.corner.plus(point.minus(self.corner).times(kept));
-        Self { scale, corner }.within(size)
+        Self { scale, corner }.clamped(size)
     }
 
     /// Pans by a number of screen pixels.
-    pub(super) fn moved(self, by: Point, size: (f32, f32)) -> Self {
-        Self { corner: self.corner.minus(by.times(1.0 / self.scale)), ..self }.within(size)
+    pub(super) fn panned(self, by: Point, size: (f32, f32)) -> Self {
+        Self { corner: self.corner.minus(by.times(1.0 / self.scale)), ..self }.clamped(size)
     }
 
     /// Pans just enough to show a point, with some room around it.
@@ -54,10 +54,10 @@ impl Zoom {
             corner.min(at - margin).max(at + margin - seen)
         };
         let corner = Point::new(along(self.corner.x, point.x, size.0), along(self.corner.y, point.y, size.1));
-        Self { corner, ..self }.within(size)
+        Self { corner, ..self }.clamped(size)
     }
 
-    fn within(self, (width, height): (f32, f32)) -> Self {
+    fn clamped(self, (width, height): (f32, f32)) -> Self {
         let most = |length: f32| length - length / self.scale;
         let corner = Point::new(self.corner.x.clamp(0.0, most(width)), self.corner.y.clamp(0.0, most(height)));
         Self { corner, ..self }
@@ -75,7 +75,7 @@ impl Zoom {
 }
 
 /// Zooms with Ctrl. Otherwise, the page scrolls.
-pub(super) fn wheel(zoom: RwSignal<Zoom>, event: &WheelEvent, at: Point, size: (f32, f32)) {
+pub(super) fn on_wheel(zoom: RwSignal<Zoom>, event: &WheelEvent, at: Point, size: (f32, f32)) {
     if event.ctrl_key() {
         event.prevent_default();
         let factor = if event.delta_y() < 0.0 { 1.2 } else { 1.0 / 1.2 };
@@ -85,9 +85,9 @@ pub(super) fn wheel(zoom: RwSignal<Zoom>, event: &WheelEvent, at: Point, size: (
 
 impl Gestures {
     /// Zooms around the selected element, else around the middle of the visible part.
-    pub(super) fn enlarge(self, lab: Lab, factor: f32) {
+    pub(super) fn zoom_by(self, run_state: RunState, factor: f32) {
         let size = self.size();
-        let selected = lab.selected.get_untracked().and_then(|on| self.anchor(on));
+        let selected = run_state.selected.get_untracked().and_then(|on| self.anchor(on));
         self.zoom.update(|zoom| {
             let middle = zoom.corner.plus(Point::new(size.0, size.1).times(0.5 / zoom.scale));
             *zoom = zoom.around(selected.unwrap_or(middle), factor, size);
@@ -100,11 +100,11 @@ impl Gestures {
     /// Pans by a share of the visible part: 1 is its whole size.
     fn pan_by(self, across: f32, down: f32) {
         let size = self.size();
-        self.zoom.update(|zoom| *zoom = zoom.moved(Point::new(-across * size.0, -down * size.1), size));
+        self.zoom.update(|zoom| *zoom = zoom.panned(Point::new(-across * size.0, -down * size.1), size));
     }
 
     /// Pans to an element that has received the focus.
-    pub(super) fn show(self, on: Selected) {
+    pub(super) fn pan_to(self, on: Selected) {
         if let Some(at) = self.anchor(on).filter(|_| self.zoom.get_untracked().scale > 1.0) {
             let size = self.size();
             self.zoom.update(|zoom| *zoom = zoom.showing(at, size));
@@ -113,10 +113,10 @@ impl Gestures {
 }
 
 /// Handles the keys for zooming and panning. Returns whether this was one of them.
-pub(super) fn pressed(lab: Lab, gestures: Gestures, key: &str, is_shifted: bool) -> bool {
+pub(super) fn handle_key(run_state: RunState, gestures: Gestures, key: &str, is_shifted: bool) -> bool {
     match (key, is_shifted) {
-        ("+" | "=", _) => gestures.enlarge(lab, STEP),
-        ("-", _) => gestures.enlarge(lab, 1.0 / STEP),
+        ("+" | "=", _) => gestures.zoom_by(run_state, STEP),
+        ("-", _) => gestures.zoom_by(run_state, 1.0 / STEP),
         ("0", _) => gestures.zoom.set(Zoom::default()),
         ("ArrowLeft", true) => gestures.pan_by(-0.25, 0.0),
         ("ArrowRight", true) => gestures.pan_by(0.25, 0.0),
@@ -153,7 +153,7 @@ mod tests {
     #[test]
     fn nothing_beyond_the_edges_is_shown() {
         let size = (800.0, 600.0);
-        let near = Zoom::default().around(Point::new(0.0, 0.0), 2.0, size).moved(Point::new(9_000.0, -9_000.0), size);
+        let near = Zoom::default().around(Point::new(0.0, 0.0), 2.0, size).panned(Point::new(9_000.0, -9_000.0), size);
         assert_eq!(near.corner, Point::new(0.0, 300.0));
     }
 }

@@ -1,17 +1,18 @@
-//! The order of a history: that of its lines, of its times or of its numbers; and logs of one test in several files.
+//! How the events of a history are ordered (by line, timestamp or index), and how the logs of one test are merged from
+//! several files.
 
 use serde_json::Value;
 
-use super::program::{check, file, said};
+use super::program::{check, code_and_output, file};
 
-/// The exit code, and all that was said.
-pub(crate) fn ask(files: &[&str], arguments: &[&str]) -> (Option<i32>, String) {
+/// Checks the files as a register and returns the exit code and the combined output.
+pub(crate) fn run_check(files: &[&str], arguments: &[&str]) -> (Option<i32>, String) {
     let output = check(&[files, &["--model", "register"], arguments].concat());
-    let (code, out, err) = said(&output);
+    let (code, out, err) = code_and_output(&output);
     (code, format!("{out}{err}"))
 }
 
-/// Events in words: process, type, operation, value and time.
+/// Builds JSON events from lines of the form "process type operation value time".
 fn events(lines: &[&str]) -> Vec<String> {
     let event = |line: &&str| {
         let [process, kind, f, value, time] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
@@ -29,36 +30,36 @@ const LATE: [&str; 2] = ["b invoke read null 500", "b ok read 0 600"];
 const EARLY: [&str; 2] = ["a invoke write 1 100", "a ok write 1 200"];
 
 #[test]
-fn joined_logs_whose_verdict_depends_on_the_order_are_asked_about() {
+fn concatenated_logs_need_an_explicit_order_if_the_verdict_depends_on_it() {
     let joined = log("joined.jsonl", &[LATE, EARLY].concat());
-    let (code, said) = ask(&[&joined], &["--init", "0"]);
+    let (code, said) = run_check(&[&joined], &["--init", "0"]);
     assert_eq!(code, Some(2), "{said}");
     assert!(said.contains("joined.jsonl:3: the lines contradict `time`"), "{said}");
     assert!(said.contains("line 2 ends an operation at 600, and line 3 after it begins one at 100"), "{said}");
     assert!(said.contains("In the order of the lines the history is satisfied, in that of `time` violated"), "{said}");
-    let (code, said) = ask(&[&joined], &["--init", "0", "--order", "time"]);
+    let (code, said) = run_check(&[&joined], &["--init", "0", "--order", "time"]);
     assert!(code == Some(1) && said.contains("read: returned 0 (lines 1 and 2)"), "{said}");
-    assert_eq!(ask(&[&joined], &["--init", "0", "--order", "lines"]).0, Some(0));
+    assert_eq!(run_check(&[&joined], &["--init", "0", "--order", "lines"]).0, Some(0));
 }
 
 #[test]
 fn a_contradiction_that_changes_no_verdict_is_only_noted() {
     let joined = log("harmless.jsonl", &[["b invoke read null 500", "b ok read 1 600"], EARLY].concat());
-    let (code, said) = ask(&[&joined], &["--init", "1"]);
+    let (code, said) = run_check(&[&joined], &["--init", "1"]);
     assert!(code == Some(0) && said.contains("note: the lines contradict `time`"), "{said}");
     assert!(said.contains("In either order the history is satisfied"), "{said}");
-    // Two that begin at once may stand in either order: they overlap all the same.
+    // Concurrent invocations may appear in either order, since they overlap either way.
     let jitter = ["a invoke write 1 110", "b invoke read null 100", "a ok write 1 300", "b ok read 0 290"];
-    let (code, said) = ask(&[&log("jitter.jsonl", &jitter)], &["--init", "0"]);
+    let (code, said) = run_check(&[&log("jitter.jsonl", &jitter)], &["--init", "0"]);
     assert!(code == Some(0) && !said.contains("note"), "{said}");
-    // What failed has no place in the order.
+    // Failed operations don't take part in the ordering.
     let failed = ["a invoke write 1 500", "a fail write 1 600", "b invoke read null 100", "b ok read 0 200"];
-    let (code, said) = ask(&[&log("failed-late.jsonl", &failed)], &["--init", "0"]);
+    let (code, said) = run_check(&[&log("failed-late.jsonl", &failed)], &["--init", "0"]);
     assert!(code == Some(0) && !said.contains("note"), "{said}");
 }
 
 #[test]
-fn numbers_that_one_recorder_gave_decide() {
+fn indexes_from_a_single_recorder_decide_the_order() {
     let numbered = |name: &str, indexes: [u8; 4]| {
         let lines: Vec<String> = events(&[LATE, EARLY].concat())
             .iter()
@@ -67,13 +68,13 @@ fn numbers_that_one_recorder_gave_decide() {
             .collect();
         file(name, &lines.iter().map(String::as_str).collect::<Vec<_>>())
     };
-    let (code, said) = ask(&[&numbered("recorded.jsonl", [0, 1, 2, 3])], &["--init", "0"]);
+    let (code, said) = run_check(&[&numbered("recorded.jsonl", [0, 1, 2, 3])], &["--init", "0"]);
     assert!(code == Some(0) && said.contains("they are numbered by `index`"), "{said}");
-    let (code, said) = ask(&[&numbered("sorted.jsonl", [2, 3, 0, 1])], &["--init", "0"]);
+    let (code, said) = run_check(&[&numbered("sorted.jsonl", [2, 3, 0, 1])], &["--init", "0"]);
     assert!(code == Some(2) && said.contains("the lines contradict `index`"), "{said}");
-    assert_eq!(ask(&[&numbered("sorted.jsonl", [2, 3, 0, 1])], &["--init", "0", "--order", "index"]).0, Some(1));
-    // Each log has its own numbers: they say nothing of the whole.
-    let (code, said) = ask(&[&numbered("each.jsonl", [0, 1, 0, 1])], &["--init", "0"]);
+    assert_eq!(run_check(&[&numbered("sorted.jsonl", [2, 3, 0, 1])], &["--init", "0", "--order", "index"]).0, Some(1));
+    // Each log is numbered separately, so the indexes don't order the combined history.
+    let (code, said) = run_check(&[&numbered("each.jsonl", [0, 1, 0, 1])], &["--init", "0"]);
     assert!(code == Some(2) && said.contains("the lines contradict `time`"), "{said}");
 }
 
@@ -81,77 +82,77 @@ fn numbers_that_one_recorder_gave_decide() {
 fn lines_in_no_order_at_all_can_be_read_by_time() {
     let lines = ["a ok write 1 200", "b invoke read null 500", "a invoke write 1 100", "b ok read 1 600"];
     let shuffled = log("shuffled.jsonl", &lines);
-    let (code, said) = ask(&[&shuffled], &[]);
+    let (code, said) = run_check(&[&shuffled], &[]);
     assert!(
         code == Some(2) && said.contains("In the order of `time` the lines fit together: say --order time"),
         "{said}"
     );
-    assert_eq!(ask(&[&shuffled], &["--order", "time"]).0, Some(0));
+    assert_eq!(run_check(&[&shuffled], &["--order", "time"]).0, Some(0));
     let untimed = file("untimed.jsonl", &[r#"{"process":1,"type":"ok","f":"read","value":1}"#]);
-    let (code, said) = ask(&[&untimed], &["--order", "time"]);
+    let (code, said) = run_check(&[&untimed], &["--order", "time"]);
     assert!(code == Some(2) && said.contains("untimed.jsonl:1: this event has no `time`"), "{said}");
-    let (code, said) = ask(&[&untimed], &[]);
+    let (code, said) = run_check(&[&untimed], &[]);
     assert!(code == Some(2) && !said.contains("--order"), "{said}");
 }
 
 #[test]
-fn what_happens_at_one_moment_happens_at_once_but_for_a_session_alone() {
-    // The write ends in the moment in which the other reads: nobody knows what was first.
+fn equal_timestamps_are_concurrent_except_within_a_session() {
+    // The write completes at the instant of the other process's read, so their order is unknown.
     let at_once = ["a invoke write 1 1", "a ok write 1 5", "b invoke read null 5", "b ok read 0 5"];
     let order = ["--init", "0", "--order", "time"];
-    assert_eq!(ask(&[&log("at-once.jsonl", &at_once)], &order).0, Some(0));
-    assert_eq!(ask(&[&log("at-once.jsonl", &at_once)], &["--init", "0"]).0, Some(1), "the lines say that it is");
+    assert_eq!(run_check(&[&log("at-once.jsonl", &at_once)], &order).0, Some(0));
+    assert_eq!(run_check(&[&log("at-once.jsonl", &at_once)], &["--init", "0"]).0, Some(1), "the lines say that it is");
     let own = ["a invoke write 1 1", "a ok write 1 5", "a invoke read null 5", "a ok read 0 5"];
-    assert_eq!(ask(&[&log("own.jsonl", &own)], &order).0, Some(1), "it reads after its own write");
+    assert_eq!(run_check(&[&log("own.jsonl", &own)], &order).0, Some(1), "it reads after its own write");
     let busy =
         [&own[..2], &["b invoke read null 4", "b ok read 0 5", "b invoke read null 5", "b ok read 0 5"]].concat();
-    assert_eq!(ask(&[&log("busy.jsonl", &busy)], &order).0, Some(0));
+    assert_eq!(run_check(&[&log("busy.jsonl", &busy)], &order).0, Some(0));
 }
 
 #[test]
-fn files_are_judged_by_themselves_or_merged_by_time() {
+fn files_are_checked_separately_or_merged_by_time() {
     let (late, early) = (log("late.jsonl", &LATE), log("early.jsonl", &EARLY));
-    let (code, said) = ask(&[&late, &early], &["--init", "0"]);
+    let (code, said) = run_check(&[&late, &early], &["--init", "0"]);
     assert!(code == Some(0) && said.contains("each of the 2 files was judged by itself; --merge"), "{said}");
-    let (code, said) = ask(&[&late, &early], &["--init", "0", "--merge"]);
+    let (code, said) = run_check(&[&late, &early], &["--init", "0", "--merge"]);
     assert!(code == Some(1) && said.contains(&format!("{late} + {early}: violated")), "{said}");
     assert!(said.contains(&format!("read: returned 0 (lines 1 and 2 of {late})")), "{said}");
     assert!(said.contains("--clock-error"), "{said}");
-    assert_eq!(ask(&[&late, &early], &["--init", "0", "--merge", "--clock-error", "1us"]).0, Some(0));
+    assert_eq!(run_check(&[&late, &early], &["--init", "0", "--merge", "--clock-error", "1us"]).0, Some(0));
     let output = check(&[&late, &early, "--model", "register", "--init", "1", "--merge", "--json"]);
     let report: Value = serde_json::from_slice(&output.stdout).expect("it is one JSON object");
     assert_eq!((&report["merged"], &report["files"][0]["ordered_by"]), (&true.into(), &"time".into()));
 }
 
 #[test]
-fn processes_of_several_files_are_not_one_because_of_their_names() {
+fn processes_with_the_same_name_in_different_files_are_distinct() {
     let (first, second) = (["0 invoke write 1 10", "0 ok write 1 40"], ["0 invoke read null 20", "0 ok read 1 30"]);
     let (first, second) = (log("zero-1.jsonl", &first), log("zero-2.jsonl", &second));
-    let (code, said) = ask(&[&first, &second], &["--merge"]);
+    let (code, said) = run_check(&[&first, &second], &["--merge"]);
     assert!(code == Some(0) && said.contains("2 operations, 2 sessions"), "{said}");
     let open = log("zero-3.jsonl", &["0 invoke write 2 5", "0 invoke write 3 6"]);
-    let (code, said) = ask(&[&first, &open], &["--merge"]);
+    let (code, said) = run_check(&[&first, &open], &["--merge"]);
     assert!(code == Some(2) && said.contains("zero-3.jsonl:2: process") && said.contains("of line 1"), "{said}");
-    let (code, said) = ask(&[&first, "no-such-log"], &["--merge"]);
+    let (code, said) = run_check(&[&first, "no-such-log"], &["--merge"]);
     assert!(code == Some(2) && said.contains("--merge needs all files, so nothing was judged"), "{said}");
     assert!(!said.contains("satisfied"), "{said}");
-    let (code, said) = ask(&[&first, &first], &["--merge"]);
+    let (code, said) = run_check(&[&first, &first], &["--merge"]);
     assert!(code == Some(2) && said.contains("is given twice"), "{said}");
 }
 
 #[test]
-fn options_that_say_nothing_together_are_refused() {
+fn contradictory_options_are_rejected() {
     let path = log("options.jsonl", &EARLY);
     for arguments in
         [&["--merge", "--order", "lines"][..], &["--clock-error", "1ms"], &["--order", "lines", "--clock-error", "1ms"]]
     {
-        let (code, said) = ask(&[&path], arguments);
+        let (code, said) = run_check(&[&path], arguments);
         assert!(code == Some(2) && said.starts_with("error: --"), "{said}");
     }
 }
 
 #[test]
-fn times_have_many_forms() {
+fn timestamps_are_read_in_many_formats() {
     let forms = [
         [
             "\"2026-02-03T10:00:00.5Z\"",
@@ -172,14 +173,14 @@ fn times_have_many_forms() {
                 })
                 .collect();
             let path = file(&format!("form-{at}-{name}.jsonl"), &lines.iter().map(String::as_str).collect::<Vec<_>>());
-            let (code, said) = ask(&[&path], &["--init", "0"]);
+            let (code, said) = run_check(&[&path], &["--init", "0"]);
             assert!(code == Some(2) && said.contains("the lines contradict `time`"), "{name} {times:?}: {said}");
         }
     }
 }
 
 #[test]
-fn lengths_have_the_unit_of_the_times() {
+fn durations_use_the_unit_of_the_timestamps() {
     let lines = ["a invoke write 1 1", "a ok write 1 2", "b invoke read null 9", "b ok read 0 10"];
     let behind = |name: &str, unit: &[&str]| {
         let path = log(name, &lines);
@@ -197,7 +198,7 @@ fn lengths_have_the_unit_of_the_times() {
     let path = log("unit-1970.jsonl", &since_1970.each_ref().map(String::as_str));
     let said_with = |unit: &[&str]| {
         let output = check(&[&[path.as_str(), "--model", "staleness", "--init", "0"], unit].concat());
-        said(&output).1.to_owned()
+        code_and_output(&output).1.to_owned()
     };
     assert!(said_with(&[]).contains("lengths are right with --time-unit ms"), "{}", said_with(&[]));
     assert!(!said_with(&["--time-unit", "ms"]).contains("--time-unit"));

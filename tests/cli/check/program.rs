@@ -1,4 +1,4 @@
-//! `netsplit check` as a person or a script meets it.
+//! End-to-end tests of `netsplit check`.
 
 use serde_json::Value;
 use std::fs;
@@ -11,17 +11,18 @@ pub(crate) fn check(arguments: &[&str]) -> Output {
     command.arg("check").args(arguments).output().expect("the program can be called")
 }
 
-pub(crate) fn said(output: &Output) -> (Option<i32>, &str, &str) {
+/// The exit code, standard output and standard error.
+pub(crate) fn code_and_output(output: &Output) -> (Option<i32>, &str, &str) {
     let text = |bytes| str::from_utf8(bytes).expect("it is text");
     (output.status.code(), text(&output.stdout), text(&output.stderr))
 }
 
-/// A file with these lines; its path.
+/// Writes a file with these lines and returns its path.
 pub(crate) fn file(name: &str, lines: &[&str]) -> String {
     bytes(name, lines.join("\n").as_bytes())
 }
 
-/// A file with these bytes; its path.
+/// Writes a file with these bytes and returns its path.
 pub(crate) fn bytes(name: &str, bytes: &[u8]) -> String {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("checkers");
     fs::create_dir_all(&folder).expect("a folder can be made");
@@ -34,7 +35,7 @@ pub(crate) fn event(process: u8, kind: &str, f: &str, value: &str) -> String {
     format!("{{\"process\":{process},\"type\":\"{kind}\",\"f\":\"{f}\",\"value\":{value}}}")
 }
 
-/// A write of 1 that is acknowledged, and a read of this.
+/// Writes a history with an acknowledged write of 1, followed by a read that returns `read`.
 fn write_and_read(name: &str, read: &str) -> String {
     let lines = [
         event(0, "invoke", "write", "1"),
@@ -49,7 +50,7 @@ fn write_and_read(name: &str, read: &str) -> String {
 fn each_outcome_has_its_exit_code() {
     let good = write_and_read("good.jsonl", "1");
     let output = check(&[&good, "--model", "register"]);
-    let (code, out, err) = said(&output);
+    let (code, out, err) = code_and_output(&output);
     assert_eq!((code, err), (Some(0), ""));
     assert_eq!(
         out,
@@ -60,13 +61,13 @@ fn each_outcome_has_its_exit_code() {
 
     let bad = write_and_read("stale.jsonl", "0");
     let output = check(&[&bad, "--model", "register", "--init", "0"]);
-    let (code, out, _) = said(&output);
+    let (code, out, _) = code_and_output(&output);
     assert_eq!(code, Some(1), "{out}");
     assert!(out.contains("violated: not linearizable as a register"), "{out}");
     assert!(out.contains("read: returned 0 (lines 3 and 4)"), "{out}");
 
     let output = check(&[&good, "--model", "register", "--budget", "0"]);
-    let (code, out, _) = said(&output);
+    let (code, out, _) = code_and_output(&output);
     assert_eq!(code, Some(3), "{out}");
     assert!(out.contains("the budget of 0 steps of search ran out") && out.contains("--budget"), "{out}");
 }
@@ -78,11 +79,11 @@ fn of_several_files_the_worst_decides_and_all_are_checked() {
     let codes = |files: &[&str], more: &[&str]| check(&[files, &["--model", "register", "--init", "0"], more].concat());
     assert_eq!(codes(&[&good, &stale, &good], &[]).status.code(), Some(1));
     let output = codes(&[&cut, &stale, &good], &[]);
-    let (code, out, err) = said(&output);
+    let (code, out, err) = code_and_output(&output);
     assert_eq!(code, Some(2));
     assert!(err.starts_with(&format!("{cut}:2: the line is cut off after column")), "{err}");
     assert!(out.contains("stale-2.jsonl: violated") && out.contains("good-2.jsonl: satisfied"), "{out}");
-    // Few steps are enough to refute the stale one, and not to go through many writes.
+    // A small budget is enough to refute the stale read, but not to get through many writes.
     let writes: Vec<String> =
         (0..40).flat_map(|at| ["invoke", "ok"].map(|kind| event(0, kind, "write", &at.to_string()))).collect();
     let long = file("long.jsonl", &writes.iter().map(String::as_str).collect::<Vec<_>>());
@@ -109,7 +110,7 @@ fn json_has_what_scripts_read() {
 }
 
 #[test]
-fn every_model_can_be_asked_for() {
+fn every_model_can_be_selected() {
     let stale = write_and_read("models.jsonl", "2");
     let code = |model: &str| check(&[&stale, "--model", model, "--init", "2"]).status.code();
     for model in ["register", "cas-register", "etcd-cas-register", "append", "kv-append", "linearizable"] {
@@ -129,7 +130,7 @@ fn every_model_can_be_asked_for() {
     ];
     let own = file("own.jsonl", &own.each_ref().map(String::as_str));
     let output = check(&[&own, "--model", "read-your-writes", "--init", "2"]);
-    let (code, out, _) = said(&output);
+    let (code, out, _) = code_and_output(&output);
     assert_eq!(code, Some(1));
     assert!(
         out.contains("violated: a session did not read what it had written")
@@ -141,7 +142,7 @@ fn every_model_can_be_asked_for() {
 #[test]
 fn every_model_is_documented() {
     let output = check(&["history.jsonl", "--model", "none of them"]);
-    let (code, _, err) = said(&output);
+    let (code, _, err) = code_and_output(&output);
     assert_eq!(code, Some(2), "{err}");
     let models =
         err.split_once("[possible values: ").and_then(|(_, rest)| rest.split_once(']')).expect("it lists them").0;
@@ -153,7 +154,7 @@ fn every_model_is_documented() {
 }
 
 #[test]
-fn what_clients_of_weaker_systems_see_can_be_asked_for() {
+fn weaker_consistency_models_can_be_selected() {
     let at = |ms: u64, event: String| event.replace("{\"process", &format!("{{\"time\":{},\"process", ms * 1_000_000));
     let lines = [
         at(0, event(0, "invoke", "write", "1")),
@@ -164,7 +165,7 @@ fn what_clients_of_weaker_systems_see_can_be_asked_for() {
     let stale = file("weak.jsonl", &lines.each_ref().map(String::as_str));
     let ask = |path: &str, model: &str, more: &[&str]| {
         let output = check(&[&[path, "--model", model, "--init", "5"], more].concat());
-        let (code, out, err) = said(&output);
+        let (code, out, err) = code_and_output(&output);
         assert_eq!(err, "", "{model}");
         (code, out.to_owned())
     };
@@ -193,7 +194,7 @@ fn what_clients_of_weaker_systems_see_can_be_asked_for() {
 }
 
 #[test]
-fn sets_and_counters_can_be_asked_for() {
+fn set_and_counter_models_can_be_selected() {
     let added = |name: &str, read: &str| {
         let lines = [
             event(0, "invoke", "add", "1"),
@@ -208,13 +209,17 @@ fn sets_and_counters_can_be_asked_for() {
     assert_eq!((code(&good, "set-full"), code(&lost, "set-full")), (Some(0), Some(1)));
     assert_eq!((code(&good, "causal-reverse"), code(&lost, "causal-reverse")), (Some(0), Some(0)));
     let output = check(&[&lost, "--model", "set-full"]);
-    assert!(said(&output).1.contains("stable 0, stale 0, lost 1, never_read 0"), "{}", said(&output).1);
+    assert!(
+        code_and_output(&output).1.contains("stable 0, stale 0, lost 1, never_read 0"),
+        "{}",
+        code_and_output(&output).1
+    );
     let (good, short) = (added("counter-good.jsonl", "1"), added("counter-short.jsonl", "0"));
     assert_eq!((code(&good, "counter"), code(&short, "counter")), (Some(0), Some(1)));
 }
 
 #[test]
-fn the_literature_s_names_bring_their_dialect() {
+fn model_names_from_other_checkers_imply_their_dialect() {
     let lines = [
         event(0, "invoke", "write", "1"),
         event(0, "ok", "write", "1"),
@@ -230,12 +235,12 @@ fn the_literature_s_names_bring_their_dialect() {
 }
 
 #[test]
-fn what_is_wrong_is_said_with_its_place() {
+fn errors_are_reported_with_their_location() {
     let complaint = |name: &str, lines: &[&str]| {
         let path = file(name, lines);
         let output = check(&[&path, "--model", "register"]);
         assert_eq!(output.status.code(), Some(2), "{name}");
-        said(&output).2.replace(&path, "FILE")
+        code_and_output(&output).2.replace(&path, "FILE")
     };
     let read = event(0, "invoke", "read", "null");
     assert!(
@@ -252,17 +257,17 @@ fn what_is_wrong_is_said_with_its_place() {
     assert!(complaint("unknown-f.jsonl", &[&event(0, "invoke", "pop", "1")]).contains("`pop` is no operation"));
     let output = check(&["no-such-file.jsonl", "--model", "register"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(said(&output).2.starts_with("error: cannot read no-such-file.jsonl"));
+    assert!(code_and_output(&output).2.starts_with("error: cannot read no-such-file.jsonl"));
     let path = write_and_read("init.jsonl", "1");
     for arguments in [["--init", "{\"a\""], ["--data", "x"], ["--data", "x=["], ["--init", "1e300"]] {
         let output = check(&[&[path.as_str(), "--model", "register"], &arguments[..]].concat());
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-        assert!(said(&output).2.starts_with("error: --"), "{}", said(&output).2);
+        assert!(code_and_output(&output).2.starts_with("error: --"), "{}", code_and_output(&output).2);
     }
 }
 
 #[test]
-fn what_keys_hold_at_first_is_told_in_words_or_json() {
+fn initial_values_are_given_as_plain_words_or_json() {
     let read = |value: &str| {
         let lines = [
             r#"{"process":0,"type":"invoke","f":"read","key":"x"}"#.to_owned(),
@@ -292,12 +297,12 @@ fn a_history_may_come_through_a_pipe() {
     let text = format!("{}\n{}\n", event(0, "invoke", "read", "null"), event(0, "ok", "read", "5"));
     child.stdin.take().expect("it is a pipe").write_all(text.as_bytes()).expect("it can be written");
     let output = child.wait_with_output().expect("the program ends");
-    let (code, out, _) = said(&output);
+    let (code, out, _) = code_and_output(&output);
     assert_eq!(code, Some(1));
     assert!(out.starts_with("-: violated"), "{out}");
 }
 
-/// Unix has a way to press Ctrl-C for somebody else.
+/// Only on Unix can a test send Ctrl-C to another process.
 #[cfg(unix)]
 #[test]
 fn ctrl_c_ends_a_check_that_waits_for_input() {
@@ -305,7 +310,8 @@ fn ctrl_c_ends_a_check_that_waits_for_input() {
     command.args(["check", "-", "--model", "register"]).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn().expect("the program can be called");
     let mut input = child.stdin.take().expect("it is a pipe");
-    // More than a pipe holds: when all is written, the program reads, and so it listens.
+    // This is more than a pipe buffers. Once it is all written, the program must be reading, so its signal handler is
+    // installed.
     input.write_all("\n".repeat(1 << 18).as_bytes()).expect("it can be written");
     let interrupt = Command::new("kill").args(["-INT", &child.id().to_string()]).status();
     assert!(interrupt.expect("`kill` can be called").success());
@@ -325,7 +331,7 @@ fn a_claim_that_a_checker_cannot_decide_is_neither_true_nor_false() {
         let path = file(&format!("{name}.toml"), &lines);
         let mut run = Command::new(env!("CARGO_BIN_EXE_netsplit"));
         let output = run.args(["run", &path]).output().expect("the program can be called");
-        let (code, out, err) = said(&output);
+        let (code, out, err) = code_and_output(&output);
         (code, format!("{out}{err}"))
     };
     let write = "[[at]]\ntime = \"1s\"\ninvoke = { client = \"Zoe\", write = { key = \"jam\", value = 4 } }";
@@ -353,6 +359,12 @@ fn a_run_s_history_can_be_checked() {
     assert_eq!(run.output().expect("the program can be called").status.code(), Some(0));
     for model in ["linearizable", "sequential", "read-your-writes", "monotonic-reads"] {
         let output = check(&[&path, "--model", model]);
-        assert_eq!(output.status.code(), Some(0), "{model}: {}{}", said(&output).1, said(&output).2);
+        assert_eq!(
+            output.status.code(),
+            Some(0),
+            "{model}: {}{}",
+            code_and_output(&output).1,
+            code_and_output(&output).2
+        );
     }
 }

@@ -1,16 +1,16 @@
-//! Notes that say what may mend a violation: they come only where that is so.
+//! Hints on how to fix a violation appear only where the fix would help.
 
-use super::program::{check, event, file, said};
+use super::program::{check, code_and_output, event, file};
 
-/// The exit code, and all that was said.
-fn ask(name: &str, lines: &[String], arguments: &[&str]) -> (Option<i32>, String) {
+/// Checks a history file and returns the exit code and the combined output.
+fn run_check(name: &str, lines: &[String], arguments: &[&str]) -> (Option<i32>, String) {
     let path = file(name, &lines.iter().map(String::as_str).collect::<Vec<_>>());
     let output = check(&[&[path.as_str()], arguments].concat());
-    let (code, out, err) = said(&output);
+    let (code, out, err) = code_and_output(&output);
     (code, format!("{out}{err}"))
 }
 
-/// One operation after another, in words: process, operation, what it asks with, how it ends, and what it ends with.
+/// Builds sequential operations from lines of the form "process operation argument outcome result".
 fn operations(all: &[&str]) -> Vec<String> {
     let both = |line: &&str| {
         let [process, f, asked, kind, ended] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
@@ -21,74 +21,77 @@ fn operations(all: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn a_time_out_that_is_marked_as_failed_is_pointed_at() {
+fn a_timeout_recorded_as_a_failure_gets_a_hint() {
     let lines = operations(&["0 write 637 ok 637", "1 write 638 fail 638", "2 read null ok 638"]);
-    let (code, said) = ask("time-out.jsonl", &lines, &["--model", "register"]);
+    let (code, said) = run_check("time-out.jsonl", &lines, &["--model", "register"]);
     assert!(code == Some(1) && said.contains("`write 638` is marked as failed in line 4"), "{said}");
     assert!(said.contains("a time-out or a lost answer is `info`") && !said.contains("--init"), "{said}");
-    // To follow the advice mends it.
+    // Following the hint removes the violation.
     let mended: Vec<String> = lines.iter().map(|line| line.replace("fail", "info")).collect();
-    assert_eq!(ask("time-out-mended.jsonl", &mended, &["--model", "register"]).0, Some(0));
-    // Another value was read before this one could have been: nothing mends that.
+    assert_eq!(run_check("time-out-mended.jsonl", &mended, &["--model", "register"]).0, Some(0));
+    // The failed write doesn't explain the value that was read, so there is no hint.
     let other = operations(&["1 write 638 fail 638", "0 write 637 ok 637", "2 read null ok 637", "2 read null ok 9"]);
-    let (code, said) = ask("other-failed.jsonl", &other, &["--model", "register"]);
+    let (code, said) = run_check("other-failed.jsonl", &other, &["--model", "register"]);
     assert!(code == Some(1) && !said.contains("note:"), "{said}");
     for (model, lines) in [
         ("set", operations(&["0 add 1 fail 1", "0 add 2 ok 2", "1 read null ok [1,2]"])),
         ("append", operations(&["0 append 1 fail 1", "0 append 2 ok 2", "1 read null ok [1,2]"])),
         ("cas-register", operations(&["0 write 3 fail 3", "1 cas [3,4] ok [3,4]"])),
     ] {
-        let (code, said) = ask("failed-too.jsonl", &lines, &["--model", model]);
+        let (code, said) = run_check("failed-too.jsonl", &lines, &["--model", model]);
         assert!(code == Some(1) && said.contains("is marked as failed in line 2"), "{model}: {said}");
     }
 }
 
 #[test]
-fn a_start_is_proposed_only_if_it_mends_the_violation() {
+fn an_initial_value_is_suggested_only_if_it_fixes_the_violation() {
     let later = operations(&["0 cas [4,0] ok [4,0]", "0 write 4 ok 4"]);
-    let (code, said) = ask("later.jsonl", &later, &["--model", "cas-register"]);
+    let (code, said) = run_check("later.jsonl", &later, &["--model", "cas-register"]);
     assert!(
         code == Some(1) && said.contains("nobody wrote 4 before: if it was there at the start, say --init 4"),
         "{said}"
     );
-    assert_eq!(ask("later.jsonl", &later, &["--model", "cas-register", "--init", "4"]).0, Some(0));
+    assert_eq!(run_check("later.jsonl", &later, &["--model", "cas-register", "--init", "4"]).0, Some(0));
     let replaced = operations(&["0 write 1 ok 1", "1 read null ok 5"]);
-    let (code, said) = ask("replaced.jsonl", &replaced, &["--model", "register"]);
+    let (code, said) = run_check("replaced.jsonl", &replaced, &["--model", "register"]);
     assert!(code == Some(1) && !said.contains("--init"), "it had been replaced by then: {said}");
     let more = operations(&["0 read null ok 5", "0 write 1 ok 1", "0 read null ok 5"]);
-    let (code, said) = ask("more.jsonl", &more, &["--model", "register"]);
+    let (code, said) = run_check("more.jsonl", &more, &["--model", "register"]);
     assert!(code == Some(1) && said.contains("say --init 5. Even so, `read: returned 5` is wrong"), "{said}");
 }
 
 #[test]
-fn starts_of_several_keys_are_proposed_together() {
+fn initial_values_of_several_keys_are_suggested_together() {
     let keyed = |key: &str, lines: Vec<String>| -> Vec<String> {
         lines.iter().map(|line| line.replacen('{', &format!("{{\"key\":\"{key}\","), 1)).collect()
     };
     let read = |value: &str| operations(&[&format!("0 read null ok {value}")]);
     let lines = [keyed("cup", read("1")), keyed("jam", read("\"old-tea\""))].concat();
-    let (code, said) = ask("keys.jsonl", &lines, &["--model", "register"]);
+    let (code, said) = run_check("keys.jsonl", &lines, &["--model", "register"]);
     assert!(code == Some(1) && said.contains(r#"say --data cup=1 --data 'jam="old-tea"'"#), "{said}");
     let options = ["--model", "register", "--data", "cup=1", "--data", "jam=\"old-tea\""];
-    assert_eq!(ask("keys.jsonl", &lines, &options).0, Some(0));
+    assert_eq!(run_check("keys.jsonl", &lines, &options).0, Some(0));
 }
 
 #[test]
-fn data_speaks_of_registers_too_and_never_in_vain() {
+fn the_data_option_sets_multi_registers_and_is_never_silently_ignored() {
     let steps = ["[[\"r\",1,null],[\"r\",\"x\",null]]", "[[\"r\",1,10],[\"r\",\"x\",2]]"];
     let txn = [event(1, "invoke", "txn", steps[0]), event(1, "ok", "txn", steps[1])];
     let model = ["--model", "multi-register"];
-    assert_eq!(ask("many.jsonl", &txn, &[&model[..], &["--data", "1=10", "--data", "x=2"]].concat()).0, Some(0));
-    assert_eq!(ask("many.jsonl", &txn, &[&model[..], &["--init", "{\"x\":2}", "--data", "1=10"]].concat()).0, Some(0));
-    assert_eq!(ask("many.jsonl", &txn, &[&model[..], &["--data", "1=10"]].concat()).0, Some(1));
+    assert_eq!(run_check("many.jsonl", &txn, &[&model[..], &["--data", "1=10", "--data", "x=2"]].concat()).0, Some(0));
+    assert_eq!(
+        run_check("many.jsonl", &txn, &[&model[..], &["--init", "{\"x\":2}", "--data", "1=10"]].concat()).0,
+        Some(0)
+    );
+    assert_eq!(run_check("many.jsonl", &txn, &[&model[..], &["--data", "1=10"]].concat()).0, Some(1));
     for (model, start, needed) in [("multi-register", "0", "a map"), ("set", "3", "a list"), ("mutex", "0", "true")] {
-        let (code, said) = ask("many.jsonl", &txn, &["--model", model, "--init", start]);
+        let (code, said) = run_check("many.jsonl", &txn, &["--model", model, "--init", start]);
         assert!(code == Some(2) && said.contains(needed), "{said}");
     }
     let keyless = operations(&["0 read null ok 5"]);
-    let (code, said) = ask("keyless.jsonl", &keyless, &["--model", "register", "--data", "x=5"]);
+    let (code, said) = run_check("keyless.jsonl", &keyless, &["--model", "register", "--data", "x=5"]);
     assert!(code == Some(2) && said.contains("the operations name no key") && said.contains("say --init 5"), "{said}");
     let keyed: Vec<String> = keyless.iter().map(|line| line.replacen('{', "{\"key\":\"x\",", 1)).collect();
-    let (code, said) = ask("misspelt.jsonl", &keyed, &["--model", "register", "--data", "X=5"]);
+    let (code, said) = run_check("misspelt.jsonl", &keyed, &["--model", "register", "--data", "X=5"]);
     assert!(code == Some(1) && said.contains("--data names what no operation here is about: X"), "{said}");
 }

@@ -1,13 +1,13 @@
-//! The ways in which people's histories are written: one history, and the same verdict however it comes.
+//! History file formats and encodings: the same history gets the same verdict however it is written.
 
 use std::fs;
 
 use netsplit_test_support::oracle;
 use serde_json::Value;
 
-use super::program::{bytes, check, file, said};
+use super::program::{bytes, check, code_and_output, file};
 
-/// Bob reads what Ann wrote, and a later read misses it.
+/// One process reads another's write, and its next read misses that write.
 const STALE: [&str; 7] = [
     r#"{"process":4,"type":"invoke","f":"write","value":"tea"}"#,
     r#"{"process":4,"type":"ok","f":"write","value":"tea"}"#,
@@ -38,11 +38,11 @@ const STALE_TEXT: [&str; 7] = [
     "5\t:ok\t:read\t\"milk\"",
 ];
 
-/// What is said of a file that should be this history: how it was taken to be written, and where its last read stands.
+/// Checks a file that should hold the stale history. Returns the detected format and the lines of its last read.
 fn read_as(name: &str, text: impl AsRef<[u8]>) -> (String, [u64; 2]) {
     let path = bytes(name, text.as_ref());
     let output = check(&[&path, "--model", "register", "--init", "milk", "--json"]);
-    let (code, out, err) = said(&output);
+    let (code, out, err) = code_and_output(&output);
     assert_eq!((code, err), (Some(1), ""), "{name}: {out}");
     let report: Value = serde_json::from_str(out).expect("it is one JSON object");
     let file = &report["files"][0];
@@ -79,7 +79,7 @@ fn edn_may_be_maps_or_records_lines_or_a_list_with_comments() {
 }
 
 #[test]
-fn lines_for_people_are_read_in_files_and_logs() {
+fn jepsen_text_lines_are_read_from_files_and_logs() {
     assert_eq!(read_as("history.txt", STALE_TEXT.join("\n")), ("text".to_owned(), [6, 7]));
     let spaces = STALE_TEXT.join("\n").replace('\t', "   ");
     assert_eq!(read_as("spaces.txt", spaces), ("text".to_owned(), [6, 7]));
@@ -112,17 +112,21 @@ fn names_may_be_written_in_capitals() {
 }
 
 #[test]
-fn the_format_can_be_said_and_stands_beside_the_dialect() {
+fn the_format_can_be_forced_and_is_reported_with_the_dialect() {
     let path = file("said.edn", &STALE_EDN);
     let output = check(&[&path, "--model", "register", "--dialect", "plain"]);
-    assert!(said(&output).1.contains("; edn in dialect plain)"), "{}", said(&output).1);
+    assert!(code_and_output(&output).1.contains("; edn in dialect plain)"), "{}", code_and_output(&output).1);
     let output = check(&[&path, "--model", "register", "--format", "json"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(said(&output).2.starts_with(&format!("{path}:1: column 2: this is not JSON")), "{}", said(&output).2);
+    assert!(
+        code_and_output(&output).2.starts_with(&format!("{path}:1: column 2: this is not JSON")),
+        "{}",
+        code_and_output(&output).2
+    );
 }
 
 #[test]
-fn values_of_edn_are_values() {
+fn edn_values_are_compared_by_value() {
     let code = |name: &str, wrote: &str, read: &str| {
         let lines = [
             format!("{{:process 1 :type :invoke :f :write :value {wrote}}}"),
@@ -155,12 +159,12 @@ fn values_of_edn_are_values() {
 }
 
 #[test]
-fn what_is_cut_off_or_no_text_is_said_with_its_place() {
+fn truncated_or_binary_input_is_reported_with_its_location() {
     let complaint = |name: &str, text: &[u8]| {
         let path = bytes(name, text);
         let output = check(&[&path, "--model", "register"]);
-        assert_eq!(output.status.code(), Some(2), "{name}: {}", said(&output).1);
-        said(&output).2.replace(&path, "FILE")
+        assert_eq!(output.status.code(), Some(2), "{name}: {}", code_and_output(&output).1);
+        code_and_output(&output).2.replace(&path, "FILE")
     };
     let all = STALE.join("\n");
     let is = |said: &str, start: &str| assert!(said.starts_with(start), "{said}");
@@ -184,7 +188,7 @@ fn what_is_cut_off_or_no_text_is_said_with_its_place() {
     is(&complaint("deep-2", format!("{{:process {}", "#_[".repeat(200_000)).as_bytes()), "FILE:1: column ");
 }
 
-/// The files of a list of verdicts as their owners wrote them, not as JSON lines.
+/// Checks the files in a verdict table in their original formats, rather than as normalised JSON lines.
 fn recorded(part: &str) {
     let folder = oracle(part);
     let list = fs::read_to_string(folder.join("verdicts.dev.tsv")).expect("the verdicts are there");
@@ -195,8 +199,8 @@ fn recorded(part: &str) {
         let model = fields[2].split(' ').next().expect("a model is named");
         let initial = if fields[3] == "{x:0,y:0}" { "{\"x\":0,\"y\":0}" } else { fields[3] };
         let output = check(&[path.to_str().expect("the path is text"), "--model", model, "--init", initial]);
-        let (code, out, err) = said(&output);
-        // In one of them only the nemesis is at work.
+        let (code, out, err) = code_and_output(&output);
+        // One of the files has only nemesis events.
         let expected = if out.contains("(0 operations") { 3 } else { i32::from(fields[4] != "linearizable") };
         assert_eq!(code, Some(expected), "{out}{err}");
         count += 1;

@@ -1,9 +1,9 @@
-//! A bit set of small numbers. Knows nothing of what they stand for.
+//! A fixed-size bit set.
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Bits(Vec<u64>);
+pub(super) struct BitSet(Vec<u64>);
 
-impl Bits {
+impl BitSet {
     /// How many 64-bit words a set of numbers below `count` takes.
     pub(super) const fn words(count: usize) -> usize {
         count.div_ceil(64)
@@ -14,23 +14,23 @@ impl Bits {
         Self(vec![0; Self::words(count)])
     }
 
-    pub(super) fn add(&mut self, number: usize) {
+    pub(super) fn insert(&mut self, number: usize) {
         self.0[number / 64] |= 1 << (number % 64);
     }
 
-    pub(super) fn has(&self, number: usize) -> bool {
+    pub(super) fn contains(&self, number: usize) -> bool {
         self.0[number / 64] >> (number % 64) & 1 == 1
     }
 
     /// Adds all members of another set.
-    pub(super) fn join(&mut self, other: &Self) {
+    pub(super) fn union_with(&mut self, other: &Self) {
         for (word, more) in self.0.iter_mut().zip(&other.0) {
             *word |= more;
         }
     }
 
     /// The members of both sets, in ascending order.
-    pub(super) fn common<'b>(&'b self, other: &'b Self) -> impl Iterator<Item = usize> + 'b {
+    pub(super) fn intersection<'b>(&'b self, other: &'b Self) -> impl Iterator<Item = usize> + 'b {
         self.0.iter().zip(&other.0).enumerate().flat_map(|(at, (one, two))| {
             let mut word = one & two;
             std::iter::from_fn(move || {
@@ -44,20 +44,20 @@ impl Bits {
 
 #[cfg(test)]
 mod tests {
-    use super::Bits;
+    use super::BitSet;
 
     #[test]
     fn a_set_has_what_was_added() {
         let of = |numbers: &[usize]| {
-            let mut bits = Bits::new(130);
-            numbers.iter().for_each(|&number| bits.add(number));
+            let mut bits = BitSet::new(130);
+            numbers.iter().for_each(|&number| bits.insert(number));
             bits
         };
         let (one, two) = (of(&[0, 63, 64, 129]), of(&[1, 63, 129]));
-        assert_eq!(one.common(&two).collect::<Vec<_>>(), [63, 129]);
-        assert!(one.has(64) && !two.has(64));
+        assert_eq!(one.intersection(&two).collect::<Vec<_>>(), [63, 129]);
+        assert!(one.contains(64) && !two.contains(64));
         let mut both = one;
-        both.join(&two);
+        both.union_with(&two);
         assert_eq!(both, of(&[0, 1, 63, 64, 129]));
     }
 }

@@ -2,45 +2,48 @@
 
 use std::collections::BTreeMap;
 
-use super::bits::Bits;
-use super::order::{Node, Order, Source, Stop, sorted, spend};
+use super::bits::BitSet;
+use super::order::{CausalOrder, OpNode, ReadSource, Stop, spend, topological_sort};
 use super::{BadPattern, CausalLevel};
 
 /// Searches for the patterns of a level. The order exists, which rules out `ThinAirRead` and `CyclicCo`.
-pub(super) fn find(order: &Order, level: CausalLevel, steps: &mut u64) -> Result<(), Stop> {
-    causal(order, steps)?;
+pub(super) fn find(order: &CausalOrder, level: CausalLevel, steps: &mut u64) -> Result<(), Stop> {
+    check_causal(order, steps)?;
     match level {
         CausalLevel::Causal => Ok(()),
-        CausalLevel::Convergent => convergent(order, steps),
-        CausalLevel::Memory => memory(order, steps),
+        CausalLevel::Convergent => check_convergent(order, steps),
+        CausalLevel::Memory => check_memory(order, steps),
     }
 }
 
 /// The reads, each with the sources of its values.
-fn reads(order: &Order) -> impl Iterator<Item = (usize, &Node, &[Source])> {
-    order.nodes.iter().enumerate().filter_map(|(at, node)| Some((at, node, node.seen.as_deref()?)))
+fn reads(order: &CausalOrder) -> impl Iterator<Item = (usize, &OpNode, &[ReadSource])> {
+    order.nodes.iter().enumerate().filter_map(|(at, node)| Some((at, node, node.reads_from.as_deref()?)))
 }
 
 /// The reads that one known write explains, with the write.
-fn sure_reads(order: &Order) -> impl Iterator<Item = (usize, usize)> {
+fn unambiguous_reads(order: &CausalOrder) -> impl Iterator<Item = (usize, usize)> {
     reads(order).filter_map(|(at, _, seen)| match seen {
-        [Source::Write(write)] => Some((at, *write)),
+        [ReadSource::Write(write)] => Some((at, *write)),
         _ => None,
     })
 }
 
 /// Finds reads of values that had been overwritten in their causal past.
-fn causal(order: &Order, steps: &mut u64) -> Result<(), Stop> {
+fn check_causal(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     for (at, node, seen) in reads(order) {
         let (past, writes) = (&order.past[at], &order.writes[node.key]);
         let mut first = None;
         for source in seen {
-            spend(steps, Bits::words(order.nodes.len()))?;
+            spend(steps, BitSet::words(order.nodes.len()))?;
             let replaced = match *source {
-                Source::Unclear => None,
-                Source::Initial => past.common(writes).next().map(|by| (BadPattern::WriteCoInitRead, vec![by])),
-                Source::Write(write) => {
-                    let mut later = past.common(writes).filter(|&by| by != write && order.past[by].has(write));
+                ReadSource::Ambiguous => None,
+                ReadSource::Initial => {
+                    past.intersection(writes).next().map(|by| (BadPattern::WriteCoInitRead, vec![by]))
+                }
+                ReadSource::Write(write) => {
+                    let mut later =
+                        past.intersection(writes).filter(|&by| by != write && order.past[by].contains(write));
                     later.next().map(|by| (BadPattern::WriteCoRead, vec![write, by]))
                 }
             };
@@ -51,7 +54,7 @@ fn causal(order: &Order, steps: &mut u64) -> Result<(), Stop> {
             first.get_or_insert(replaced);
         }
         if let Some((pattern, others)) = first {
-            return Err(bad(order, pattern, [at].into_iter().chain(others)));
+            return Err(bad_pattern(order, pattern, [at].into_iter().chain(others)));
         }
     }
     Ok(())
@@ -59,34 +62,34 @@ fn causal(order: &Order, steps: &mut u64) -> Result<(), Stop> {
 
 /// Builds the conflict order: a read that returned one write, with another write of the key in its past, shows that the other
 /// one was overwritten. Together with the causal order, this must have no cycle.
-fn convergent(order: &Order, steps: &mut u64) -> Result<(), Stop> {
-    let mut before = order.before.clone();
+fn check_convergent(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
+    let mut before = order.predecessors.clone();
     let mut shown: BTreeMap<(usize, usize), usize> = BTreeMap::new();
-    for (read, write) in sure_reads(order) {
-        spend(steps, Bits::words(order.nodes.len()))?;
-        for other in order.past[read].common(&order.writes[order.nodes[read].key]) {
-            if other != write && !order.past[write].has(other) && !shown.contains_key(&(other, write)) {
+    for (read, write) in unambiguous_reads(order) {
+        spend(steps, BitSet::words(order.nodes.len()))?;
+        for other in order.past[read].intersection(&order.writes[order.nodes[read].key]) {
+            if other != write && !order.past[write].contains(other) && !shown.contains_key(&(other, write)) {
                 spend(steps, 1)?;
                 before[write].push(other);
                 shown.insert((other, write), read);
             }
         }
     }
-    let Err(circle) = sorted(&before) else { return Ok(()) };
+    let Err(cycle) = topological_sort(&before) else { return Ok(()) };
     let mut reads = Vec::new();
     let mut writes = Vec::new();
-    for (place, &at) in circle.iter().enumerate() {
-        let earlier = circle[(place + 1) % circle.len()];
+    for (place, &at) in cycle.iter().enumerate() {
+        let earlier = cycle[(place + 1) % cycle.len()];
         if let Some(&read) = shown.get(&(earlier, at)) {
             reads.push(read);
             writes.extend([earlier, at]);
         }
     }
-    Err(bad(order, BadPattern::CyclicCf, reads.into_iter().chain(writes)))
+    Err(bad_pattern(order, BadPattern::CyclicCf, reads.into_iter().chain(writes)))
 }
 
 /// Checks each session's happens-before order, as its reads show it up to the last one.
-fn memory(order: &Order, steps: &mut u64) -> Result<(), Stop> {
+fn check_memory(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     let mut sessions: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
     for (at, node, _) in reads(order) {
         sessions.entry(node.session).or_default().push(at);
@@ -106,19 +109,20 @@ fn memory(order: &Order, steps: &mut u64) -> Result<(), Stop> {
 
 /// The causal past of one read, with the order of writes that its session's reads show.
 struct HappensBefore<'o> {
-    order: &'o Order,
+    order: &'o CausalOrder,
     /// The predecessors of each node; empty for nodes outside the read's past.
-    past: Vec<Bits>,
+    past: Vec<BitSet>,
+    /// The vertices in the read's causal past, and the read itself.
     members: Vec<usize>,
 }
 
 impl<'o> HappensBefore<'o> {
-    fn new(order: &'o Order, last: usize, steps: &mut u64) -> Result<Self, Stop> {
+    fn new(order: &'o CausalOrder, last: usize, steps: &mut u64) -> Result<Self, Stop> {
         let count = order.nodes.len();
         let all = &order.past[last];
-        let members: Vec<usize> = all.common(all).chain([last]).collect();
-        spend(steps, (members.len() + 1) * Bits::words(count) + count)?;
-        let mut past = vec![Bits::new(0); count];
+        let members: Vec<usize> = all.intersection(all).chain([last]).collect();
+        spend(steps, (members.len() + 1) * BitSet::words(count) + count)?;
+        let mut past = vec![BitSet::new(0); count];
         for &at in &members {
             past[at] = order.past[at].clone();
         }
@@ -132,17 +136,17 @@ impl<'o> HappensBefore<'o> {
             is_new = false;
             for &read in own {
                 let node = &self.order.nodes[read];
-                let (writes, seen) = (&self.order.writes[node.key], node.seen.as_deref().unwrap_or_default());
-                spend(steps, Bits::words(self.order.nodes.len()))?;
+                let (writes, seen) = (&self.order.writes[node.key], node.reads_from.as_deref().unwrap_or_default());
+                spend(steps, BitSet::words(self.order.nodes.len()))?;
                 match *seen {
-                    [Source::Initial] => {
-                        if let Some(write) = self.past[read].common(writes).next() {
-                            return Err(bad(self.order, BadPattern::WriteHbInitRead, [read, write]));
+                    [ReadSource::Initial] => {
+                        if let Some(write) = self.past[read].intersection(writes).next() {
+                            return Err(bad_pattern(self.order, BadPattern::WriteHbInitRead, [read, write]));
                         }
                     }
-                    [Source::Write(write)] => {
-                        let is_unknown = |&other: &usize| other != write && !self.past[write].has(other);
-                        let others: Vec<usize> = self.past[read].common(writes).filter(is_unknown).collect();
+                    [ReadSource::Write(write)] => {
+                        let is_unknown = |&other: &usize| other != write && !self.past[write].contains(other);
+                        let others: Vec<usize> = self.past[read].intersection(writes).filter(is_unknown).collect();
                         for other in others {
                             is_new = true;
                             self.put_before(read, other, write, steps)?;
@@ -155,17 +159,18 @@ impl<'o> HappensBefore<'o> {
         Ok(())
     }
 
+    /// Orders write `first` before write `second`, as `read` requires, and updates the closure. Fails on a cycle.
     fn put_before(&mut self, read: usize, first: usize, second: usize, steps: &mut u64) -> Result<(), Stop> {
-        if self.past[first].has(second) {
-            return Err(bad(self.order, BadPattern::CyclicHb, [read, first, second]));
+        if self.past[first].contains(second) {
+            return Err(bad_pattern(self.order, BadPattern::CyclicHb, [read, first, second]));
         }
         spend(steps, self.members.len())?;
         let mut more = self.past[first].clone();
-        more.add(first);
+        more.insert(first);
         for &at in &self.members {
-            if at == second || self.past[at].has(second) {
-                spend(steps, Bits::words(self.order.nodes.len()))?;
-                self.past[at].join(&more);
+            if at == second || self.past[at].contains(second) {
+                spend(steps, BitSet::words(self.order.nodes.len()))?;
+                self.past[at].union_with(&more);
             }
         }
         Ok(())
@@ -173,7 +178,7 @@ impl<'o> HappensBefore<'o> {
 }
 
 /// A bad pattern, with each of its operations once.
-fn bad(order: &Order, pattern: BadPattern, nodes: impl IntoIterator<Item = usize>) -> Stop {
+fn bad_pattern(order: &CausalOrder, pattern: BadPattern, nodes: impl IntoIterator<Item = usize>) -> Stop {
     let mut ops: Vec<usize> = Vec::new();
     for at in nodes {
         let op = order.nodes[at].op;
@@ -181,5 +186,5 @@ fn bad(order: &Order, pattern: BadPattern, nodes: impl IntoIterator<Item = usize
             ops.push(op);
         }
     }
-    Stop::Bad(pattern, ops)
+    Stop::BadPattern(pattern, ops)
 }

@@ -1,7 +1,7 @@
 //! The facts of a simulated world.
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
-use netsplit_sim::data::Wire as _;
+use netsplit_sim::data::WireSize as _;
 use netsplit_sim::protocol::{Key, Observation, Protocol, Value};
 use netsplit_sim::sim::{Kind, Link, LinkHealth, NodeStatus, Outcome, Payload, Tally, World};
 
@@ -53,7 +53,7 @@ impl<P: Protocol> Facts for World<P> {
     }
 
     fn satisfies(&self, consistency: Consistency) -> Option<bool> {
-        let verdict = self.noted_verdict(consistency as u8, || match self.verdict(consistency) {
+        let verdict = self.memoized_verdict(consistency as u8, || match self.verdict(consistency) {
             Verdict::Violated(_) => 0,
             Verdict::Satisfied(()) => 1,
             Verdict::Undecided(_) => 2,
@@ -66,11 +66,11 @@ impl<P: Protocol> Facts for World<P> {
             let (observed, setup) = history(self);
             staleness(&observed, &setup).stale.len() as u32
         };
-        u64::from(self.noted(count))
+        u64::from(self.memoized(count))
     }
 
     fn bytes_sent(&self) -> u64 {
-        self.summed(|first| {
+        self.memoized_sum(|first| {
             let sent = self.trace().iter_from(first).filter_map(|record| match record.kind {
                 Kind::Sent { payload: payload @ Payload::Node(_), .. } => Some(payload.wire_size()),
                 _ => None,
@@ -84,7 +84,8 @@ impl<P: Protocol> Facts for World<P> {
     }
 
     fn last_took(&self, client: ClientId) -> Option<SimDuration> {
-        // A client has one operation at a time by itself, but people can add others: the one that ended last counts.
+        // A client's workload has one operation in flight at a time, but users can invoke more. The one that ended last
+        // counts.
         let mut open = Vec::new();
         let mut took = None;
         for record in self.trace().iter() {
@@ -131,5 +132,5 @@ impl<P: Protocol> Facts for World<P> {
 fn history<P: Protocol>(world: &World<P>) -> (Observed, Setup) {
     let mut setup = Setup::new(Model::Any);
     setup.data = world.config().data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
-    (Observed::of(&History::of(world.trace().iter())), setup)
+    (Observed::from_history(&History::from_trace(world.trace().iter())), setup)
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::protocol::{Element, LockAct, Refusal, Update, Value};
+use netsplit_sim::protocol::{Element, LockOp, Refusal, Update, Value};
 use netsplit_sim::sim::Outcome;
 use serde::Serialize;
 
-use super::{History, Recorded, Step};
+use super::{History, HistoryStep, RecordedOp};
 
 /// How to write a history where tools differ.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct HistoryEvent<'h> {
     pub index: u64,
     /// In nanoseconds.
     pub time: u64,
-    /// A process as Jepsen has it: it runs one operation at a time.
+    /// The Jepsen process, which runs one operation at a time.
     pub process: u64,
     #[serde(rename = "type")]
     pub kind: HistoryKind,
@@ -110,7 +110,7 @@ impl<'h> HistoryValue<'h> {
     }
 
     /// The value of an operation's invocation.
-    fn asked(update: &'h Update) -> Self {
+    fn invocation_value(update: &'h Update) -> Self {
         match update {
             Update::Read | Update::ReadAt(_) | Update::Delete => Self::None,
             Update::Write(value) => value.into(),
@@ -141,7 +141,7 @@ impl History {
             Processes { clients: u64::from(clients.max(1)), free: BTreeMap::new(), used: BTreeMap::new() };
         let mut busy: BTreeMap<usize, u64> = BTreeMap::new();
         self.steps.iter().enumerate().map(move |(index, step)| {
-            let Step { at, is_end } = *step;
+            let HistoryStep { at, is_end } = *step;
             let operation = &self.operations[at];
             let client = u64::from(operation.client.0);
             if !is_end {
@@ -150,7 +150,7 @@ impl History {
                 return invoke(index as u64, process, operation);
             }
             let process = busy.remove(&at).expect("an operation begins before it ends");
-            let event = end(index as u64, process, operation, dialect);
+            let event = completion(index as u64, process, operation, dialect);
             if event.kind != HistoryKind::Info {
                 processes.free.entry(client).or_default().push(process);
             }
@@ -180,7 +180,7 @@ impl Processes {
     }
 }
 
-fn invoke(index: u64, process: u64, recorded: &Recorded) -> HistoryEvent<'_> {
+fn invoke(index: u64, process: u64, recorded: &RecordedOp) -> HistoryEvent<'_> {
     HistoryEvent {
         index,
         time: recorded.invoked_at.0 * 1_000,
@@ -188,7 +188,7 @@ fn invoke(index: u64, process: u64, recorded: &Recorded) -> HistoryEvent<'_> {
         kind: HistoryKind::Invoke,
         f: recorded.operation.update.word(),
         key: recorded.operation.key.name(),
-        value: HistoryValue::asked(&recorded.operation.update),
+        value: HistoryValue::invocation_value(&recorded.operation.update),
         client: u64::from(recorded.client.0),
         absent: false,
         swapped: None,
@@ -196,7 +196,7 @@ fn invoke(index: u64, process: u64, recorded: &Recorded) -> HistoryEvent<'_> {
     }
 }
 
-fn end(index: u64, process: u64, recorded: &Recorded, dialect: Dialect) -> HistoryEvent<'_> {
+fn completion(index: u64, process: u64, recorded: &RecordedOp, dialect: Dialect) -> HistoryEvent<'_> {
     let mut event = invoke(index, process, recorded);
     let Some((time, outcome)) = &recorded.end else { unreachable!("an end has its outcome") };
     event.time = time.0 * 1_000;
@@ -213,21 +213,21 @@ fn end(index: u64, process: u64, recorded: &Recorded, dialect: Dialect) -> Histo
         Outcome::Ok { values, swapped } => {
             event.kind = HistoryKind::Ok;
             event.swapped = (is_cas && dialect == Dialect::Plain).then_some(*swapped);
-            if recorded.operation.update.is_read() || recorded.operation.update.lock() == Some(LockAct::Acquire) {
+            if recorded.operation.update.is_read() || recorded.operation.update.lock() == Some(LockOp::Acquire) {
                 event.value = HistoryValue::read(values);
                 event.absent = values.is_empty();
             }
         }
         Outcome::Failed(refusal) => {
             event.kind = HistoryKind::Fail;
-            event.error = Some(word(*refusal));
+            event.error = Some(error_keyword(*refusal));
         }
         Outcome::Unknown => event.kind = HistoryKind::Info,
     }
     event
 }
 
-fn word(refusal: Refusal) -> &'static str {
+fn error_keyword(refusal: Refusal) -> &'static str {
     match refusal {
         Refusal::NotLeader { .. } => "not-leader",
         Refusal::Unsupported => "unsupported",
@@ -250,7 +250,7 @@ mod tests {
             let at: u64 = at as u64;
             Record { id: RecordId(at), cause: None, moment: Moment { time: SimTime(at), events: at }, kind }
         };
-        History::of(steps.into_iter().enumerate().map(record))
+        History::from_trace(steps.into_iter().enumerate().map(record))
     }
 
     fn invoked(op: u32, client: u8, update: Update) -> Kind<(), ()> {
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_at_once_are_processes_side_by_side() {
+    fn concurrent_operations_use_separate_processes() {
         let history = trace(vec![
             invoked(1, 1, Update::Read),
             invoked(2, 1, Update::Read),
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_that_was_read_is_told_from_nothing_said() {
+    fn an_absent_key_is_distinguished_from_an_unreported_value() {
         let history = trace(vec![invoked(1, 0, Update::Read), ended(1, ok(vec![], true))]);
         let absent: Vec<bool> = history.events(Dialect::Jepsen, 1).map(|event| event.absent).collect();
         assert_eq!(absent, [false, true]);

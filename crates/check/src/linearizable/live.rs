@@ -1,68 +1,79 @@
 //! Incremental linearizability: after every event, the verdict that a complete check of the history so far would give.
 //!
-//! Keeps one linearization for each key. Most ends fit into it: an operation that was answered is appended, and one that
-//! changed nothing is inserted wherever real time allows. If one does not fit, the key is searched again: either there is
-//! another linearization, or the history has become wrong at this very end.
+//! Keeps one linearization per key. Most completions fit into it: the completed operation is appended, or, if it is
+//! read-only, inserted wherever real time allows. If one doesn't fit, the key is searched again: either there is
+//! another linearization, or this completion is the violation.
 
 use std::sync::Arc;
 
 use netsplit_sim::base::{SharedMap, SharedVec};
 
-use crate::observed::{Answer, Ask, Datum, End, Observed, ObservedOp};
-use crate::search::{Found, Task, TaskOp, search};
-use crate::setup::{Setup, task_op};
+use crate::observed::{Completion, Datum, Observed, ObservedOp, OpRequest, OpResponse};
+use crate::search::{SearchInput, SearchOp, SearchResult, search};
+use crate::setup::{Setup, search_op};
 use crate::verdict::{Undecided, Verdict, Violation};
 
 /// The incremental checker. A clone shares its data, so that every checkpoint can keep one.
 #[derive(Clone, Debug)]
 pub struct LiveLinearizability {
     setup: Arc<Setup>,
-    objects: SharedMap<Option<Arc<str>>, Object>,
+    objects: SharedMap<Option<Arc<str>>, KeyLinearization>,
     /// The key of each pending operation, and its index in that key's `ops`.
-    open: SharedMap<usize, (Option<Arc<str>>, usize)>,
+    pending: SharedMap<usize, (Option<Arc<str>>, usize)>,
+    /// How many operations have been invoked.
     ops: usize,
+    /// How many invocations and completions have been processed.
     events: usize,
-    broken: Option<Violation>,
+    violation: Option<Violation>,
     /// Whether the search of some key has run out of steps.
-    is_lost: bool,
+    is_out_of_budget: bool,
 }
 
 /// The operations on one key.
 #[derive(Clone, Debug)]
-struct Object {
+struct KeyLinearization {
     initial: Datum,
     ops: SharedVec<ObservedOp>,
     /// A linearization of the history so far.
-    order: SharedVec<Placed>,
+    order: SharedVec<LinearizedOp>,
     /// Whether a search has run out of steps. The key is not checked any more.
-    is_lost: bool,
+    is_out_of_budget: bool,
 }
 
 /// An operation in the linearization.
 #[derive(Clone, Debug)]
-struct Placed {
+struct LinearizedOp {
+    /// Index in the key's `ops`.
     op: usize,
     /// The state after it.
     state: Datum,
 }
 
 impl LiveLinearizability {
-    /// The usual step budget for the search at one end.
+    /// The default step budget for the search after one completion.
     pub const BUDGET: u64 = 200_000;
 
-    /// A checker that has seen no events. [`Setup::budget`] applies to each search; most ends need none.
+    /// A checker that has seen no events. [`Setup::budget`] applies to each search; most completions need none.
     #[must_use]
     pub fn new(setup: Setup) -> Self {
         let (objects, open) = (SharedMap::default(), SharedMap::default());
-        Self { setup: Arc::new(setup), objects, open, ops: 0, events: 0, broken: None, is_lost: false }
+        Self {
+            setup: Arc::new(setup),
+            objects,
+            pending: open,
+            ops: 0,
+            events: 0,
+            violation: None,
+            is_out_of_budget: false,
+        }
     }
 
     /// Adds an invocation. Returns the operation's number, from 0, as in [`Observed::ops`].
-    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: Ask) -> usize {
+    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: OpRequest) -> usize {
         let number = self.ops;
         let initial = || self.setup.initial(key.as_ref());
-        let object = self.objects.get_or_insert_with(key.clone(), || Object::new(initial()));
-        self.open.insert(number, (key.clone(), object.ops.len()));
+        let object = self.objects.get_or_insert_with(key.clone(), || KeyLinearization::new(initial()));
+        self.pending.insert(number, (key.clone(), object.ops.len()));
         object.ops.push(ObservedOp { session, key, ask, invoked: self.events, end: None });
         self.ops += 1;
         self.events += 1;
@@ -70,21 +81,23 @@ impl LiveLinearizability {
     }
 
     /// Adds the end of an operation. Ignored if the operation has already ended.
-    pub fn complete(&mut self, op: usize, end: End) {
+    pub fn complete(&mut self, op: usize, end: Completion) {
         let event = self.events;
         self.events += 1;
-        let Some((key, place)) = self.open.remove(&op) else { return };
+        let Some((key, index)) = self.pending.remove(&op) else { return };
         let Some(object) = self.objects.get_mut(&key) else { return };
-        object.ops[place].end = Some((event, end));
-        if self.broken.is_some() || object.is_lost || object.fits(place, &self.setup) {
+        object.ops[index].end = Some((event, end));
+        if self.violation.is_some() || object.is_out_of_budget || object.try_extend(index, &self.setup) {
             return;
         }
         match object.search(&self.setup, event + 1) {
-            Found::Order(order) => object.arrange(&order, &self.setup),
-            Found::Nothing { .. } => self.broken = Some(Violation { operation: op, event, against: Vec::new() }),
-            Found::Spent => {
-                object.is_lost = true;
-                self.is_lost = true;
+            SearchResult::Order(order) => object.set_order(&order, &self.setup),
+            SearchResult::NoOrder { .. } => {
+                self.violation = Some(Violation { operation: op, event, against: Vec::new() })
+            }
+            SearchResult::OutOfBudget => {
+                object.is_out_of_budget = true;
+                self.is_out_of_budget = true;
             }
         }
     }
@@ -92,9 +105,9 @@ impl LiveLinearizability {
     /// The verdict on the history so far. A violation is final; an undecided verdict can only become a violation.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        match &self.broken {
+        match &self.violation {
             Some(violation) => Verdict::Violated(violation.clone()),
-            None if self.is_lost => Verdict::Undecided(Undecided::Budget(self.setup.budget)),
+            None if self.is_out_of_budget => Verdict::Undecided(Undecided::Budget(self.setup.budget)),
             None => Verdict::Satisfied(()),
         }
     }
@@ -108,47 +121,51 @@ impl LiveLinearizability {
                     self.invoke(seen.session, seen.key.clone(), seen.ask.clone());
                 }
                 Some((at, end)) if *at == event => self.complete(op, end.clone()),
-                _ => self.complete(op, End::Unknown),
+                _ => self.complete(op, Completion::Unknown),
             }
             self.verdict()
         })
     }
 }
 
-impl Object {
+impl KeyLinearization {
     fn new(initial: Datum) -> Self {
-        Self { initial, ops: SharedVec::default(), order: SharedVec::default(), is_lost: false }
+        Self { initial, ops: SharedVec::default(), order: SharedVec::default(), is_out_of_budget: false }
     }
 
-    /// Whether the linearization also explains the operation's end, if necessary after inserting the operation.
-    fn fits(&mut self, place: usize, setup: &Setup) -> bool {
-        let op = &self.ops[place];
-        match (&op.end, self.has_placed(place)) {
-            (Some((_, End::Unknown)) | None, _) | (Some((_, End::Failed)), false) => true,
-            (Some((_, End::Failed)), true) => false,
+    /// Whether the current linearization also explains the operation's completion, inserting the operation if
+    /// necessary.
+    fn try_extend(&mut self, index: usize, setup: &Setup) -> bool {
+        let op = &self.ops[index];
+        match (&op.end, self.is_linearized(index)) {
+            (Some((_, Completion::Unknown)) | None, _) | (Some((_, Completion::Failed)), false) => true,
+            (Some((_, Completion::Failed)), true) => false,
             // The linearization assumes that the operation took effect, and it did. What the operation read is not covered.
-            (Some((_, End::Ok(answer))), true) => *answer == Answer::Done && !matches!(op.ask, Ask::Transact(_)),
-            (Some((_, End::Ok(_))), false) => self.put(place, setup),
+            (Some((_, Completion::Ok(answer))), true) => {
+                *answer == OpResponse::Done && !matches!(op.ask, OpRequest::Transact(_))
+            }
+            (Some((_, Completion::Ok(_))), false) => self.try_insert(index, setup),
         }
     }
 
-    /// Whether the operation is in the linearization. It cannot stand before operations that had ended when it began.
-    fn has_placed(&self, place: usize) -> bool {
-        let op = &self.ops[place];
+    /// Whether the operation is in the linearization. It can't come before operations that had ended when it began, so
+    /// the scan stops there.
+    fn is_linearized(&self, index: usize) -> bool {
+        let op = &self.ops[index];
         let mut later = self.order.iter_back().take_while(|placed| !self.ops[placed.op].precedes(op));
-        later.any(|placed| placed.op == place)
+        later.any(|placed| placed.op == index)
     }
 
-    /// Inserts an operation that was answered, if that is possible without a search.
-    fn put(&mut self, place: usize, setup: &Setup) -> bool {
-        let op = &self.ops[place];
-        let action = setup.model.canonical_action(&op.ask, op.answer());
-        if action.is_idle() {
+    /// Inserts an operation that succeeded, if that is possible without a search.
+    fn try_insert(&mut self, index: usize, setup: &Setup) -> bool {
+        let op = &self.ops[index];
+        let action = setup.model.canonical_action(&op.ask, op.response());
+        if action.is_uninformative() {
             return true;
         }
         let last = self.order.last().map_or(&self.initial, |placed| &placed.state);
         if let Some(state) = action.step(last) {
-            self.order.push(Placed { op: place, state });
+            self.order.push(LinearizedOp { op: index, state });
             return true;
         }
         if !action.is_read_only() {
@@ -161,29 +178,30 @@ impl Object {
             }
             let before = at.checked_sub(1).map_or(&self.initial, |at| &self.order[at].state);
             if let Some(state) = action.step(before) {
-                self.order.insert(at, Placed { op: place, state });
+                self.order.insert(at, LinearizedOp { op: index, state });
                 return true;
             }
         }
         false
     }
 
-    fn search(&self, setup: &Setup, events: usize) -> Found {
+    fn search(&self, setup: &Setup, events: usize) -> SearchResult {
         let ops = self.ops.iter().enumerate().filter_map(|(id, op)| {
-            let op = task_op(op, setup.model, events)?;
-            Some(TaskOp { id, ..op })
+            let op = search_op(op, setup.model, events)?;
+            Some(SearchOp { id, ..op })
         });
-        search(&Task { ops: ops.collect(), lanes: 1, initial: vec![self.initial.clone()] }, setup.budget)
+        search(&SearchInput { ops: ops.collect(), lanes: 1, initial: vec![self.initial.clone()] }, setup.budget)
     }
 
-    fn arrange(&mut self, order: &[usize], setup: &Setup) {
+    /// Replaces the linearization with one that a search found.
+    fn set_order(&mut self, order: &[usize], setup: &Setup) {
         let mut state = self.initial.clone();
         self.order = SharedVec::default();
-        for &place in order {
-            let op = &self.ops[place];
-            let action = setup.model.canonical_action(&op.ask, op.answer());
+        for &index in order {
+            let op = &self.ops[index];
+            let action = setup.model.canonical_action(&op.ask, op.response());
             state = action.step(&state).expect("an order that was found can be followed");
-            self.order.push(Placed { op: place, state: state.clone() });
+            self.order.push(LinearizedOp { op: index, state: state.clone() });
         }
     }
 }

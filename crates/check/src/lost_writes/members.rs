@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::KeyHistory;
-use crate::observed::{Ask, Datum, ObservedOp};
+use crate::observed::{Datum, ObservedOp, OpRequest};
 use crate::verdict::Undecided;
 
 impl KeyHistory<'_> {
     /// Whether an operation that replaces the whole value, or one that `undoes` accepts, may have come after this one.
-    fn may_be_undone(&self, op: &ObservedOp, undoes: impl Fn(&Ask) -> bool) -> bool {
+    fn may_be_undone(&self, op: &ObservedOp, undoes: impl Fn(&OpRequest) -> bool) -> bool {
         self.ops.iter().any(|other| {
-            let replaces = self.made(other).is_some() || undoes(&other.ask);
+            let replaces = self.written_value(other).is_some() || undoes(&other.ask);
             replaces && !other.has_failed() && !other.precedes(op)
         })
     }
@@ -20,7 +20,7 @@ impl KeyHistory<'_> {
     pub(super) fn lost_appends(&self) -> Vec<usize> {
         let mut alike: BTreeMap<&Datum, Vec<usize>> = BTreeMap::new();
         for (at, op) in self.ops.iter().enumerate() {
-            let Ask::Append(element) = &op.ask else { continue };
+            let OpRequest::Append(element) = &op.ask else { continue };
             if op.returned().is_none() || self.may_be_undone(op, |_| false) {
                 continue;
             }
@@ -28,7 +28,7 @@ impl KeyHistory<'_> {
         }
         let mut lost = Vec::new();
         for (element, places) in alike {
-            let found = self.finals.iter().map(|last| occurrences(last, element)).max().unwrap_or(0);
+            let found = self.final_values.iter().map(|last| occurrences(last, element)).max().unwrap_or(0);
             lost.extend(places.into_iter().skip(found));
         }
         lost
@@ -40,13 +40,15 @@ impl KeyHistory<'_> {
             let op = self.ops[*at];
             op.returned().is_some()
                 && match &op.ask {
-                    Ask::Include(member) => {
-                        let is_opposite = |ask: &Ask| matches!(ask, Ask::Exclude(other) if other == member);
-                        !self.finals.iter().any(|last| has(last, member)) && !self.may_be_undone(op, is_opposite)
+                    OpRequest::Include(member) => {
+                        let is_opposite = |ask: &OpRequest| matches!(ask, OpRequest::Exclude(other) if other == member);
+                        !self.final_values.iter().any(|last| has_member(last, member))
+                            && !self.may_be_undone(op, is_opposite)
                     }
-                    Ask::Exclude(member) => {
-                        let is_opposite = |ask: &Ask| matches!(ask, Ask::Include(other) if other == member);
-                        self.finals.iter().all(|last| has(last, member)) && !self.may_be_undone(op, is_opposite)
+                    OpRequest::Exclude(member) => {
+                        let is_opposite = |ask: &OpRequest| matches!(ask, OpRequest::Include(other) if other == member);
+                        self.final_values.iter().all(|last| has_member(last, member))
+                            && !self.may_be_undone(op, is_opposite)
                     }
                     _ => false,
                 }
@@ -66,8 +68,8 @@ impl KeyHistory<'_> {
         let (mut is_positive, mut is_negative) = (false, false);
         for (at, op) in self.ops.iter().enumerate().filter(|(_, op)| !op.has_failed()) {
             match &op.ask {
-                Ask::Read => {}
-                Ask::Add(amount) => {
+                OpRequest::Read => {}
+                OpRequest::Add(amount) => {
                     is_positive |= *amount > 0;
                     is_negative |= *amount < 0;
                     if op.returned().is_some() {
@@ -81,7 +83,7 @@ impl KeyHistory<'_> {
         if is_positive && is_negative {
             return Err(Undecided::NotARegister);
         }
-        let is_short = self.finals.iter().all(|value| match value {
+        let is_short = self.final_values.iter().all(|value| match value {
             Datum::Nil => {
                 if is_positive {
                     sum > 0
@@ -102,7 +104,7 @@ impl KeyHistory<'_> {
     }
 }
 
-fn has(value: &Datum, member: &Datum) -> bool {
+fn has_member(value: &Datum, member: &Datum) -> bool {
     matches!(value, Datum::List(list) if list.contains(member))
 }
 

@@ -1,15 +1,15 @@
-//! Operations as register operations: the values that they read and write. Knows no history.
+//! Views operations as register operations: the values that they read and write.
 
-use super::{Answer, Ask, Datum, End, ObservedOp};
+use super::{Completion, Datum, ObservedOp, OpRequest, OpResponse};
 
-impl Ask {
+impl OpRequest {
     /// Whether it is a register operation.
-    pub(crate) fn is_of_register(&self) -> bool {
+    pub(crate) fn is_register_op(&self) -> bool {
         matches!(self, Self::Read | Self::Write(_) | Self::CompareAndSet { .. } | Self::Delete)
     }
 
     /// The register's value after the operation, if it takes effect.
-    pub(crate) fn leaves(&self) -> Option<&Datum> {
+    pub(crate) fn value_after(&self) -> Option<&Datum> {
         match self {
             Self::Write(value) | Self::CompareAndSet { value, .. } => Some(value),
             Self::Delete => Some(&Datum::Nil),
@@ -22,16 +22,16 @@ impl ObservedOp {
     /// The value that it wrote, may have written, or may still write.
     pub(crate) fn written(&self) -> Option<&Datum> {
         match self.end {
-            Some((_, End::Failed | End::Ok(Answer::Mismatch))) => None,
-            Some((_, End::Ok(_) | End::Unknown)) | None => self.ask.leaves(),
+            Some((_, Completion::Failed | Completion::Ok(OpResponse::Mismatch))) => None,
+            Some((_, Completion::Ok(_) | Completion::Unknown)) | None => self.ask.value_after(),
         }
     }
 
     /// The value that it found in the register.
-    pub(crate) fn saw(&self) -> Option<&Datum> {
-        match (&self.ask, self.answer()) {
-            (Ask::Read, Some(Answer::Value(value))) => Some(value),
-            (Ask::CompareAndSet { expect, .. }, Some(Answer::Done)) => Some(expect),
+    pub(crate) fn value_read(&self) -> Option<&Datum> {
+        match (&self.ask, self.response()) {
+            (OpRequest::Read, Some(OpResponse::Value(value))) => Some(value),
+            (OpRequest::CompareAndSet { expect, .. }, Some(OpResponse::Done)) => Some(expect),
             _ => None,
         }
     }

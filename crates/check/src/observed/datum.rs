@@ -23,7 +23,7 @@ pub enum Datum {
     Map(Arc<[(Arc<str>, Datum)]>),
 }
 
-/// The nesting depth above which values are refused, so that input cannot nest without limit.
+/// The nesting depth above which values are rejected, so that input cannot nest without limit.
 const DEPTH_MAX: u8 = 32;
 /// 2^53: from here on, a floating-point number may not be the exact integer that was written.
 const EXACT_BELOW: f64 = 9_007_199_254_740_992.0;

@@ -12,12 +12,12 @@ use std::sync::Arc;
 use netsplit_sim::base::SimTime;
 use thiserror::Error;
 
-use super::{Answer, Ask, Datum, End, Observed};
+use super::{Completion, Datum, Observed, OpRequest, OpResponse};
 use crate::Model;
 
 /// How to interpret a history where tools differ.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Reading {
+pub enum HistoryDialect {
     /// As Knossos reads Jepsen's output: a `fail` had no effect, whatever the operation; a read that returned `null` may have
     /// found any value, unless the line says `absent`.
     #[default]
@@ -42,7 +42,7 @@ pub enum BadLine {
     #[error("there is no `f`; it names the operation, such as \"read\"")]
     NoOperation,
     /// The model has no such operation.
-    #[error("`{f}` is no operation of this model; it has {known}. {}", words::elsewhere(.f))]
+    #[error("`{f}` is no operation of this model; it has {known}. {}", words::model_hint(.f))]
     UnknownOperation {
         f: String,
         /// The operations that the model has.
@@ -104,17 +104,21 @@ pub enum BadLine {
 #[derive(Clone, Debug)]
 pub struct LineReader {
     model: Model,
-    reading: Reading,
+    dialect: HistoryDialect,
     observed: Observed,
     /// The line of each event, from 1.
     lines: Vec<usize>,
-    open: BTreeMap<Datum, Open>,
+    /// The pending operation of each process.
+    pending: BTreeMap<Datum, PendingLine>,
+    /// Session numbers, keyed by whether the name is a client's (rather than a process's) and the name.
     sessions: BTreeMap<(bool, Datum), u64>,
 }
 
+/// An invocation whose completion hasn't been read yet.
 #[derive(Clone, Debug)]
-struct Open {
+struct PendingLine {
     op: usize,
+    /// The operation's name: Jepsen's `f`.
     f: String,
     line: usize,
 }
@@ -125,38 +129,42 @@ const NEMESIS: [&str; 2] = ["nemesis", ":nemesis"];
 impl LineReader {
     /// A reader for histories of one kind of object.
     #[must_use]
-    pub fn new(model: Model, reading: Reading) -> Self {
+    pub fn new(model: Model, dialect: HistoryDialect) -> Self {
         let observed = Observed::new();
-        Self { model, reading, observed, lines: Vec::new(), open: BTreeMap::new(), sessions: BTreeMap::new() }
+        Self { model, dialect, observed, lines: Vec::new(), pending: BTreeMap::new(), sessions: BTreeMap::new() }
     }
 
     /// Adds the next line; `number` is its place in the file, from 1.
     ///
     /// # Errors
     /// When the line cannot follow the earlier ones. The history is then unchanged.
-    pub fn take(&mut self, number: usize, line: EventLine) -> Result<(), BadLine> {
+    pub fn add_line(&mut self, number: usize, line: EventLine) -> Result<(), BadLine> {
         match &line.process {
             Datum::Text(name) if NEMESIS.contains(&&**name) => return Ok(()),
             Datum::Int(_) | Datum::Text(_) => {}
             other => return Err(BadLine::Process(other.clone())),
         }
-        self.observed.pass(time(&line.time));
-        if line.kind == EventType::Invoke { self.begin(number, line) } else { self.end(number, &line) }
+        self.observed.set_time(time(&line.time));
+        if line.kind == EventType::Invoke {
+            self.add_invocation(number, line)
+        } else {
+            self.add_completion(number, &line)
+        }
     }
 
-    fn begin(&mut self, number: usize, line: EventLine) -> Result<(), BadLine> {
+    fn add_invocation(&mut self, number: usize, line: EventLine) -> Result<(), BadLine> {
         let process = line.process;
-        if let Some(open) = self.open.get(&process) {
+        if let Some(open) = self.pending.get(&process) {
             return Err(BadLine::StillOpen { process, line: open.line });
         }
         let unnamed = || words::is_transaction(&line.value).then(|| "txn".to_owned());
         let f = line.f.or_else(unnamed).ok_or(BadLine::NoOperation)?;
-        let ask = words::ask(self.model, &f, &line.value)?;
+        let ask = words::parse_request(self.model, &f, &line.value)?;
         let key = key(&line.key)?;
         let session = self.session(&process, line.client);
         let op = self.observed.invoke(session, key, ask);
         self.lines.push(number);
-        self.open.insert(process, Open { op, f, line: number });
+        self.pending.insert(process, PendingLine { op, f, line: number });
         Ok(())
     }
 
@@ -170,9 +178,9 @@ impl LineReader {
         *self.sessions.entry(name).or_insert(next)
     }
 
-    fn end(&mut self, number: usize, line: &EventLine) -> Result<(), BadLine> {
+    fn add_completion(&mut self, number: usize, line: &EventLine) -> Result<(), BadLine> {
         let process = &line.process;
-        let Some(open) = self.open.get(process) else {
+        let Some(open) = self.pending.get(process) else {
             return Err(BadLine::NotOpen { process: process.clone() });
         };
         if let Some(ends) = line.f.as_ref().filter(|ends| **ends != open.f) {
@@ -180,42 +188,46 @@ impl LineReader {
             return Err(BadLine::OtherOperation { process, ends, began, line: open.line });
         }
         let begun = &self.observed.ops()[open.op];
-        let end = self.ended(&begun.ask, &open.f, line)?;
+        let end = self.parse_completion(&begun.ask, &open.f, line)?;
         match (&begun.key, key(&line.key)?) {
             (Some(began), Some(ends)) if *began != ends => {
                 let (process, began) = (process.clone(), began.clone());
                 return Err(BadLine::OtherKey { process, ends, began, line: open.line });
             }
-            // Some tools know the key only when the answer arrives.
-            (None, Some(ends)) => self.observed.name_key(open.op, ends),
+            // Some tools know the key only when the response arrives.
+            (None, Some(ends)) => self.observed.set_key(open.op, ends),
             _ => {}
         }
         self.observed.complete(open.op, end);
         self.lines.push(number);
-        self.open.remove(process);
+        self.pending.remove(process);
         Ok(())
     }
 
-    fn ended(&self, ask: &Ask, f: &str, line: &EventLine) -> Result<End, BadLine> {
-        let is_cas = matches!(ask, Ask::CompareAndSet { .. });
+    fn parse_completion(&self, ask: &OpRequest, f: &str, line: &EventLine) -> Result<Completion, BadLine> {
+        let is_cas = matches!(ask, OpRequest::CompareAndSet { .. });
         let is_mismatch = match line.kind {
-            EventType::Invoke | EventType::Info => return Ok(End::Unknown),
+            EventType::Invoke | EventType::Info => return Ok(Completion::Unknown),
             EventType::Ok => line.swapped == Some(false),
-            EventType::Fail => self.reading == Reading::Porcupine && says_mismatch(&line.error),
+            EventType::Fail => self.dialect == HistoryDialect::Porcupine && says_mismatch(&line.error),
         };
         match (line.kind, ask) {
-            _ if is_cas && is_mismatch => Ok(End::Ok(Answer::Mismatch)),
-            (EventType::Fail, _) => Ok(End::Failed),
-            (_, Ask::Read) => Ok(End::Ok(self.read(line))),
-            (_, Ask::Acquire) if matches!(line.value, Datum::Int(_)) => Ok(End::Ok(Answer::Value(line.value.clone()))),
-            (_, Ask::Transact(_)) => words::transacted(f, ask, &line.value, self.reading).map(End::Ok),
-            _ => Ok(End::Ok(Answer::Done)),
+            _ if is_cas && is_mismatch => Ok(Completion::Ok(OpResponse::Mismatch)),
+            (EventType::Fail, _) => Ok(Completion::Failed),
+            (_, OpRequest::Read) => Ok(Completion::Ok(self.read_response(line))),
+            (_, OpRequest::Acquire) if matches!(line.value, Datum::Int(_)) => {
+                Ok(Completion::Ok(OpResponse::Value(line.value.clone())))
+            }
+            (_, OpRequest::Transact(_)) => {
+                words::parse_transaction_response(f, ask, &line.value, self.dialect).map(Completion::Ok)
+            }
+            _ => Ok(Completion::Ok(OpResponse::Done)),
         }
     }
 
-    fn read(&self, line: &EventLine) -> Answer {
-        let is_unsaid = line.value == Datum::Nil && !line.absent && self.reading == Reading::Jepsen;
-        if is_unsaid { Answer::Unsaid } else { Answer::Value(line.value.clone()) }
+    fn read_response(&self, line: &EventLine) -> OpResponse {
+        let is_unsaid = line.value == Datum::Nil && !line.absent && self.dialect == HistoryDialect::Jepsen;
+        if is_unsaid { OpResponse::Unsaid } else { OpResponse::Value(line.value.clone()) }
     }
 
     /// The history so far.

@@ -5,37 +5,37 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{SharedMap, SharedVec};
 
-use super::lows::Lows;
-use super::{RegisterLevel, green};
-use crate::observed::{Ask, Datum, End, Observed, ObservedOp};
+use super::range_counter::RangeCounter;
+use super::{RegisterLevel, passing_verdict};
+use crate::observed::{Completion, Datum, Observed, ObservedOp, OpRequest};
 use crate::setup::Setup;
 use crate::verdict::{Verdict, Violation};
 
 /// How stale the value of a read was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Age {
+pub enum ReadAge {
     /// No write that had been acknowledged before the read was certainly newer.
     Fresh,
     /// Acknowledged writes were newer: they began after the write of this value was acknowledged, and ended before the read
     /// began.
     Behind {
         versions: usize,
-        /// The one of them that was acknowledged first.
+        /// The newer write that was acknowledged first, as an index in [`Observed::ops`].
         missed: usize,
-        /// The one of them that was acknowledged last.
+        /// The newer write that was acknowledged last, as an index in [`Observed::ops`].
         newest: usize,
     },
-    /// No write explains it that began before the read ended, and it was not the initial value.
+    /// The value isn't the initial one, and no write that began before the read ended wrote it.
     Nowhere,
 }
 
 /// A completed read, and how stale it was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sight {
+pub struct ReadFreshness {
     /// Index in [`Observed::ops`].
     pub op: usize,
     /// If several writes can explain the value, the newest counts.
-    pub age: Age,
+    pub age: ReadAge,
     /// Whether no write of another operation overlaps it.
     pub is_alone: bool,
 }
@@ -44,31 +44,33 @@ pub struct Sight {
 #[derive(Clone, Debug)]
 pub struct LiveRegisters {
     setup: Arc<Setup>,
-    objects: SharedMap<Option<Arc<str>>, Object>,
+    objects: SharedMap<Option<Arc<str>>, RegisterState>,
     /// The pending operations, by number.
-    open: SharedMap<usize, ObservedOp>,
+    pending: SharedMap<usize, ObservedOp>,
+    /// How many operations have been invoked.
     ops: usize,
+    /// How many invocations and completions have been processed.
     events: usize,
 }
 
 /// The operations on one key.
 #[derive(Clone, Debug)]
-struct Object {
+struct RegisterState {
     initial: Datum,
     /// Whether the key has non-register operations.
-    is_other: bool,
+    has_other_ops: bool,
     /// The invocation events of all writes that have not failed.
     begun: SharedVec<usize>,
     /// The acknowledged writes, in the order of their acknowledgements.
     acks: SharedVec<Ack>,
-    /// The invocation event of each of them.
-    ack_begun: Lows,
+    /// The invocation event of each write in `acks`.
+    ack_invocations: RangeCounter,
     /// The writes of each value.
-    writes: SharedMap<Datum, Writes>,
+    writes: SharedMap<Datum, ValueWrites>,
     /// The reads that were completed while the key was a register, in the order in which they ended.
-    reads: SharedVec<Read>,
+    reads: SharedVec<CompletedRead>,
     /// The first violation at the safe level, and the first at the regular level, while the key was a register.
-    broken: [Option<Violation>; 2],
+    violations: [Option<Violation>; 2],
 }
 
 /// An acknowledged write.
@@ -82,7 +84,7 @@ struct Ack {
 
 /// The writes of one value.
 #[derive(Clone, Debug, Default)]
-struct Writes {
+struct ValueWrites {
     /// The invocation events of those that have not failed.
     begun: SharedVec<usize>,
     /// The acknowledged ones, as indexes in the key's `acks`.
@@ -91,21 +93,21 @@ struct Writes {
 
 /// A completed read.
 #[derive(Clone, Debug)]
-struct Read {
+struct CompletedRead {
     invoked: usize,
     returned: usize,
     value: Datum,
     /// The value that it also wrote, if it is a compare-and-set.
     written: Option<Datum>,
-    sight: Sight,
+    freshness: ReadFreshness,
 }
 
-/// How many items at the start of a sorted row satisfy a predicate (`slice::partition_point` for a shared vector).
-fn count<T: Clone>(row: &SharedVec<T>, is_before: impl Fn(&T) -> bool) -> usize {
-    let (mut low, mut high) = (0, row.len());
+/// How many items at the start of a sorted vector satisfy a predicate (`slice::partition_point` for a shared vector).
+fn partition_point<T: Clone>(sorted: &SharedVec<T>, is_before: impl Fn(&T) -> bool) -> usize {
+    let (mut low, mut high) = (0, sorted.len());
     while low < high {
         let middle = low + (high - low) / 2;
-        if is_before(&row[middle]) {
+        if is_before(&sorted[middle]) {
             low = middle + 1;
         } else {
             high = middle;
@@ -114,11 +116,11 @@ fn count<T: Clone>(row: &SharedVec<T>, is_before: impl Fn(&T) -> bool) -> usize 
     low
 }
 
-/// Removes a number from a sorted row without duplicates.
-fn take_out(row: &mut SharedVec<usize>, number: usize) {
-    let at = count(row, |&other| other < number);
-    if row.get(at) == Some(&number) {
-        row.remove(at);
+/// Removes a number from a sorted vector without duplicates.
+fn remove_sorted(sorted: &mut SharedVec<usize>, number: usize) {
+    let at = partition_point(sorted, |&other| other < number);
+    if sorted.get(at) == Some(&number) {
+        sorted.remove(at);
     }
 }
 
@@ -126,30 +128,30 @@ impl LiveRegisters {
     /// A checker that has seen no events.
     #[must_use]
     pub fn new(setup: Setup) -> Self {
-        Self { setup: Arc::new(setup), objects: SharedMap::default(), open: SharedMap::default(), ops: 0, events: 0 }
+        Self { setup: Arc::new(setup), objects: SharedMap::default(), pending: SharedMap::default(), ops: 0, events: 0 }
     }
 
     /// Adds an invocation. Returns the operation's number, from 0, as in [`Observed::ops`].
-    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: Ask) -> usize {
+    pub fn invoke(&mut self, session: u64, key: Option<Arc<str>>, ask: OpRequest) -> usize {
         let number = self.ops;
-        let ask = self.setup.model.canonical_action(&ask, None).ask;
+        let ask = self.setup.model.canonical_action(&ask, None).request;
         let initial = || self.setup.initial(key.as_ref());
-        let object = self.objects.get_or_insert_with(key.clone(), || Object::new(initial()));
+        let object = self.objects.get_or_insert_with(key.clone(), || RegisterState::new(initial()));
         object.begin(&ask, self.events);
-        self.open.insert(number, ObservedOp { session, key, ask, invoked: self.events, end: None });
+        self.pending.insert(number, ObservedOp { session, key, ask, invoked: self.events, end: None });
         self.ops += 1;
         self.events += 1;
         number
     }
 
     /// Adds the end of an operation. Ignored if the operation has already ended.
-    pub fn complete(&mut self, op: usize, end: End) {
+    pub fn complete(&mut self, op: usize, end: Completion) {
         let event = self.events;
         self.events += 1;
-        let Some(mut ended) = self.open.remove(&op) else { return };
+        let Some(mut ended) = self.pending.remove(&op) else { return };
         let end = match end {
-            End::Ok(answer) => {
-                End::Ok(self.setup.model.canonical_action(&ended.ask, Some(&answer)).answer.unwrap_or(answer))
+            Completion::Ok(answer) => {
+                Completion::Ok(self.setup.model.canonical_action(&ended.ask, Some(&answer)).response.unwrap_or(answer))
             }
             other => other,
         };
@@ -162,26 +164,26 @@ impl LiveRegisters {
     /// Replays a history from its first event and yields the verdicts on `Safe` and `Regular` after each event.
     pub fn follow<'o>(&'o mut self, observed: &'o Observed) -> impl Iterator<Item = [Verdict; 2]> + 'o {
         observed.events().enumerate().map(move |(event, (op, is_end))| {
-            self.step(observed, event, op, is_end);
+            self.replay_event(observed, event, op, is_end);
             [RegisterLevel::Safe, RegisterLevel::Regular].map(|level| self.verdict(level))
         })
     }
 
     /// Replays a whole history without a verdict after each event, as a verdict looks at every key.
-    pub fn read(&mut self, observed: &Observed) {
+    pub fn replay(&mut self, observed: &Observed) {
         for (event, (op, is_end)) in observed.events().enumerate() {
-            self.step(observed, event, op, is_end);
+            self.replay_event(observed, event, op, is_end);
         }
     }
 
-    fn step(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
+    fn replay_event(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
         let seen = &observed.ops()[op];
         match &seen.end {
             _ if !is_end => {
                 self.invoke(seen.session, seen.key.clone(), seen.ask.clone());
             }
             Some((at, end)) if *at == event => self.complete(op, end.clone()),
-            _ => self.complete(op, End::Unknown),
+            _ => self.complete(op, Completion::Unknown),
         }
     }
 
@@ -190,113 +192,115 @@ impl LiveRegisters {
     #[must_use]
     pub fn verdict(&self, level: RegisterLevel) -> Verdict {
         let at = usize::from(level != RegisterLevel::Safe);
-        let broken = self.objects.values().filter_map(|object| object.broken[at].as_ref());
+        let broken = self.objects.values().filter_map(|object| object.violations[at].as_ref());
         match broken.min_by_key(|violation| violation.event) {
             Some(violation) => Verdict::Violated(violation.clone()),
-            None => green(self.has_others()),
+            None => passing_verdict(self.has_non_registers()),
         }
     }
 
     /// Whether some key has non-register operations.
     #[must_use]
-    pub fn has_others(&self) -> bool {
-        self.objects.values().any(|object| object.is_other)
+    pub fn has_non_registers(&self) -> bool {
+        self.objects.values().any(|object| object.has_other_ops)
     }
 
     /// The key's last completed read; `None` if there is none or the key is no register.
     #[must_use]
-    pub fn last_sight(&self, key: &Arc<str>) -> Option<Sight> {
-        let object = self.objects.get(&Some(key.clone())).filter(|object| !object.is_other)?;
-        object.reads.last().map(|read| read.sight)
+    pub fn last_read(&self, key: &Arc<str>) -> Option<ReadFreshness> {
+        let object = self.objects.get(&Some(key.clone())).filter(|object| !object.has_other_ops)?;
+        object.reads.last().map(|read| read.freshness)
     }
 
     /// All completed reads of registers: by key, then in the order in which they ended. A key is a register until its first other
     /// operation begins.
-    pub fn sights(&self) -> impl Iterator<Item = Sight> + '_ {
-        self.objects.values().flat_map(|object| object.reads.iter().map(|read| read.sight))
+    pub fn reads(&self) -> impl Iterator<Item = ReadFreshness> + '_ {
+        self.objects.values().flat_map(|object| object.reads.iter().map(|read| read.freshness))
     }
 }
 
-impl Object {
+impl RegisterState {
     fn new(initial: Datum) -> Self {
         Self {
             initial,
-            is_other: false,
+            has_other_ops: false,
             begun: SharedVec::default(),
             acks: SharedVec::default(),
-            ack_begun: Lows::default(),
+            ack_invocations: RangeCounter::default(),
             writes: SharedMap::default(),
             reads: SharedVec::default(),
-            broken: [None, None],
+            violations: [None, None],
         }
     }
 
-    fn begin(&mut self, ask: &Ask, event: usize) {
-        self.is_other |= !ask.is_of_register();
-        if let Some(value) = ask.leaves() {
+    fn begin(&mut self, ask: &OpRequest, event: usize) {
+        self.has_other_ops |= !ask.is_register_op();
+        if let Some(value) = ask.value_after() {
             self.begun.push(event);
-            self.writes.get_or_insert_with(value.clone(), Writes::default).begun.push(event);
+            self.writes.get_or_insert_with(value.clone(), ValueWrites::default).begun.push(event);
         }
     }
 
     fn end(&mut self, number: usize, op: &ObservedOp, event: usize) {
-        if let Some(value) = op.ask.leaves() {
+        if let Some(value) = op.ask.value_after() {
             if op.written().is_none() {
-                self.forget(value, op.invoked, event);
+                self.retract_write(value, op.invoked, event);
             } else if op.returned().is_some() {
                 let latest = self.acks.last().map_or(0, |last| last.latest).max(op.invoked);
-                self.writes.get_or_insert_with(value.clone(), Writes::default).acks.push(self.acks.len());
+                self.writes.get_or_insert_with(value.clone(), ValueWrites::default).acks.push(self.acks.len());
                 self.acks.push(Ack { returned: event, op: number, latest });
-                self.ack_begun.push(op.invoked);
+                self.ack_invocations.push(op.invoked);
             }
         }
-        if let Some(value) = op.saw().filter(|_| !self.is_other) {
-            let sight = Sight { op: number, age: Age::Nowhere, is_alone: false };
+        if let Some(value) = op.value_read().filter(|_| !self.has_other_ops) {
+            let freshness = ReadFreshness { op: number, age: ReadAge::Nowhere, is_alone: false };
             let (value, written) = (value.clone(), op.written().cloned());
-            let mut read = Read { invoked: op.invoked, returned: event, value, written, sight };
-            self.judge(&mut read, event);
+            let mut read = CompletedRead { invoked: op.invoked, returned: event, value, written, freshness };
+            self.check_read(&mut read, event);
             self.reads.push(read);
         }
     }
 
-    /// Removes a failed write, and judges the reads again that ended after its invocation: it no longer explains their values.
-    fn forget(&mut self, value: &Datum, begun: usize, event: usize) {
-        take_out(&mut self.begun, begun);
+    /// Removes a failed write and rechecks the reads that ended after its invocation, since it no longer explains their
+    /// values.
+    fn retract_write(&mut self, value: &Datum, begun: usize, event: usize) {
+        remove_sorted(&mut self.begun, begun);
         if let Some(writes) = self.writes.get_mut(value) {
-            take_out(&mut writes.begun, begun);
+            remove_sorted(&mut writes.begun, begun);
         }
-        for at in count(&self.reads, |read| read.returned < begun)..self.reads.len() {
+        for at in partition_point(&self.reads, |read| read.returned < begun)..self.reads.len() {
             let mut read = self.reads[at].clone();
-            self.judge(&mut read, event);
+            self.check_read(&mut read, event);
             self.reads[at] = read;
         }
     }
 
     /// Determines how stale a read was. `event` is the current event, to which a violation is dated.
-    fn judge(&mut self, read: &mut Read, event: usize) {
-        let known = count(&self.acks, |ack| ack.returned < read.invoked);
-        let begun = count(&self.begun, |&invoked| invoked < read.returned);
+    fn check_read(&mut self, read: &mut CompletedRead, event: usize) {
+        let known = partition_point(&self.acks, |ack| ack.returned < read.invoked);
+        let begun = partition_point(&self.begun, |&invoked| invoked < read.returned);
         let alternatives = read.value.alternatives().iter().filter(|one| **one != read.value);
         let ages = [&read.value].into_iter().chain(alternatives).map(|one| self.age(one, read, known));
         let age = ages.min_by_key(|age| match age {
-            Age::Fresh => 0,
-            Age::Behind { versions, .. } => *versions,
-            Age::Nowhere => usize::MAX,
+            ReadAge::Fresh => 0,
+            ReadAge::Behind { versions, .. } => *versions,
+            ReadAge::Nowhere => usize::MAX,
         });
-        read.sight.age = age.unwrap_or(Age::Nowhere);
-        read.sight.is_alone = begun == known + usize::from(read.written.is_some());
-        self.note(&read.sight, event);
+        read.freshness.age = age.unwrap_or(ReadAge::Nowhere);
+        read.freshness.is_alone = begun == known + usize::from(read.written.is_some());
+        self.record_violation(&read.freshness, event);
     }
 
-    fn note(&mut self, sight: &Sight, event: usize) {
-        let against = match sight.age {
-            Age::Fresh => return,
-            Age::Behind { missed, .. } => vec![missed],
-            Age::Nowhere => Vec::new(),
+    /// Records a read that wasn't fresh as a violation of each level that it breaks, unless that level already has one.
+    fn record_violation(&mut self, freshness: &ReadFreshness, event: usize) {
+        let against = match freshness.age {
+            ReadAge::Fresh => return,
+            ReadAge::Behind { missed, .. } => vec![missed],
+            ReadAge::Nowhere => Vec::new(),
         };
-        let violation = Violation { operation: sight.op, event, against };
-        for (level, broken) in self.broken.iter_mut().enumerate() {
-            if broken.is_none() && (level == 1 || sight.is_alone) {
+        let violation = Violation { operation: freshness.op, event, against };
+        for (level, broken) in self.violations.iter_mut().enumerate() {
+            if broken.is_none() && (level == 1 || freshness.is_alone) {
                 *broken = Some(violation.clone());
             }
         }
@@ -306,41 +310,41 @@ impl Object {
     ///
     /// That is any write that overlaps the read, or else the last one acknowledged before it. To count the overlapping writes,
     /// subtract those that ended before the read began from those that began before it ended.
-    fn age(&self, value: &Datum, read: &Read, known: usize) -> Age {
+    fn age(&self, value: &Datum, read: &CompletedRead, known: usize) -> ReadAge {
         let (mut begun, mut ended, mut last) = (0, 0, None);
         if let Some(writes) = self.writes.get(value) {
-            begun = count(&writes.begun, |&invoked| invoked < read.returned);
-            ended = count(&writes.acks, |&at| at < known);
+            begun = partition_point(&writes.begun, |&invoked| invoked < read.returned);
+            ended = partition_point(&writes.acks, |&at| at < known);
             last = ended.checked_sub(1).map(|at| writes.acks[at]);
         }
         let own = usize::from(read.written.as_ref() == Some(value));
         match last {
-            _ if begun > ended + own => Age::Fresh,
+            _ if begun > ended + own => ReadAge::Fresh,
             Some(last) => self.age_of(last, known),
-            None if self.initial != *value => Age::Nowhere,
-            None if known == 0 => Age::Fresh,
+            None if self.initial != *value => ReadAge::Nowhere,
+            None if known == 0 => ReadAge::Fresh,
             None => {
                 let (missed, newest) = (self.acks[0].op, self.acks[known - 1].op);
-                Age::Behind { versions: known, missed, newest }
+                ReadAge::Behind { versions: known, missed, newest }
             }
         }
     }
 
     /// How stale an acknowledged write is: how many of the first `known` acknowledged writes began after it had ended.
-    fn age_of(&self, write: usize, known: usize) -> Age {
+    fn age_of(&self, write: usize, known: usize) -> ReadAge {
         let ended = self.acks[write].returned;
         if self.acks[known - 1].latest < ended {
-            return Age::Fresh;
+            return ReadAge::Fresh;
         }
-        let beside = self.ack_begun.count_below(write + 1..known, ended);
-        let is_newer = |&at: &usize| self.ack_begun.get(at) > ended;
+        let beside = self.ack_invocations.count_below(write + 1..known, ended);
+        let is_newer = |&at: &usize| self.ack_invocations.get(at) > ended;
         let ends = (write + 1..known).find(is_newer).zip((write + 1..known).rfind(is_newer));
         match ends {
             Some((first, last)) => {
                 let (missed, newest) = (self.acks[first].op, self.acks[last].op);
-                Age::Behind { versions: known - write - 1 - beside, missed, newest }
+                ReadAge::Behind { versions: known - write - 1 - beside, missed, newest }
             }
-            None => Age::Fresh,
+            None => ReadAge::Fresh,
         }
     }
 }

@@ -2,32 +2,33 @@
 
 /// Several rings of numbered members. Each ring has a head, which is not a member.
 #[derive(Clone, Debug)]
-pub(super) struct Rings {
+pub(super) struct DancingLinks {
     next: Vec<u32>,
-    before: Vec<u32>,
+    previous: Vec<u32>,
+    /// The number of members. The rings' heads are numbered from here on.
     members: u32,
 }
 
-impl Rings {
+impl DancingLinks {
     /// Builds one ring for each order. The members' numbers are below `members`.
     pub(super) fn new(members: usize, orders: &[Vec<u32>]) -> Self {
         let total = members + orders.len();
-        let mut rings = Self { next: vec![0; total], before: vec![0; total], members: members as u32 };
+        let mut rings = Self { next: vec![0; total], previous: vec![0; total], members: members as u32 };
         for (ring, order) in orders.iter().enumerate() {
             let head = rings.head(ring);
             let mut last = head;
             for &member in order {
-                rings.join(last, member);
+                rings.link(last, member);
                 last = member;
             }
-            rings.join(last, head);
+            rings.link(last, head);
         }
         rings
     }
 
-    fn join(&mut self, first: u32, second: u32) {
+    fn link(&mut self, first: u32, second: u32) {
         self.next[first as usize] = second;
-        self.before[second as usize] = first;
+        self.previous[second as usize] = first;
     }
 
     fn head(&self, ring: usize) -> u32 {
@@ -45,15 +46,15 @@ impl Rings {
     }
 
     /// Removes a member, which keeps the links to its neighbours.
-    pub(super) fn take(&mut self, member: u32) {
-        let (before, next) = (self.before[member as usize], self.next[member as usize]);
-        self.join(before, next);
+    pub(super) fn remove(&mut self, member: u32) {
+        let (before, next) = (self.previous[member as usize], self.next[member as usize]);
+        self.link(before, next);
     }
 
     /// Puts back the member that was removed last.
-    pub(super) fn put_back(&mut self, member: u32) {
-        let (before, next) = (self.before[member as usize], self.next[member as usize]);
+    pub(super) fn restore(&mut self, member: u32) {
+        let (before, next) = (self.previous[member as usize], self.next[member as usize]);
         self.next[before as usize] = member;
-        self.before[next as usize] = member;
+        self.previous[next as usize] = member;
     }
 }

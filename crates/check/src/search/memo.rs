@@ -24,7 +24,8 @@ impl PairTable {
         Self { slots: vec![(u64::MAX, 0); 64], len: 0 }
     }
 
-    fn place(&self, key: u64) -> usize {
+    /// The slot that holds a key, or the free slot where it belongs (linear probing).
+    fn probe(&self, key: u64) -> usize {
         let mask = self.slots.len() - 1;
         let mut at = mix(key) as usize & mask;
         while self.slots[at].0 != u64::MAX && self.slots[at].0 != key {
@@ -34,8 +35,8 @@ impl PairTable {
     }
 
     pub(super) fn get(&self, first: u32, second: u32) -> Option<u32> {
-        let key = join(first, second);
-        let (found, value) = self.slots[self.place(key)];
+        let key = pack_pair(first, second);
+        let (found, value) = self.slots[self.probe(key)];
         (found == key).then_some(value)
     }
 
@@ -44,19 +45,19 @@ impl PairTable {
             let old = std::mem::take(&mut self.slots);
             self.slots = vec![(u64::MAX, 0); old.len() * 2];
             for entry in old.into_iter().filter(|(key, _)| *key != u64::MAX) {
-                let at = self.place(entry.0);
+                let at = self.probe(entry.0);
                 self.slots[at] = entry;
             }
         }
-        let key = join(first, second);
-        let at = self.place(key);
+        let key = pack_pair(first, second);
+        let at = self.probe(key);
         self.len += usize::from(self.slots[at].0 != key);
         self.slots[at] = (key, value);
     }
 }
 
 /// The two numbers are never both `u32::MAX`: that would be the key of a free slot.
-fn join(first: u32, second: u32) -> u64 {
+fn pack_pair(first: u32, second: u32) -> u64 {
     (u64::from(first) << 32) | u64::from(second)
 }
 
@@ -68,16 +69,19 @@ fn join(first: u32, second: u32) -> u64 {
 pub(super) struct Memo {
     /// Indexes in `entries`, plus one; 0 marks a free slot.
     slots: Vec<u32>,
-    entries: Vec<Entry>,
+    entries: Vec<MemoEntry>,
+    /// The keys of all entries, concatenated.
     words: Vec<u64>,
     /// The start of each set in `set_words`, and the next set of the same key, plus one.
     sets: Vec<(usize, u32)>,
+    /// The bit sets of optional operations, concatenated.
     set_words: Vec<u64>,
 }
 
 #[derive(Clone, Debug)]
-struct Entry {
+struct MemoEntry {
     hash: u64,
+    /// The offset of the key in `words`.
     start: usize,
     len: u32,
     /// The key's first set, plus one.
@@ -95,9 +99,9 @@ impl Memo {
             self.grow();
         }
         let hash = hash(key);
-        let at = self.place(hash, key);
+        let at = self.probe(hash, key);
         if self.slots[at] == 0 {
-            self.entries.push(Entry { hash, start: self.words.len(), len: key.len() as u32, sets: 0 });
+            self.entries.push(MemoEntry { hash, start: self.words.len(), len: key.len() as u32, sets: 0 });
             self.words.extend_from_slice(key);
             self.slots[at] = self.entries.len() as u32;
         }
@@ -117,11 +121,12 @@ impl Memo {
         true
     }
 
-    fn place(&self, hash: u64, key: &[u64]) -> usize {
+    /// The slot that holds a key, or the free slot where it belongs (linear probing).
+    fn probe(&self, hash: u64, key: &[u64]) -> usize {
         let mask = self.slots.len() - 1;
         let mut at = hash as usize & mask;
         while let Some(entry) = self.slots[at].checked_sub(1) {
-            let Entry { hash: other, start, len, .. } = self.entries[entry as usize];
+            let MemoEntry { hash: other, start, len, .. } = self.entries[entry as usize];
             if other == hash && self.words[start..start + len as usize] == *key {
                 break;
             }
@@ -178,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn who_used_more_can_do_no_more() {
+    fn a_superset_of_optional_operations_is_pruned() {
         let mut memo = Memo::new();
         assert!(memo.insert(&[1], &[0b0110]));
         assert!(!memo.insert(&[1], &[0b0110]));

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use super::states::{Compared, States};
-use crate::model::{Action, is_prefix};
-use crate::observed::{Ask, Datum};
+use super::states::{ComparedValues, StateTable};
+use crate::model::{ModelOp, is_prefix};
+use crate::observed::{Datum, OpRequest};
 
 /// The input of a search.
 #[derive(Clone, Debug)]
-pub(crate) struct Task {
-    pub(crate) ops: Vec<TaskOp>,
+pub(crate) struct SearchInput {
+    pub(crate) ops: Vec<SearchOp>,
     /// The number of lanes. Within a lane, an operation that ended before another began comes before it; between lanes there is
     /// no order. Linearizability has one lane for all operations, sequential consistency one for each session.
     pub(crate) lanes: usize,
@@ -18,13 +18,16 @@ pub(crate) struct Task {
     pub(crate) initial: Vec<Datum>,
 }
 
+/// One operation in the input of a search.
 #[derive(Clone, Debug)]
-pub(crate) struct TaskOp {
+pub(crate) struct SearchOp {
     /// The caller's number for it.
     pub(crate) id: usize,
+    /// The group of operations within which real-time order applies.
     pub(crate) lane: usize,
+    /// The index of the object (key) that it operates on.
     pub(crate) object: usize,
-    pub(crate) action: Action,
+    pub(crate) action: ModelOp,
     /// The event of its invocation.
     pub(crate) call: u32,
     /// The event of its end. Without one, the operation is optional.
@@ -33,34 +36,41 @@ pub(crate) struct TaskOp {
 
 /// A prepared operation. Mandatory ones come first, by lane and then by end.
 #[derive(Clone, Debug)]
-pub(super) struct Op {
+pub(super) struct PreparedOp {
+    /// The caller's number for the operation.
     pub(super) id: usize,
+    /// The group of operations within which real-time order applies.
     pub(super) lane: usize,
     pub(super) object: usize,
+    /// The interned number of the operation and its response.
     pub(super) action: u32,
+    /// The event of its invocation.
     pub(super) call: u32,
-    /// `NEVER` if the operation is optional.
+    /// The event of its completion; `NEVER` if the operation is optional.
     pub(super) returned: u32,
     pub(super) is_read_only: bool,
+    /// Whether it overwrites the state without reading it.
     pub(super) is_blind: bool,
-    /// The state that it needs, and that state's index in `sources`; `None` if that is not known.
-    pub(super) need: Option<(u32, u32)>,
+    /// The state that it requires, and that state's index in `sources`; `None` if that is not known.
+    pub(super) required: Option<(u32, u32)>,
     /// The equal optional operation that must be used before this one.
     pub(super) after: Option<u32>,
 }
 
+/// The completion event of an optional operation: later than every real event.
 pub(super) const NEVER: u32 = u32::MAX;
 
 /// There is no lookahead if the product of operations and of one object's writes exceeds this.
 const LOOKAHEAD_MAX: usize = 4_000_000;
 
+/// A search's input, preprocessed: sorted operations, interned states, and the tables for lookahead pruning.
 pub(super) struct Problem {
-    pub(super) ops: Vec<Op>,
+    pub(super) ops: Vec<PreparedOp>,
     /// The number of mandatory operations.
     pub(super) mandatory: usize,
     /// For each state that is needed, the operations that can produce it or a prefix of it, by invocation.
     pub(super) sources: Vec<Vec<u32>>,
-    pub(super) states: States,
+    pub(super) states: StateTable,
     /// For each object, whether it grows by appending.
     pub(super) grows: Vec<bool>,
     /// For each object, whether it has operations that the lookahead does not support.
@@ -68,26 +78,26 @@ pub(super) struct Problem {
 }
 
 impl Problem {
-    pub(super) fn new(task: &Task) -> Self {
-        let compared = compared(task);
+    pub(super) fn new(task: &SearchInput) -> Self {
+        let compared = compared_values(task);
         let grows = compared.iter().map(|object| object.grows).collect();
         let is_opaque = compared.iter().map(|object| object.is_opaque).collect();
-        let mut states = States::new(compared);
-        let mut sorted: Vec<&TaskOp> = task.ops.iter().collect();
+        let mut states = StateTable::new(compared);
+        let mut sorted: Vec<&SearchOp> = task.ops.iter().collect();
         netsplit_sim::base::sort_by_key(&mut sorted, |op| {
             let last = op.returned.unwrap_or(op.call);
             (op.returned.is_none(), op.lane, last, op.call)
         });
-        let ops: Vec<Op> = sorted.iter().map(|op| prepared(op, &mut states)).collect();
+        let ops: Vec<PreparedOp> = sorted.iter().map(|op| prepare_op(op, &mut states)).collect();
         let mandatory = ops.iter().filter(|op| op.returned != NEVER).count();
         let mut problem = Self { ops, mandatory, sources: Vec::new(), states, grows, is_opaque };
-        problem.order_alike();
+        problem.chain_equal_ops();
         problem.find_sources(&sorted);
         problem
     }
 
     /// Uses equal optional operations in the order of their invocations: the earlier one is possible whenever the later one is.
-    fn order_alike(&mut self) {
+    fn chain_equal_ops(&mut self) {
         let mut last: BTreeMap<(usize, usize, u32), u32> = BTreeMap::new();
         for at in self.mandatory..self.ops.len() {
             let op = &mut self.ops[at];
@@ -96,10 +106,10 @@ impl Problem {
     }
 
     /// Finds, for each operation that needs a certain state, those that can produce it or a prefix of it.
-    fn find_sources(&mut self, tasks: &[&TaskOp]) {
+    fn find_sources(&mut self, tasks: &[&SearchOp]) {
         let mut makers: Vec<Vec<u32>> = vec![Vec::new(); self.grows.len()];
         for (at, task) in tasks.iter().enumerate() {
-            if task.action.makes().is_some() {
+            if task.action.resulting_state().is_some() {
                 makers[task.object].push(at as u32);
             }
         }
@@ -112,19 +122,19 @@ impl Problem {
         }
         let mut places: BTreeMap<(usize, u32), u32> = BTreeMap::new();
         for (at, task) in tasks.iter().enumerate() {
-            let Some(value) = task.action.needs().filter(|_| !self.is_opaque[task.object]) else { continue };
-            let state = self.states.number(task.object, value);
+            let Some(value) = task.action.required_state().filter(|_| !self.is_opaque[task.object]) else { continue };
+            let state = self.states.intern_state(task.object, value);
             let makers = &makers[task.object];
             let grows = self.grows[task.object];
             let place = *places.entry((task.object, state)).or_insert_with(|| {
                 let provides = |&&maker: &&u32| {
-                    let made = tasks[maker as usize].action.makes();
+                    let made = tasks[maker as usize].action.resulting_state();
                     made.is_some_and(|made| if grows { is_prefix(made, value) } else { made == value })
                 };
                 self.sources.push(makers.iter().filter(provides).copied().collect());
                 self.sources.len() as u32 - 1
             });
-            self.ops[at].need = Some((state, place));
+            self.ops[at].required = Some((state, place));
         }
     }
 }
@@ -132,32 +142,32 @@ impl Problem {
 /// Collects the values with which operations compare the state of each object.
 ///
 /// Counters, sets, locks and transactions reach a state in other ways: there is no lookahead for them.
-fn compared(task: &Task) -> Vec<Compared> {
-    let mut all = vec![Compared::default(); task.initial.len()];
+fn compared_values(task: &SearchInput) -> Vec<ComparedValues> {
+    let mut all = vec![ComparedValues::default(); task.initial.len()];
     for op in &task.ops {
         let object = &mut all[op.object];
-        match &op.action.ask {
-            Ask::Append(_) => object.grows = true,
-            Ask::CompareAndSet { expect, .. } => object.values.push(expect.clone()),
-            Ask::Read => object.values.extend(op.action.needs().cloned()),
-            Ask::Write(_) | Ask::Delete => {}
+        match &op.action.request {
+            OpRequest::Append(_) => object.grows = true,
+            OpRequest::CompareAndSet { expect, .. } => object.values.push(expect.clone()),
+            OpRequest::Read => object.values.extend(op.action.required_state().cloned()),
+            OpRequest::Write(_) | OpRequest::Delete => {}
             _ => object.is_opaque = true,
         }
     }
     all
 }
 
-fn prepared(task: &TaskOp, states: &mut States) -> Op {
-    Op {
+fn prepare_op(task: &SearchOp, states: &mut StateTable) -> PreparedOp {
+    PreparedOp {
         id: task.id,
         lane: task.lane,
         object: task.object,
-        action: states.action(task.object, task.action.clone()),
+        action: states.intern_action(task.object, task.action.clone()),
         call: task.call,
         returned: task.returned.unwrap_or(NEVER),
         is_read_only: task.action.is_read_only(),
         is_blind: task.action.is_blind(),
-        need: None,
+        required: None,
         after: None,
     }
 }

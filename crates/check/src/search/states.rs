@@ -3,36 +3,39 @@
 use std::collections::BTreeMap;
 
 use super::memo::PairTable;
-use crate::model::{Action, is_prefix};
-use crate::observed::{Ask, Datum};
+use crate::model::{ModelOp, is_prefix};
+use crate::observed::{Datum, OpRequest};
 
 /// The result of a step that is impossible.
 const IMPOSSIBLE: u32 = u32::MAX;
-/// The numbers of states whose values no operation can tell apart: texts, lists, and all others.
-const UNSEEN_TEXT: u32 = 0;
-const UNSEEN_LIST: u32 = 1;
-const UNSEEN: u32 = 2;
-/// How many of these numbers there are.
-const UNSEEN_COUNT: usize = 3;
+/// The state number shared by all texts that no operation can tell apart.
+const UNOBSERVED_TEXT: u32 = 0;
+/// The state number shared by all lists that no operation can tell apart.
+const UNOBSERVED_LIST: u32 = 1;
+/// The state number shared by all other values that no operation can tell apart.
+const UNOBSERVED: u32 = 2;
+/// How many state numbers are reserved for unobserved values.
+const UNOBSERVED_COUNT: usize = 3;
 
 /// The states that a search reaches, and the actions that lead from one to another.
 ///
 /// A state that equals none of the values with which operations compare it, and cannot grow into one, can only be overwritten.
 /// All such states of a kind share one number. Otherwise, appends that nobody reads would make a new state for each order.
 #[derive(Clone, Debug)]
-pub(super) struct States {
+pub(super) struct StateTable {
     values: Vec<Datum>,
     numbers: BTreeMap<Datum, u32>,
     /// Each action, with the object that it applies to.
-    actions: Vec<(usize, Action)>,
-    action_numbers: BTreeMap<(usize, Action), u32>,
+    actions: Vec<(usize, ModelOp)>,
+    action_numbers: BTreeMap<(usize, ModelOp), u32>,
+    /// The cache of transitions, by state and action.
     steps: PairTable,
-    compared: Vec<Compared>,
+    compared: Vec<ComparedValues>,
 }
 
 /// The values with which an object's operations compare its state.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Compared {
+pub(super) struct ComparedValues {
     /// Sorted.
     pub(super) values: Vec<Datum>,
     /// Whether the state grows by appending.
@@ -41,9 +44,9 @@ pub(super) struct Compared {
     pub(super) is_opaque: bool,
 }
 
-impl Compared {
+impl ComparedValues {
     /// Whether an operation may tell this state, or one that it grows into, from others.
-    fn is_seen(&self, state: &Datum) -> bool {
+    fn is_observable(&self, state: &Datum) -> bool {
         // The values that start with a text or list sort directly after it.
         let next = self.values.partition_point(|value| value < state);
         let is_met = |value: &Datum| if self.grows { is_prefix(state, value) } else { value == state };
@@ -51,15 +54,15 @@ impl Compared {
     }
 }
 
-impl States {
+impl StateTable {
     /// For objects that are compared with these values.
-    pub(super) fn new(mut compared: Vec<Compared>) -> Self {
+    pub(super) fn new(mut compared: Vec<ComparedValues>) -> Self {
         for object in &mut compared {
             netsplit_sim::base::sort(&mut object.values);
             object.values.dedup();
         }
         Self {
-            values: vec![Datum::Nil; UNSEEN_COUNT],
+            values: vec![Datum::Nil; UNOBSERVED_COUNT],
             numbers: BTreeMap::new(),
             actions: Vec::new(),
             action_numbers: BTreeMap::new(),
@@ -69,12 +72,12 @@ impl States {
     }
 
     /// The number of an object's state, which is new if the state is.
-    pub(super) fn number(&mut self, object: usize, value: &Datum) -> u32 {
-        if !self.compared[object].is_seen(value) {
+    pub(super) fn intern_state(&mut self, object: usize, value: &Datum) -> u32 {
+        if !self.compared[object].is_observable(value) {
             return match value {
-                Datum::Text(_) => UNSEEN_TEXT,
-                Datum::List(_) => UNSEEN_LIST,
-                _ => UNSEEN,
+                Datum::Text(_) => UNOBSERVED_TEXT,
+                Datum::List(_) => UNOBSERVED_LIST,
+                _ => UNOBSERVED,
             };
         }
         if let Some(&number) = self.numbers.get(value) {
@@ -87,7 +90,7 @@ impl States {
     }
 
     /// The number of an action on an object, which is new if the action is.
-    pub(super) fn action(&mut self, object: usize, action: Action) -> u32 {
+    pub(super) fn intern_action(&mut self, object: usize, action: ModelOp) -> u32 {
         let next = self.actions.len() as u32;
         let entry = (object, action);
         let number = *self.action_numbers.entry(entry.clone()).or_insert(next);
@@ -99,7 +102,7 @@ impl States {
 
     /// The value of a state; `None` if the state shares its number with others.
     pub(super) fn value(&self, state: u32) -> Option<&Datum> {
-        self.values.get(state as usize).filter(|_| state as usize >= UNSEEN_COUNT)
+        self.values.get(state as usize).filter(|_| state as usize >= UNOBSERVED_COUNT)
     }
 
     /// The state after an action; `None` if the action is impossible there.
@@ -117,19 +120,19 @@ impl States {
         let object = *object;
         let next = match self.value(state) {
             Some(value) => action.step(value)?,
-            None => return self.step_unseen(state, object, &action.clone()),
+            None => return self.step_unobserved(state, object, &action.clone()),
         };
-        Some(self.number(object, &next))
+        Some(self.intern_state(object, &next))
     }
 
     /// The step from a state that equals none of the values with which operations compare it.
-    fn step_unseen(&mut self, state: u32, object: usize, action: &Action) -> Option<u32> {
-        match &action.ask {
-            Ask::Write(value) => Some(self.number(object, value)),
-            Ask::Delete => Some(self.number(object, &Datum::Nil)),
-            Ask::Append(Datum::Text(_)) if state == UNSEEN_TEXT => Some(state),
-            Ask::Append(_) if state == UNSEEN_LIST => Some(state),
-            Ask::CompareAndSet { .. } if action.is_read_only() => Some(state),
+    fn step_unobserved(&mut self, state: u32, object: usize, action: &ModelOp) -> Option<u32> {
+        match &action.request {
+            OpRequest::Write(value) => Some(self.intern_state(object, value)),
+            OpRequest::Delete => Some(self.intern_state(object, &Datum::Nil)),
+            OpRequest::Append(Datum::Text(_)) if state == UNOBSERVED_TEXT => Some(state),
+            OpRequest::Append(_) if state == UNOBSERVED_LIST => Some(state),
+            OpRequest::CompareAndSet { .. } if action.is_read_only() => Some(state),
             _ => None,
         }
     }

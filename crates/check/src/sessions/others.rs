@@ -1,23 +1,24 @@
-//! What a reader may see of the order of others' writes. The reader learns from values that only one write can explain; a read is
-//! wrong if every write that can explain it is known to have been overwritten.
+//! Checks monotonic writes and writes-follow-reads: what a reader may see of the order of other sessions' writes. The
+//! reader learns from values that only one write can explain; a read is wrong if every write that can explain it is
+//! known to have been overwritten.
 
 use std::collections::BTreeMap;
 
-use super::Report;
-use super::registers::{KeyId, Registers, Sight, Source};
+use super::SessionFindings;
+use super::registers::{KeyId, Registers, SessionRead, ValueSource};
 
 /// A reader that has seen a write has also seen those that its session had completed before it.
-pub(super) fn monotonic_writes(registers: &Registers<'_>, report: &mut Report) {
+pub(super) fn monotonic_writes(registers: &Registers<'_>, report: &mut SessionFindings) {
     for session in registers.sessions.values() {
         let mut known = KnownWrites::default();
-        for sight in &session.sights {
-            if let Some(against) = known.contradicted(registers, sight) {
-                report.add(sight.op, sight.returned, against);
+        for read in &session.reads {
+            if let Some(against) = known.contradiction(registers, read) {
+                report.add(read.op, read.returned, against);
             }
-            for value in &sight.values {
-                report.is_ambiguous |= registers.sources(sight, value).nth(1).is_some();
-                if let Some(write) = registers.only_writer(sight, value) {
-                    known.learn(registers, sight, write);
+            for value in &read.values {
+                report.is_ambiguous |= registers.sources(read, value).nth(1).is_some();
+                if let Some(write) = registers.only_writer(read, value) {
+                    known.learn(registers, read, write);
                 }
             }
         }
@@ -28,48 +29,50 @@ pub(super) fn monotonic_writes(registers: &Registers<'_>, report: &mut Report) {
 #[derive(Default)]
 struct KnownWrites {
     /// Each session's write that was invoked last among those seen, with the read that showed it.
-    latest: BTreeMap<u64, Shown>,
+    latest: BTreeMap<u64, WitnessedWrite>,
     /// The same for each key.
-    latest_of_key: BTreeMap<(u64, KeyId), Shown>,
+    latest_of_key: BTreeMap<(u64, KeyId), WitnessedWrite>,
 }
 
 /// A known write, and the read that showed it.
 #[derive(Clone, Copy)]
-struct Shown {
+struct WitnessedWrite {
+    /// The write's invocation event.
     call: usize,
     write: usize,
     read: usize,
 }
 
-impl Shown {
-    fn against(self) -> Vec<usize> {
+impl WitnessedWrite {
+    /// The operations that a violation cites: the write and the read that returned it.
+    fn evidence(self) -> Vec<usize> {
         vec![self.write, self.read]
     }
 }
 
-fn keep_latest<K: Ord>(map: &mut BTreeMap<K, Shown>, key: K, shown: Shown) {
-    let latest = map.entry(key).or_insert(shown);
-    if latest.call < shown.call {
-        *latest = shown;
+fn keep_latest<K: Ord>(map: &mut BTreeMap<K, WitnessedWrite>, key: K, witnessed: WitnessedWrite) {
+    let latest = map.entry(key).or_insert(witnessed);
+    if latest.call < witnessed.call {
+        *latest = witnessed;
     }
 }
 
 impl KnownWrites {
-    fn learn(&mut self, registers: &Registers<'_>, sight: &Sight, write: usize) {
+    fn learn(&mut self, registers: &Registers<'_>, read: &SessionRead, write: usize) {
         let op = registers.op(write);
-        let shown = Shown { call: op.invoked, write, read: sight.op };
-        keep_latest(&mut self.latest, op.session, shown);
-        keep_latest(&mut self.latest_of_key, (op.session, sight.key), shown);
+        let witnessed = WitnessedWrite { call: op.invoked, write, read: read.op };
+        keep_latest(&mut self.latest, op.session, witnessed);
+        keep_latest(&mut self.latest_of_key, (op.session, read.key), witnessed);
     }
 
     /// What contradicts a read; `None` if any of its values has a source without a contradiction.
-    fn contradicted(&self, registers: &Registers<'_>, sight: &Sight) -> Option<Vec<usize>> {
+    fn contradiction(&self, registers: &Registers<'_>, read: &SessionRead) -> Option<Vec<usize>> {
         let mut first = None;
-        for value in &sight.values {
-            for source in registers.sources(sight, value) {
+        for value in &read.values {
+            for source in registers.sources(read, value) {
                 let against = match source {
-                    Source::Initial => self.over_initial(registers, sight.key),
-                    Source::Write(write) => self.over(registers, sight.key, write),
+                    ValueSource::Initial => self.overwriter_of_initial(registers, read.key),
+                    ValueSource::Write(write) => self.overwriter_of(registers, read.key, write),
                 }?;
                 first.get_or_insert(against);
             }
@@ -78,40 +81,42 @@ impl KnownWrites {
     }
 
     /// A write of the key that its session completed before one that was seen: it has overwritten the initial value.
-    fn over_initial(&self, registers: &Registers<'_>, key: KeyId) -> Option<Vec<usize>> {
-        self.latest.iter().find_map(|(session, shown)| {
-            let (_, earlier) = registers.sessions[session].acknowledged.get(&key)?.latest_before(shown.call)?;
-            Some([earlier].into_iter().chain(shown.against()).collect())
+    fn overwriter_of_initial(&self, registers: &Registers<'_>, key: KeyId) -> Option<Vec<usize>> {
+        self.latest.iter().find_map(|(session, witnessed)| {
+            let (_, earlier) = registers.sessions[session].acknowledged.get(&key)?.latest_before(witnessed.call)?;
+            Some([earlier].into_iter().chain(witnessed.evidence()).collect())
         })
     }
 
     /// A known write of the same session and key that began after this one was acknowledged.
-    fn over(&self, registers: &Registers<'_>, key: KeyId, write: usize) -> Option<Vec<usize>> {
+    fn overwriter_of(&self, registers: &Registers<'_>, key: KeyId, write: usize) -> Option<Vec<usize>> {
         let op = registers.op(write);
         let returned = op.returned()?;
-        if let Some(shown) = self.latest_of_key.get(&(op.session, key)).filter(|shown| shown.call > returned) {
-            return Some(shown.against());
+        if let Some(witnessed) =
+            self.latest_of_key.get(&(op.session, key)).filter(|witnessed| witnessed.call > returned)
+        {
+            return Some(witnessed.evidence());
         }
-        let shown = self.latest.get(&op.session)?;
+        let witnessed = self.latest.get(&op.session)?;
         let acknowledged = registers.sessions[&op.session].acknowledged.get(&key)?;
-        let (call, later) = acknowledged.latest_before(shown.call)?;
-        (call > returned).then(|| [later].into_iter().chain(shown.against()).collect())
+        let (call, later) = acknowledged.latest_before(witnessed.call)?;
+        (call > returned).then(|| [later].into_iter().chain(witnessed.evidence()).collect())
     }
 }
 
 /// A reader that has seen a write has also seen what its session had read before it.
-pub(super) fn writes_follow_reads(registers: &Registers<'_>, report: &mut Report) {
-    let pasts = pasts(registers);
+pub(super) fn writes_follow_reads(registers: &Registers<'_>, report: &mut SessionFindings) {
+    let pasts = seen_writes_by_session(registers);
     for session in registers.sessions.values() {
         let mut known = KnownReads::default();
-        for sight in &session.sights {
-            if let Some(against) = known.contradicted(registers, &pasts, sight) {
-                report.add(sight.op, sight.returned, against);
+        for read in &session.reads {
+            if let Some(against) = known.contradiction(registers, &pasts, read) {
+                report.add(read.op, read.returned, against);
             }
-            for value in &sight.values {
-                report.is_ambiguous |= registers.sources(sight, value).nth(1).is_some();
-                if let Some(write) = registers.only_writer(sight, value) {
-                    known.learn(registers, &pasts, sight, write);
+            for value in &read.values {
+                report.is_ambiguous |= registers.sources(read, value).nth(1).is_some();
+                if let Some(write) = registers.only_writer(read, value) {
+                    known.learn(registers, &pasts, read, write);
                 }
             }
         }
@@ -120,21 +125,21 @@ pub(super) fn writes_follow_reads(registers: &Registers<'_>, report: &mut Report
 
 /// The writes that a session has certainly seen, in the order of its reads.
 #[derive(Default)]
-struct Past {
+struct SeenWrites {
     /// The end of the read, the key, the write.
     seen: Vec<(usize, KeyId, usize)>,
     /// The end of the first read that showed a write.
     first: BTreeMap<usize, usize>,
 }
 
-fn pasts(registers: &Registers<'_>) -> BTreeMap<u64, Past> {
-    let mut pasts: BTreeMap<u64, Past> = BTreeMap::new();
+fn seen_writes_by_session(registers: &Registers<'_>) -> BTreeMap<u64, SeenWrites> {
+    let mut pasts: BTreeMap<u64, SeenWrites> = BTreeMap::new();
     for (&name, session) in &registers.sessions {
         let past = pasts.entry(name).or_default();
-        for sight in &session.sights {
-            for write in sight.values.iter().filter_map(|value| registers.only_writer(sight, value)) {
-                past.seen.push((sight.returned, sight.key, write));
-                past.first.entry(write).or_insert(sight.returned);
+        for read in &session.reads {
+            for write in read.values.iter().filter_map(|value| registers.only_writer(read, value)) {
+                past.seen.push((read.returned, read.key, write));
+                past.first.entry(write).or_insert(read.returned);
             }
         }
     }
@@ -145,55 +150,61 @@ fn pasts(registers: &Registers<'_>) -> BTreeMap<u64, Past> {
 #[derive(Default)]
 struct KnownReads {
     /// For each key and session, the known write that was invoked last.
-    latest: BTreeMap<(KeyId, u64), Shown>,
+    latest: BTreeMap<(KeyId, u64), WitnessedWrite>,
     /// For each key, a known write that precedes one that was seen.
-    before: BTreeMap<KeyId, Shown>,
-    /// How much of each session's past is already included.
-    taken: BTreeMap<u64, usize>,
+    before: BTreeMap<KeyId, WitnessedWrite>,
+    /// How many of each session's seen writes are already included.
+    consumed: BTreeMap<u64, usize>,
 }
 
 impl KnownReads {
-    fn learn(&mut self, registers: &Registers<'_>, pasts: &BTreeMap<u64, Past>, sight: &Sight, write: usize) {
+    fn learn(
+        &mut self,
+        registers: &Registers<'_>,
+        pasts: &BTreeMap<u64, SeenWrites>,
+        read: &SessionRead,
+        write: usize,
+    ) {
         let op = registers.op(write);
-        let shown = Shown { call: op.invoked, write, read: sight.op };
-        keep_latest(&mut self.latest, (sight.key, op.session), shown);
-        let taken = self.taken.entry(op.session).or_default();
+        let witnessed = WitnessedWrite { call: op.invoked, write, read: read.op };
+        keep_latest(&mut self.latest, (read.key, op.session), witnessed);
+        let taken = self.consumed.entry(op.session).or_default();
         let Some(past) = pasts.get(&op.session) else { return };
         while let Some(&(_, key, earlier)) = past.seen.get(*taken).filter(|(returned, ..)| *returned < op.invoked) {
             *taken += 1;
             let of = registers.op(earlier);
-            let shown = Shown { call: of.invoked, write: earlier, read: sight.op };
-            keep_latest(&mut self.latest, (key, of.session), shown);
-            self.before.entry(key).or_insert(shown);
+            let witnessed = WitnessedWrite { call: of.invoked, write: earlier, read: read.op };
+            keep_latest(&mut self.latest, (key, of.session), witnessed);
+            self.before.entry(key).or_insert(witnessed);
         }
     }
 
     /// What contradicts a read; `None` if any of its values has a source without a contradiction.
-    fn contradicted(
+    fn contradiction(
         &self,
         registers: &Registers<'_>,
-        pasts: &BTreeMap<u64, Past>,
-        sight: &Sight,
+        pasts: &BTreeMap<u64, SeenWrites>,
+        read: &SessionRead,
     ) -> Option<Vec<usize>> {
         let mut first = None;
-        for value in &sight.values {
-            for source in registers.sources(sight, value) {
-                let shown = match source {
-                    Source::Initial => self.before.get(&sight.key).copied(),
-                    Source::Write(write) => self.over(pasts, sight.key, write),
+        for value in &read.values {
+            for source in registers.sources(read, value) {
+                let witnessed = match source {
+                    ValueSource::Initial => self.before.get(&read.key).copied(),
+                    ValueSource::Write(write) => self.overwriter_of(pasts, read.key, write),
                 }?;
-                first.get_or_insert(shown.against());
+                first.get_or_insert(witnessed.evidence());
             }
         }
         first
     }
 
     /// A known write of the key whose session had seen this one before.
-    fn over(&self, pasts: &BTreeMap<u64, Past>, key: KeyId, write: usize) -> Option<Shown> {
+    fn overwriter_of(&self, pasts: &BTreeMap<u64, SeenWrites>, key: KeyId, write: usize) -> Option<WitnessedWrite> {
         let of_key = self.latest.range((key, 0)..=(key, u64::MAX));
-        of_key.map(|((_, session), shown)| (session, *shown)).find_map(|(session, shown)| {
+        of_key.map(|((_, session), witnessed)| (session, *witnessed)).find_map(|(session, witnessed)| {
             let first = *pasts.get(session)?.first.get(&write)?;
-            (shown.write != write && first < shown.call).then_some(shown)
+            (witnessed.write != write && first < witnessed.call).then_some(witnessed)
         })
     }
 }

@@ -3,59 +3,59 @@
 
 use std::collections::BTreeMap;
 
-use super::Report;
-use super::registers::{KeyId, Registers, Sight};
+use super::SessionFindings;
+use super::registers::{KeyId, Registers, SessionRead};
 use crate::observed::Datum;
 
 /// After an acknowledged write, the reads of its session return this write, one of another session, or one that the session
 /// itself made later or at the same time.
-pub(super) fn read_your_writes(registers: &Registers<'_>, report: &mut Report) {
+pub(super) fn read_your_writes(registers: &Registers<'_>, report: &mut SessionFindings) {
     for (&name, session) in &registers.sessions {
-        for sight in &session.sights {
-            let own = session.acknowledged.get(&sight.key).and_then(|own| own.latest_before(sight.call));
+        for read in &session.reads {
+            let own = session.acknowledged.get(&read.key).and_then(|own| own.latest_before(read.call));
             let Some((latest_call, latest)) = own else { continue };
             let is_explained = |value: &Datum| {
                 // A value that was never written says nothing about the order of writes.
-                registers.sources(sight, value).next().is_none() || {
+                registers.sources(read, value).next().is_none() || {
                     // If values repeat, the latest write before the read's end explains most reads: try it first.
-                    let writers = registers.writers(sight.key, value);
-                    let begun = writers.partition_point(|&write| registers.op(write).invoked < sight.returned);
+                    let writers = registers.writers(read.key, value);
+                    let begun = writers.partition_point(|&write| registers.op(write).invoked < read.returned);
                     let mut writers = writers[..begun].iter().rev().chain(&writers[begun..]);
-                    writers.any(|&write| write != sight.op && is_possible(registers, name, sight, latest_call, write))
+                    writers.any(|&write| write != read.op && is_possible(registers, name, read, latest_call, write))
                 }
             };
-            if !sight.values.iter().any(is_explained) {
-                report.add(sight.op, sight.returned, vec![latest]);
+            if !read.values.iter().any(is_explained) {
+                report.add(read.op, read.returned, vec![latest]);
             }
         }
     }
 }
 
 /// Whether a read may return this write, if its session's latest write before the read began at `latest_call`.
-fn is_possible(registers: &Registers<'_>, session: u64, sight: &Sight, latest_call: usize, write: usize) -> bool {
+fn is_possible(registers: &Registers<'_>, session: u64, read: &SessionRead, latest_call: usize, write: usize) -> bool {
     let writer = registers.op(write);
     if writer.session != session {
         return true;
     }
-    // A write without an answer may take effect after later ones.
+    // A write without a response may take effect after later ones.
     let is_replaced = writer.returned().is_some_and(|returned| returned < latest_call);
-    writer.invoked < sight.returned && !is_replaced
+    writer.invoked < read.returned && !is_replaced
 }
 
 /// A session's view of a key only moves forward: whenever a value newly appears, there must be one more write of it.
-pub(super) fn monotonic_reads(registers: &Registers<'_>, report: &mut Report) {
+pub(super) fn monotonic_reads(registers: &Registers<'_>, report: &mut SessionFindings) {
     for (&name, session) in &registers.sessions {
-        let mut by_key: BTreeMap<KeyId, Vec<&Sight>> = BTreeMap::new();
-        for sight in &session.sights {
-            let [value] = &*sight.values else { continue };
+        let mut by_key: BTreeMap<KeyId, Vec<&SessionRead>> = BTreeMap::new();
+        for read in &session.reads {
+            let [value] = &*read.values else { continue };
             // A value that was never written says nothing about the order of writes.
-            if registers.sources(sight, value).next().is_some() {
-                by_key.entry(sight.key).or_default().push(sight);
+            if registers.sources(read, value).next().is_some() {
+                by_key.entry(read.key).or_default().push(read);
             }
         }
-        for sights in by_key.values() {
-            if let Some((sight, against)) = first_return(registers, name, sights) {
-                report.add(sight.op, sight.returned, against);
+        for reads in by_key.values() {
+            if let Some((read, against)) = first_regression(registers, name, reads) {
+                report.add(read.op, read.returned, against);
             }
         }
     }
@@ -63,26 +63,30 @@ pub(super) fn monotonic_reads(registers: &Registers<'_>, report: &mut Report) {
 
 /// The first read that returns to a value when no write of it is left, and what the read contradicts: the last read of that
 /// value, and the read just before this one.
-fn first_return<'s>(registers: &Registers<'_>, session: u64, sights: &[&'s Sight]) -> Option<(&'s Sight, Vec<usize>)> {
-    let mut supplies: BTreeMap<&Datum, Supply> = BTreeMap::new();
-    let mut last: Option<&Sight> = None;
-    for sight in sights {
-        let value = &sight.values[0];
+fn first_regression<'s>(
+    registers: &Registers<'_>,
+    session: u64,
+    reads: &[&'s SessionRead],
+) -> Option<(&'s SessionRead, Vec<usize>)> {
+    let mut supplies: BTreeMap<&Datum, UnusedWrites> = BTreeMap::new();
+    let mut last: Option<&SessionRead> = None;
+    for read in reads {
+        let value = &read.values[0];
         let is_new = last.is_none_or(|last| last.values[0] != *value);
-        let is_initial = last.is_none() && registers.is_initial(sight.key, value);
-        let supply = supplies.entry(value).or_insert_with(|| Supply::new(registers, session, sight));
-        if is_new && !is_initial && !supply.take(sight) {
+        let is_initial = last.is_none() && registers.is_initial(read.key, value);
+        let supply = supplies.entry(value).or_insert_with(|| UnusedWrites::new(registers, session, read));
+        if is_new && !is_initial && !supply.take(read) {
             let before = last.map(|last| last.op);
-            return Some((sight, supply.last_read.into_iter().chain(before).collect()));
+            return Some((read, supply.last_read.into_iter().chain(before).collect()));
         }
-        supply.last_read = Some(sight.op);
-        last = Some(sight);
+        supply.last_read = Some(read.op);
+        last = Some(read);
     }
     None
 }
 
 /// The writes of one value that do not explain a read of this session yet.
-struct Supply {
+struct UnusedWrites {
     /// How many are by other sessions: they may take effect at any time.
     others: usize,
     /// The invocations of the session's own ones, the last first: a read cannot return what its session writes after the read.
@@ -90,16 +94,16 @@ struct Supply {
     last_read: Option<usize>,
 }
 
-impl Supply {
-    fn new(registers: &Registers<'_>, session: u64, sight: &Sight) -> Self {
-        let writers = registers.writers(sight.key, &sight.values[0]).iter().map(|&op| registers.op(op));
+impl UnusedWrites {
+    fn new(registers: &Registers<'_>, session: u64, read: &SessionRead) -> Self {
+        let writers = registers.writers(read.key, &read.values[0]).iter().map(|&op| registers.op(op));
         let (own, others): (Vec<_>, Vec<_>) = writers.partition(|op| op.session == session);
         Self { others: others.len(), own: own.iter().rev().map(|op| op.invoked).collect(), last_read: None }
     }
 
     /// Assigns a write to a read, preferably one of the session's own: those of others can explain later reads as well.
-    fn take(&mut self, sight: &Sight) -> bool {
-        if self.own.last().is_some_and(|&invoked| invoked < sight.returned) {
+    fn take(&mut self, read: &SessionRead) -> bool {
+        if self.own.last().is_some_and(|&invoked| invoked < read.returned) {
             self.own.pop();
             return true;
         }

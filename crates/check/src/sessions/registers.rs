@@ -16,44 +16,45 @@ pub(super) struct Registers<'o> {
     initial: Vec<Datum>,
     /// The operations that may have written a value.
     writers: BTreeMap<(KeyId, Datum), Vec<usize>>,
-    pub(super) sessions: BTreeMap<u64, Session>,
+    pub(super) sessions: BTreeMap<u64, SessionOps>,
     /// Whether some key has non-register operations. Those keys are skipped.
-    pub(super) has_others: bool,
+    pub(super) has_non_registers: bool,
 }
 
 /// The operations of one session.
 #[derive(Default)]
-pub(super) struct Session {
+pub(super) struct SessionOps {
     /// Its reads, in order. Only one of several concurrent ones is kept, since they have no order.
-    pub(super) sights: Vec<Sight>,
+    pub(super) reads: Vec<SessionRead>,
     /// Its acknowledged writes, by key.
-    pub(super) acknowledged: BTreeMap<KeyId, Timeline>,
+    pub(super) acknowledged: BTreeMap<KeyId, AckedWrites>,
 }
 
 /// An operation that returned what a register held.
-pub(super) struct Sight {
+pub(super) struct SessionRead {
     pub(super) op: usize,
     pub(super) key: KeyId,
     /// The value, or the siblings.
     pub(super) values: Vec<Datum>,
-    /// The events of its invocation and its end.
+    /// The event of its invocation.
     pub(super) call: usize,
+    /// The event of its completion.
     pub(super) returned: usize,
 }
 
-/// Operations by their ends, each entry with the latest invocation so far.
+/// Acknowledged writes sorted by completion, each entry with the latest invocation so far.
 #[derive(Default)]
-pub(super) struct Timeline {
+pub(super) struct AckedWrites {
     ends: Vec<(usize, usize, usize)>,
 }
 
-impl Timeline {
-    /// Adds an operation. Call [`Timeline::close`] after the last one.
+impl AckedWrites {
+    /// Adds an operation. Call [`AckedWrites::finish`] after the last one.
     fn add(&mut self, op: usize, call: usize, returned: usize) {
         self.ends.push((returned, call, op));
     }
 
-    fn close(&mut self) {
+    fn finish(&mut self) {
         netsplit_sim::base::sort(&mut self.ends);
         let mut latest = (0, 0);
         for (_, call, op) in &mut self.ends {
@@ -71,7 +72,7 @@ impl Timeline {
 
 /// A possible source of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Source {
+pub(super) enum ValueSource {
     /// It is the initial value.
     Initial,
     /// An operation wrote it.
@@ -82,7 +83,7 @@ impl<'o> Registers<'o> {
     pub(super) fn new(observed: &'o Observed, setup: &Setup) -> Self {
         let mut keys: BTreeMap<Option<&Arc<str>>, bool> = BTreeMap::new();
         for op in observed.ops() {
-            *keys.entry(op.key.as_ref()).or_insert(true) &= op.ask.is_of_register();
+            *keys.entry(op.key.as_ref()).or_insert(true) &= op.ask.is_register_op();
         }
         let initial = keys.keys().map(|key| setup.initial(*key)).collect();
         let has_others = keys.values().any(|is_register| !is_register);
@@ -92,25 +93,31 @@ impl<'o> Registers<'o> {
             .filter(|(_, (_, is_register))| **is_register)
             .map(|(at, (key, _))| (*key, at))
             .collect();
-        let mut registers = Self { observed, initial, writers: BTreeMap::new(), sessions: BTreeMap::new(), has_others };
+        let mut registers = Self {
+            observed,
+            initial,
+            writers: BTreeMap::new(),
+            sessions: BTreeMap::new(),
+            has_non_registers: has_others,
+        };
         for (at, op) in observed.ops().iter().enumerate() {
             if let Some(&key) = places.get(&op.key.as_ref()) {
-                registers.note(at, op, key);
+                registers.add_op(at, op, key);
             }
         }
         for session in registers.sessions.values_mut() {
-            session.acknowledged.values_mut().for_each(Timeline::close);
+            session.acknowledged.values_mut().for_each(AckedWrites::finish);
         }
         registers
     }
 
-    fn note(&mut self, at: usize, op: &ObservedOp, key: KeyId) {
+    fn add_op(&mut self, at: usize, op: &ObservedOp, key: KeyId) {
         let session = self.sessions.entry(op.session).or_default();
-        if let (Some(value), Some(returned)) = (op.saw(), op.returned()) {
-            let is_after = session.sights.last().is_none_or(|last| last.returned < op.invoked);
+        if let (Some(value), Some(returned)) = (op.value_read(), op.returned()) {
+            let is_after = session.reads.last().is_none_or(|last| last.returned < op.invoked);
             if is_after {
                 let values = value.alternatives().to_vec();
-                session.sights.push(Sight { op: at, key, values, call: op.invoked, returned });
+                session.reads.push(SessionRead { op: at, key, values, call: op.invoked, returned });
             }
         }
         let Some(value) = op.written() else { return };
@@ -131,18 +138,18 @@ impl<'o> Registers<'o> {
 
     /// All possible sources of a value that an operation read, except the operation itself. The writes come latest first: if
     /// values repeat, the latest one explains most reads.
-    pub(super) fn sources(&self, sight: &Sight, value: &Datum) -> impl Iterator<Item = Source> {
-        let initial = self.is_initial(sight.key, value).then_some(Source::Initial);
-        let own = sight.op;
-        let writers = self.writers(sight.key, value).iter().rev().filter(move |op| **op != own);
-        initial.into_iter().chain(writers.map(|&op| Source::Write(op)))
+    pub(super) fn sources(&self, read: &SessionRead, value: &Datum) -> impl Iterator<Item = ValueSource> {
+        let initial = self.is_initial(read.key, value).then_some(ValueSource::Initial);
+        let own = read.op;
+        let writers = self.writers(read.key, value).iter().rev().filter(move |op| **op != own);
+        initial.into_iter().chain(writers.map(|&op| ValueSource::Write(op)))
     }
 
     /// The only write that can explain a value; `None` if there are several, or if it may be the initial value.
-    pub(super) fn only_writer(&self, sight: &Sight, value: &Datum) -> Option<usize> {
-        let mut sources = self.sources(sight, value);
+    pub(super) fn only_writer(&self, read: &SessionRead, value: &Datum) -> Option<usize> {
+        let mut sources = self.sources(read, value);
         match (sources.next(), sources.next()) {
-            (Some(Source::Write(op)), None) => Some(op),
+            (Some(ValueSource::Write(op)), None) => Some(op),
             _ => None,
         }
     }

@@ -3,34 +3,34 @@
 use netsplit_session::lesson::Fact;
 use netsplit_sim::base::NodeId;
 
-use super::Said;
-use crate::keys::{Choice, Item, Kind};
-use crate::kinds::{End, Link, List, Node, Whole};
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use super::RawPredicate;
+use crate::keys::{FieldKind, KeyChoice, TomlItem};
+use crate::kinds::{EndpointName, Integer, LinkName, List, NodeName};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// The most sides of a partition: one for each node that a cluster may start with.
 const SIDES_MAX: usize = 9;
 
-pub(super) fn about_links(choice: &mut Choice<'_, '_, '_, Said>) {
+pub(super) fn add_link_facts(choice: &mut KeyChoice<'_, '_, '_, RawPredicate>) {
     let doc = "The nodes are split into exactly these sides: everybody on a side reaches the others on it both ways, and \
                nothing passes between sides. Every node is on one; clients do not count.";
-    choice.case("sides", Sides, doc, |sides| Fact::Sides(sides).into());
+    choice.case("sides", SidesKind, doc, |sides| Fact::Sides(sides).into());
     let doc = "The nodes are split into sides of these sizes, whoever is on them.";
-    choice.case("side_sizes", Sizes, doc, |sizes| Fact::SideSizes(sizes).into());
-    choice.case("cut", Link, "No message passes on this link.", |wire| Fact::Cut(wire).into());
+    choice.case("side_sizes", SideSizesKind, doc, |sizes| Fact::SideSizes(sizes).into());
+    choice.case("cut", LinkName, "No message passes on this link.", |wire| Fact::Cut(wire).into());
     let doc = "Nothing passes between this node and any other node, or between this client and any node.";
-    choice.case("isolated", End, doc, |end| Fact::Isolated(end).into());
+    choice.case("isolated", EndpointName, doc, |end| Fact::Isolated(end).into());
 }
 
 /// The nodes on each side. Every node is on one.
-struct Sides;
+struct SidesKind;
 
-impl Kind for Sides {
+impl FieldKind for SidesKind {
     type Value = Vec<Vec<NodeId>>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Self::Value> {
-        let side = List { of: Node, min: 1, max: usize::from(NodeId::MAX) };
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Self::Value> {
+        let side = List { of: NodeName, min: 1, max: usize::from(NodeId::MAX) };
         let sides = List { of: side, min: 1, max: SIDES_MAX }.read(item, reader)?;
         for number in 1..=reader.names.nodes {
             let node = NodeId(number);
@@ -43,22 +43,22 @@ impl Kind for Sides {
         Some(sides)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        let side = Sketch::List { of: Box::new(Node.sketch(guide)), min: 1, max: usize::from(NodeId::MAX) };
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        let side = SchemaType::List { of: Box::new(NodeName.describe(schema)), min: 1, max: usize::from(NodeId::MAX) };
         let doc = "Who is on which side: `[[\"n1\", \"n2\"], [\"n3\", \"n4\", \"n5\"]]`. Every node is on one.";
-        guide.value("sides", doc, Sketch::List { of: Box::new(side), min: 1, max: SIDES_MAX })
+        schema.define_value("sides", doc, SchemaType::List { of: Box::new(side), min: 1, max: SIDES_MAX })
     }
 }
 
 /// The sizes of the sides.
-struct Sizes;
+struct SideSizesKind;
 
-const SIZES: List<Whole<u8>> = List { of: Whole { min: 1, max: NodeId::MAX }, min: 1, max: SIDES_MAX };
+const SIZES: List<Integer<u8>> = List { of: Integer { min: 1, max: NodeId::MAX }, min: 1, max: SIDES_MAX };
 
-impl Kind for Sizes {
+impl FieldKind for SideSizesKind {
     type Value = Vec<u8>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Vec<u8>> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Vec<u8>> {
         let mut sizes = SIZES.read(item, reader)?;
         let (sum, nodes) = (sizes.iter().map(|size| u32::from(*size)).sum::<u32>(), reader.names.nodes);
         if sum != u32::from(nodes) {
@@ -68,7 +68,7 @@ impl Kind for Sizes {
         Some(sizes)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        SIZES.sketch(guide)
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SIZES.describe(schema)
     }
 }

@@ -2,6 +2,6 @@
 
 use netsplit_protocols::backup::node::BackupConfig;
 
-use crate::system::InFiles;
+use crate::system::FileConfigurable;
 
-impl InFiles for BackupConfig {}
+impl FileConfigurable for BackupConfig {}

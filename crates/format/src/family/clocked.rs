@@ -2,6 +2,6 @@
 
 use netsplit_protocols::clocked::node::ClockedConfig;
 
-use crate::system::InFiles;
+use crate::system::FileConfigurable;
 
-impl InFiles for ClockedConfig {}
+impl FileConfigurable for ClockedConfig {}

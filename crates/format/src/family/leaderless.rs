@@ -1,16 +1,16 @@
 //! The settings of leaderless replication that scenario files write in their own way: `rules`, `anti_entropy` and `detector`.
 
-use netsplit_protocols::leaderless::node::settings::{COMPARE_INTERVAL, COMPARE_RATE, CONFLICTS};
+use netsplit_protocols::leaderless::node::settings::{ANTI_ENTROPY_INTERVAL_HELP, ANTI_ENTROPY_RATE_HELP, CONFLICTS};
 use netsplit_protocols::leaderless::node::{AntiEntropy, Conflicts, Detector, KeyRule, LeaderlessConfig};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::protocol::settings::Setting;
 
-use crate::keys::{Form, Table};
-use crate::kinds::{Flag, Length, List, Text, Whole, Yes};
-use crate::system::{InFiles, Pick};
+use crate::keys::{Form, TableDef};
+use crate::kinds::{DurationKind, Flag, Integer, List, Text, TrueOnly};
+use crate::system::{FileConfigurable, KeywordIndex};
 
-impl InFiles for LeaderlessConfig {
+impl FileConfigurable for LeaderlessConfig {
     fn table(setting: &Setting<Self>, form: &mut Form<'_, '_>, config: &mut Self) {
         let Setting { key, sentence, .. } = *setting;
         match key {
@@ -27,37 +27,39 @@ impl InFiles for LeaderlessConfig {
     }
 }
 
-const TIMER: Length = Length { min: SimDuration::from_millis(1), ..Length::ANY };
+const TIMER: DurationKind = DurationKind { min: SimDuration::from_millis(1), ..DurationKind::ANY };
 
-const RULE: Table<KeyRule> = Table {
+const RULE: TableDef<KeyRule> = TableDef {
     name: "rule of a key",
     heading: "`rules`",
     doc: "A key with a rule of its own.",
     form: |form| {
         let key = form.required("key", Text { min: 1, max: 64 }, "The key.");
-        let conflicts = form.required("conflicts", Pick::of(&CONFLICTS), "What becomes of its versions that conflict.");
+        let conflicts =
+            form.required("conflicts", KeywordIndex::of(&CONFLICTS), "What becomes of its versions that conflict.");
         Some(KeyRule { key: Key::from(key?.as_str()), conflicts: Conflicts::ALL[conflicts?] })
     },
 };
 
-const ANTI_ENTROPY: Table<Option<AntiEntropy>> = Table {
+const ANTI_ENTROPY: TableDef<Option<AntiEntropy>> = TableDef {
     name: "anti-entropy",
     heading: "`anti_entropy`",
     doc: "How replicas compare what they hold.",
     form: |form| {
         let plain = AntiEntropy::default();
-        let is_on = form.or("on", Flag, "Whether they compare at all.", true);
-        let interval = form.or("interval", TIMER, COMPARE_INTERVAL, plain.interval);
-        let rate = Whole { min: 1, max: 1_000_000_000 };
-        let bytes_per_second = form.or("bytes_per_second", rate, COMPARE_RATE, plain.bytes_per_second);
+        let is_on = form.with_default("on", Flag, "Whether they compare at all.", true);
+        let interval = form.with_default("interval", TIMER, ANTI_ENTROPY_INTERVAL_HELP, plain.interval);
+        let rate = Integer { min: 1, max: 1_000_000_000 };
+        let bytes_per_second =
+            form.with_default("bytes_per_second", rate, ANTI_ENTROPY_RATE_HELP, plain.bytes_per_second);
         let doc = "How deep the trees are: 2 to the power of this many leaves.";
-        let depths = Whole { min: 0, max: AntiEntropy::DEPTH_MAX };
-        let depth = form.or("depth", depths, doc, plain.depth);
+        let depths = Integer { min: 0, max: AntiEntropy::DEPTH_MAX };
+        let depth = form.with_default("depth", depths, doc, plain.depth);
         Some(is_on.then_some(AntiEntropy { interval, bytes_per_second, depth }))
     },
 };
 
-const DETECTOR: Table<Detector> = Table {
+const DETECTOR: TableDef<Detector> = TableDef {
     name: "detector",
     heading: "`detector`",
     doc: "When a silent node is taken for dead: exactly one of these.",
@@ -66,8 +68,8 @@ const DETECTOR: Table<Detector> = Table {
         let doc = "After so long without news.";
         choice.case("timeout", TIMER, doc, Detector::Timeout);
         let doc = "When a living one would be silent for so long with a chance below ten to the power of minus phi; a thousand times phi.";
-        choice.case("phi_milli", Whole { min: 1, max: 100_000 }, doc, Detector::PhiMilli);
-        choice.case("off", Yes, "Never: everybody counts as alive.", |()| Detector::Off);
+        choice.case("phi_milli", Integer { min: 1, max: 100_000 }, doc, Detector::PhiMilli);
+        choice.case("off", TrueOnly, "Never: everybody counts as alive.", |()| Detector::Off);
         choice.end()
     },
 };

@@ -1,3 +1,3 @@
 //! Redlock in scenario files.
 
-impl crate::system::InFiles for netsplit_protocols::redlock::node::RedlockConfig {}
+impl crate::system::FileConfigurable for netsplit_protocols::redlock::node::RedlockConfig {}

@@ -5,20 +5,20 @@ use std::ops::Range;
 
 use toml::de::DeValue;
 
-use super::decimal::{self, NotDecimal};
-use crate::keys::{Item, Kind};
+use super::decimal::{self, DecimalError};
+use crate::keys::{FieldKind, TomlItem};
 use crate::nearest::help;
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// `true` or `false`.
 #[doc(hidden)]
 pub struct Flag;
 
-impl Kind for Flag {
+impl FieldKind for Flag {
     type Value = bool;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<bool> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<bool> {
         let flag = item.get_ref().as_bool();
         if flag.is_none() {
             reader.expect(item, "this is `true` or `false`");
@@ -26,8 +26,8 @@ impl Kind for Flag {
         flag
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Flag
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Flag
     }
 
     fn show(&self, flag: &bool) -> String {
@@ -35,14 +35,14 @@ impl Kind for Flag {
     }
 }
 
-/// Only `true`: the key needs no value, but TOML requires one.
+/// Accepts only `true`, for keys that need no value although TOML requires one.
 #[doc(hidden)]
-pub struct Yes;
+pub struct TrueOnly;
 
-impl Kind for Yes {
+impl FieldKind for TrueOnly {
     type Value = ();
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<()> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<()> {
         if item.get_ref().as_bool() == Some(true) {
             return Some(());
         }
@@ -50,25 +50,25 @@ impl Kind for Yes {
         None
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Yes
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::TrueOnly
     }
 }
 
-/// A whole number within bounds.
+/// An integer within bounds.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
-pub struct Whole<T> {
+pub struct Integer<T> {
     #[doc(hidden)]
     pub min: T,
     #[doc(hidden)]
     pub max: T,
 }
 
-impl<T: Copy + Display + Into<i128> + TryFrom<i128>> Kind for Whole<T> {
+impl<T: Copy + Display + Into<i128> + TryFrom<i128>> FieldKind for Integer<T> {
     type Value = T;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<T> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<T> {
         let DeValue::Integer(number) = item.get_ref() else {
             reader.expect(item, &format!("this is a whole number from {} to {}", self.min, self.max));
             return None;
@@ -78,15 +78,15 @@ impl<T: Copy + Display + Into<i128> + TryFrom<i128>> Kind for Whole<T> {
         match value.filter(|value| (min..=max).contains(value)) {
             Some(value) => T::try_from(value).ok(),
             None => {
-                let shown = Reader::shorten(number.as_str());
+                let shown = FileReader::shorten(number.as_str());
                 reader.problem(item.span(), format!("{shown} is out of range: a whole number from {min} to {max}"));
                 None
             }
         }
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Whole { min: self.min.into(), max: self.max.into() }
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Integer { min: self.min.into(), max: self.max.into() }
     }
 
     fn show(&self, number: &T) -> String {
@@ -100,10 +100,10 @@ pub(crate) struct Fraction {
     pub(crate) max_milli: u32,
 }
 
-impl Kind for Fraction {
+impl FieldKind for Fraction {
     type Value = u32;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<u32> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<u32> {
         let text = match item.get_ref() {
             DeValue::Integer(number) if number.radix() == 10 => number.as_str(),
             DeValue::Float(number) => number.as_str(),
@@ -113,12 +113,14 @@ impl Kind for Fraction {
             }
         };
         let bounds = self.min_milli..=self.max_milli;
-        let milli = decimal::parts(text.strip_prefix('+').unwrap_or(text), 1_000);
+        let milli = decimal::parse_fixed(text.strip_prefix('+').unwrap_or(text), 1_000);
         match milli.ok().and_then(|milli| u32::try_from(milli).ok()).filter(|milli| bounds.contains(milli)) {
             Some(milli) => Some(milli),
             None => {
-                let (min, max) =
-                    (decimal::show(self.min_milli.into(), 1_000), decimal::show(self.max_milli.into(), 1_000));
+                let (min, max) = (
+                    decimal::format_fixed(self.min_milli.into(), 1_000),
+                    decimal::format_fixed(self.max_milli.into(), 1_000),
+                );
                 let message = format!("this is a number from {min} to {max} with at most three digits after the point");
                 reader.problem(item.span(), message);
                 None
@@ -126,8 +128,8 @@ impl Kind for Fraction {
         }
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Fraction { min: self.min_milli, max: self.max_milli }
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Fraction { min: self.min_milli, max: self.max_milli }
     }
 }
 
@@ -141,43 +143,43 @@ impl Percent {
     /// A probability: 100% at most.
     pub(crate) const CHANCE: Self = Self { max_ppm: 1_000_000 };
 
-    fn complain(&self, span: Range<usize>, text: &str, why: NotDecimal, reader: &mut Reader) {
-        let (text, max) = (Reader::shorten(text), decimal::show(self.max_ppm.into(), 10_000));
+    fn report_error(&self, span: Range<usize>, text: &str, why: DecimalError, reader: &mut FileReader) {
+        let (text, max) = (FileReader::shorten(text), decimal::format_fixed(self.max_ppm.into(), 10_000));
         match why {
-            NotDecimal::Malformed => {
+            DecimalError::Malformed => {
                 reader.problem(span, format!("`{text}` is no share: write it as \"5%\" or \"0.1%\""))
             }
-            NotDecimal::TooFine => reader.problem(span, format!("`{text}` is finer than one in a million")),
-            NotDecimal::TooLarge => reader.problem(span, format!("`{text}` is more than {max}%")),
+            DecimalError::TooFine => reader.problem(span, format!("`{text}` is finer than one in a million")),
+            DecimalError::TooLarge => reader.problem(span, format!("`{text}` is more than {max}%")),
         }
     }
 }
 
-impl Kind for Percent {
+impl FieldKind for Percent {
     type Value = u32;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<u32> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<u32> {
         let text = reader.text(item, "this is a share with its sign, such as \"5%\"")?;
-        let number = text.strip_suffix('%').ok_or(NotDecimal::Malformed);
-        let ppm = number.and_then(|number| decimal::parts(number.trim_end(), 10_000));
-        let ppm = ppm.and_then(|ppm| u32::try_from(ppm).map_err(|_| NotDecimal::TooLarge));
-        match ppm.and_then(|ppm| if ppm > self.max_ppm { Err(NotDecimal::TooLarge) } else { Ok(ppm) }) {
+        let number = text.strip_suffix('%').ok_or(DecimalError::Malformed);
+        let ppm = number.and_then(|number| decimal::parse_fixed(number.trim_end(), 10_000));
+        let ppm = ppm.and_then(|ppm| u32::try_from(ppm).map_err(|_| DecimalError::TooLarge));
+        match ppm.and_then(|ppm| if ppm > self.max_ppm { Err(DecimalError::TooLarge) } else { Ok(ppm) }) {
             Ok(ppm) => Some(ppm),
             Err(why) => {
-                self.complain(item.span(), text, why, reader);
+                self.report_error(item.span(), text, why, reader);
                 None
             }
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc =
             "A share in per cent, with its sign: `\"5%\"`, `\"0.1%\"`. No finer than one in a million, `\"0.0001%\"`.";
-        guide.value("share", doc, Sketch::Pattern(r"^[0-9]+(\.[0-9]+)? *%$"))
+        schema.define_value("share", doc, SchemaType::Pattern(r"^[0-9]+(\.[0-9]+)? *%$"))
     }
 
     fn show(&self, ppm: &u32) -> String {
-        format!("\"{}%\"", decimal::show(u64::from(*ppm), 10_000))
+        format!("\"{}%\"", decimal::format_fixed(u64::from(*ppm), 10_000))
     }
 }
 
@@ -191,10 +193,10 @@ pub struct Text {
     pub max: usize,
 }
 
-impl Kind for Text {
+impl FieldKind for Text {
     type Value = String;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<String> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<String> {
         let text = reader.text(item, "this is a text")?;
         let length = text.chars().count();
         if !(self.min..=self.max).contains(&length) {
@@ -209,15 +211,15 @@ impl Kind for Text {
         Some(text.to_owned())
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Text { min: self.min, max: self.max }
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Text { min: self.min, max: self.max }
     }
 }
 
 /// One of several keywords.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
-pub struct Words<T: 'static> {
+pub struct Keywords<T: 'static> {
     /// What a keyword is called in messages, such as `a role`.
     #[doc(hidden)]
     pub what: &'static str,
@@ -226,22 +228,22 @@ pub struct Words<T: 'static> {
     pub words: &'static [(&'static str, T, &'static str)],
 }
 
-impl<T: Copy + PartialEq> Kind for Words<T> {
+impl<T: Copy + PartialEq> FieldKind for Keywords<T> {
     type Value = T;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<T> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<T> {
         let word = reader.text(item, &format!("this is {}, as a text", self.what))?;
         let found = self.words.iter().find(|(name, _, _)| *name == word);
         if found.is_none() {
-            let message = format!("`{}` is not {}", Reader::shorten(word), self.what);
+            let message = format!("`{}` is not {}", FileReader::shorten(word), self.what);
             let help = help(word, self.words.iter().map(|(name, _, _)| *name)).unwrap_or_default();
             reader.problem_with_help(item.span(), message, help);
         }
         found.map(|(_, value, _)| *value)
     }
 
-    fn sketch(&self, _: &mut Guide) -> Sketch {
-        Sketch::Words(self.words.iter().map(|(name, _, doc)| (*name, *doc)).collect())
+    fn describe(&self, _: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Keywords(self.words.iter().map(|(name, _, doc)| (*name, *doc)).collect())
     }
 
     fn show(&self, value: &T) -> String {

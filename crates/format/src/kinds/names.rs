@@ -2,44 +2,48 @@
 
 use netsplit_session::lesson::{Stores, region, regions};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
-use netsplit_sim::sim::{Direction, Wire};
+use netsplit_sim::sim::{Direction, LinkSpec};
 
-use crate::keys::{Item, Kind};
+use crate::keys::{FieldKind, TomlItem};
 use crate::nearest::{help, nearest};
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
-/// `"n3"`.
+/// Reads the name of a node, such as `"n3"`.
 #[derive(Clone, Copy)]
-pub(crate) struct Node;
+pub(crate) struct NodeName;
 
-impl Kind for Node {
+impl FieldKind for NodeName {
     type Value = NodeId;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<NodeId> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<NodeId> {
         let name = reader.text(item, "this is the name of a node, such as \"n1\"")?;
         reader.node(name, item.span())
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("node", "The name of a node: `\"n1\"`, `\"n2\"`, ...", Sketch::Pattern("^n[1-9][0-9]?$"))
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value(
+            "node",
+            "The name of a node: `\"n1\"`, `\"n2\"`, ...",
+            SchemaType::Pattern("^n[1-9][0-9]?$"),
+        )
     }
 }
 
-/// `"Alice"`.
+/// Reads the name of a client, such as `"Alice"`.
 #[derive(Clone, Copy)]
-pub(crate) struct Client;
+pub(crate) struct ClientName;
 
-impl Kind for Client {
+impl FieldKind for ClientName {
     type Value = ClientId;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<ClientId> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<ClientId> {
         let name = reader.text(item, "this is the name of a client")?;
         reader.client(name, item.span())
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("client", "The name of a `[[client]]`.", Sketch::Text { min: 1, max: 32 })
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value("client", "The name of a `[[client]]`.", SchemaType::Text { min: 1, max: 32 })
     }
 }
 
@@ -47,14 +51,14 @@ impl Kind for Client {
 #[derive(Clone, Copy)]
 pub(crate) struct StoreName;
 
-impl Kind for StoreName {
+impl FieldKind for StoreName {
     type Value = usize;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<usize> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<usize> {
         let name = reader.text(item, "this is the name of a store")?;
         let place = reader.names.stores.iter().position(|(store, _)| store == name);
         if place.is_none() {
-            let message = format!("there is no store `{}`", Reader::shorten(name));
+            let message = format!("there is no store `{}`", FileReader::shorten(name));
             let help = help(name, reader.names.stores.iter().map(|(store, _)| store.as_str()));
             let alone = "the scenario has one store, without a name: leave this key out";
             reader.problem_with_help(item.span(), message, help.unwrap_or_else(|| alone.to_owned()));
@@ -62,8 +66,12 @@ impl Kind for StoreName {
         place
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("store name", "The name of a `[[store]]`.", Sketch::Text { min: 1, max: Stores::NAME_MAX })
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value(
+            "store name",
+            "The name of a `[[store]]`.",
+            SchemaType::Text { min: 1, max: Stores::NAME_MAX },
+        )
     }
 }
 
@@ -71,13 +79,13 @@ impl Kind for StoreName {
 #[derive(Clone, Copy)]
 pub(crate) struct RegionName;
 
-impl Kind for RegionName {
+impl FieldKind for RegionName {
     type Value = String;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<String> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<String> {
         let name = reader.text(item, "this is the name of a region")?;
         if region(name).is_none() {
-            let message = format!("there is no region `{}`", Reader::shorten(name));
+            let message = format!("there is no region `{}`", FileReader::shorten(name));
             let help = help(name, regions().map(|region| region.id)).unwrap_or_default();
             reader.problem_with_help(item.span(), message, help);
             return None;
@@ -85,25 +93,25 @@ impl Kind for RegionName {
         Some(name.to_owned())
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "The name of a region: a row of `assets/regions.tsv`, such as `\"frankfurt\"`.";
-        guide.value("region", doc, Sketch::Pattern("^[a-z-]+$"))
+        schema.define_value("region", doc, SchemaType::Pattern("^[a-z-]+$"))
     }
 }
 
-/// A node or a client.
+/// Reads the name of a node or a client.
 #[derive(Clone, Copy)]
-pub(crate) struct End;
+pub(crate) struct EndpointName;
 
 /// Finds the endpoint with a name, or reports that there is none.
-fn end(name: &str, item: &Item<'_>, reader: &mut Reader) -> Option<Endpoint> {
+fn resolve_endpoint(name: &str, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Endpoint> {
     if crate::reader::node_number(name).is_some() {
         return reader.node(name, item.span()).map(Endpoint::Node);
     }
     if let Some(slot) = reader.names.clients.iter().position(|client| client == name) {
         return u8::try_from(slot).ok().map(|slot| Endpoint::Client(ClientId(slot)));
     }
-    let message = format!("there is no node or client `{}`", Reader::shorten(name));
+    let message = format!("there is no node or client `{}`", FileReader::shorten(name));
     let nearest = nearest(name, reader.names.clients.iter().map(String::as_str));
     let help = match nearest {
         Some(client) => format!("did you mean `{client}`?"),
@@ -113,39 +121,39 @@ fn end(name: &str, item: &Item<'_>, reader: &mut Reader) -> Option<Endpoint> {
     None
 }
 
-impl Kind for End {
+impl FieldKind for EndpointName {
     type Value = Endpoint;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Endpoint> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Endpoint> {
         let name = reader.text(item, "this is the name of a node or a client")?;
-        end(name, item, reader)
+        resolve_endpoint(name, item, reader)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("endpoint", "The name of a node or a client.", Sketch::Text { min: 1, max: 32 })
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value("endpoint", "The name of a node or a client.", SchemaType::Text { min: 1, max: 32 })
     }
 }
 
-/// `"n1-n2"` both ways, `"n1->n2"` one way.
+/// Reads a link: `"n1-n2"` for both directions, `"n1->n2"` for one.
 #[derive(Clone, Copy)]
-pub(crate) struct Link;
+pub(crate) struct LinkName;
 
-impl Kind for Link {
-    type Value = Wire;
+impl FieldKind for LinkName {
+    type Value = LinkSpec;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Wire> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<LinkSpec> {
         let text = reader.text(item, "this is a link, such as \"n1-n2\" or \"n1->n2\"")?;
         let (names, direction) = match text.split_once("->") {
             Some(names) => (Some(names), Direction::OneWay),
             None => (text.split_once('-'), Direction::Both),
         };
         let Some((from, to)) = names else {
-            let message = format!("`{}` is no link", Reader::shorten(text));
+            let message = format!("`{}` is no link", FileReader::shorten(text));
             reader.problem_with_help(item.span(), message, "write \"n1-n2\" for both ways, \"n1->n2\" for one");
             return None;
         };
-        let (from, to) = (end(from.trim(), item, reader), end(to.trim(), item, reader));
-        let wire = Wire { from: from?, to: to?, direction };
+        let (from, to) = (resolve_endpoint(from.trim(), item, reader), resolve_endpoint(to.trim(), item, reader));
+        let wire = LinkSpec { from: from?, to: to?, direction };
         if wire.from == wire.to {
             reader.problem(item.span(), "a link has two different ends");
             return None;
@@ -157,9 +165,9 @@ impl Kind for Link {
         Some(wire)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "A link between two nodes, or a node and a client: `\"n1-n2\"` means both ways, `\"n1->n2\"` only what \
                    goes from the first to the second.";
-        guide.value("link", doc, Sketch::Pattern("^[^-> ]+ *->? *[^-> ]+$"))
+        schema.define_value("link", doc, SchemaType::Pattern("^[^-> ]+ *->? *[^-> ]+$"))
     }
 }

@@ -5,10 +5,10 @@ use std::ops::Range;
 use netsplit_sim::base::{SimDuration, SimTime, TimeSpan};
 use toml::de::DeValue;
 
-use super::decimal::{self, NotDecimal};
-use crate::keys::{Item, Kind};
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use super::decimal::{self, DecimalError};
+use crate::keys::{FieldKind, TomlItem};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// The units. One that ends like another comes first: `ms` before `s`.
 const UNITS: [(&str, u64); 5] = [("us", 1), ("ms", 1_000), ("min", 60_000_000), ("s", 1_000_000), ("h", 3_600_000_000)];
@@ -17,14 +17,14 @@ const SIGNED_PATTERN: &str = r"^[+-]?[0-9]+(\.[0-9]+)? *(us|ms|s|min|h)$";
 const DOC: &str = "A length of time with its unit: `\"200us\"`, `\"1.5ms\"`, `\"2s\"`, `\"10min\"`, `\"1h\"`. No finer than a microsecond.";
 const EXPECTED: &str = "this is a length of time with its unit, such as \"150ms\"";
 
-fn microseconds(text: &str) -> Result<u64, NotDecimal> {
+fn microseconds(text: &str) -> Result<u64, DecimalError> {
     let unit = UNITS.iter().find_map(|(name, us)| text.strip_suffix(name).map(|number| (number, *us)));
-    let (number, us) = unit.ok_or(NotDecimal::Malformed)?;
-    decimal::parts(number.trim_end(), us)
+    let (number, us) = unit.ok_or(DecimalError::Malformed)?;
+    decimal::parse_fixed(number.trim_end(), us)
 }
 
 /// A duration as an author would write it.
-pub(crate) fn show(length: SimDuration) -> String {
+pub(crate) fn format_duration(length: SimDuration) -> String {
     if length.is_zero() { "\"0s\"".to_owned() } else { format!("\"{}\"", length.to_string().replace(' ', "")) }
 }
 
@@ -34,23 +34,23 @@ pub(crate) fn show(length: SimDuration) -> String {
 /// A message that says what is wrong.
 pub fn duration(text: &str) -> Result<SimDuration, String> {
     microseconds(text).map(SimDuration).map_err(|why| {
-        let shown = Reader::shorten(text);
+        let shown = FileReader::shorten(text);
         match why {
-            NotDecimal::TooFine => format!("`{shown}` is finer than a microsecond"),
-            NotDecimal::TooLarge => format!("`{shown}` is too long"),
-            NotDecimal::Malformed => {
+            DecimalError::TooFine => format!("`{shown}` is finer than a microsecond"),
+            DecimalError::TooLarge => format!("`{shown}` is too long"),
+            DecimalError::Malformed => {
                 format!("`{shown}` is no length of time: write it with its unit, such as 500ms or 2s")
             }
         }
     })
 }
 
-fn read_length(text: &str, span: Range<usize>, reader: &mut Reader) -> Option<SimDuration> {
+fn read_duration(text: &str, span: Range<usize>, reader: &mut FileReader) -> Option<SimDuration> {
     let message = match duration(text) {
         Ok(length) => return Some(length),
         Err(message) => message,
     };
-    if microseconds(text) == Err(NotDecimal::Malformed) {
+    if microseconds(text) == Err(DecimalError::Malformed) {
         reader.problem_with_help(span, message, "write a number and us, ms, s, min or h, such as \"150ms\"");
     } else {
         reader.problem(span, message);
@@ -61,12 +61,12 @@ fn read_length(text: &str, span: Range<usize>, reader: &mut Reader) -> Option<Si
 /// A duration within bounds.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
-pub struct Length {
+pub struct DurationKind {
     pub(crate) min: SimDuration,
     pub(crate) max: SimDuration,
 }
 
-impl Length {
+impl DurationKind {
     /// Up to an hour: delays, timeouts, waits.
     #[doc(hidden)]
     pub const ANY: Self = Self { min: SimDuration::ZERO, max: SimDuration::from_secs(3_600) };
@@ -74,7 +74,12 @@ impl Length {
     pub(crate) const REPEATED: Self = Self { min: SimDuration(100), ..Self::ANY };
 
     /// Returns a duration that is within the bounds, or reports why it is not.
-    pub(crate) fn check(&self, length: SimDuration, span: Range<usize>, reader: &mut Reader) -> Option<SimDuration> {
+    pub(crate) fn check(
+        &self,
+        length: SimDuration,
+        span: Range<usize>,
+        reader: &mut FileReader,
+    ) -> Option<SimDuration> {
         if length < self.min {
             reader.problem(span, format!("{length} is too short: at least {}", self.min));
         } else if length > self.max {
@@ -86,21 +91,21 @@ impl Length {
     }
 }
 
-impl Kind for Length {
+impl FieldKind for DurationKind {
     type Value = SimDuration;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<SimDuration> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<SimDuration> {
         let text = reader.text(item, EXPECTED)?;
-        let length = read_length(text, item.span(), reader)?;
+        let length = read_duration(text, item.span(), reader)?;
         self.check(length, item.span(), reader)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("duration", DOC, Sketch::Pattern(PATTERN))
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value("duration", DOC, SchemaType::Pattern(PATTERN))
     }
 
     fn show(&self, length: &SimDuration) -> String {
-        show(*length)
+        format_duration(*length)
     }
 }
 
@@ -108,12 +113,12 @@ impl Kind for Length {
 #[doc(hidden)]
 pub struct Instant;
 
-impl Kind for Instant {
+impl FieldKind for Instant {
     type Value = SimTime;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<SimTime> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<SimTime> {
         let text = reader.text(item, EXPECTED)?;
-        let time = SimTime(read_length(text, item.span(), reader)?.0);
+        let time = SimTime(read_duration(text, item.span(), reader)?.0);
         let until = reader.names.until;
         if time > until {
             let message = format!("{} is after the end of the run, {}", SimDuration(time.0), SimDuration(until.0));
@@ -123,47 +128,47 @@ impl Kind for Instant {
         Some(time)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("duration", DOC, Sketch::Pattern(PATTERN))
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value("duration", DOC, SchemaType::Pattern(PATTERN))
     }
 
     fn show(&self, time: &SimTime) -> String {
-        show(SimDuration(time.0))
+        format_duration(SimDuration(time.0))
     }
 }
 
 /// A signed duration in microseconds: `"-300ms"`.
 #[doc(hidden)]
-pub struct Shift {
+pub struct SignedDuration {
     pub(crate) max: SimDuration,
 }
 
-impl Kind for Shift {
+impl FieldKind for SignedDuration {
     type Value = i64;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<i64> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<i64> {
         let text = reader.text(item, "this is a length of time, forward or back, such as \"-300ms\"")?;
         let bare = text.strip_prefix(['-', '+']).unwrap_or(text);
-        let length = read_length(bare, item.span(), reader)?;
-        let within = Length { min: SimDuration::ZERO, max: self.max }.check(length, item.span(), reader)?;
+        let length = read_duration(bare, item.span(), reader)?;
+        let within = DurationKind { min: SimDuration::ZERO, max: self.max }.check(length, item.span(), reader)?;
         let us = i64::try_from(within.0).ok()?;
         Some(if text.starts_with('-') { -us } else { us })
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "A length of time forward or, with a minus, back: `\"300ms\"`, `\"-1.5s\"`.";
-        guide.value("signed duration", doc, Sketch::Pattern(SIGNED_PATTERN))
+        schema.define_value("signed duration", doc, SchemaType::Pattern(SIGNED_PATTERN))
     }
 }
 
 /// A range of durations: a text for a constant, or a list of the two bounds.
 #[doc(hidden)]
-pub struct Span(pub(crate) Length);
+pub struct DurationRange(pub(crate) DurationKind);
 
-impl Kind for Span {
+impl FieldKind for DurationRange {
     type Value = TimeSpan;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<TimeSpan> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<TimeSpan> {
         let DeValue::Array(ends) = item.get_ref() else {
             return self.0.read(item, reader).map(TimeSpan::exactly);
         };
@@ -181,15 +186,15 @@ impl Kind for Span {
         Some(span)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        let length = self.0.sketch(guide);
-        let pair = Sketch::List { of: Box::new(length.clone()), min: 2, max: 2 };
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        let length = self.0.describe(schema);
+        let pair = SchemaType::List { of: Box::new(length.clone()), min: 2, max: 2 };
         let doc = "A range of lengths: `[\"150ms\", \"300ms\"]`, both ends included, or one length alone.";
-        guide.value("range", doc, Sketch::Either(vec![length, pair]))
+        schema.define_value("range", doc, SchemaType::Either(vec![length, pair]))
     }
 
     fn show(&self, span: &TimeSpan) -> String {
-        format!("[{}, {}]", show(span.min), show(span.max))
+        format!("[{}, {}]", format_duration(span.min), format_duration(span.max))
     }
 }
 

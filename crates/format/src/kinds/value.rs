@@ -5,32 +5,32 @@ use std::sync::Arc;
 use netsplit_sim::protocol::{Element, Value};
 use toml::de::DeValue;
 
-use super::several::List;
-use super::{Text, Yes};
-use crate::keys::{Form, Item, Kind, Table};
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use super::collections::List;
+use super::{Text, TrueOnly};
+use crate::keys::{FieldKind, Form, TableDef, TomlItem};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// A value: a whole number, a text, a list of those, or `{ hex = "00ff" }` for raw bytes.
 #[derive(Clone, Copy)]
-pub(crate) struct Literal;
+pub(crate) struct ValueLiteral;
 
 const TEXT_MAX: usize = 4_096;
 const LIST_MAX: usize = 256;
 const TEXT: Text = Text { min: 0, max: TEXT_MAX };
-const LIST: List<Member> = List { of: Member, min: 0, max: LIST_MAX };
+const LIST: List<ListElement> = List { of: ListElement, min: 0, max: LIST_MAX };
 
 /// An element of a list: a value that is not a list.
 #[derive(Clone, Copy)]
-pub(crate) struct Member;
+pub(crate) struct ListElement;
 
-const HEX: Table<Arc<[u8]>> = Table {
+const HEX: TableDef<Arc<[u8]>> = TableDef {
     name: "raw bytes",
     heading: "a value of raw bytes",
     doc: "Raw bytes.",
     form: |form| {
         let digits = form.required("hex", TEXT, "The bytes, two hexadecimal digits each.")?;
-        let bytes = bytes(&digits);
+        let bytes = decode_hex(&digits);
         if bytes.is_none() {
             form.problem("hex", "these are not pairs of hexadecimal digits");
         }
@@ -38,16 +38,16 @@ const HEX: Table<Arc<[u8]>> = Table {
     },
 };
 
-fn bytes(digits: &str) -> Option<Vec<u8>> {
+fn decode_hex(digits: &str) -> Option<Vec<u8>> {
     let digits: Option<Vec<u8>> = digits.chars().map(|digit| digit.to_digit(16).map(|digit| digit as u8)).collect();
     let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;
     Some(digits.chunks_exact(2).map(|pair| pair[0] << 4 | pair[1]).collect())
 }
 
-impl Kind for Member {
+impl FieldKind for ListElement {
     type Value = Element;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Element> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Element> {
         match item.get_ref() {
             DeValue::Integer(number) => {
                 let number = i64::from_str_radix(number.as_str(), number.radix()).ok();
@@ -65,22 +65,22 @@ impl Kind for Member {
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "A whole number, a text, or raw bytes as `{ hex = \"00ff\" }`.";
-        let number = Sketch::Whole { min: i128::from(i64::MIN), max: i128::from(i64::MAX) };
-        let kinds = vec![number, TEXT.sketch(guide), HEX.sketch(guide)];
-        guide.value("element", doc, Sketch::Either(kinds))
+        let number = SchemaType::Integer { min: i128::from(i64::MIN), max: i128::from(i64::MAX) };
+        let kinds = vec![number, TEXT.describe(schema), HEX.describe(schema)];
+        schema.define_value("element", doc, SchemaType::Either(kinds))
     }
 }
 
-impl Kind for Literal {
+impl FieldKind for ValueLiteral {
     type Value = Value;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Value> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Value> {
         match item.get_ref() {
             DeValue::Array(_) => LIST.read(item, reader).map(Value::List),
             DeValue::Integer(_) | DeValue::String(_) | DeValue::Table(_) => {
-                Member.read(item, reader).map(|element| match element {
+                ListElement.read(item, reader).map(|element| match element {
                     Element::Int(number) => Value::Int(number),
                     Element::Text(text) => Value::Text(text),
                     Element::Bytes(bytes) => Value::Bytes(bytes),
@@ -93,23 +93,23 @@ impl Kind for Literal {
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "What a key holds: an element, or a list of elements. Lists do not nest.";
-        let kinds = vec![Member.sketch(guide), LIST.sketch(guide)];
-        guide.value("value", doc, Sketch::Either(kinds))
+        let kinds = vec![ListElement.describe(schema), LIST.describe(schema)];
+        schema.define_value("value", doc, SchemaType::Either(kinds))
     }
 }
 
-/// The result of a read, as keys of the surrounding table: one value, siblings, or nothing.
-pub(crate) struct Siblings;
+/// Reads the expected result of a read from the keys of the surrounding table: one value, siblings, or nothing.
+pub(crate) struct ExpectedValues;
 
-impl Siblings {
-    pub(crate) fn ask(form: &mut Form<'_, '_>) -> Option<Vec<Value>> {
+impl ExpectedValues {
+    pub(crate) fn read(form: &mut Form<'_, '_>) -> Option<Vec<Value>> {
         let mut choice = form.choice("what is read");
-        choice.case("is", Literal, "This one value.", |value| vec![value]);
-        let several = List { of: Literal, min: 2, max: LIST_MAX };
+        choice.case("is", ValueLiteral, "This one value.", |value| vec![value]);
+        let several = List { of: ValueLiteral, min: 2, max: LIST_MAX };
         choice.case("siblings", several, "These values side by side, in order.", |values| values);
-        choice.case("absent", Yes, "Nothing: the key holds no value.", |()| Vec::new());
+        choice.case("absent", TrueOnly, "Nothing: the key holds no value.", |()| Vec::new());
         choice.end()
     }
 }

@@ -2,49 +2,49 @@
 
 use std::ops::Range;
 
-use netsplit_session::lesson::text::Span;
-use netsplit_session::lesson::{GlossaryEntry, Level, Scenario, Section, Source, Topic};
+use netsplit_session::lesson::text::TextSpan;
+use netsplit_session::lesson::{Citation, GlossaryEntry, Level, Scenario, Section, Topic};
 
-use super::text::Line;
-use crate::document::{check_id, is_id, world};
-use crate::keys::{Form, Item, Kind, Table};
-use crate::kinds::{List, Named, Text, Whole, Words};
+use super::text::Paragraph;
+use crate::document::{check_id, is_id, scenario_body};
+use crate::keys::{FieldKind, Form, TableDef, TomlItem};
+use crate::kinds::{Integer, Keywords, List, MapOf, Text};
 use crate::nearest::help;
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// The contents of the front matter.
-pub(super) struct Front {
+pub(super) struct FrontMatter {
     pub(super) id: String,
     pub(super) title: String,
     pub(super) summary: String,
     pub(super) section: Section,
     pub(super) minutes: u8,
     pub(super) level: Level,
-    pub(super) objectives: Vec<Vec<Span>>,
-    pub(super) misconceptions: Vec<Vec<Span>>,
+    pub(super) objectives: Vec<Vec<TextSpan>>,
+    pub(super) misconceptions: Vec<Vec<TextSpan>>,
     pub(super) prereqs: Vec<String>,
     pub(super) glossary: Vec<GlossaryEntry>,
-    pub(super) sources: Vec<Source>,
-    pub(super) scenario: Option<Played>,
+    pub(super) sources: Vec<Citation>,
+    pub(super) scenario: Option<ScenarioSpec>,
     pub(super) topics: Vec<Topic>,
     pub(super) seeds: Vec<u32>,
 }
 
-/// The scenario of a lesson.
-pub(super) enum Played {
+/// The scenario of a lesson: a reference by id, or an inline definition.
+pub(super) enum ScenarioSpec {
     Named(String, Range<usize>),
     Inline(Box<Scenario>),
 }
 
-pub(super) const FRONT: Table<Front> = Table {
+pub(super) const FRONT_MATTER: TableDef<FrontMatter> = TableDef {
     name: "front matter",
     heading: "the front matter",
     doc: "What stands between the two lines `+++` at the top of a lesson.",
     form: front,
 };
 
-fn front(form: &mut Form<'_, '_>) -> Option<Front> {
+fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/lessons` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
@@ -54,14 +54,14 @@ fn front(form: &mut Form<'_, '_>) -> Option<Front> {
     let summary = form.required("summary", Text { min: 1, max: 400 }, "What it is about, in a sentence or two.");
     let section = form.required("section", SECTIONS, "Its section of the catalogue.");
     let doc = "How long it takes: at least the time to read it at 200 words a minute, and to do its steps.";
-    let minutes = form.required("minutes", Whole { min: 1, max: 60 }, doc);
+    let minutes = form.required("minutes", Integer { min: 1, max: 60 }, doc);
     let level = form.required("level", LEVELS, "For whom it is.");
     let doc = "The lectures that it suits: teachers find it by them.";
     let topics = form.optional("topics", List { of: TOPICS, min: 1, max: 3 }, doc).unwrap_or_default();
     let doc = "Further seeds, for [homework](teaching.md#homework). `check` proves the lesson with each, and `netsplit lesson seeds` finds them.";
-    let seeds = List { of: Whole { min: 0, max: u32::MAX }, min: 1, max: SEEDS_MAX };
+    let seeds = List { of: Integer { min: 0, max: u32::MAX }, min: 1, max: SEEDS_MAX };
     let seeds = form.optional("seeds", seeds, doc).unwrap_or_default();
-    let lines = |max| List { of: Line { words: 30 }, min: 1, max };
+    let lines = |max| List { of: Paragraph { words: 30 }, min: 1, max };
     let objectives = form.required("objectives", lines(5), "What the learner can do afterwards.");
     let doc = "What many believe, and what the lesson shows to be otherwise.";
     let misconceptions = form.required("misconceptions", lines(5), doc);
@@ -70,7 +70,7 @@ fn front(form: &mut Form<'_, '_>) -> Option<Front> {
     if id.as_ref().is_some_and(|id| prereqs.contains(id)) {
         form.problem("prereqs", "a lesson does not come before itself");
     }
-    let glossary = Named { key: "a word", of: Line { words: 40 }, max: 12, key_max: 40 };
+    let glossary = MapOf { key: "a word", of: Paragraph { words: 40 }, max: 12, key_max: 40 };
     let glossary = form.optional("glossary", glossary, "Words that it explains, each with what it means.");
     let sources = List { of: SOURCE, min: 1, max: 10 };
     let sources = form.required("sources", sources, "What it rests on: papers, manuals.").unwrap_or_default();
@@ -78,9 +78,9 @@ fn front(form: &mut Form<'_, '_>) -> Option<Front> {
         reader.names.sources = sources.iter().map(|(id, _)| id.clone()).collect();
     }
     let doc = "The scenario that it plays in: the id of one in `assets/scenarios`, or one written here.";
-    let scenario = form.required("scenario", PlayedKind, doc);
+    let scenario = form.required("scenario", ScenarioSpecKind, doc);
     let glossary = glossary.unwrap_or_default().into_iter();
-    Some(Front {
+    Some(FrontMatter {
         id: id?,
         title: title?,
         summary: summary?,
@@ -98,12 +98,12 @@ fn front(form: &mut Form<'_, '_>) -> Option<Front> {
     })
 }
 
-const SECTIONS: Words<Section> = Words { what: "a section", words: &Section::ALL };
+const SECTIONS: Keywords<Section> = Keywords { what: "a section", words: &Section::ALL };
 const SEEDS_MAX: usize = 200;
-const TOPICS: Words<Topic> = Words { what: "a topic", words: &Topic::ALL };
-const LEVELS: Words<Level> = Words { what: "a level", words: &Level::ALL };
+const TOPICS: Keywords<Topic> = Keywords { what: "a topic", words: &Topic::ALL };
+const LEVELS: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
 
-const SOURCE: Table<(String, Source)> = Table {
+const SOURCE: TableDef<(String, Citation)> = TableDef {
     name: "source",
     heading: "a source",
     doc: "Something to read.",
@@ -115,7 +115,7 @@ const SOURCE: Table<(String, Source)> = Table {
         if url.as_ref().is_some_and(|url| !url.starts_with("https://")) {
             form.problem("url", "an address begins with `https://`");
         }
-        Some((id?, Source { title: title?, url }))
+        Some((id?, Citation { title: title?, url }))
     },
 };
 
@@ -123,49 +123,49 @@ const SOURCE: Table<(String, Source)> = Table {
 #[derive(Clone, Copy)]
 struct LessonId;
 
-impl Kind for LessonId {
+impl FieldKind for LessonId {
     type Value = String;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<String> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<String> {
         let id = reader.text(item, "this is the id of a lesson")?;
         if !reader.names.lessons.iter().any(|lesson| lesson == id) {
             let help = help(id, reader.names.lessons.iter().map(String::as_str)).unwrap_or_default();
-            reader.problem_with_help(item.span(), format!("there is no lesson `{}`", Reader::shorten(id)), help);
+            reader.problem_with_help(item.span(), format!("there is no lesson `{}`", FileReader::shorten(id)), help);
         }
         Some(id.to_owned())
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("lesson id", "The id of a lesson.", Sketch::Text { min: 1, max: 60 })
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value("lesson id", "The id of a lesson.", SchemaType::Text { min: 1, max: 60 })
     }
 }
 
 /// The id of a scenario, such as `"minority-cut"`, or a table with a whole one.
-struct PlayedKind;
+struct ScenarioSpecKind;
 
-const INLINE: Table<Scenario> = Table {
+const INLINE: TableDef<Scenario> = TableDef {
     name: "scenario of a lesson",
     heading: "[scenario]",
     doc: "A scenario within a lesson: the keys of a scenario file but `id`, `title` and `summary`.",
-    form: world,
+    form: scenario_body,
 };
 
-impl Kind for PlayedKind {
-    type Value = Played;
+impl FieldKind for ScenarioSpecKind {
+    type Value = ScenarioSpec;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Played> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<ScenarioSpec> {
         if item.get_ref().is_table() {
-            return INLINE.read(item, reader).map(|scenario| Played::Inline(Box::new(scenario)));
+            return INLINE.read(item, reader).map(|scenario| ScenarioSpec::Inline(Box::new(scenario)));
         }
         let id = reader.text(item, "this is the id of a scenario, or a scenario")?;
         if !is_id(id) {
             reader.problem(item.span(), "this is no id of a scenario");
             return None;
         }
-        Some(Played::Named(id.to_owned(), item.span()))
+        Some(ScenarioSpec::Named(id.to_owned(), item.span()))
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![Sketch::Text { min: 1, max: 60 }, INLINE.sketch(guide)])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![SchemaType::Text { min: 1, max: 60 }, INLINE.describe(schema)])
     }
 }

@@ -6,7 +6,7 @@ use std::ops::Range;
 use netsplit_session::lesson::text::Block;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
 
-use super::text::Cursor;
+use super::text::MarkdownCursor;
 use crate::problem::Problem;
 
 /// The line before and after the front matter.
@@ -17,19 +17,19 @@ const FENCE: &str = "+++";
 pub(super) struct Outline {
     /// The position of the front matter, which may be empty; `None` if there is none.
     pub(super) front: Option<Range<usize>>,
-    pub(super) steps: Vec<Part>,
+    pub(super) steps: Vec<RawStep>,
     pub(super) problems: Vec<Problem>,
 }
 
 /// One step, not parsed yet.
 #[derive(Debug)]
-pub(super) struct Part {
+pub(super) struct RawStep {
     pub(super) heading: Range<usize>,
     pub(super) id: String,
     pub(super) kind: String,
-    pub(super) say: Vec<Block>,
+    pub(super) text: Vec<Block>,
     /// The position of the text.
-    pub(super) said_at: Range<usize>,
+    pub(super) text_span: Range<usize>,
     /// The position of the `toml` block.
     pub(super) block: Option<Range<usize>>,
 }
@@ -38,12 +38,12 @@ pub(super) struct Part {
 pub(super) fn outline(source: &str) -> Outline {
     let mut out = Outline::default();
     let Some(body) = front_matter(source, &mut out) else { return out };
-    let mut cursor = Cursor::of_file(&source[body..], body);
+    let mut cursor = MarkdownCursor::of_file(&source[body..], body);
     while let Some((event, span)) = cursor.next() {
         match event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => heading(&mut cursor, span, &mut out.steps),
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(word))) if *word == *"toml" => {
-                let inside = block(&mut cursor, &span);
+                let inside = fenced_content_span(&mut cursor, &span);
                 match out.steps.last_mut() {
                     Some(step) if step.block.is_none() => step.block = Some(inside),
                     Some(_) => cursor.problem(span, "a step has one `toml` block"),
@@ -51,7 +51,7 @@ pub(super) fn outline(source: &str) -> Outline {
                 }
             }
             Event::Rule => match out.steps.last_mut() {
-                Some(step) if !step.say.contains(&Block::Break) => step.say.push(Block::Break),
+                Some(step) if !step.text.contains(&Block::Break) => step.text.push(Block::Break),
                 Some(_) => cursor.problem(span, "a step's text has one line `---`"),
                 None => cursor.problem(span, "this stands before the first step"),
             },
@@ -59,8 +59,8 @@ pub(super) fn outline(source: &str) -> Outline {
                 let read = cursor.block(event, span.clone());
                 match (read, out.steps.last_mut()) {
                     (Some(read), Some(step)) => {
-                        step.said_at = if step.say.is_empty() { span } else { step.said_at.start..span.end };
-                        step.say.push(read);
+                        step.text_span = if step.text.is_empty() { span } else { step.text_span.start..span.end };
+                        step.text.push(read);
                     }
                     (Some(_), None) => cursor.problem(span, "this stands before the first step: `## step-id {kind}`"),
                     (None, _) => {}
@@ -95,7 +95,7 @@ fn front_matter(source: &str, out: &mut Outline) -> Option<usize> {
     None
 }
 
-fn heading(cursor: &mut Cursor<'_>, span: Range<usize>, steps: &mut Vec<Part>) {
+fn heading(cursor: &mut MarkdownCursor<'_>, span: Range<usize>, steps: &mut Vec<RawStep>) {
     let mut text = String::new();
     while let Some((event, _)) = cursor.next() {
         match event {
@@ -107,21 +107,21 @@ fn heading(cursor: &mut Cursor<'_>, span: Range<usize>, steps: &mut Vec<Part>) {
     let parts = text.trim().strip_suffix('}').and_then(|rest| rest.split_once(" {"));
     let Some((id, kind)) = parts.map(|(id, kind)| (id.trim(), kind.trim())) else {
         cursor.problem(span.clone(), "a step is opened by `## step-id {kind}`");
-        steps.push(Part::new(span, String::new(), String::new()));
+        steps.push(RawStep::new(span, String::new(), String::new()));
         return;
     };
-    steps.push(Part::new(span, id.to_owned(), kind.to_owned()));
+    steps.push(RawStep::new(span, id.to_owned(), kind.to_owned()));
 }
 
-impl Part {
+impl RawStep {
     fn new(heading: Range<usize>, id: String, kind: String) -> Self {
         let said_at = heading.clone();
-        Self { heading, id, kind, say: Vec::new(), said_at, block: None }
+        Self { heading, id, kind, text: Vec::new(), text_span: said_at, block: None }
     }
 }
 
 /// The position of the contents of a fenced block.
-fn block(cursor: &mut Cursor<'_>, span: &Range<usize>) -> Range<usize> {
+fn fenced_content_span(cursor: &mut MarkdownCursor<'_>, span: &Range<usize>) -> Range<usize> {
     let mut inside: Option<Range<usize>> = None;
     while let Some((event, at)) = cursor.next() {
         match event {

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use netsplit_session::lesson::text::{words, words_in_line};
-use netsplit_session::lesson::{Happening, Question, Step, StepKind, StepWord};
+use netsplit_session::lesson::{LessonStep, MultipleChoice, StepActivity, StepKeyword, StepKind};
 
-use crate::reader::Reader;
+use crate::reader::FileReader;
 
 /// The assumed reading speed.
 const WORDS_A_MINUTE: usize = 200;
@@ -13,16 +13,20 @@ const WORDS_A_MINUTE: usize = 200;
 pub(super) const SAY_MAX: usize = 60;
 
 /// Checks the steps that could be parsed, each with the position of its heading.
-pub(super) fn check(steps: &[(Range<usize>, Step)], minutes: Option<(u8, Range<usize>)>, reader: &mut Reader) {
+pub(super) fn check(
+    steps: &[(Range<usize>, LessonStep)],
+    minutes: Option<(u8, Range<usize>)>,
+    reader: &mut FileReader,
+) {
     let Some((last_at, last)) = steps.last() else { return };
     let has = |word| steps.iter().any(|(_, step)| step.kind.word() == word);
-    if last.kind.word() != StepWord::Explore {
+    if last.kind.word() != StepKeyword::Explore {
         reader.problem(last_at.clone(), "a lesson must end with a step `{explore}`, which opens the same state");
     }
     for (word, why) in [
-        (StepWord::Predict, "who has said beforehand what will happen sees it better"),
-        (StepWord::Goal, "the learner makes something happen"),
-        (StepWord::Vary, "the learner changes something and compares"),
+        (StepKeyword::Predict, "who has said beforehand what will happen sees it better"),
+        (StepKeyword::Goal, "the learner makes something happen"),
+        (StepKeyword::Vary, "the learner changes something and compares"),
     ] {
         if !has(word) {
             reader.problem(last_at.clone(), format!("this lesson lacks a step `{{{}}}`: {why}", word.word()));
@@ -30,7 +34,7 @@ pub(super) fn check(steps: &[(Range<usize>, Step)], minutes: Option<(u8, Range<u
     }
     check_order(steps, reader);
     if let Some((minutes, at)) = minutes {
-        let needed = needed(steps);
+        let needed = estimated_seconds(steps);
         if usize::from(minutes) * 60 < needed {
             let needed = needed.div_ceil(60);
             reader.problem(at, format!("to read this and to do its steps takes {needed} minutes at least"));
@@ -39,40 +43,40 @@ pub(super) fn check(steps: &[(Range<usize>, Step)], minutes: Option<(u8, Range<u
 }
 
 /// Checks that each prediction is decided by the next step, and that something has happened before each observation.
-fn check_order(steps: &[(Range<usize>, Step)], reader: &mut Reader) {
+fn check_order(steps: &[(Range<usize>, LessonStep)], reader: &mut FileReader) {
     for (at, (heading, step)) in steps.iter().enumerate() {
         let next = steps.get(at + 1).map(|(_, step)| step.kind.word());
-        if step.kind.word() == StepWord::Predict && !next.is_some_and(StepWord::decides) {
+        if step.kind.word() == StepKeyword::Predict && !next.is_some_and(StepKeyword::settles_prediction) {
             let message = "a prediction is decided by the step after it: `{run}`, `{vary}` or `{twin}`";
             reader.problem(heading.clone(), message);
         }
-        let happened = |(_, step): &(Range<usize>, Step)| step.kind.word().happens();
-        if step.kind.word() == StepWord::Observe && !steps[..at].iter().any(happened) {
+        let happened = |(_, step): &(Range<usize>, LessonStep)| step.kind.word().advances_run();
+        if step.kind.word() == StepKeyword::Observe && !steps[..at].iter().any(happened) {
             reader.problem(heading.clone(), "there is nothing to observe before a step `{run}` or `{goal}`");
         }
     }
 }
 
 /// How many seconds it takes to read everything and to do the steps.
-fn needed(steps: &[(Range<usize>, Step)]) -> usize {
+fn estimated_seconds(steps: &[(Range<usize>, LessonStep)]) -> usize {
     let read: usize = steps.iter().map(|(_, step)| step_words(step)).sum();
-    let done: usize = steps.iter().map(|(_, step)| step.kind.word().way().seconds).sum();
+    let done: usize = steps.iter().map(|(_, step)| step.kind.word().properties().seconds).sum();
     (read * 60).div_ceil(WORDS_A_MINUTE) + done
 }
 
-fn step_words(step: &Step) -> usize {
+fn step_words(step: &LessonStep) -> usize {
     let mut count = words(&step.say) + step.kind.question().map_or(0, question_words);
     if let StepKind::Explain { question, model } = &step.kind {
         count += words_in_line(question) + words(model);
     }
-    if let Happening::Compared { runs, .. } = step.kind.happening() {
+    if let StepActivity::Compared { runs, .. } = step.kind.activity() {
         count += runs.iter().map(|run| words_in_line(&run.say)).sum::<usize>();
     }
     count
 }
 
 /// The words that a learner reads: the question, all choices, and one explanation (the longest counts).
-fn question_words(question: &Question) -> usize {
+fn question_words(question: &MultipleChoice) -> usize {
     let choices: usize = question.choices.iter().map(|choice| words_in_line(&choice.text)).sum();
     let why = question.choices.iter().map(|choice| words_in_line(&choice.why)).max().unwrap_or(0);
     words_in_line(&question.text) + choices + why

@@ -1,41 +1,44 @@
-//! What happens in a lesson's runs: acts, changes of settings, when a run is over, and the runs that a step compares.
+//! Parses what happens in a lesson's runs: scripted actions, changes of settings, end conditions, and the runs that a
+//! step compares.
 
 use std::ops::Range;
 
-use netsplit_session::lesson::{Act, Change, Claim, Fact, Origin, Predicate, Scenario, Start, Until, Variant};
+use netsplit_session::lesson::{
+    Claim, ComparisonStart, Fact, Origin, Predicate, Scenario, ScenarioChange, ScriptAction, Variant, WaitUntil,
+};
 use netsplit_sim::base::{ClientId, NodeId, SimDuration};
 use netsplit_sim::sim::{Command, Workload};
 
-use super::text::Line;
-use crate::claim::{NAME, quantified};
+use super::text::Paragraph;
+use crate::claim::{NAME, read_quantified};
 use crate::client::WORKLOAD;
 use crate::cluster::NETWORK_CHANGE;
 use crate::command;
-use crate::data::Data;
-use crate::fact::{PREDICATE, Said};
-use crate::keys::{Form, Item, Kind, Table};
-use crate::kinds::{Client, Length, List, Text, Whole};
+use crate::data::InitialData;
+use crate::fact::{PREDICATE, RawPredicate};
+use crate::keys::{FieldKind, Form, TableDef, TomlItem};
+use crate::kinds::{ClientName, DurationKind, Integer, List, Text};
 use crate::nearest::help;
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 use crate::system::SYSTEM_CHANGE;
 
-/// The most acts of one script.
-const ACTS_MAX: usize = 40;
+/// The maximum number of actions in a script.
+const ACTIONS_MAX: usize = 40;
 /// The longest duration in a script.
 const LIMIT_MAX: SimDuration = SimDuration::from_secs(120);
 /// The default limit of a wait.
-const LIMIT: SimDuration = SimDuration::from_secs(20);
+const DEFAULT_LIMIT: SimDuration = SimDuration::from_secs(20);
 
-const LENGTH: Length = Length { min: SimDuration(1), max: LIMIT_MAX };
+const LENGTH: DurationKind = DurationKind { min: SimDuration(1), max: LIMIT_MAX };
 
-/// Acts, carried out in order.
-pub(super) const SCRIPT: List<Table<Act>> = List { of: ACT, min: 1, max: ACTS_MAX };
+/// A list of actions, carried out in order.
+pub(super) const SCRIPT: List<TableDef<ScriptAction>> = List { of: ACTION, min: 1, max: ACTIONS_MAX };
 
 /// The claims of a step or of one of its runs.
-pub(super) const CLAIMS: List<Table<Claim>> = List { of: CLAIM, min: 1, max: 20 };
+pub(super) const CLAIMS: List<TableDef<Claim>> = List { of: CLAIM, min: 1, max: 20 };
 
-const ACT: Table<Act> = Table {
+const ACTION: TableDef<ScriptAction> = TableDef {
     name: "act",
     heading: "an act",
     doc: "One act of a script: a command as in `[[at]]` of a scenario, or a wait.",
@@ -44,18 +47,20 @@ const ACT: Table<Act> = Table {
         let holds = form.optional("until", PREDICATE, "Lets time pass until this holds.");
         let limit = form.optional("limit", LENGTH, "With `until`: no longer than this; `\"20s\"` if it is left out.");
         let mut choice = form.choice("a command");
-        command::all(&mut choice);
+        command::add_commands(&mut choice);
         let command = choice.end_optional();
-        let holds = holds.and_then(|said| seen(form, "until", said));
+        let holds = holds.and_then(|raw| continuous_predicate(form, "until", raw));
         match (wait, holds, command) {
-            (Some(length), None, None) => Some(Act::Wait(length)),
-            (None, Some(holds), None) => Some(Act::Until(Until { holds: Some(holds), limit: limit.unwrap_or(LIMIT) })),
-            (None, None, Some(command)) => carried_out(form, command),
+            (Some(length), None, None) => Some(ScriptAction::Wait(length)),
+            (None, Some(holds), None) => {
+                Some(ScriptAction::Until(WaitUntil { holds: Some(holds), limit: limit.unwrap_or(DEFAULT_LIMIT) }))
+            }
+            (None, None, Some(command)) => command_action(form, command),
             (None, None, None) => {
                 // A value that is present but invalid has been reported already.
                 let is_said = |table: &toml::de::DeTable<'_>| table.iter().any(|(key, _)| key.get_ref() != "limit");
                 if !form.table().is_some_and(is_said) {
-                    form.lacks("an act is a command, or `wait`, or `until`");
+                    form.report_missing("an act is a command, or `wait`, or `until`");
                 }
                 None
             }
@@ -67,22 +72,23 @@ const ACT: Table<Act> = Table {
     },
 };
 
-/// Checks that what a command names exists. A node that it adds can be named from here on.
-fn carried_out(form: &mut Form<'_, '_>, command: Command) -> Option<Act> {
+/// Checks that the nodes and clients in a command exist. If the command adds a node, later keys may refer to it.
+fn command_action(form: &mut Form<'_, '_>, command: Command) -> Option<ScriptAction> {
     let names = form.reader().map(|reader| (reader.names.nodes, reader.names.clients.len() as u8));
     if let Some(Err(error)) = names.map(|(nodes, clients)| command.check(nodes, clients)) {
         form.problem("", error.to_string());
         return None;
     }
     if matches!(command, Command::AddNode) {
-        name_nodes(form, names.map(|(nodes, _)| nodes.saturating_add(1)));
+        set_node_count(form, names.map(|(nodes, _)| nodes.saturating_add(1)));
     }
-    Some(Act::Do(command))
+    Some(ScriptAction::Do(command))
 }
 
-/// A predicate that is evaluated again and again: it must not need a search, nor monitored invariants.
-fn seen(form: &mut Form<'_, '_>, key: &str, said: Said) -> Option<Predicate> {
-    let predicate = Predicate::from(said);
+/// Validates a predicate that is evaluated after every event. It must need neither the whole history nor monitored
+/// invariants.
+fn continuous_predicate(form: &mut Form<'_, '_>, key: &str, raw: RawPredicate) -> Option<Predicate> {
+    let predicate = Predicate::from(raw);
     if predicate.is_about_history() {
         form.problem(
             key,
@@ -90,11 +96,11 @@ fn seen(form: &mut Form<'_, '_>, key: &str, said: Said) -> Option<Predicate> {
         );
         return None;
     }
-    known(form, key, predicate)
+    final_predicate(form, key, predicate)
 }
 
-/// A predicate that is evaluated at the end of a run. It must not need monitored invariants.
-pub(super) fn known(form: &mut Form<'_, '_>, key: &str, predicate: Predicate) -> Option<Predicate> {
+/// Validates a predicate that is evaluated at the end of a run. It must not need monitored invariants.
+pub(super) fn final_predicate(form: &mut Form<'_, '_>, key: &str, predicate: Predicate) -> Option<Predicate> {
     if predicate.literals().iter().any(|literal| matches!(literal.fact, Fact::Broken(_))) {
         form.problem(key, "`broken` is for scenarios: a lesson's checker watches the invariants by itself");
         return None;
@@ -103,102 +109,102 @@ pub(super) fn known(form: &mut Form<'_, '_>, key: &str, predicate: Predicate) ->
 }
 
 /// The condition or time that ends a run.
-pub(super) fn ending(form: &mut Form<'_, '_>) -> Option<Until> {
+pub(super) fn end_condition(form: &mut Form<'_, '_>) -> Option<WaitUntil> {
     let holds = form.optional("until", PREDICATE, "It is over when this holds.");
     let limit = form.optional("limit", LENGTH, "With `until`: it takes no longer; `\"20s\"` if it is left out.");
     let lasts = form.optional("for", LENGTH, "Instead of `until`: it is over after this time.");
     let is_said = |form: &Form<'_, '_>, key: &str| form.table().is_some_and(|table| table.get(key).is_some());
     match (holds, lasts) {
-        (Some(said), None) => {
-            let holds = Some(seen(form, "until", said)?);
-            Some(Until { holds, limit: limit.unwrap_or(LIMIT) })
+        (Some(raw), None) => {
+            let holds = Some(continuous_predicate(form, "until", raw)?);
+            Some(WaitUntil { holds, limit: limit.unwrap_or(DEFAULT_LIMIT) })
         }
-        (None, Some(limit)) => Some(Until { holds: None, limit }),
+        (None, Some(limit)) => Some(WaitUntil { holds: None, limit }),
         (Some(_), Some(_)) => {
             form.problem("for", "`until` says when it is over: leave `for` out");
             None
         }
         (None, None) => {
             if !is_said(form, "until") && !is_said(form, "for") {
-                form.lacks("this needs an end: `until`, or `for`");
+                form.report_missing("this needs an end: `until`, or `for`");
             }
             None
         }
     }
 }
 
-pub(super) const CHANGE: Table<Change> = Table {
+pub(super) const CHANGE: TableDef<ScenarioChange> = TableDef {
     name: "change",
     heading: "`change`",
     doc: "What differs from the lesson's scenario. It makes a new run: same workload, seed and commands, replayed.",
     form: |form| {
-        let nodes = Whole { min: 1, max: Scenario::NODES_MAX };
+        let nodes = Integer { min: 1, max: Scenario::NODES_MAX };
         let nodes = form.optional("nodes", nodes, "Another number of nodes. Such a run starts over, without commands.");
         let system = form.optional("system", SYSTEM_CHANGE, "Other settings of the system.");
         let network = form.optional("network", NETWORK_CHANGE, "Other settings of the links.");
         let doc =
             "Other data on the disks beforehand, instead of the scenario's. Such a run starts over, without commands.";
-        let data = form.optional("data", Data, doc);
-        let workload = form.optional("workload", BUSY, "What a client does by itself.");
-        let change = Change { nodes, system, network, data, workload };
+        let data = form.optional("data", InitialData, doc);
+        let workload = form.optional("workload", CLIENT_WORKLOAD, "What a client does by itself.");
+        let change = ScenarioChange { nodes, system, network, data, workload };
         if change.is_nothing() {
-            form.lacks("nothing changes: set `nodes`, `system`, `network`, `data` or `workload`");
+            form.report_missing("nothing changes: set `nodes`, `system`, `network`, `data` or `workload`");
         }
         Some(change)
     },
 };
 
-const BUSY: Table<(ClientId, Workload)> = Table {
+const CLIENT_WORKLOAD: TableDef<(ClientId, Workload)> = TableDef {
     name: "busy client",
     heading: "`workload`",
     doc: "A client of the scenario that asks by itself.",
     form: |form| {
-        let client = form.required("client", Client, "Which client.");
+        let client = form.required("client", ClientName, "Which client.");
         let does = form.required("does", WORKLOAD, "What it does.");
         Some((client?, does?))
     },
 };
 
-const CLAIM: Table<Claim> = Table {
+const CLAIM: TableDef<Claim> = TableDef {
     name: "claim of a step",
     heading: "[[claim]]",
     doc: "What holds from the beginning of a step, or of one of its runs, to its end.",
     form: |form| {
         let name = form.required("name", NAME, "What it says, in words.");
-        let (quantifier, predicate) = quantified(form)?;
-        let predicate = known(form, "name", predicate)?;
+        let (quantifier, predicate) = read_quantified(form)?;
+        let predicate = final_predicate(form, "name", predicate)?;
         Some(Claim { name: name?, quantifier, predicate, from: netsplit_sim::base::SimTime::ZERO, until: None })
     },
 };
 
 /// The state from which the compared runs start.
-pub(super) fn start(form: &mut Form<'_, '_>) -> Option<Start> {
+pub(super) fn start(form: &mut Form<'_, '_>) -> Option<ComparisonStart> {
     let doc = "From which moment of the lesson's run: `\"here\"`, `\"start\"`, or where an earlier step was entered.";
-    let from = form.or("from", OriginKind, doc, Origin::Here);
+    let from = form.with_default("from", OriginKind, doc, Origin::Here);
     let before = form.optional("before", SCRIPT, "What is done before the learner looks.").unwrap_or_default();
-    Some(Start { from, before })
+    Some(ComparisonStart { from, before })
 }
 
 /// `"here"`, `"start"`, or the id of an earlier step.
 struct OriginKind;
 
-impl Kind for OriginKind {
+impl FieldKind for OriginKind {
     type Value = Origin;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Origin> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Origin> {
         match reader.text(item, "this is \"here\", \"start\", or an earlier step")? {
             "here" => Some(Origin::Here),
             "start" => Some(Origin::Start),
             id => {
                 let id = id.to_owned();
-                step(&id, item.span(), reader)
+                resolve_earlier_step(&id, item.span(), reader)
             }
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "A moment of the lesson's run: `\"here\"`, `\"start\"`, or the id of an earlier step.";
-        guide.value("moment", doc, Sketch::Text { min: 1, max: 60 })
+        schema.define_value("moment", doc, SchemaType::Text { min: 1, max: 60 })
     }
 
     fn show(&self, _: &Origin) -> String {
@@ -206,18 +212,18 @@ impl Kind for OriginKind {
     }
 }
 
-fn step(id: &str, span: Range<usize>, reader: &mut Reader) -> Option<Origin> {
+fn resolve_earlier_step(id: &str, span: Range<usize>, reader: &mut FileReader) -> Option<Origin> {
     let names = &reader.names;
     let found = names.steps.iter().position(|other| other == id);
     match found {
-        Some(at) if at >= names.run_began => Some(Origin::Step(at)),
+        Some(at) if at >= names.run_first_step => Some(Origin::Step(at)),
         Some(_) => {
             reader.problem(span, format!("the run has begun anew since the step `{id}`"));
             None
         }
         None => {
             let help = help(id, names.steps.iter().map(String::as_str).chain(["here", "start"]));
-            let message = format!("there is no earlier step `{}`", Reader::shorten(id));
+            let message = format!("there is no earlier step `{}`", FileReader::shorten(id));
             reader.problem_with_help(span, message, help.unwrap_or_default());
             None
         }
@@ -225,28 +231,28 @@ fn step(id: &str, span: Range<usize>, reader: &mut Reader) -> Option<Origin> {
 }
 
 /// One of the runs that a step compares.
-pub(super) const VARIANT: Table<Variant> = Table {
+pub(super) const VARIANT: TableDef<Variant> = TableDef {
     name: "variant",
     heading: "a run",
     doc: "One of the runs that a step compares.",
     form: |form| {
         let label = form.required("label", Text { min: 1, max: 40 }, "Its name for people.");
-        let say = form.required("say", Line { words: 60 }, "What is said when it is over.");
+        let say = form.required("say", Paragraph { words: 60 }, "What is said when it is over.");
         let nodes = form.reader().map(|reader| reader.names.nodes);
         let change = form.optional("change", CHANGE, "What differs in its settings.").unwrap_or_default();
-        name_nodes(form, change.nodes);
+        set_node_count(form, change.nodes);
         let doc = "What is done while the learner watches. Without it, what the learner did from that moment on is done \
                    again.";
         let script = form.optional("script", SCRIPT, doc).unwrap_or_default();
-        let until = ending(form);
+        let until = end_condition(form);
         let claims = form.optional("claim", CLAIMS, "What holds from its beginning to its end.").unwrap_or_default();
-        name_nodes(form, nodes);
+        set_node_count(form, nodes);
         Some(Variant { label: label?, say: say?, change, script, until: until?, claims })
     },
 };
 
-/// Sets how many nodes later keys may name.
-pub(super) fn name_nodes(form: &mut Form<'_, '_>, nodes: Option<u8>) {
+/// Sets how many nodes later keys may refer to.
+pub(super) fn set_node_count(form: &mut Form<'_, '_>, nodes: Option<u8>) {
     if let (Some(reader), Some(nodes)) = (form.reader(), nodes) {
         reader.names.nodes = nodes.min(NodeId::MAX);
     }

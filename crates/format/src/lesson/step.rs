@@ -1,46 +1,47 @@
 //! The `toml` block of a step: the keys that all kinds share, and those of each kind.
 
 use netsplit_session::lesson::{
-    Choice, Claim, Deciding, Mark, Panel, Question, Reading, Setup, Step, StepKind, StepView, StepWord, Tool,
+    AnswerChoice, Claim, DecidingRecord, LessonStep, MultipleChoice, Panel, Reading, StageHighlight, StepKeyword,
+    StepKind, StepSetup, StepView, Tool,
 };
 use netsplit_sim::base::{Endpoint, SimDuration};
 use netsplit_sim::sim::DropReason;
 
-use super::script::{CHANGE, CLAIMS, SCRIPT, VARIANT, ending, known, name_nodes, start};
-use super::text::{Line, Prose};
+use super::script::{CHANGE, CLAIMS, SCRIPT, VARIANT, end_condition, final_predicate, set_node_count, start};
+use super::text::{Paragraph, Prose};
 use crate::fact::PREDICATE;
-use crate::keys::{Form, Item, Kind, Table};
-use crate::kinds::{Client, End, Flag, Length, Link, List, Node, Text, Words, Yes};
+use crate::keys::{FieldKind, Form, TableDef, TomlItem};
+use crate::kinds::{ClientName, DurationKind, EndpointName, Flag, Keywords, LinkName, List, NodeName, Text, TrueOnly};
 use crate::nearest::help;
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// The most tools, panels or readings of one step.
-const AT_ONCE_MAX: usize = 3;
+const CONTROLS_MAX: usize = 3;
 /// The longest time that a goal may take after its solution was carried out.
 const GOAL_MAX: SimDuration = SimDuration::from_secs(60);
 
 /// The table of a kind of step.
-pub(super) fn table(word: StepWord) -> Table<Step> {
-    let (name, form): (_, fn(&mut Form<'_, '_>) -> Option<Step>) = match word {
-        StepWord::Predict => ("predict step", predict),
-        StepWord::Run => ("run step", run),
-        StepWord::Observe => ("observe step", observe),
-        StepWord::Explain => ("explain step", explain),
-        StepWord::Goal => ("goal step", goal),
-        StepWord::Vary => ("vary step", vary),
-        StepWord::Twin => ("twin step", twin),
-        StepWord::Explore => ("explore step", explore),
+pub(super) fn table(word: StepKeyword) -> TableDef<LessonStep> {
+    let (name, form): (_, fn(&mut Form<'_, '_>) -> Option<LessonStep>) = match word {
+        StepKeyword::Predict => ("predict step", predict),
+        StepKeyword::Run => ("run step", run),
+        StepKeyword::Observe => ("observe step", observe),
+        StepKeyword::Explain => ("explain step", explain),
+        StepKeyword::Goal => ("goal step", goal),
+        StepKeyword::Vary => ("vary step", vary),
+        StepKeyword::Twin => ("twin step", comparison_step),
+        StepKeyword::Explore => ("explore step", explore),
     };
-    Table { name, heading: "the step", doc: word.meaning(), form }
+    TableDef { name, heading: "the step", doc: word.meaning(), form }
 }
 
 /// Reads the keys that all steps share. The caller fills in the kind.
-fn common(form: &mut Form<'_, '_>, takes_tools: bool) -> Option<Step> {
+fn common(form: &mut Form<'_, '_>, takes_tools: bool) -> Option<LessonStep> {
     let title = form.required("title", Text { min: 1, max: 60 }, "Its heading.");
     let doc = "What the picture shows when the step is done, for those who do not see it.";
     let alt = form.required("alt", Text { min: 20, max: 600 }, doc);
-    let view = form.or("view", VIEW, "What the page shows besides the stage.", StepView::default());
+    let view = form.with_default("view", VIEW, "What the page shows besides the stage.", StepView::default());
     let allow = if takes_tools { tools(form, &view) } else { Vec::new() };
     let sources = List { of: SourceId, min: 1, max: 5 };
     let sources = form.optional("sources", sources, "Which of the lesson's sources it rests on.").unwrap_or_default();
@@ -48,11 +49,11 @@ fn common(form: &mut Form<'_, '_>, takes_tools: bool) -> Option<Step> {
     let setup = setup(form);
     let (id, say) = Default::default();
     let (hints, claims, kind) = (Vec::new(), Vec::new(), StepKind::Explore);
-    Some(Step { id, title: title?, say, view, allow, hints, sources, notes, alt: alt?, setup, kind, claims })
+    Some(LessonStep { id, title: title?, say, view, allow, hints, sources, notes, alt: alt?, setup, kind, claims })
 }
 
 fn tools(form: &mut Form<'_, '_>, view: &StepView) -> Vec<Tool> {
-    let tools = List { of: ToolKind, min: 0, max: AT_ONCE_MAX };
+    let tools = List { of: ToolKind, min: 0, max: CONTROLS_MAX };
     let allow = form.optional("allow", tools, "What may be used: three at most.").unwrap_or_default();
     if view.cue.is_some_and(|cue| !allow.contains(&cue)) {
         form.problem("view", "`cue` points at a tool that `allow` does not have");
@@ -60,18 +61,18 @@ fn tools(form: &mut Form<'_, '_>, view: &StepView) -> Vec<Tool> {
     allow
 }
 
-fn setup(form: &mut Form<'_, '_>) -> Setup {
-    let start_over = form.or("start_over", Flag, "Whether the lesson's run begins anew.", false);
+fn setup(form: &mut Form<'_, '_>) -> StepSetup {
+    let start_over = form.with_default("start_over", Flag, "Whether the lesson's run begins anew.", false);
     let change = form.optional("change", CHANGE, "Settings that change from here on.").unwrap_or_default();
     if let Some(reader) = form.reader()
         && (start_over || change.starts_over())
     {
-        reader.names.run_began = reader.names.steps.len();
+        reader.names.run_first_step = reader.names.steps.len();
         reader.names.nodes = reader.names.nodes_at_start;
     }
-    name_nodes(form, change.nodes);
+    set_node_count(form, change.nodes);
     let acts = form.optional("setup", SCRIPT, "What is done before the learner looks.").unwrap_or_default();
-    Setup { start_over, change, acts }
+    StepSetup { start_over, change, acts }
 }
 
 fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
@@ -79,22 +80,22 @@ fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
     form.optional("claim", CLAIMS, doc).unwrap_or_default()
 }
 
-fn predict(form: &mut Form<'_, '_>) -> Option<Step> {
+fn predict(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let question = question(form, true)?;
-    Some(Step { kind: StepKind::Predict(question?), ..step? })
+    Some(LessonStep { kind: StepKind::Predict(question?), ..step? })
 }
 
 /// `None` if the question is optional and absent, `Some(None)` if it is invalid.
 #[expect(clippy::option_option, reason = "left out and wrong are two things")]
-fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<Question>> {
+fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<MultipleChoice>> {
     let is_there = is_required || form.table().is_none_or(|table| table.get("question").is_some());
     let choices = List { of: CHOICE, min: 2, max: 4 };
     let (doc, choices_doc) = ("What is asked.", "The answers, of which one is right.");
     let (text, choices) = if is_required {
-        (form.required("question", Line { words: 40 }, doc), form.required("choice", choices, choices_doc))
+        (form.required("question", Paragraph { words: 40 }, doc), form.required("choice", choices, choices_doc))
     } else {
-        (form.optional("question", Line { words: 40 }, doc), form.optional("choice", choices, choices_doc))
+        (form.optional("question", Paragraph { words: 40 }, doc), form.optional("choice", choices, choices_doc))
     };
     if let Some(choices) = &choices {
         let right = choices.iter().filter(|choice| choice.is_right).count();
@@ -105,101 +106,101 @@ fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<Questio
     if !is_there {
         return None;
     }
-    Some(text.zip(choices).map(|(text, choices)| Question { text, choices }))
+    Some(text.zip(choices).map(|(text, choices)| MultipleChoice { text, choices }))
 }
 
-const CHOICE: Table<Choice> = Table {
+const CHOICE: TableDef<AnswerChoice> = TableDef {
     name: "choice",
     heading: "[[choice]]",
     doc: "One answer.",
     form: |form| {
-        let text = form.required("text", Line { words: 20 }, "The answer.");
-        let why = form.required("why", Line { words: 60 }, "What is said to those who chose it.");
-        let is_right = form.or("right", Flag, "Whether it is the right one.", false);
+        let text = form.required("text", Paragraph { words: 20 }, "The answer.");
+        let why = form.required("why", Paragraph { words: 60 }, "What is said to those who chose it.");
+        let is_right = form.with_default("right", Flag, "Whether it is the right one.", false);
         let doc = "What holds at the end of the run that decides, exactly if this is the right answer.";
         let shows = form.required("shows", PREDICATE, doc)?;
-        let shows = known(form, "shows", shows.into())?;
-        Some(Choice { text: text?, why: why?, is_right, shows })
+        let shows = final_predicate(form, "shows", shows.into())?;
+        Some(AnswerChoice { text: text?, why: why?, is_right, shows })
     },
 };
 
-fn run(form: &mut Form<'_, '_>) -> Option<Step> {
+fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let script = form.optional("script", SCRIPT, "What is done while the learner watches.").unwrap_or_default();
-    let until = ending(form);
+    let until = end_condition(form);
     let claims = claims(form);
-    Some(Step { claims, kind: StepKind::Run { script, until: until? }, ..step? })
+    Some(LessonStep { claims, kind: StepKind::Run { script, until: until? }, ..step? })
 }
 
-fn observe(form: &mut Form<'_, '_>) -> Option<Step> {
+fn observe(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let question = question(form, false);
     let doc = "The deciding record: the last one of its kind since the last run began.";
-    let deciding = form.required("deciding", DECIDING, doc);
-    Some(Step { kind: StepKind::Observe { question: question.flatten(), deciding: deciding? }, ..step? })
+    let deciding = form.required("deciding", DECIDING_RECORD, doc);
+    Some(LessonStep { kind: StepKind::Observe { question: question.flatten(), deciding: deciding? }, ..step? })
 }
 
-const DECIDING: Table<Deciding> = Table {
+const DECIDING_RECORD: TableDef<DecidingRecord> = TableDef {
     name: "deciding",
     heading: "`deciding`",
     doc: "How a record is found: the last one of its kind.",
     form: |form| {
         let mut choice = form.choice("a kind of record");
-        choice.case("ended", Client, "An operation of this client ended.", Deciding::Ended);
+        choice.case("ended", ClientName, "An operation of this client ended.", DecidingRecord::Ended);
         let doc = "This node or client got no answer: the record says from whom, and which messages were lost.";
-        choice.case("waited_in_vain", End, doc, Deciding::WaitedInVain);
+        choice.case("waited_in_vain", EndpointName, doc, DecidingRecord::WaitedInVain);
         choice.case("dropped", DROPPED, "A message died.", |deciding| deciding);
-        choice.case("stopped", Node, "This node's process stopped.", Deciding::Stopped);
-        choice.case("command", Yes, "Somebody intervened.", |()| Deciding::Command);
+        choice.case("stopped", NodeName, "This node's process stopped.", DecidingRecord::Stopped);
+        choice.case("command", TrueOnly, "Somebody intervened.", |()| DecidingRecord::Command);
         choice.end()
     },
 };
 
-const DROPPED: Table<Deciding> = Table {
+const DROPPED: TableDef<DecidingRecord> = TableDef {
     name: "dropped",
     heading: "`dropped`",
     doc: "A message that died.",
     form: |form| {
-        let from = form.optional("from", End, "By whom it was sent; without it, by anybody.");
-        let to = form.optional("to", End, "To whom; without it, to anybody.");
+        let from = form.optional("from", EndpointName, "By whom it was sent; without it, by anybody.");
+        let to = form.optional("to", EndpointName, "To whom; without it, to anybody.");
         let why = form.optional("why", REASONS, "Why; without it, for any reason.");
-        Some(Deciding::Dropped { from, to, why })
+        Some(DecidingRecord::Dropped { from, to, why })
     },
 };
 
-const REASONS: Words<DropReason> = Words { what: "a reason", words: &DropReason::ALL };
+const REASONS: Keywords<DropReason> = Keywords { what: "a reason", words: &DropReason::ALL };
 
-fn explain(form: &mut Form<'_, '_>) -> Option<Step> {
+fn explain(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
-    let question = form.required("question", Line { words: 40 }, "What is asked.");
+    let question = form.required("question", Paragraph { words: 40 }, "What is asked.");
     let model = form.required("model", Prose { words: 120 }, "A good answer.");
-    Some(Step { kind: StepKind::Explain { question: question?, model: model? }, ..step? })
+    Some(LessonStep { kind: StepKind::Explain { question: question?, model: model? }, ..step? })
 }
 
-fn goal(form: &mut Form<'_, '_>) -> Option<Step> {
+fn goal(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
-    let hints = List { of: Line { words: 30 }, min: 3, max: 3 };
+    let hints = List { of: Paragraph { words: 30 }, min: 3, max: 3 };
     let hints = form.required("hints", hints, "Three hints, each telling more.");
     let reach = form.required("reach", PREDICATE, "What the learner makes true.");
-    let reach = reach.and_then(|said| known(form, "reach", said.into()));
+    let reach = reach.and_then(|raw| final_predicate(form, "reach", raw.into()));
     let solution = form.required("solution", SCRIPT, "A way to get there.");
-    let limit = Length { min: SimDuration::ZERO, max: GOAL_MAX };
+    let limit = DurationKind { min: SimDuration::ZERO, max: GOAL_MAX };
     let doc = "How long after the solution it may take.";
-    let limit = form.or("limit", limit, doc, SimDuration::from_secs(10));
+    let limit = form.with_default("limit", limit, doc, SimDuration::from_secs(10));
     let claims = claims(form);
     let kind = StepKind::Goal { reach: reach?, solution: solution?, limit };
-    Some(Step { hints: hints?, claims, kind, ..step? })
+    Some(LessonStep { hints: hints?, claims, kind, ..step? })
 }
 
-fn vary(form: &mut Form<'_, '_>) -> Option<Step> {
+fn vary(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let start = start(form);
     let options = List { of: VARIANT, min: 2, max: 9 };
     let options = form.required("option", options, "The runs to choose from.");
-    Some(Step { kind: StepKind::Vary { start: start?, options: options? }, ..step? })
+    Some(LessonStep { kind: StepKind::Vary { start: start?, options: options? }, ..step? })
 }
 
-fn twin(form: &mut Form<'_, '_>) -> Option<Step> {
+fn comparison_step(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let start = start(form);
     let first = form.required("first", VARIANT, "The run on the left.").map(Box::new);
@@ -209,32 +210,32 @@ fn twin(form: &mut Form<'_, '_>) -> Option<Step> {
     {
         form.problem("allow", "two runs with one difference are only watched: `play`, `step` and `timeline` at most");
     }
-    Some(Step { kind: StepKind::Twin { start: start?, first: first?, second: second? }, ..step? })
+    Some(LessonStep { kind: StepKind::Twin { start: start?, first: first?, second: second? }, ..step? })
 }
 
-fn explore(form: &mut Form<'_, '_>) -> Option<Step> {
+fn explore(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     common(form, false)
 }
 
-const TOOLS: Words<Tool> = Words { what: "a tool", words: &Tool::ALL };
-const PANELS: Words<Panel> = Words { what: "a panel", words: &Panel::ALL };
-const READINGS: Words<Reading> = Words { what: "a reading", words: &Reading::ALL };
+const TOOLS: Keywords<Tool> = Keywords { what: "a tool", words: &Tool::ALL };
+const PANELS: Keywords<Panel> = Keywords { what: "a panel", words: &Panel::ALL };
+const READINGS: Keywords<Reading> = Keywords { what: "a reading", words: &Reading::ALL };
 
 /// At the slowest, messages between continents can be followed; at the fastest, the page can still keep up.
-const SPEED: Length = Length { min: SimDuration::from_millis(20), max: SimDuration::from_secs(100) };
+const SPEED: DurationKind = DurationKind { min: SimDuration::from_millis(20), max: SimDuration::from_secs(100) };
 
-const VIEW: Table<StepView> = Table {
+const VIEW: TableDef<StepView> = TableDef {
     name: "view",
     heading: "`view`",
     doc: "What the page shows besides the stage.",
     form: |form| {
-        let panels = List { of: PANELS, min: 0, max: AT_ONCE_MAX };
+        let panels = List { of: PANELS, min: 0, max: CONTROLS_MAX };
         let panels = form
             .optional("panels", panels, "Panels that the step opens; of those that share a place, the first.")
             .unwrap_or_default();
-        let readings = List { of: READINGS, min: 0, max: AT_ONCE_MAX };
+        let readings = List { of: READINGS, min: 0, max: CONTROLS_MAX };
         let readings = form.optional("readings", readings, "Readings: three at most.").unwrap_or_default();
-        let see_as = form.optional("see_as", End, "Whose view it is; without it, all is seen.");
+        let see_as = form.optional("see_as", EndpointName, "Whose view it is; without it, all is seen.");
         let marks = List { of: MarkKind, min: 0, max: 9 };
         let highlight = form.optional("highlight", marks, "What is marked on the stage.").unwrap_or_default();
         let cue = form.optional("cue", ToolKind, "The tool that is pointed at, once.");
@@ -249,16 +250,16 @@ const VIEW: Table<StepView> = Table {
 #[derive(Clone, Copy)]
 struct ToolKind;
 
-impl Kind for ToolKind {
+impl FieldKind for ToolKind {
     type Value = Tool;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Tool> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Tool> {
         TOOLS.read(item, reader)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        let words = TOOLS.sketch(guide);
-        guide.value("tool", "Something that a learner may use. Without `play`, time stands still.", words)
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        let words = TOOLS.describe(schema);
+        schema.define_value("tool", "Something that a learner may use. Without `play`, time stands still.", words)
     }
 }
 
@@ -266,41 +267,49 @@ impl Kind for ToolKind {
 #[derive(Clone, Copy)]
 struct MarkKind;
 
-impl Kind for MarkKind {
-    type Value = Mark;
+impl FieldKind for MarkKind {
+    type Value = StageHighlight;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Mark> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<StageHighlight> {
         let name = reader.text(item, "this is a node, a client or a link")?;
-        if name.contains('-') { Link.read(item, reader).map(Mark::Link) } else { end(item, reader).map(Mark::End) }
+        if name.contains('-') {
+            LinkName.read(item, reader).map(StageHighlight::Link)
+        } else {
+            read_endpoint(item, reader).map(StageHighlight::End)
+        }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        Sketch::Either(vec![End.sketch(guide), Link.sketch(guide)])
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        SchemaType::Either(vec![EndpointName.describe(schema), LinkName.describe(schema)])
     }
 }
 
-fn end(item: &Item<'_>, reader: &mut Reader) -> Option<Endpoint> {
-    End.read(item, reader)
+fn read_endpoint(item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Endpoint> {
+    EndpointName.read(item, reader)
 }
 
 /// The id of one of the lesson's sources, read as its index.
 #[derive(Clone, Copy)]
 struct SourceId;
 
-impl Kind for SourceId {
+impl FieldKind for SourceId {
     type Value = usize;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<usize> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<usize> {
         let id = reader.text(item, "this is the id of a source")?;
         let found = reader.names.sources.iter().position(|source| source == id);
         if found.is_none() {
             let help = help(id, reader.names.sources.iter().map(String::as_str)).unwrap_or_default();
-            reader.problem_with_help(item.span(), format!("there is no source `{}`", Reader::shorten(id)), help);
+            reader.problem_with_help(item.span(), format!("there is no source `{}`", FileReader::shorten(id)), help);
         }
         found
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        guide.value("source id", "The `id` of one of the lesson's sources.", Sketch::Text { min: 1, max: 30 })
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        schema.define_value(
+            "source id",
+            "The `id` of one of the lesson's sources.",
+            SchemaType::Text { min: 1, max: 30 },
+        )
     }
 }

@@ -2,37 +2,37 @@
 
 use std::ops::Range;
 
-use netsplit_session::lesson::text::{Block, Span, words};
+use netsplit_session::lesson::text::{Block, TextSpan, words};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use crate::keys::{Item, Kind};
+use crate::keys::{FieldKind, TomlItem};
 use crate::problem::Problem;
-use crate::reader::Reader;
-use crate::sketch::{Guide, Sketch};
+use crate::reader::FileReader;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// The most characters of a text within a `toml` block.
 const CHARS_MAX: usize = 2_000;
 
 /// A cursor over the events of a piece of Markdown.
-pub(super) struct Cursor<'m> {
+pub(super) struct MarkdownCursor<'m> {
     events: Vec<(Event<'m>, Range<usize>)>,
     at: usize,
     /// The position of the piece in the file.
     offset: usize,
     /// The position of all problems if the piece is a TOML value, where offsets do not match the file.
-    place: Option<Range<usize>>,
+    value_span: Option<Range<usize>>,
     pub(super) problems: Vec<Problem>,
 }
 
-impl<'m> Cursor<'m> {
+impl<'m> MarkdownCursor<'m> {
     /// A piece of the file that begins at `offset`.
     pub(super) fn of_file(piece: &'m str, offset: usize) -> Self {
         let events = Parser::new_ext(piece, Options::empty()).into_offset_iter().collect();
-        Self { events, at: 0, offset, place: None, problems: Vec::new() }
+        Self { events, at: 0, offset, value_span: None, problems: Vec::new() }
     }
 
     fn of_value(piece: &'m str, place: Range<usize>) -> Self {
-        Self { place: Some(place), ..Self::of_file(piece, 0) }
+        Self { value_span: Some(place), ..Self::of_file(piece, 0) }
     }
 
     pub(super) fn next(&mut self) -> Option<(Event<'m>, Range<usize>)> {
@@ -42,7 +42,7 @@ impl<'m> Cursor<'m> {
     }
 
     pub(super) fn problem(&mut self, span: Range<usize>, message: impl Into<String>) {
-        let span = self.place.clone().unwrap_or(span);
+        let span = self.value_span.clone().unwrap_or(span);
         self.problems.push(Problem { span, message: message.into(), help: None });
     }
 
@@ -55,7 +55,7 @@ impl<'m> Cursor<'m> {
                 Some(if number.is_some() { Block::Numbers(items) } else { Block::Bullets(items) })
             }
             Event::Start(tag) => {
-                self.problem(span, format!("a lesson's text has no {}", name(&tag)));
+                self.problem(span, format!("a lesson's text has no {}", describe_tag(&tag)));
                 self.skip(tag.to_end());
                 None
             }
@@ -67,7 +67,7 @@ impl<'m> Cursor<'m> {
         }
     }
 
-    fn items(&mut self) -> Vec<Vec<Span>> {
+    fn items(&mut self) -> Vec<Vec<TextSpan>> {
         let mut items = Vec::new();
         while let Some((event, span)) = self.next() {
             match event {
@@ -80,20 +80,20 @@ impl<'m> Cursor<'m> {
     }
 
     /// The spans up to the end of a tag.
-    fn spans(&mut self, end: TagEnd) -> Vec<Span> {
+    fn spans(&mut self, end: TagEnd) -> Vec<TextSpan> {
         let mut spans = Vec::new();
         while let Some((event, span)) = self.next() {
             match event {
                 Event::End(tag) if tag == end => break,
-                Event::Text(text) => add(&mut spans, Span::Plain(text.into_string())),
-                Event::Code(text) => add(&mut spans, Span::Code(text.into_string())),
-                Event::SoftBreak | Event::HardBreak => add(&mut spans, Span::Plain(" ".to_owned())),
-                Event::Start(Tag::Strong) => add(&mut spans, Span::Strong(self.words(TagEnd::Strong))),
-                Event::Start(Tag::Emphasis) => add(&mut spans, Span::Em(self.words(TagEnd::Emphasis))),
+                Event::Text(text) => push_span(&mut spans, TextSpan::Plain(text.into_string())),
+                Event::Code(text) => push_span(&mut spans, TextSpan::Code(text.into_string())),
+                Event::SoftBreak | Event::HardBreak => push_span(&mut spans, TextSpan::Plain(" ".to_owned())),
+                Event::Start(Tag::Strong) => push_span(&mut spans, TextSpan::Strong(self.styled_text(TagEnd::Strong))),
+                Event::Start(Tag::Emphasis) => push_span(&mut spans, TextSpan::Em(self.styled_text(TagEnd::Emphasis))),
                 // An item of a loose list contains a paragraph.
                 Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph) => {}
                 Event::Start(tag) => {
-                    self.problem(span, format!("a line of a lesson has no {}", name(&tag)));
+                    self.problem(span, format!("a line of a lesson has no {}", describe_tag(&tag)));
                     self.skip(tag.to_end());
                 }
                 Event::Html(_) | Event::InlineHtml(_) => self.problem(span, "a lesson's text has no HTML"),
@@ -103,8 +103,8 @@ impl<'m> Cursor<'m> {
         spans
     }
 
-    /// The text up to the end of a mark such as `**strong**`. Marks do not nest.
-    fn words(&mut self, end: TagEnd) -> String {
+    /// The text up to the end of an inline style such as `**strong**`. Styles don't nest.
+    fn styled_text(&mut self, end: TagEnd) -> String {
         let mut words = String::new();
         while let Some((event, span)) = self.next() {
             match event {
@@ -131,14 +131,14 @@ impl<'m> Cursor<'m> {
     }
 }
 
-fn add(spans: &mut Vec<Span>, span: Span) {
+fn push_span(spans: &mut Vec<TextSpan>, span: TextSpan) {
     match (spans.last_mut(), &span) {
-        (Some(Span::Plain(text)), Span::Plain(more)) => *text += more,
+        (Some(TextSpan::Plain(text)), TextSpan::Plain(more)) => *text += more,
         _ => spans.push(span),
     }
 }
 
-fn name(tag: &Tag<'_>) -> &'static str {
+fn describe_tag(tag: &Tag<'_>) -> &'static str {
     match tag {
         Tag::Heading { .. } => "headings but `## step-id {kind}`",
         Tag::BlockQuote(_) => "quotes",
@@ -161,25 +161,25 @@ pub struct Prose {
     pub words: usize,
 }
 
-/// A text of one line.
+/// A single paragraph of Markdown, with a word limit.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
-pub struct Line {
+pub struct Paragraph {
     /// The most words.
     #[doc(hidden)]
     pub words: usize,
 }
 
-impl Kind for Prose {
+impl FieldKind for Prose {
     type Value = Vec<Block>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Vec<Block>> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Vec<Block>> {
         let text = reader.text(item, "this is a text")?;
         if text.chars().count() > CHARS_MAX {
             reader.problem(item.span(), format!("this text has more than {CHARS_MAX} characters"));
             return None;
         }
-        let mut cursor = Cursor::of_value(text, item.span());
+        let mut cursor = MarkdownCursor::of_value(text, item.span());
         let mut blocks = Vec::new();
         while let Some((event, span)) = cursor.next() {
             blocks.extend(cursor.block(event, span));
@@ -189,16 +189,16 @@ impl Kind for Prose {
         Some(blocks)
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "Markdown: paragraphs, lists, `**strong**`, `*stressed*`, and code between backticks.";
-        guide.value("prose", doc, Sketch::Text { min: 1, max: CHARS_MAX })
+        schema.define_value("prose", doc, SchemaType::Text { min: 1, max: CHARS_MAX })
     }
 }
 
-impl Kind for Line {
-    type Value = Vec<Span>;
+impl FieldKind for Paragraph {
+    type Value = Vec<TextSpan>;
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<Vec<Span>> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Vec<TextSpan>> {
         let mut blocks = Prose { words: self.words }.read(item, reader)?;
         match (blocks.pop(), blocks.is_empty()) {
             (Some(Block::Paragraph(spans)), true) => Some(spans),
@@ -210,13 +210,13 @@ impl Kind for Line {
         }
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
         let doc = "One paragraph of Markdown: `**strong**`, `*stressed*`, and code between backticks.";
-        guide.value("line", doc, Sketch::Text { min: 1, max: CHARS_MAX })
+        schema.define_value("line", doc, SchemaType::Text { min: 1, max: CHARS_MAX })
     }
 }
 
-pub(super) fn check_words(count: usize, most: usize, span: Range<usize>, reader: &mut Reader) {
+pub(super) fn check_words(count: usize, most: usize, span: Range<usize>, reader: &mut FileReader) {
     if count == 0 {
         reader.problem(span, "this text says nothing");
     } else if count > most {

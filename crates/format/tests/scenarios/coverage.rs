@@ -1,15 +1,15 @@
-//! Everything that a scenario can hold can be written: every key of the schema is used by some good file, and every
-//! variant comes out of one.
+//! The file format can express everything that a scenario can hold: the valid files together use every key of the
+//! schema and produce every variant.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use netsplit_format as format;
-use netsplit_session::lesson::{Fact, NodeWord, Predicate, Scenario};
+use netsplit_session::lesson::{Fact, Predicate, ProcessState, Scenario};
 use netsplit_sim::base::Distribution;
-use netsplit_sim::protocol::{Element, Level, Operation, Order, Update, Value};
-use netsplit_sim::sim::{Command, Contact, Direction, Jitter, Pace, ValueKind, Wire};
+use netsplit_sim::protocol::{AdminCommand, Element, Level, Operation, Update, Value};
+use netsplit_sim::sim::{Command, Contact, Direction, Jitter, LinkSpec, Pace, ValueKind};
 
 fn good_files() -> Vec<PathBuf> {
     let root = netsplit_test_support::root();
@@ -34,7 +34,7 @@ fn read(path: &Path) -> Scenario {
     format::parse(&source, &path.display().to_string(), None).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-/// Keys, and texts that may be words.
+/// Collects all keys, and all strings, since they may be keywords.
 fn gather(value: &toml::Value, all: &mut BTreeSet<String>) {
     match value {
         toml::Value::Table(table) => table.iter().for_each(|(key, value)| {
@@ -47,7 +47,7 @@ fn gather(value: &toml::Value, all: &mut BTreeSet<String>) {
     }
 }
 
-/// Keys and words of the schema.
+/// Collects the keys and keywords of the schema.
 fn expected(schema: &serde_json::Value, all: &mut BTreeSet<String>) {
     match schema {
         serde_json::Value::Object(map) => {
@@ -80,7 +80,8 @@ fn every_key_is_used() {
     assert!(known.len() > 150, "only {} keys and words in the schema", known.len());
 }
 
-/// The names of what occurs. Each match is exhaustive: what is new must be named here, and then be written in a file.
+/// The names of the variants that occur. Every match is exhaustive, so a new variant must be added here and then used
+/// in a file.
 #[derive(Default)]
 struct Seen(BTreeSet<&'static str>);
 
@@ -163,7 +164,7 @@ impl Seen {
         });
     }
 
-    fn wire(&mut self, wire: Wire) {
+    fn wire(&mut self, wire: LinkSpec) {
         self.0.insert(match wire.direction {
             Direction::Both => "both ways",
             Direction::OneWay => "one way",
@@ -213,10 +214,10 @@ impl Seen {
             Command::AddNode => "add node",
             Command::Order { node: Some(_), .. } => "order at",
             Command::Order { node: None, order } => match order {
-                Order::Transfer { .. } => "transfer",
-                Order::AddServer(_) => "add server",
-                Order::AddLearner(_) => "add learner",
-                Order::RemoveServer(_) => "remove server",
+                AdminCommand::Transfer { .. } => "transfer",
+                AdminCommand::AddServer(_) => "add server",
+                AdminCommand::AddLearner(_) => "add learner",
+                AdminCommand::RemoveServer(_) => "remove server",
             },
         };
         self.0.insert(name);
@@ -248,9 +249,9 @@ impl Seen {
             Fact::Broken(_) => "broken",
             Fact::Leads(_) => "leads",
             Fact::Role { is, .. } => is.word(),
-            Fact::Node { is: NodeWord::Up, .. } => "up",
-            Fact::Node { is: NodeWord::Paused, .. } => "paused",
-            Fact::Node { is: NodeWord::Down, .. } => "down",
+            Fact::Node { is: ProcessState::Up, .. } => "up",
+            Fact::Node { is: ProcessState::Paused, .. } => "paused",
+            Fact::Node { is: ProcessState::Down, .. } => "down",
             Fact::Term { node: Some(_), .. } => "term of a node",
             Fact::Term { node: None, .. } => "term",
             Fact::Committed { .. } => "committed",
@@ -279,7 +280,7 @@ impl Seen {
     }
 }
 
-/// How many names there are above: a name that is not seen is missing from the good files.
+/// The number of names above. If fewer are seen, a variant is missing from the valid files.
 const NAMES: usize = 121;
 
 #[test]
@@ -331,7 +332,7 @@ fn every_default_can_be_written() {
 }
 
 #[test]
-fn deletions_and_hints_are_kept_for_as_long_as_real_systems_do() {
+fn tombstone_grace_and_hint_expiry_accept_realistic_durations() {
     let parse = |length: &str| {
         let source = format!(
             "id = 'kept'\ntitle = 'Kept'\nsummary = 'For long.'\nuntil = '1s'\ncluster = {{ nodes = 3 }}\n\

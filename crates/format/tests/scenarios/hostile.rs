@@ -1,4 +1,5 @@
-//! No input makes the reader panic or hang, and what it takes survives its own compiled form and can run.
+//! No input makes the scenario parser panic or hang, and anything that it accepts round-trips through the compiled form
+//! and can run.
 
 use std::fs;
 
@@ -8,7 +9,7 @@ use netsplit_session::session::Cluster;
 use netsplit_sim::base::SimTime;
 use proptest::prelude::*;
 
-/// Everything that the format has, and two of the scenarios.
+/// The fuzzing corpus: a file that uses the whole format, and two real scenarios.
 fn seeds() -> Vec<String> {
     let root = netsplit_test_support::root();
     let names = [
@@ -19,7 +20,7 @@ fn seeds() -> Vec<String> {
     names.map(|name| fs::read_to_string(root.join(name)).expect("a good file can be read")).to_vec()
 }
 
-/// What is taken must be sound: it compiles, reads back as it was, breaks no rule, and can begin to run.
+/// Parses the input. If it is accepted, asserts that it round-trips, passes validation and can start running.
 fn examine(source: &[u8]) -> Option<Scenario> {
     match format::parse(source, "a.toml", None) {
         Ok(scenario) => {
@@ -42,7 +43,7 @@ fn examine(source: &[u8]) -> Option<Scenario> {
     }
 }
 
-/// A change of a file, as a slip or a fuzzer would make it.
+/// A mutation of a file, like a typo or a fuzzer's edit.
 #[derive(Clone, Debug)]
 enum Change {
     Remove(prop::sample::Index, usize),
@@ -112,7 +113,7 @@ fn apply(source: &mut Vec<u8>, change: &Change) {
     }
 }
 
-/// Puts another number in the place of one, which keeps most files readable.
+/// Replaces one number with another, which leaves most files parseable.
 fn replace_number(source: &mut Vec<u8>, at: &prop::sample::Index, number: i64) {
     let starts: Vec<usize> = (1..source.len())
         .filter(|&at| source[at].is_ascii_digit() && !source[at - 1].is_ascii_alphanumeric())
@@ -218,7 +219,7 @@ fn size_and_depth_have_limits() {
 }
 
 #[test]
-fn a_file_of_nothing_but_faults_is_refused_in_little_time() {
+fn a_file_full_of_errors_is_rejected_with_bounded_output() {
     let keys: String = (0..20_000).map(|n| format!("k{n} = 1\n")).collect();
     let entries = "[[at]]\n".repeat(30_000);
     let claims = "[[claim]]\nname='a'\n".repeat(10_000);

@@ -1,50 +1,53 @@
-//! Makes a scenario of every design: the keys of the question, of the operation and of the follow-up, and then what each chosen
-//! alternative changes.
+//! Builds a scenario for every design, by merging the keys of the question, the operation and the follow-up, and then
+//! applying the changes of each chosen alternative.
 
-use netsplit_format::keys::{Form, Item};
-use netsplit_session::lesson::text::Span;
+use netsplit_format::keys::{Form, TomlItem};
+use netsplit_session::lesson::text::TextSpan;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::sim::Command;
 use toml::de::{DeTable, DeValue};
 
 use super::shared::scenario;
-use super::task::{Change, WrittenDecision, WrittenFollowUp, WrittenTask};
-use crate::{Decision, Ending, Run, Scenarios, Task, look_then_write};
+use super::task::{DesignChange, RawDecision, RawFollowUp, RawTask};
+use crate::{Decision, DesignRun, Ending, Scenarios, Task, replace_cas_with_read_then_write};
 
-/// A decision with its place in the question and in the file.
+/// A decision with its index in the question and its TOML source.
 #[derive(Clone, Copy)]
-struct Placed<'a, 's> {
-    at: usize,
-    it: &'a WrittenDecision,
-    item: &'a Item<'s>,
+struct DecisionSource<'a, 's> {
+    index: usize,
+    decision: &'a RawDecision,
+    item: &'a TomlItem<'s>,
 }
 
-/// An operation or a follow-up with its place in the file.
+/// An operation or a follow-up with its TOML source.
 #[derive(Clone, Copy)]
-struct Entry<'a, 's> {
-    it: &'a WrittenTask,
-    item: &'a Item<'s>,
+struct TaskSource<'a, 's> {
+    task: &'a RawTask,
+    item: &'a TomlItem<'s>,
 }
 
-/// For some decisions, the alternatives of which one must be chosen.
-type Condition = Vec<(usize, Vec<usize>)>;
+/// A filter on designs: for each listed decision, one of the listed alternatives must be chosen.
+type DesignFilter = Vec<(usize, Vec<usize>)>;
 
 pub(super) fn compile(
     form: &mut Form<'_, '_>,
-    operations: Vec<WrittenTask>,
-    follow_ups: Vec<WrittenFollowUp>,
+    operations: Vec<RawTask>,
+    follow_ups: Vec<RawFollowUp>,
 ) -> Option<(Vec<Decision>, Vec<Task>, Scenarios)> {
     let root = form.table()?;
     let listed = |list: &str, at: usize| root.get(list)?.get_ref().get(at);
-    let own = operations.iter().enumerate().map(|(at, it)| Some(Entry { it, item: listed("operation", at)? }));
-    let asked =
-        follow_ups.iter().enumerate().map(|(at, it)| Some(Entry { it: &it.task, item: listed("follow_up", at)? }));
-    let entries: Vec<Entry<'_, '_>> = own.chain(asked).collect::<Option<_>>()?;
+    let own =
+        operations.iter().enumerate().map(|(at, it)| Some(TaskSource { task: it, item: listed("operation", at)? }));
+    let asked = follow_ups
+        .iter()
+        .enumerate()
+        .map(|(at, it)| Some(TaskSource { task: &it.task, item: listed("follow_up", at)? }));
+    let entries: Vec<TaskSource<'_, '_>> = own.chain(asked).collect::<Option<_>>()?;
     let (mut decisions, mut placed) = (Vec::new(), Vec::new());
     for entry in &entries {
         let mut own = Vec::new();
-        for (at, it) in entry.it.decisions.iter().enumerate() {
-            own.push(Placed { at: decisions.len(), it, item: child(entry.item, "decision", at)? });
+        for (at, it) in entry.task.decisions.iter().enumerate() {
+            own.push(DecisionSource { index: decisions.len(), decision: it, item: child(entry.item, "decision", at)? });
             let alternatives = it.alternatives.iter().map(|(it, _)| it.clone()).collect();
             decisions.push(Decision { ask: it.ask.clone(), alternatives });
         }
@@ -53,7 +56,8 @@ pub(super) fn compile(
     let (mut tasks, mut scenarios) = (Vec::new(), Scenarios::default());
     for (at, entry) in entries.iter().enumerate() {
         let follow_up = at.checked_sub(operations.len()).map(|at| &follow_ups[at]);
-        let made = Making::of(&entries, &placed, at, follow_up).and_then(|making| making.task(form, &mut scenarios));
+        let made =
+            TaskBuilder::new(&entries, &placed, at, follow_up).and_then(|builder| builder.build(form, &mut scenarios));
         match made {
             Ok(task) => tasks.push(task?),
             Err(problem) => {
@@ -65,38 +69,38 @@ pub(super) fn compile(
     Some((decisions, tasks, scenarios))
 }
 
-fn child<'a, 's>(item: &'a Item<'s>, list: &str, at: usize) -> Option<&'a Item<'s>> {
+fn child<'a, 's>(item: &'a TomlItem<'s>, list: &str, at: usize) -> Option<&'a TomlItem<'s>> {
     item.get_ref().get(list)?.get_ref().get(at)
 }
 
 /// The table `scenario` of an entry, as it is written.
-fn keys_of<'s>(item: &Item<'s>) -> DeTable<'s> {
+fn scenario_keys<'s>(item: &TomlItem<'s>) -> DeTable<'s> {
     item.get_ref().get("scenario").and_then(|it| it.get_ref().as_table()).cloned().unwrap_or_default()
 }
 
-/// One task while its runs are made.
-struct Making<'a, 's> {
-    /// The operation, and after it the follow-up if it is one.
-    entries: Vec<Entry<'a, 's>>,
+/// Builds a task and the runs of all its designs.
+struct TaskBuilder<'a, 's> {
+    /// The operation, followed by the follow-up if the task is one.
+    entries: Vec<TaskSource<'a, 's>>,
     follows: Option<usize>,
-    /// All decisions that it can name, and those that its runs depend on.
-    known: Vec<Placed<'a, 's>>,
-    decisions: Vec<Placed<'a, 's>>,
+    /// All decisions that the task can refer to. Its runs depend only on those in `decisions`.
+    known: Vec<DecisionSource<'a, 's>>,
+    decisions: Vec<DecisionSource<'a, 's>>,
     only_if: &'a [String],
 }
 
-impl<'a, 's> Making<'a, 's> {
-    fn of(
-        all: &[Entry<'a, 's>],
-        placed: &[Vec<Placed<'a, 's>>],
+impl<'a, 's> TaskBuilder<'a, 's> {
+    fn new(
+        all: &[TaskSource<'a, 's>],
+        placed: &[Vec<DecisionSource<'a, 's>>],
         at: usize,
-        follow_up: Option<&'a WrittenFollowUp>,
+        follow_up: Option<&'a RawFollowUp>,
     ) -> Result<Self, String> {
-        let id = &all[at].it.id;
-        if all[..at].iter().any(|other| other.it.id == *id) {
+        let id = &all[at].task.id;
+        if all[..at].iter().any(|other| other.task.id == *id) {
             return Err(format!("another operation or follow-up has the id `{id}` too"));
         }
-        let Some(WrittenFollowUp { operation, only_if, keeps, .. }) = follow_up else {
+        let Some(RawFollowUp { operation, only_if, kept_decisions: keeps, .. }) = follow_up else {
             let own = placed[at].clone();
             return Ok(Self {
                 entries: vec![all[at]],
@@ -107,12 +111,15 @@ impl<'a, 's> Making<'a, 's> {
             });
         };
         let is_it =
-            |entry: &Entry<'_, '_>| entry.it.id == *operation && entry.item.get_ref().get("operation").is_none();
+            |entry: &TaskSource<'_, '_>| entry.task.id == *operation && entry.item.get_ref().get("operation").is_none();
         let parent = all.iter().position(is_it).ok_or_else(|| format!("no operation is called `{operation}`"))?;
-        if let Some(id) = keeps.iter().flatten().find(|id| !placed[parent].iter().any(|placed| placed.it.id == **id)) {
+        if let Some(id) =
+            keeps.iter().flatten().find(|id| !placed[parent].iter().any(|placed| placed.decision.id == **id))
+        {
             return Err(format!("`{operation}` has no decision `{id}`"));
         }
-        let kept = placed[parent].iter().filter(|placed| keeps.as_ref().is_none_or(|ids| ids.contains(&placed.it.id)));
+        let kept =
+            placed[parent].iter().filter(|placed| keeps.as_ref().is_none_or(|ids| ids.contains(&placed.decision.id)));
         Ok(Self {
             entries: vec![all[parent], all[at]],
             follows: Some(parent),
@@ -122,11 +129,11 @@ impl<'a, 's> Making<'a, 's> {
         })
     }
 
-    fn condition(among: &[Placed<'_, '_>], names: &[String]) -> Result<Condition, String> {
-        let mut condition = Condition::new();
+    fn resolve_filter(among: &[DecisionSource<'_, '_>], names: &[String]) -> Result<DesignFilter, String> {
+        let mut condition = DesignFilter::new();
         for name in names {
-            let place = |placed: &Placed<'_, '_>| {
-                Some((placed.at, placed.it.alternatives.iter().position(|(it, _)| it.id == *name)?))
+            let place = |placed: &DecisionSource<'_, '_>| {
+                Some((placed.index, placed.decision.alternatives.iter().position(|(it, _)| it.id == *name)?))
             };
             let (decision, pick) =
                 among.iter().find_map(place).ok_or_else(|| format!("no decision here has an alternative `{name}`"))?;
@@ -138,25 +145,25 @@ impl<'a, 's> Making<'a, 's> {
         Ok(condition)
     }
 
-    fn meets(&self, picks: &[usize], condition: &Condition) -> bool {
+    fn matches_filter(&self, picks: &[usize], condition: &DesignFilter) -> bool {
         let chosen = || self.decisions.iter().zip(picks);
         condition
             .iter()
-            .all(|(decision, any)| chosen().any(|(placed, pick)| placed.at == *decision && any.contains(pick)))
+            .all(|(decision, any)| chosen().any(|(placed, pick)| placed.index == *decision && any.contains(pick)))
     }
 
-    /// `None` if a scenario has problems, which the reader knows then.
-    fn task(&self, form: &mut Form<'_, '_>, scenarios: &mut Scenarios) -> Result<Option<Task>, String> {
+    /// Builds the task. Returns `None` if a scenario has problems, which have then been reported to the reader.
+    fn build(&self, form: &mut Form<'_, '_>, scenarios: &mut Scenarios) -> Result<Option<Task>, String> {
         let ids: Vec<&String> =
-            self.known.iter().flat_map(|placed| &placed.it.alternatives).map(|(it, _)| &it.id).collect();
+            self.known.iter().flat_map(|placed| &placed.decision.alternatives).map(|(it, _)| &it.id).collect();
         if let Some(at) = (0..ids.len()).find(|at| ids[..*at].contains(&ids[*at])) {
             return Err(format!("two alternatives have the id `{}`", ids[at]));
         }
-        let (first, own) = (self.entries[0].it, self.entries[self.entries.len() - 1].it);
+        let (first, own) = (self.entries[0].task, self.entries[self.entries.len() - 1].task);
         let mut designs = vec![Vec::new()];
         for placed in &self.decisions {
             let longer = |picks: &Vec<usize>| {
-                (0..placed.it.alternatives.len()).map(|pick| [&picks[..], &[pick]].concat()).collect::<Vec<_>>()
+                (0..placed.decision.alternatives.len()).map(|pick| [&picks[..], &[pick]].concat()).collect::<Vec<_>>()
             };
             designs = designs.iter().flat_map(longer).collect();
         }
@@ -164,19 +171,19 @@ impl<'a, 's> Making<'a, 's> {
             return Err(format!("its decisions make {} designs; it may have {DESIGNS_MAX}", designs.len()));
         }
         let mut ends = Vec::new();
-        for (with, end) in &own.ends {
-            let condition = Self::condition(&self.decisions, with)?;
+        for (with, end) in &own.endings {
+            let condition = Self::resolve_filter(&self.decisions, with)?;
             ends.push(Ending {
-                runs: (0..designs.len()).filter(|at| self.meets(&designs[*at], &condition)).collect(),
+                runs: (0..designs.len()).filter(|at| self.matches_filter(&designs[*at], &condition)).collect(),
                 ..end.clone()
             });
         }
         let counting = own.counting.clone().or_else(|| first.counting.clone()).unwrap_or_default();
         let (mut runs, mut classes) = (Vec::new(), Vec::new());
         for picks in designs {
-            let Some((scenario, change, notes)) = self.scenario(form, &picks)? else { return Ok(None) };
+            let Some((scenario, change, notes)) = self.build_scenario(form, &picks)? else { return Ok(None) };
             classes.push(scenario.system.class(scenario.world.nodes));
-            runs.push(Run {
+            runs.push(DesignRun {
                 has_class: change.shows_class.unwrap_or(true),
                 picks,
                 scenario: scenarios.add(scenario),
@@ -187,9 +194,13 @@ impl<'a, 's> Making<'a, 's> {
         if classes.iter().all(|class| *class == classes[0]) {
             runs.iter_mut().for_each(|run| run.has_class = false);
         }
-        let mut words = own.words.clone();
+        let mut words = own.metric_labels.clone();
         words.extend(
-            first.words.iter().filter(|(count, _)| !own.words.iter().any(|(other, _)| other == count)).cloned(),
+            first
+                .metric_labels
+                .iter()
+                .filter(|(count, _)| !own.metric_labels.iter().any(|(other, _)| other == count))
+                .cloned(),
         );
         netsplit_sim::base::sort(&mut words);
         let prices = if own.prices.is_empty() { &first.prices } else { &own.prices };
@@ -199,8 +210,8 @@ impl<'a, 's> Making<'a, 's> {
             name: own.name.clone(),
             follows: self.follows,
             about: own.about.clone(),
-            only_if: Self::condition(&self.known, self.only_if)?,
-            decisions: self.decisions.iter().map(|placed| placed.at).collect(),
+            only_if: Self::resolve_filter(&self.known, self.only_if)?,
+            decisions: self.decisions.iter().map(|placed| placed.index).collect(),
             counting,
             words,
             prices,
@@ -209,25 +220,25 @@ impl<'a, 's> Making<'a, 's> {
         }))
     }
 
-    fn scenario(&self, form: &mut Form<'_, '_>, picks: &[usize]) -> Result<Option<Made>, String> {
-        let mut merged: Vec<(Option<&Item<'s>>, &Change)> = Vec::new();
+    fn build_scenario(&self, form: &mut Form<'_, '_>, picks: &[usize]) -> Result<Option<BuiltDesign>, String> {
+        let mut merged: Vec<(Option<&TomlItem<'s>>, &DesignChange)> = Vec::new();
         for (placed, pick) in self.decisions.iter().zip(picks) {
-            merged.push((child(placed.item, "alternatives", *pick), &placed.it.alternatives[*pick].1));
+            merged.push((child(placed.item, "alternatives", *pick), &placed.decision.alternatives[*pick].1));
         }
         for entry in &self.entries {
-            for (at, (with, change)) in entry.it.together.iter().enumerate() {
-                if self.meets(picks, &Self::condition(&self.known, with)?) {
+            for (at, (with, change)) in entry.task.combinations.iter().enumerate() {
+                if self.matches_filter(picks, &Self::resolve_filter(&self.known, with)?) {
                     merged.push((child(entry.item, "together", at), change));
                 }
             }
         }
         let common = form.table().and_then(|root| root.get("scenario")?.get_ref().as_table());
         let mut keys: DeTable<'_> = common.cloned().unwrap_or_default();
-        self.entries.iter().for_each(|entry| keys.extend(keys_of(entry.item)));
-        merged.iter().filter_map(|(item, _)| *item).for_each(|item| merge(&mut keys, keys_of(item)));
+        self.entries.iter().for_each(|entry| keys.extend(scenario_keys(entry.item)));
+        merged.iter().filter_map(|(item, _)| *item).for_each(|item| merge(&mut keys, scenario_keys(item)));
         let changes =
-            || self.entries.iter().map(|entry| &entry.it.change).chain(merged.iter().map(|(_, change)| *change));
-        let change = changes().fold(Change::default(), Change::then);
+            || self.entries.iter().map(|entry| &entry.task.change).chain(merged.iter().map(|(_, change)| *change));
+        let change = changes().fold(DesignChange::default(), DesignChange::overridden_by);
         let span = self.entries[self.entries.len() - 1].item.span();
         let Some(reader) = form.reader() else { return Ok(None) };
         let before = reader.problems.len();
@@ -242,22 +253,22 @@ impl<'a, 's> Making<'a, 's> {
     }
 }
 
-/// A design's scenario, the sum of its changes, and their notes.
-type Made = (Scenario, Change, Vec<Vec<Span>>);
+/// A design's scenario, its combined changes, and their notes.
+type BuiltDesign = (Scenario, DesignChange, Vec<Vec<TextSpan>>);
 
 const DESIGNS_MAX: usize = 64;
 
 /// Tables are merged key by key, and clients by their names. Commands are added. Everything else is replaced.
 fn merge<'s>(into: &mut DeTable<'s>, from: DeTable<'s>) {
-    let name = |client: &Item<'s>| Some(client.get_ref().get("name")?.get_ref().as_str()?.to_owned());
+    let name = |client: &TomlItem<'s>| Some(client.get_ref().get("name")?.get_ref().as_str()?.to_owned());
     for (key, item) in from {
-        let own = into.get_mut(key.get_ref().as_ref()).map(Item::get_mut);
+        let own = into.get_mut(key.get_ref().as_ref()).map(TomlItem::get_mut);
         match (key.get_ref().as_ref(), own, item.get_ref().clone()) {
             (_, Some(DeValue::Table(own)), DeValue::Table(more)) => merge(own, more),
             ("at", Some(DeValue::Array(own)), DeValue::Array(more)) => more.into_iter().for_each(|it| own.push(it)),
             ("client", Some(DeValue::Array(own)), DeValue::Array(more)) => {
                 for client in more {
-                    let same = own.iter_mut().find(|other| name(other) == name(&client)).map(Item::get_mut);
+                    let same = own.iter_mut().find(|other| name(other) == name(&client)).map(TomlItem::get_mut);
                     match (same, client.get_ref().clone()) {
                         (Some(DeValue::Table(own)), DeValue::Table(more)) => merge(own, more),
                         _ => own.push(client),
@@ -269,8 +280,8 @@ fn merge<'s>(into: &mut DeTable<'s>, from: DeTable<'s>) {
     }
 }
 
-impl Change {
-    fn then(self, later: &Self) -> Self {
+impl DesignChange {
+    fn overridden_by(self, later: &Self) -> Self {
         Self {
             store: later.store.clone().or(self.store),
             conflicts: later.conflicts.or(self.conflicts),
@@ -295,7 +306,7 @@ impl Change {
             scenario.world.schedule.retain(|(_, command)| !matches!(command, Command::Order { .. }));
         }
         if !has_leader || self.compare_and_set == Some(false) {
-            look_then_write(scenario);
+            replace_cas_with_read_then_write(scenario);
         }
         let cells = self.cells.unwrap_or(1);
         for client in &mut scenario.world.clients {

@@ -1,14 +1,15 @@
 //! Requirements with numbers: the figures that the interviewer's answers give, and the estimates that follow from them.
 
-use netsplit_format::keys::{Form, Table};
-use netsplit_format::kinds::{Flag, List, Named, Text, Whole};
-use netsplit_format::lesson::text::Line;
+use netsplit_format::keys::{Form, TableDef};
+use netsplit_format::kinds::{Flag, Integer, List, MapOf, Text};
+use netsplit_format::lesson::text::Paragraph;
 
 use super::task::ID;
-use crate::{Clarify, Estimate, grouped};
+use crate::{ClarifyingQuestion, Estimate, format_number};
 
-/// Reads both lists, and leaves their figures with the reader, for crowds.
-pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<Clarify>, Vec<Estimate>) {
+/// Reads the clarifying questions and the estimates, and stores their figures in the reader, so that client pools can
+/// use them as sizes.
+pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<ClarifyingQuestion>, Vec<Estimate>) {
     let clarify = form.optional("clarify", List { of: CLARIFY, min: 1, max: 8 }, "What a candidate may ask back.");
     let estimates = form.optional(
         "estimate",
@@ -18,43 +19,43 @@ pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<Clarify>, Vec<Estima
     (clarify.unwrap_or_default(), estimates.unwrap_or_default())
 }
 
-const CLARIFY: Table<Clarify> = Table {
+const CLARIFY: TableDef<ClarifyingQuestion> = TableDef {
     name: "clarifying question",
     heading: "[[clarify]]",
     doc: "A question back to the interviewer.",
     form: |form| {
-        let ask = form.required("ask", Line { words: 25 }, "What is asked.");
-        let answer = form.required("answer", Line { words: 50 }, "What the interviewer says.");
-        let is_worth = form.or("worth", Flag, "Whether the answer changes the design.", true);
-        let figures = Named { key: "a figure", of: Whole { min: 1, max: 1_000_000_000_000_u64 }, max: 8, key_max: 30 };
+        let ask = form.required("ask", Paragraph { words: 25 }, "What is asked.");
+        let answer = form.required("answer", Paragraph { words: 50 }, "What the interviewer says.");
+        let is_worth = form.with_default("worth", Flag, "Whether the answer changes the design.", true);
+        let figures =
+            MapOf { key: "a figure", of: Integer { min: 1, max: 1_000_000_000_000_u64 }, max: 8, key_max: 30 };
         let gives = form.optional("gives", figures, "The numbers in the answer, by name.").unwrap_or_default();
         if let Some(reader) = form.reader() {
             reader.figures.extend(gives.into_iter().map(|(name, number)| (name, number as f64)));
         }
-        Some(Clarify { ask: ask?, answer: answer?, is_worth })
+        Some(ClarifyingQuestion { ask: ask?, answer: answer?, is_worth })
     },
 };
 
-const ESTIMATE: Table<Estimate> = Table {
+const ESTIMATE: TableDef<Estimate> = TableDef {
     name: "estimate",
     heading: "[[estimate]]",
     doc: "A number that follows from figures. A guess within a factor of two counts as near.",
     form: |form| {
         let id = form.required("id", ID, "Its name as a figure, for later estimates and for the `people` of a crowd.");
-        let ask = form.required("ask", Line { words: 30 }, "What is to be worked out.");
+        let ask = form.required("ask", Paragraph { words: 30 }, "What is to be worked out.");
         let doc = "Figures and whole numbers with `*` and `/` between them, from left to right: `\"seats / 3600\"`.";
         let is = form.required("is", Text { min: 1, max: 200 }, doc);
-        let so = form.required("so", Line { words: 50 }, "What it means for the design.");
+        let so = form.required("so", Paragraph { words: 50 }, "What it means for the design.");
         let id = id?;
-        let (is, how) =
-            worked_out(&is?, &form.reader()?.figures).map_err(|problem| form.problem("is", problem)).ok()?;
+        let (is, how) = evaluate(&is?, &form.reader()?.figures).map_err(|problem| form.problem("is", problem)).ok()?;
         form.reader()?.figures.push((id.clone(), is));
         Some(Estimate { id, ask: ask?, is, how, so: so? })
     },
 };
 
-/// The result of a sum, and the sum in numbers.
-fn worked_out(sum: &str, figures: &[(String, f64)]) -> Result<(f64, String), String> {
+/// Evaluates an expression of products and quotients. Also returns it with the figures filled in.
+fn evaluate(sum: &str, figures: &[(String, f64)]) -> Result<(f64, String), String> {
     let (mut result, mut how, mut divides) = (1.0, String::new(), false);
     for term in sum.split_inclusive(['*', '/']) {
         let name = term.trim_end_matches(['*', '/']).trim();
@@ -64,7 +65,7 @@ fn worked_out(sum: &str, figures: &[(String, f64)]) -> Result<(f64, String), Str
             number.ok_or_else(|| format!("`{name}` is no whole number above 0, and no figure that `gives` names"))?;
         result = if divides { result / number } else { result * number };
         divides = term.ends_with('/');
-        how += &grouped(number);
+        how += &format_number(number);
         how += if divides {
             " ÷ "
         } else if term.ends_with('*') {
@@ -81,8 +82,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_sum_goes_from_left_to_right() {
-        let of = |sum| worked_out(sum, &[("seats".to_owned(), 7_200.0)]);
+    fn an_expression_is_evaluated_left_to_right() {
+        let of = |sum| evaluate(sum, &[("seats".to_owned(), 7_200.0)]);
         assert_eq!(of("seats / 3600 * 5"), Ok((10.0, "7,200 ÷ 3,600 × 5".to_owned())));
         for wrong in ["seats /", "seats / 0", "chairs", "2 + 2"] {
             assert!(of(wrong).is_err(), "{wrong}");

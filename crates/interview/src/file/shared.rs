@@ -1,20 +1,20 @@
-//! The parts of question files that all formats have.
+//! The parts of question files that all format versions share.
 
 use netsplit_format::comparison::ComparisonKind;
-use netsplit_format::document::world;
-use netsplit_format::keys::{Form, Item, Kind, Table};
+use netsplit_format::document::scenario_body;
+use netsplit_format::keys::{FieldKind, Form, TableDef, TomlItem};
 use netsplit_format::kinds::Text;
-use netsplit_format::reader::Reader;
-use netsplit_format::sketch::{Guide, Sketch};
+use netsplit_format::reader::FileReader;
+use netsplit_format::schema_model::{SchemaBuilder, SchemaType};
 use netsplit_session::lesson::{Comparison, Scenario};
 use toml::de::DeTable;
 
-use crate::{Card, Count};
+use crate::{BusinessMetric, Card};
 
 pub(crate) const NAME: Text = Text { min: 1, max: 80 };
 pub(crate) const SENTENCE: Text = Text { min: 1, max: 400 };
 
-pub(crate) const COUNTED: Table<Vec<(Count, String)>> = Table {
+pub(crate) const METRIC_LABELS: TableDef<Vec<(BusinessMetric, String)>> = TableDef {
     name: "words for counts",
     heading: "`words`",
     doc: "A word for each count that the page shows, such as `twice = \"sold twice\"`.",
@@ -29,17 +29,19 @@ pub(crate) const COUNTED: Table<Vec<(Count, String)>> = Table {
             "Changes that were confirmed, and are gone.",
             "Things that are taken in the end, though nobody was told that they have them.",
         ];
-        let word = |(count, doc): (Count, &'static str)| Some((count, form.optional(count.word(), NAME, doc)?));
-        Some(Count::ALL.into_iter().zip(docs).filter_map(word).collect())
+        let word =
+            |(count, doc): (BusinessMetric, &'static str)| Some((count, form.optional(count.word(), NAME, doc)?));
+        Some(BusinessMetric::ALL.into_iter().zip(docs).filter_map(word).collect())
     },
 };
 
-pub(crate) fn bounds(form: &mut Form<'_, '_>) -> Vec<(Count, Comparison)> {
-    let bound = |count: Count| Some((count, form.optional(count.word(), ComparisonKind, "How many there are.")?));
-    Count::ALL.into_iter().filter_map(bound).collect()
+pub(crate) fn read_metric_bounds(form: &mut Form<'_, '_>) -> Vec<(BusinessMetric, Comparison)> {
+    let bound =
+        |count: BusinessMetric| Some((count, form.optional(count.word(), ComparisonKind, "How many there are.")?));
+    BusinessMetric::ALL.into_iter().filter_map(bound).collect()
 }
 
-pub(crate) const CARD: Table<Card> = Table {
+pub(crate) const CARD: TableDef<Card> = TableDef {
     name: "card",
     heading: "[[card]]",
     doc: "A card to learn by heart, also for Anki.",
@@ -52,41 +54,41 @@ pub(crate) const CARD: Table<Card> = Table {
     },
 };
 
-const INLINE: Table<Scenario> = Table {
+const INLINE_SCENARIO: TableDef<Scenario> = TableDef {
     name: "scenario of a question",
     heading: "[operation.scenario]",
     doc: "The keys of a scenario file but `id`, `title` and `summary`.",
-    form: world,
+    form: scenario_body,
 };
 
-pub(crate) fn scenario(table: &DeTable<'_>, at: std::ops::Range<usize>, reader: &mut Reader) -> Option<Scenario> {
-    reader.names = Reader::new(None).names;
-    let scenario = INLINE.read_table(table, at.clone(), reader)?;
+pub(crate) fn scenario(table: &DeTable<'_>, at: std::ops::Range<usize>, reader: &mut FileReader) -> Option<Scenario> {
+    reader.names = FileReader::new(None).names;
+    let scenario = INLINE_SCENARIO.read_table(table, at.clone(), reader)?;
     for problem in scenario.problems() {
         reader.problem(at.clone(), problem.to_string());
     }
     Some(scenario)
 }
 
-/// Some keys of a scenario, which make sense only together with others.
-pub(crate) struct TableKeys;
+/// A partial scenario table, which is only validated after it is merged with others.
+pub(crate) struct PartialScenario;
 
-impl Kind for TableKeys {
+impl FieldKind for PartialScenario {
     type Value = ();
 
-    fn read(&self, item: &Item<'_>, reader: &mut Reader) -> Option<()> {
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<()> {
         if !item.get_ref().is_table() {
             reader.expect(item, "this is a table with keys of a scenario");
         }
         Some(())
     }
 
-    fn sketch(&self, guide: &mut Guide) -> Sketch {
-        INLINE.sketch(guide)
+    fn describe(&self, guide: &mut SchemaBuilder) -> SchemaType {
+        INLINE_SCENARIO.describe(guide)
     }
 }
 
-pub(crate) fn refuse_same_cards(form: &mut Form<'_, '_>, all: &[Card]) {
+pub(crate) fn reject_duplicate_cards(form: &mut Form<'_, '_>, all: &[Card]) {
     let is_again = |at: &usize| all[..*at].iter().any(|other| other.id == all[*at].id);
     if let Some(at) = (0..all.len()).find(is_again) {
         form.problem_of_entry("card", at, Some("id"), format!("another card has the id `{}` too", all[at].id));

@@ -1,69 +1,69 @@
-//! Operations and follow-ups as they are written: their decisions, how they are counted, and what is said of their runs.
+//! Parses operations and follow-ups: their decisions, how their runs are counted, and the texts shown for each outcome.
 
-use netsplit_format::keys::{Form, Table};
-use netsplit_format::kinds::{Flag, Length, List, Text, Whole, Words};
-use netsplit_format::known::Known;
-use netsplit_format::lesson::text::Line;
+use netsplit_format::keys::{Form, TableDef};
+use netsplit_format::kinds::{DurationKind, Flag, Integer, Keywords, List, Text};
+use netsplit_format::known::KnownDatabase;
+use netsplit_format::lesson::text::Paragraph;
 use netsplit_format::operation::KEY;
-use netsplit_format::system::Pick;
+use netsplit_format::system::KeywordIndex;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::leaderless::node::settings::CONFLICTS;
 use netsplit_session::lesson::System;
-use netsplit_session::lesson::text::Span;
+use netsplit_session::lesson::text::TextSpan;
 use netsplit_sim::protocol::Key;
 
-use super::shared::{COUNTED, NAME, SENTENCE, TableKeys, bounds};
-use crate::{Alternative, Count, Counting, Ending, Price, Service};
+use super::shared::{METRIC_LABELS, NAME, PartialScenario, SENTENCE, read_metric_bounds};
+use crate::{Alternative, BusinessMetric, CountingRules, Ending, Price, Service};
 
 pub(super) const ID: Text = Text { min: 1, max: 30 };
 pub(super) const IDS: List<Text> = List { of: ID, min: 0, max: 12 };
 
-/// What an alternative does to a run, besides the keys of its `scenario`.
+/// How an alternative changes a run, besides the keys of its `scenario`.
 #[derive(Clone, Default)]
-pub(super) struct Change {
+pub(super) struct DesignChange {
     pub(super) store: Option<System>,
     pub(super) conflicts: Option<Conflicts>,
     pub(super) compare_and_set: Option<bool>,
     pub(super) request_ids: Option<bool>,
     pub(super) cells: Option<u32>,
     pub(super) shows_class: Option<bool>,
-    pub(super) note: Option<Vec<Span>>,
+    pub(super) note: Option<Vec<TextSpan>>,
 }
 
 /// Reads a change, and returns with it the name and the description of its store.
-fn change(form: &mut Form<'_, '_>, scenario: &'static str) -> (Change, Option<(String, String)>) {
-    let _ = form.optional("scenario", TableKeys, scenario);
+fn read_change(form: &mut Form<'_, '_>, scenario: &'static str) -> (DesignChange, Option<(String, String)>) {
+    let _ = form.optional("scenario", PartialScenario, scenario);
     let known = form.optional(
         "store",
-        Known,
+        KnownDatabase,
         "A database that `netsplit systems` names. It takes the place of the scenario's system.",
     );
     let conflicts =
-        form.optional("conflicts", Pick::of(&CONFLICTS), "How conflicts end, where the store has no leader.");
+        form.optional("conflicts", KeywordIndex::of(&CONFLICTS), "How conflicts end, where the store has no leader.");
     let doc = "With `false`, each `cas` becomes a read, and a write if the value was as expected. Without a leader, it always does.";
     let compare_and_set = form.optional("compare_and_set", Flag, doc);
     let doc =
         "Whether a request has an id, by which the store knows it when it comes again. Only stores on Raft look at it.";
     let request_ids = form.optional("request_ids", Flag, doc);
     let doc = "Crowds are divided among so many clusters. The faults strike the first, which is on the stage; all are run and counted.";
-    let cells = form.optional("cells", Whole { min: 1, max: 100 }, doc);
+    let cells = form.optional("cells", Integer { min: 1, max: 100 }, doc);
     let doc =
         "With `false`, the page does not name the store's class of PACELC. It never does if all designs have the same.";
     let shows_class = form.optional("shows_class", Flag, doc);
     let note = form.optional(
         "note",
-        Line { words: 60 },
+        Paragraph { words: 60 },
         "What is said beside its runs, such as where the model differs from the product.",
     );
     let (store, about) = known.map(|it| (it.system, (it.name, it.setup))).unzip();
     let conflicts = conflicts.map(|at| Conflicts::ALL[at]);
-    (Change { store, conflicts, compare_and_set, request_ids, cells, shows_class, note }, about)
+    (DesignChange { store, conflicts, compare_and_set, request_ids, cells, shows_class, note }, about)
 }
 
-const MERGED: &str =
+const MERGED_KEYS_DOC: &str =
     "Keys that are merged into the scenario: tables key by key, clients by name; commands of `at` are added.";
 
-const ALTERNATIVE: Table<(Alternative, Change)> = Table {
+const ALTERNATIVE: TableDef<(Alternative, DesignChange)> = TableDef {
     name: "alternative",
     heading: "`alternatives`",
     doc: "One way to decide.",
@@ -73,29 +73,29 @@ const ALTERNATIVE: Table<(Alternative, Change)> = Table {
             form.optional("label", NAME, "Its name for people. With `store`, that of the database if it is left out.");
         let means = form.optional(
             "means",
-            Line { words: 45 },
+            Paragraph { words: 45 },
             "What its terms mean. With `store`, how that is run if it is left out.",
         );
-        let (change, about) = change(form, MERGED);
+        let (change, about) = read_change(form, MERGED_KEYS_DOC);
         let (name, setup) = about.unzip();
-        let (label, means) = (label.or(name), means.or(setup.map(|it| vec![Span::Plain(it)])));
+        let (label, means) = (label.or(name), means.or(setup.map(|it| vec![TextSpan::Plain(it)])));
         if form.table().is_some_and(|table| {
             !table.contains_key("store") && !["label", "means"].iter().all(|it| table.contains_key(*it))
         }) {
-            form.lacks("an alternative needs `label` and `means`, or a `store`");
+            form.report_missing("an alternative needs `label` and `means`, or a `store`");
         }
         Some((Alternative { id: id?, label: label?, means: means? }, change))
     },
 };
 
 #[derive(Clone)]
-pub(super) struct WrittenDecision {
+pub(super) struct RawDecision {
     pub(super) id: String,
     pub(super) ask: String,
-    pub(super) alternatives: Vec<(Alternative, Change)>,
+    pub(super) alternatives: Vec<(Alternative, DesignChange)>,
 }
 
-const DECISION: Table<WrittenDecision> = Table {
+const DECISION: TableDef<RawDecision> = TableDef {
     name: "decision",
     heading: "[[operation.decision]]",
     doc: "Something that a candidate decides.",
@@ -104,57 +104,58 @@ const DECISION: Table<WrittenDecision> = Table {
         let ask = form.required("ask", NAME, "The question above its alternatives.");
         let alternatives =
             form.required("alternatives", List { of: ALTERNATIVE, min: 2, max: 5 }, "What can be chosen.");
-        Some(WrittenDecision { id: id?, ask: ask?, alternatives: alternatives? })
+        Some(RawDecision { id: id?, ask: ask?, alternatives: alternatives? })
     },
 };
 
-const WITH: &str = "The designs that it is for: of the alternatives that it names, one in each of their decisions.";
+const WITH_KEY_DOC: &str =
+    "The designs that it is for: of the alternatives that it names, one in each of their decisions.";
 
-const TOGETHER: Table<(Vec<String>, Change)> = Table {
+const COMBINATION: TableDef<(Vec<String>, DesignChange)> = TableDef {
     name: "combination",
     heading: "[[operation.together]]",
     doc: "A change for designs in which certain alternatives come together. It is made last.",
     form: |form| {
-        let with = form.required("with", IDS, WITH);
-        let (change, _) = change(form, MERGED);
+        let with = form.required("with", IDS, WITH_KEY_DOC);
+        let (change, _) = read_change(form, MERGED_KEYS_DOC);
         Some((with?, change))
     },
 };
 
-const END: Table<(Vec<String>, Ending)> = Table {
+const END: TableDef<(Vec<String>, Ending)> = TableDef {
     name: "end of a run",
     heading: "[[operation.end]]",
     doc: "What the page says of a run with these counts. In its texts, `{twice}`, `{longest}` and the like stand for them.",
     form: |form| {
-        let with = form.optional("with", IDS, WITH).unwrap_or_default();
-        let counts = bounds(form);
+        let with = form.optional("with", IDS, WITH_KEY_DOC).unwrap_or_default();
+        let counts = read_metric_bounds(form);
         let headline =
             form.required("headline", NAME, "The one thing that the run says, in the words of the business.");
-        let say = form.required("say", Line { words: 70 }, "Why.");
+        let say = form.required("say", Paragraph { words: 70 }, "Why.");
         Some((with, Ending { runs: Vec::new(), counts, headline: headline?, say: say? }))
     },
 };
 
-const PRICED: Words<Count> = Words {
+const PRICED_METRICS: Keywords<BusinessMetric> = Keywords {
     what: "a count",
     words: &[
-        ("twice", Count::Twice, "A double sale."),
-        ("away", Count::Away, "A no."),
-        ("unclear", Count::Unclear, "An error, or no answer."),
-        ("slow", Count::Slow, "A wait that was too long."),
-        ("stale", Count::Stale, "An old answer."),
-        ("lost", Count::Lost, "A lost change."),
-        ("stuck", Count::Stuck, "A thing that is stuck."),
+        ("twice", BusinessMetric::Twice, "A double sale."),
+        ("away", BusinessMetric::Away, "A no."),
+        ("unclear", BusinessMetric::Unclear, "An error, or no answer."),
+        ("slow", BusinessMetric::Slow, "A wait that was too long."),
+        ("stale", BusinessMetric::Stale, "An old answer."),
+        ("lost", BusinessMetric::Lost, "A lost change."),
+        ("stuck", BusinessMetric::Stuck, "A thing that is stuck."),
     ],
 };
 
-const PRICE: Table<Price> = Table {
+const PRICE: TableDef<Price> = TableDef {
     name: "price",
     heading: "`prices`",
     doc: "What one of a count costs. A candidate can change it.",
     form: |form| {
-        let of = form.required("of", PRICED, "Which count.");
-        let cents = form.required("cents", Whole { min: 0, max: 100_000_000_000_u64 }, "How much.");
+        let of = form.required("of", PRICED_METRICS, "Which count.");
+        let cents = form.required("cents", Integer { min: 0, max: 100_000_000_000_u64 }, "How much.");
         let source =
             form.optional("source", SENTENCE, "Where the figure is from. Without, the page calls it an assumption.");
         Some(Price { of: of?, cents: cents?, source })
@@ -163,21 +164,21 @@ const PRICE: Table<Price> = Table {
 
 /// An operation or a follow-up whose names are not resolved yet.
 #[derive(Clone)]
-pub(super) struct WrittenTask {
+pub(super) struct RawTask {
     pub(super) id: String,
     pub(super) name: String,
-    pub(super) about: Vec<Span>,
-    pub(super) change: Change,
-    pub(super) decisions: Vec<WrittenDecision>,
-    pub(super) together: Vec<(Vec<String>, Change)>,
-    /// In a follow-up, `None` keeps that of its operation.
-    pub(super) counting: Option<Counting>,
-    pub(super) words: Vec<(Count, String)>,
+    pub(super) about: Vec<TextSpan>,
+    pub(super) change: DesignChange,
+    pub(super) decisions: Vec<RawDecision>,
+    pub(super) combinations: Vec<(Vec<String>, DesignChange)>,
+    /// In a follow-up, `None` inherits the rules of its operation.
+    pub(super) counting: Option<CountingRules>,
+    pub(super) metric_labels: Vec<(BusinessMetric, String)>,
     pub(super) prices: Vec<Price>,
-    pub(super) ends: Vec<(Vec<String>, Ending)>,
+    pub(super) endings: Vec<(Vec<String>, Ending)>,
 }
 
-const SERVICE: Table<Service> = Table {
+const SERVICE: TableDef<Service> = TableDef {
     name: "service",
     heading: "`services`",
     doc: "A service that keeps some of the keys. The page draws it as a box, with what they held one after another.",
@@ -188,7 +189,7 @@ const SERVICE: Table<Service> = Table {
     },
 };
 
-const COUNTING: Table<Counting> = Table {
+const COUNTING: TableDef<CountingRules> = TableDef {
     name: "counting",
     heading: "`count`",
     doc: "How a run is counted.",
@@ -198,11 +199,11 @@ const COUNTING: Table<Counting> = Table {
         let machines =
             form.optional("machines", List { of: Text { min: 1, max: 32 }, min: 1, max: 32 }, doc).unwrap_or_default();
         let patience =
-            form.optional("patience", Length::ANY, "The target: whoever waits longer, in a line too, is `slow`.");
+            form.optional("patience", DurationKind::ANY, "The target: whoever waits longer, in a line too, is `slow`.");
         let doc = "The target for freshness: an answer is `stale` only if it had been replaced for longer.";
-        let fresh_within = form.optional("fresh_within", Length::ANY, doc);
+        let fresh_within = form.optional("fresh_within", DurationKind::ANY, doc);
         let doc = "How many people can have what they ask for. More than that are `twice`.";
-        let places = form.optional("places", Whole { min: 0, max: 10_000_u64 }, doc);
+        let places = form.optional("places", Integer { min: 0, max: 10_000_u64 }, doc);
         let doc = "The keys of `data` that begin with this are things that one person can have, by changing them. A further owner is \
                    `twice`. A thing that has changed in the end and has no owner is `stuck`.";
         let things = form.optional("things", KEY, doc);
@@ -211,45 +212,45 @@ const COUNTING: Table<Counting> = Table {
         let sum = form.optional("sum", KEY, doc).map(|key| Key::from(key.as_str()));
         let doc = "The services whose keys are shown, in place of the things.";
         let services = form.optional("services", List { of: SERVICE, min: 1, max: 3 }, doc).unwrap_or_default();
-        Some(Counting { machines, patience, fresh_within, places, things, sum, first_format: None, services })
+        Some(CountingRules { machines, patience, fresh_within, places, things, sum, first_format: None, services })
     },
 };
 
-fn task(form: &mut Form<'_, '_>, about: (&'static str, &'static str)) -> Option<WrittenTask> {
+fn task(form: &mut Form<'_, '_>, about: (&'static str, &'static str)) -> Option<RawTask> {
     let id = form.required("id", ID, "Its name within the file.");
     let name = form.required("name", Text { min: 1, max: 40 }, "Its name for people.");
-    let about = form.required(about.0, Line { words: 70 }, about.1);
+    let about = form.required(about.0, Paragraph { words: 70 }, about.1);
     let (change, _) =
-        change(form, "Keys of its scenario. Each replaces that of the question or of the operation as a whole.");
+        read_change(form, "Keys of its scenario. Each replaces that of the question or of the operation as a whole.");
     let decisions =
         form.optional("decision", List { of: DECISION, min: 1, max: 3 }, "What a candidate decides for it.");
-    let together = form.optional("together", List { of: TOGETHER, min: 1, max: 8 }, "Changes for certain designs.");
+    let together = form.optional("together", List { of: COMBINATION, min: 1, max: 8 }, "Changes for certain designs.");
     let counting = form.optional(
         "count",
         COUNTING,
         "How its runs are counted. A follow-up without it counts as its operation does.",
     );
     let doc = "The business words for its counts. Those of a follow-up are added to those of its operation.";
-    let words = form.optional("words", COUNTED, doc).unwrap_or_default();
+    let words = form.optional("words", METRIC_LABELS, doc).unwrap_or_default();
     let doc = "What its counts cost. A follow-up without them has those of its operation.";
     let prices = form.optional("prices", List { of: PRICE, min: 1, max: 7 }, doc);
     let ends = form.required("end", List { of: END, min: 1, max: 12 }, "What the page says: the first that fits.");
     let (decisions, together) = (decisions.unwrap_or_default(), together.unwrap_or_default());
-    Some(WrittenTask {
+    Some(RawTask {
         id: id?,
         name: name?,
         about: about?,
         change,
         decisions,
-        together,
+        combinations: together,
         counting,
-        words,
+        metric_labels: words,
         prices: prices.unwrap_or_default(),
-        ends: ends?,
+        endings: ends?,
     })
 }
 
-pub(super) const OPERATION: Table<WrittenTask> = Table {
+pub(super) const OPERATION: TableDef<RawTask> = TableDef {
     name: "operation of a question",
     heading: "[[operation]]",
     doc: "Something that the system does for people.",
@@ -257,14 +258,14 @@ pub(super) const OPERATION: Table<WrittenTask> = Table {
 };
 
 #[derive(Clone)]
-pub(super) struct WrittenFollowUp {
-    pub(super) task: WrittenTask,
+pub(super) struct RawFollowUp {
+    pub(super) task: RawTask,
     pub(super) operation: String,
     pub(super) only_if: Vec<String>,
-    pub(super) keeps: Option<Vec<String>>,
+    pub(super) kept_decisions: Option<Vec<String>>,
 }
 
-pub(super) const FOLLOW_UP: Table<WrittenFollowUp> = Table {
+pub(super) const FOLLOW_UP: TableDef<RawFollowUp> = TableDef {
     name: "follow-up",
     heading: "[[follow_up]]",
     doc: "A question that the interviewer asks next: the design of an operation in another run.",
@@ -273,6 +274,11 @@ pub(super) const FOLLOW_UP: Table<WrittenFollowUp> = Table {
         let only_if = form.optional("if", IDS, "The designs that it is asked of, named as in `with`. Without it, all.");
         let keeps = form.optional("keeps", IDS, "The decisions of the operation that matter here. Without it, all.");
         let task = task(form, ("ask", "What is asked."));
-        Some(WrittenFollowUp { task: task?, operation: operation?, only_if: only_if.unwrap_or_default(), keeps })
+        Some(RawFollowUp {
+            task: task?,
+            operation: operation?,
+            only_if: only_if.unwrap_or_default(),
+            kept_decisions: keeps,
+        })
     },
 };

@@ -1,17 +1,18 @@
-//! From format 1 to format 2. The two switches and the rule for conflicts become decisions; each run stays the run that it was.
+//! Converts format 1 to format 2. The two PACELC switches and the conflict resolution rule become decisions, and every
+//! run stays the same.
 
 use netsplit_protocols::leaderless::node::settings::CONFLICTS;
-use netsplit_session::lesson::text::{Block, Span};
-use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
+use netsplit_session::lesson::text::{Block, TextSpan};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
-use super::{Operation, Question, Questions, RUBRIC, Turn};
+use super::{OperationV1, QuestionV1, QuestionsV1, RUBRIC, RunIdV1};
 use crate::{
-    Alternative, Count, Decision, Ending, INTERVIEW_FORMAT, Interview, Interviews, Passage, Point, Price, Run, RunId,
-    Scenarios, Task,
+    Alternative, BusinessMetric, Decision, DesignRun, Ending, INTERVIEW_FORMAT, Interview, Interviews, Passage, Price,
+    RubricPoint, RunId, Scenarios, Task,
 };
 
-/// The words by which a sentence is found for each line of the rubric.
-const WORDS: [&str; RUBRIC.len()] = [
+/// For each rubric line, the keywords that find a matching sentence in the candidate's answer.
+const RUBRIC_KEYWORDS: [&str; RUBRIC.len()] = [
     "cost,wrong,require",
     "each operation,read,write",
     "cut,partition,network",
@@ -24,18 +25,18 @@ const WORDS: [&str; RUBRIC.len()] = [
     "quorum,ms,cassandra,postgres,dynamo,etcd,spanner",
 ];
 
-impl From<&Questions> for Interviews {
-    fn from(first: &Questions) -> Self {
+impl From<&QuestionsV1> for Interviews {
+    fn from(first: &QuestionsV1) -> Self {
         Self { format: INTERVIEW_FORMAT, questions: first.questions.iter().map(Interview::from).collect() }
     }
 }
 
-impl From<&Question> for Interview {
-    fn from(old: &Question) -> Self {
+impl From<&QuestionV1> for Interview {
+    fn from(old: &QuestionV1) -> Self {
         let (mut decisions, mut of_operation) = (Vec::new(), Vec::new());
         for operation in &old.operations {
             let from = decisions.len();
-            decisions.extend(switches(operation));
+            decisions.extend(decisions_for(operation));
             of_operation.push((from..decisions.len()).collect::<Vec<_>>());
         }
         let operations = (0..old.operations.len()).map(|at| (at, None));
@@ -43,10 +44,10 @@ impl From<&Question> for Interview {
             operations.chain(old.follow_ups.iter().enumerate().map(|(at, it)| (it.operation, Some(at)))).collect();
         let mut scenarios = Scenarios::default();
         let tasks = places.iter().map(|&place| old.task(place, &of_operation[place.0], &mut scenarios)).collect();
-        let passage = |claimed: &super::Claimed| {
-            let Turn { operation, follow_up, .. } = claimed.turn;
+        let passage = |claimed: &super::AnswerClaim| {
+            let RunIdV1 { operation, follow_up, .. } = claimed.turn;
             let task = places.iter().position(|place| *place == (operation, follow_up));
-            let run = old.turns((operation, follow_up)).iter().position(|(_, turn)| *turn == claimed.turn);
+            let run = old.designs((operation, follow_up)).iter().position(|(_, turn)| *turn == claimed.turn);
             let run = task.zip(run).map(|(task, run)| RunId { task, run });
             Passage {
                 heading: None,
@@ -55,7 +56,7 @@ impl From<&Question> for Interview {
                 counts: claimed.counts.clone(),
             }
         };
-        let point = |(it, words): (&super::Criterion, &str)| Point {
+        let point = |(it, words): (&super::Criterion, &str)| RubricPoint {
             say: format!("{}: {}.", it.line, it.levels[1]),
             level: 1,
             words: words.split(',').map(str::to_owned).collect(),
@@ -69,7 +70,7 @@ impl From<&Question> for Interview {
             estimates: Vec::new(),
             decisions,
             tasks,
-            points: RUBRIC.iter().zip(WORDS).map(point).collect(),
+            points: RUBRIC.iter().zip(RUBRIC_KEYWORDS).map(point).collect(),
             answer: old.answer.iter().map(passage).collect(),
             cards: old.cards.clone(),
             scenarios,
@@ -77,18 +78,18 @@ impl From<&Question> for Interview {
     }
 }
 
-fn said(text: &str) -> Vec<Span> {
-    vec![Span::Plain(text.to_owned())]
+fn plain_spans(text: &str) -> Vec<TextSpan> {
+    vec![TextSpan::Plain(text.to_owned())]
 }
 
-const WHEN_CUT: [(WhenCut, &str); 2] = [(WhenCut::Refuse, "refuse"), (WhenCut::Answer, "answer")];
+const WHEN_CUT: [(OnPartition, &str); 2] = [(OnPartition::Refuse, "refuse"), (OnPartition::Answer, "answer")];
 const OTHERWISE: [(Otherwise, &str); 2] = [(Otherwise::Wait, "wait"), (Otherwise::BeFast, "be fast")];
 
-fn switches(operation: &Operation) -> Vec<Decision> {
+fn decisions_for(operation: &OperationV1) -> Vec<Decision> {
     let it = |id: &str, label: &str, means: &str| Alternative {
         id: id.to_owned(),
         label: label.to_owned(),
-        means: said(means),
+        means: plain_spans(means),
     };
     let rules = operation.conflicts.iter().map(|rule| &CONFLICTS[*rule as usize]);
     let all = [
@@ -100,12 +101,13 @@ fn switches(operation: &Operation) -> Vec<Decision> {
     given.map(|(ask, alternatives)| Decision { ask: ask.to_owned(), alternatives }).collect()
 }
 
-/// An operation, and one of its follow-ups or none.
-type Place = (usize, Option<usize>);
+/// The index of an operation, and optionally of one of its follow-ups.
+type TaskKey = (usize, Option<usize>);
 
-impl Question {
-    /// Every design, with its picks. Where one side refuses, the rule for conflicts changes nothing.
-    fn turns(&self, (operation, follow_up): Place) -> Vec<(Vec<usize>, Turn)> {
+impl QuestionV1 {
+    /// Every design, with its picks. If one side of a partition rejects requests, the conflict resolution rule has no
+    /// effect.
+    fn designs(&self, (operation, follow_up): TaskKey) -> Vec<(Vec<usize>, RunIdV1)> {
         let it = &self.operations[operation];
         let mut all = Vec::new();
         for (cut, otherwise) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
@@ -113,15 +115,15 @@ impl Question {
             let rules = it.rules(class);
             for at in 0..it.conflicts.len().max(1) {
                 let picks = [cut, otherwise].into_iter().chain((!it.conflicts.is_empty()).then_some(at)).collect();
-                all.push((picks, Turn { operation, class, rule: rules.get(at).copied().flatten(), follow_up }));
+                all.push((picks, RunIdV1 { operation, class, rule: rules.get(at).copied().flatten(), follow_up }));
             }
         }
         all
     }
 
-    fn task(&self, place @ (operation, follow_up): Place, decisions: &[usize], scenarios: &mut Scenarios) -> Task {
-        let (it, turns) = (&self.operations[operation], self.turns(place));
-        let ending = |end: &super::End| {
+    fn task(&self, place @ (operation, follow_up): TaskKey, decisions: &[usize], scenarios: &mut Scenarios) -> Task {
+        let (it, turns) = (&self.operations[operation], self.designs(place));
+        let ending = |end: &super::EndingV1| {
             let is_meant = |class: Class| {
                 end.when_cut.is_none_or(|own| own == class.when_cut)
                     && end.otherwise.is_none_or(|own| own == class.otherwise)
@@ -129,16 +131,17 @@ impl Question {
             let runs = (0..turns.len()).filter(|at| is_meant(turns[*at].1.class)).collect();
             Ending { runs, counts: end.counts.clone(), headline: String::new(), say: end.say.clone() }
         };
-        let run = |(picks, turn): &(Vec<usize>, Turn)| {
+        let run = |(picks, turn): &(Vec<usize>, RunIdV1)| {
             let alone = "An ok stands for one copy here. If that server is lost too soon, so is the change.";
             let ring = |copies| {
                 format!(
                     "Each value has its copies on {copies} of the servers. Others stand in for those that cannot be reached."
                 )
             };
-            let notes = self.rests_on_one_copy(*turn).then(|| said(alone)).into_iter();
-            let notes = notes.chain(self.copies(*turn).map(|copies| said(&ring(copies)))).collect();
-            Run {
+            let notes = self.acks_before_replicating(*turn).then(|| plain_spans(alone)).into_iter();
+            let notes =
+                notes.chain(self.sloppy_replication_factor(*turn).map(|copies| plain_spans(&ring(copies)))).collect();
+            DesignRun {
                 picks: picks.clone(),
                 scenario: scenarios.add(self.scenario(*turn)),
                 cells: 1,
@@ -146,7 +149,7 @@ impl Question {
                 notes,
             }
         };
-        let is_paid = |count: &Count| *count != Count::Done;
+        let is_paid = |count: &BusinessMetric| *count != BusinessMetric::Done;
         Task {
             id: follow_up.map_or_else(|| it.id.clone(), |at| format!("follow-up {}", at + 1)),
             name: follow_up.map_or_else(|| it.name.clone(), |at| format!("Follow-up {}", at + 1)),

@@ -1,41 +1,41 @@
-//! One run of a question: the operation under a choice, perhaps as a follow-up has it, and its counts.
+//! One run of a format 1 question: an operation with the candidate's choice, optionally as changed by a follow-up.
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::protocol::{Class, Otherwise};
 use netsplit_sim::sim::Command;
-use netsplit_view::settings::{keep_in_reach, with_class};
+use netsplit_view::settings::{reassign_cut_off_clients, with_class};
 use serde::{Deserialize, Serialize};
 
-use super::{End, Question};
-use crate::counting::{Counting, Played};
-use crate::{Counts, look_then_write};
+use super::{EndingV1, QuestionV1};
+use crate::counting::{CountedRun, CountingRules};
+use crate::{Counts, replace_cas_with_read_then_write};
 
-/// Which run: an operation, a choice, and a follow-up.
+/// Identifies a run by its operation, the candidate's choice and the follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Turn {
+pub struct RunIdV1 {
     pub operation: usize,
     pub class: Class,
-    /// How conflicts end, if both sides answer.
+    /// The conflict resolution rule, if both sides of a partition stay available.
     pub rule: Option<Conflicts>,
     pub follow_up: Option<usize>,
 }
 
-/// A run from its beginning to its end.
+/// A completed run, with its counted outcomes.
 #[derive(Clone, Debug)]
-pub struct Play {
+pub struct CountedRunV1 {
     pub scenario: Scenario,
     pub counts: Counts,
-    /// When everybody knows where they stand. A sum is only known in the end.
+    /// When every user has a final outcome. A sum is only known at the end of the run.
     pub decided: SimTime,
 }
 
-impl Question {
+impl QuestionV1 {
     /// The scenario of a run.
     #[must_use]
-    pub fn scenario(&self, turn: Turn) -> Scenario {
+    pub fn scenario(&self, turn: RunIdV1) -> Scenario {
         let base = match turn.follow_up {
             Some(at) => &self.follow_ups[at].scenario,
             None => &self.operations[turn.operation].scenario,
@@ -45,55 +45,55 @@ impl Question {
             config.conflicts = rule;
         }
         if matches!(scenario.system, System::Leaderless(_)) {
-            look_then_write(&mut scenario);
+            replace_cas_with_read_then_write(&mut scenario);
             // There is no leader to give orders to.
             scenario.world.schedule.retain(|(_, command)| !matches!(command, Command::Order { .. }));
         }
         let commands = scenario.world.schedule.iter();
         let commands: Vec<_> = commands.map(|(_, command)| (Moment::default(), command.clone())).collect();
-        keep_in_reach(&mut scenario, &commands);
+        reassign_cut_off_clients(&mut scenario, &commands);
         scenario
     }
 
-    /// Runs one to its end.
+    /// Simulates a run to its end, and counts the outcomes.
     #[must_use]
-    pub fn play(&self, turn: Turn) -> Play {
-        let Played { scenario, counts, decided, .. } =
+    pub fn play(&self, turn: RunIdV1) -> CountedRunV1 {
+        let CountedRun { scenario, counts, decided, .. } =
             self.counting(turn.operation, turn.follow_up).play(self.scenario(turn), 1);
-        Play { scenario, counts, decided }
+        CountedRunV1 { scenario, counts, decided }
     }
 
-    pub(super) fn counting(&self, operation: usize, follow_up: Option<usize>) -> Counting {
+    pub(super) fn counting(&self, operation: usize, follow_up: Option<usize>) -> CountingRules {
         let it = &self.operations[operation];
         let places = follow_up.and_then(|at| self.follow_ups[at].places).or(it.places);
         let (patience, sum) = (it.patience, it.sum.clone());
-        Counting { patience, places, sum, first_format: Some(it.people.clone()), ..Counting::default() }
+        CountingRules { patience, places, sum, first_format: Some(it.people.clone()), ..CountingRules::default() }
     }
 
-    /// What the page says of a run: the first text whose counts fit.
+    /// The first outcome text that matches a run.
     #[must_use]
-    pub fn end(&self, turn: Turn, counts: &Counts) -> Option<&End> {
+    pub fn end(&self, turn: RunIdV1, counts: &Counts) -> Option<&EndingV1> {
         self.ends(turn.operation, turn.follow_up).iter().find(|end| end.fits(turn.class, counts))
     }
 
-    /// Whether people are told ok before a second server has their change.
+    /// Whether users' writes are acknowledged before a second node has them.
     #[must_use]
-    pub fn rests_on_one_copy(&self, turn: Turn) -> bool {
+    pub fn acks_before_replicating(&self, turn: RunIdV1) -> bool {
         let operation = &self.operations[turn.operation];
         let clients = &operation.scenario.world.clients;
-        let errands = operation.people.iter().filter_map(|at| clients[*at].workload.as_ref());
+        let workloads = operation.people.iter().filter_map(|at| clients[*at].workload.as_ref());
         turn.class.otherwise == Otherwise::BeFast
-            && errands.flat_map(|workload| &workload.errand).any(|deed| !deed.operation.update.is_read())
+            && workloads.flat_map(|workload| &workload.errand).any(|step| !step.operation.update.is_read())
     }
 
-    /// On how many servers a value has its copies, if others stand in for those out of reach.
+    /// The replication factor, if the run uses a sloppy quorum and has spare nodes to fall back on.
     #[must_use]
-    pub fn copies(&self, turn: Turn) -> Option<u8> {
+    pub fn sloppy_replication_factor(&self, turn: RunIdV1) -> Option<u8> {
         let Scenario { system: System::Leaderless(config), world, .. } = self.scenario(turn) else { return None };
         Some(config.n).filter(|copies| config.sloppy && *copies < world.nodes)
     }
 
-    pub(super) fn ends(&self, operation: usize, follow_up: Option<usize>) -> &[End] {
+    pub(super) fn ends(&self, operation: usize, follow_up: Option<usize>) -> &[EndingV1] {
         match follow_up {
             Some(at) => &self.follow_ups[at].ends,
             None => &self.operations[operation].ends,

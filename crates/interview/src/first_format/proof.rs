@@ -1,13 +1,13 @@
-//! Proves a question: every choice is run, with every follow-up, and the page has something to say of each.
+//! Proves a question by running every choice with every follow-up, and checking that each run has an outcome text.
 
 use netsplit_protocols::leaderless::node::settings::CONFLICTS;
 
-use super::{Question, Turn};
+use super::{QuestionV1, RunIdV1};
 use crate::Proof;
 
 /// Runs everything that a candidate can choose.
 #[must_use]
-pub fn prove(question: &Question) -> Proof {
+pub fn prove(question: &QuestionV1) -> Proof {
     let mut proof = Proof::default();
     for (at, operation) in question.operations.iter().enumerate() {
         let own = question.follow_ups.iter().enumerate().filter(|(_, follow_up)| follow_up.operation == at);
@@ -16,8 +16,8 @@ pub fn prove(question: &Question) -> Proof {
             let ends = question.ends(at, follow_up);
             let mut said = Vec::new();
             for (class, rule) in operation.choices() {
-                let turn = Turn { operation: at, class, rule, follow_up };
-                let place = question.place(turn);
+                let turn = RunIdV1 { operation: at, class, rule, follow_up };
+                let place = question.describe_run(turn);
                 let play = question.play(turn);
                 proof.runs += 1;
                 for problem in play.scenario.problems() {
@@ -36,16 +36,16 @@ pub fn prove(question: &Question) -> Proof {
     }
     for (at, claimed) in question.answer.iter().enumerate() {
         let counts = question.play(claimed.turn).counts;
-        if !counts.fit(&claimed.counts) {
+        if !counts.satisfy(&claimed.counts) {
             proof.refute(format!("answer {}", at + 1), format!("the run shows something else: {counts}"));
         }
     }
     proof
 }
 
-impl Question {
-    /// A run in words: "seat, PA/EL, last_writer_wins, follow-up 2".
-    fn place(&self, turn: Turn) -> String {
+impl QuestionV1 {
+    /// Describes a run: "seat, PA/EL, last_writer_wins, follow-up 2".
+    fn describe_run(&self, turn: RunIdV1) -> String {
         let rule = turn.rule.map(|rule| format!(", {}", CONFLICTS[rule as usize].key)).unwrap_or_default();
         let follow_up = turn.follow_up.map(|at| format!(", follow-up {}", at + 1)).unwrap_or_default();
         format!("{}, {}{rule}{follow_up}", self.operations[turn.operation].id, turn.class)

@@ -3,6 +3,7 @@
 /// A line of the rubric, with what an answer has at each level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Criterion {
+    /// The skill that this line assesses.
     pub line: &'static str,
     /// What an answer has at mid, senior and staff level.
     pub levels: [&'static str; 3],

@@ -1,43 +1,43 @@
-//! Monitors for the invariants of primary/backup replication, checked from outside after every event. One file for each concern:
-//! `logs` (B1, and B5 for what backups take), `answers` (B2, B3, B5 and B7: what becomes of confirmed writes), `leases` (B4, B6: who
-//! leads).
+//! Monitors for the invariants of primary/backup replication, checked from outside after every event. One file per
+//! concern: `logs` (backups follow the current primary's log), `acks` (acknowledged writes are durable and survive
+//! failover), `leases` (one primary per epoch, one lease at a time).
 
-mod answers;
+mod acks;
 mod leases;
 mod logs;
 #[doc(hidden)]
 pub mod succession;
 
-use netsplit_check::invariant::{InvariantBroken, Report};
+use netsplit_check::invariant::{InvariantBroken, ViolationLog};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::{TraceCursor, TraceRecord, World};
 
-use self::answers::Answers;
-use self::leases::Leases;
-use self::logs::Logs;
+use self::acks::AckMonitor;
+use self::leases::LeaseMonitor;
+use self::logs::LogMonitor;
 use super::node::{Backup, BackupConfig};
 
 /// The monitors of one run.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    place: TraceCursor,
+    cursor: TraceCursor,
     records: Vec<TraceRecord<Backup>>,
-    logs: Logs,
-    answers: Answers,
-    leases: Leases,
-    report: Report,
+    logs: LogMonitor,
+    acks: AckMonitor,
+    leases: LeaseMonitor,
+    report: ViolationLog,
 }
 
-/// What the monitors look at: the world, and its new records.
-struct Look<'a> {
+/// What the monitors check after an event: the world, and the trace records added since the last check.
+struct MonitorInput<'a> {
     world: &'a World<Backup>,
     config: &'a BackupConfig,
     records: &'a [TraceRecord<Backup>],
 }
 
-impl Look<'_> {
-    /// The running processes.
-    fn servers(&self) -> impl Iterator<Item = (NodeId, &Backup)> {
+impl MonitorInput<'_> {
+    /// The nodes that have a running process.
+    fn running_nodes(&self) -> impl Iterator<Item = (NodeId, &Backup)> {
         self.world.nodes().filter_map(|(node, slot)| Some((node, slot.process()?)))
     }
 }
@@ -46,14 +46,14 @@ impl netsplit_check::Monitors<Backup> for Monitors {
     fn see(&mut self, world: &World<Backup>) {
         self.report.set_moment(world.now());
         self.records.clear();
-        while let Some(record) = world.trace().read_on(&mut self.place) {
+        while let Some(record) = world.trace().read_next(&mut self.cursor) {
             self.records.push(record);
         }
-        let look = Look { world, config: world.protocol(), records: &self.records };
+        let input = MonitorInput { world, config: world.protocol(), records: &self.records };
         let report = &mut self.report;
-        self.leases.see(&look, report);
-        self.answers.see(&look, &self.leases, report);
-        self.logs.see(&look, report);
+        self.leases.check(&input, report);
+        self.acks.check(&input, &self.leases, report);
+        self.logs.check(&input, report);
     }
 
     fn broken(&self) -> &[InvariantBroken] {

@@ -1,70 +1,74 @@
-//! Primary/backup replication, as one server of it. The primary takes all writes, puts them into its log, and sends that to its
-//! backups. This file owns the server's state and the dispatch of its inputs; each concern has a file of its own.
+//! One node of a primary/backup cluster. The primary accepts all writes, appends them to its log and replicates the log
+//! to its backups. This file holds the node's state and dispatches its inputs; each concern has its own file.
 //!
-//! `copies`: how the log gets to the backups. `confirm`: when a write is confirmed. `requests`, `session`: who answers clients.
-//! `failover`, `hand_over`: how another server becomes the primary; [`grant`]: who may; `lease`: for how long. Without failover, the
-//! first server is the primary for good. `in_sync`: a set of backups that shrinks and grows; `arbiter`: servers that only grant epochs.
+//! `replication`: log shipping. `commit`: when a write is acknowledged. `requests`, `session`: serving clients.
+//! `failover`, `switchover`: how another node becomes primary; [`grant`]: which node may; `lease`: for how long.
+//! Without failover, the first node is the permanent primary. `in_sync`: the in-sync replica set. `arbiter`: nodes that
+//! vote but hold no data.
 
 mod arbiter;
 mod breaks;
+mod commit;
 mod config_and_defaults;
-mod confirm;
-mod copies;
 mod disk;
 mod entry;
 mod failover;
 pub mod grant;
-mod hand_over;
 mod in_sync;
 mod leadership;
 mod lease;
 mod message;
 mod note;
+mod replication;
 mod requests;
 mod session;
 mod settings;
 mod start;
+mod switchover;
 
 pub use breaks::{Break, Breaks};
-pub use config_and_defaults::{BackupConfig, Failover, Reads};
+pub use config_and_defaults::{BackupConfig, Failover, ReadRouting};
 pub use disk::{BackupChange, BackupDurable};
-pub use entry::{Content, Entry, Position};
+pub use entry::{Entry, EntryContent, LogPosition};
 pub use failover::{Candidacy, Following};
-pub use in_sync::InSync;
-pub use leadership::{Copied, Leadership};
+pub use in_sync::InSyncSet;
+pub use leadership::{BackupProgress, Leadership};
 pub use lease::Lease;
-pub use message::{BackupMessage, Copy, Stand};
+pub use message::{BackupMessage, EntryBatch, EpochRequest};
 pub use note::BackupNote;
+
+#[doc(hidden)]
+pub use crate::compat::backup_node::*;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, PersistToken, SharedMap, SharedVec, TimerId};
-use netsplit_sim::protocol::{Effects, Input, Key, Observation, Order, Protocol, Role, Value};
+use netsplit_sim::protocol::{AdminCommand, Effects, Input, Key, Observation, Protocol, Role, Value};
 
-use self::disk::Writes;
+use self::disk::DiskWrites;
 use self::session::WaitingRead;
 
 /// Fires when the primary must resend missing entries to its backups.
-pub const COPY_TIMER: TimerId = TimerId(0);
-/// Fires when a server has heard no primary for too long.
-pub const STAND_TIMER: TimerId = TimerId(1);
-/// Fires when the primary has waited for its backups long enough.
+pub const REPLICATION_TIMER: TimerId = TimerId(0);
+/// Fires when a node has not heard from a primary for the failover timeout.
+pub const FAILOVER_TIMER: TimerId = TimerId(1);
+/// Fires when a write has waited for backups for the semi-synchronous timeout.
 pub const SYNC_TIMER: TimerId = TimerId(2);
-/// Fires when a successor should have taken over.
-pub const HAND_OVER_TIMER: TimerId = TimerId(3);
-/// Fires when a read has waited long enough for this copy.
+/// Fires when the successor in a planned switchover should have taken over.
+pub const SWITCHOVER_TIMER: TimerId = TimerId(3);
+/// Fires when a read has waited too long for this replica to catch up with its session token.
 pub const SESSION_TIMER: TimerId = TimerId(4);
 
-/// The kind of wait that a primary has for copies of an entry; its number is the entry's index.
-pub const COPY_WAIT: u8 = 0;
-/// The kind of wait that a candidate has for grants; its number is the epoch.
+/// The `WaitId` kind for a primary waiting for an entry to be replicated. The wait's number is the entry's index.
+pub const REPLICATION_WAIT: u8 = 0;
+/// The `WaitId` kind for a candidate waiting for grants (votes). The wait's number is the epoch.
 pub const GRANT_WAIT: u8 = 1;
 
 /// The primary of the first epoch.
-const FIRST: NodeId = NodeId(1);
+const FIRST_PRIMARY: NodeId = NodeId(1);
 
-/// One server, the primary or a backup.
+/// One node of a primary/backup cluster, in any role.
 #[derive(Clone, Debug)]
 pub struct Backup {
     id: NodeId,
@@ -75,38 +79,39 @@ pub struct Backup {
     log: SharedVec<Entry>,
     /// The values after all entries of the log.
     values: SharedMap<Key, Value>,
-    /// How many entries are known to be confirmed.
-    confirmed: u64,
-    /// Whether its disk is still the one from before the first start, or it has followed a primary since. An erased disk has lost
-    /// this mark.
-    is_founded: bool,
+    /// The commit index: how many entries this node knows to be committed.
+    commit_index: u64,
+    /// Whether the disk is initialized: set before the first start or on following a primary, and lost when the disk is
+    /// erased.
+    is_initialized: bool,
     /// The latest epoch that it has granted, followed or led.
     epoch: u64,
-    /// Who may lead that epoch.
-    holder: Option<NodeId>,
-    /// The latest epoch that it has heard of, so that it asks for one that is free.
-    heard_epoch: u64,
-    part: Part,
-    /// Whose lease it has acknowledged, and until when it therefore grants nobody else an epoch.
-    bound_to: Option<NodeId>,
-    bound_until: Monotonic,
+    /// The node to which that epoch was granted.
+    epoch_holder: Option<NodeId>,
+    /// The highest epoch it has heard of, so that it campaigns for an unused one.
+    highest_seen_epoch: u64,
+    role: BackupRole,
+    /// The primary whose lease it last acknowledged. It grants no other node an epoch until `promised_until`.
+    promised_to: Option<NodeId>,
+    /// When the promise to `promised_to` expires, on this node's clock.
+    promised_until: Monotonic,
     /// The latest in-sync set that it knows.
-    in_sync: InSync,
-    /// Of an arbiter: up to where writes were confirmed.
-    told: Position,
-    /// Whether it stands although failover is by hand.
+    in_sync: InSyncSet,
+    /// On an arbiter: the commit position last reported by a primary.
+    reported_commit: LogPosition,
+    /// Whether it campaigns even though failover is manual: it was the primary, or an operator is promoting it.
     wants_to_lead: bool,
-    /// Reads that wait until this copy has what their clients have seen.
-    waiting: VecDeque<WaitingRead>,
-    writes: Writes,
+    /// Reads waiting for this replica to catch up with their session tokens.
+    waiting_reads: VecDeque<WaitingRead>,
+    disk_writes: DiskWrites,
 }
 
-/// What a server is, with the state that only this part needs.
+/// A node's role, with the state that only this role needs.
 #[derive(Clone, Debug)]
-pub enum Part {
+pub enum BackupRole {
     /// Follows a primary, or waits for one.
     Backup(Following),
-    /// Asks for an epoch.
+    /// Campaigns for an epoch.
     Candidate(Candidacy),
     /// Leads its epoch, or believes so.
     Primary(Leadership),
@@ -127,19 +132,19 @@ impl Protocol for Backup {
             now: Monotonic(0),
             log: SharedVec::default(),
             values: SharedMap::default(),
-            confirmed: 0,
-            is_founded: false,
+            commit_index: 0,
+            is_initialized: false,
             epoch: 0,
-            holder: None,
-            heard_epoch: 0,
-            part: Part::Backup(Following::default()),
-            bound_to: None,
-            bound_until: Monotonic(0),
-            in_sync: InSync::default(),
-            told: Position::default(),
+            epoch_holder: None,
+            highest_seen_epoch: 0,
+            role: BackupRole::Backup(Following::default()),
+            promised_to: None,
+            promised_until: Monotonic(0),
+            in_sync: InSyncSet::default(),
+            reported_commit: LogPosition::default(),
             wants_to_lead: false,
-            waiting: VecDeque::new(),
-            writes: Writes::default(),
+            waiting_reads: VecDeque::new(),
+            disk_writes: DiskWrites::default(),
         }
     }
 
@@ -149,16 +154,16 @@ impl Protocol for Backup {
             Input::Start(disk) => self.on_start(disk, out),
             Input::Message { from, body } => self.on_message(from, body, out),
             Input::Timer(timer) => self.on_timer(timer, out),
-            Input::Request(request) => self.asked(&request, out),
+            Input::Request(request) => self.on_request(&request, out),
             Input::Persisted(token) => self.on_persisted(token, out),
             Input::Order(order) => self.on_order(order, out),
-            // There are no text boxes.
+            // This family does not support collaborative text editing.
             Input::Typed(_) => {}
         }
     }
 
     fn preload(durable: &mut BackupDurable, _: NodeSet, data: &[(Key, Value)]) {
-        (durable.is_founded, durable.holder) = (true, Some(FIRST));
+        (durable.is_founded, durable.holder) = (true, Some(FIRST_PRIMARY));
         if !data.is_empty() {
             durable.log.push(Entry::data(data));
         }
@@ -169,10 +174,10 @@ impl Protocol for Backup {
     }
 
     fn observe(&self) -> Observation {
-        let role = match &self.part {
-            Part::Primary(_) => Role::Leader,
-            Part::Candidate(_) => Role::Candidate,
-            Part::Backup(_) => Role::Follower,
+        let role = match &self.role {
+            BackupRole::Primary(_) => Role::Leader,
+            BackupRole::Candidate(_) => Role::Candidate,
+            BackupRole::Backup(_) => Role::Follower,
         };
         let last = self.last_index();
         Observation {
@@ -180,7 +185,7 @@ impl Protocol for Backup {
             epoch: self.epoch.max(1),
             leader: self.primary(),
             last_index: last,
-            commit_index: self.confirmed,
+            commit_index: self.commit_index,
             applied_index: last,
         }
     }
@@ -194,12 +199,13 @@ impl Protocol for Backup {
     }
 
     fn keeps_pasts(config: &BackupConfig) -> bool {
-        config.reads == Reads::SessionToken
+        config.reads == ReadRouting::SessionToken
     }
 
-    /// The order to lead goes to the server that shall lead, as from a console there: it must work without a primary too.
-    fn takes_order(order: Order) -> Option<NodeId> {
-        if let Order::Transfer { to } = order { Some(to) } else { None }
+    /// A promotion order goes to the node being promoted, as if typed at its console, because it must also work when
+    /// there is no primary.
+    fn takes_order(order: AdminCommand) -> Option<NodeId> {
+        if let AdminCommand::Transfer { to } = order { Some(to) } else { None }
     }
 
     fn is_heartbeat(message: &BackupMessage) -> bool {
@@ -208,34 +214,34 @@ impl Protocol for Backup {
 }
 
 impl Backup {
-    /// The primary that it knows: itself, or the one that it follows.
+    /// The primary as far as this node knows: itself, or the node it follows.
     #[must_use]
     pub fn primary(&self) -> Option<NodeId> {
-        match &self.part {
-            Part::Primary(_) => Some(self.id),
-            Part::Candidate(_) => None,
-            Part::Backup(following) => following.primary,
+        match &self.role {
+            BackupRole::Primary(_) => Some(self.id),
+            BackupRole::Candidate(_) => None,
+            BackupRole::Backup(following) => following.primary,
         }
     }
 
     #[must_use]
-    pub fn part(&self) -> &Part {
-        &self.part
+    pub fn role(&self) -> &BackupRole {
+        &self.role
     }
 
-    /// The state of a primary, if it is one or believes so.
+    /// The primary-only state, if this node believes it is the primary.
     #[must_use]
     pub fn leadership(&self) -> Option<&Leadership> {
-        if let Part::Primary(leadership) = &self.part { Some(leadership) } else { None }
+        if let BackupRole::Primary(leadership) = &self.role { Some(leadership) } else { None }
     }
 
-    /// Those who grant epochs.
+    /// The nodes that vote on epochs and leases.
     #[must_use]
     pub fn granters(&self) -> NodeSet {
         self.config.granters(self.members)
     }
 
-    /// Whether it is a member. A server that was added during the run is not.
+    /// Whether it is a cluster member. A node added during the run is not.
     #[must_use]
     pub fn is_member(&self) -> bool {
         self.members.contains(self.id)
@@ -252,16 +258,16 @@ impl Backup {
         &self.log
     }
 
-    /// How many entries are durable on its disk.
+    /// How many log entries are durable on its disk.
     #[must_use]
-    pub fn durable(&self) -> u64 {
-        self.writes.durable()
+    pub fn durable_index(&self) -> u64 {
+        self.disk_writes.durable()
     }
 
-    /// How many entries it knows to be confirmed.
+    /// How many log entries it knows to be committed.
     #[must_use]
-    pub fn confirmed(&self) -> u64 {
-        self.confirmed
+    pub fn commit_index(&self) -> u64 {
+        self.commit_index
     }
 
     /// The keys with their values, after all entries of the log.
@@ -274,40 +280,43 @@ impl Backup {
         &self.config
     }
 
-    /// Whether its disk was erased, so that it answers nobody: without failover the primary for good, otherwise a server until it
-    /// has followed a primary.
+    /// Whether its disk was erased, so that it rejects all requests. Without failover this applies to the primary,
+    /// permanently; with failover, to any node until it follows a primary.
     #[must_use]
     pub fn is_erased(&self) -> bool {
-        !self.is_founded && (self.id == FIRST || self.config.has_failover())
+        !self.is_initialized && (self.id == FIRST_PRIMARY || self.config.has_failover())
     }
 
-    /// What readers see here of a key.
+    /// The value of a key that a read at this node returns.
     fn value(&self, key: &Key) -> Option<&Value> {
-        match &self.part {
-            Part::Primary(leadership) if self.shows_confirmed() => leadership.shown.get(key),
-            Part::Primary(_) | Part::Backup(_) | Part::Candidate(_) => self.values.get(key),
+        match &self.role {
+            BackupRole::Primary(leadership) if self.reads_committed_only() => leadership.committed_values.get(key),
+            BackupRole::Primary(_) | BackupRole::Backup(_) | BackupRole::Candidate(_) => self.values.get(key),
         }
     }
 
-    /// Whether readers see a write only when it is confirmed: at a primary that may have to wait for that.
-    fn shows_confirmed(&self) -> bool {
-        matches!(self.part, Part::Primary(_)) && !self.config.confirms_at_once() && !self.config.shows_unconfirmed
+    /// Whether reads see only committed writes. This applies to a primary whose writes may have to wait before they
+    /// commit.
+    fn reads_committed_only(&self) -> bool {
+        matches!(self.role, BackupRole::Primary(_)) && !self.config.commits_locally() && !self.config.shows_unconfirmed
     }
 
     fn on_message(&mut self, from: NodeId, body: BackupMessage, out: &mut Effects<Self>) {
         match body {
-            BackupMessage::Copy(copy) => self.on_copy(from, copy, out),
-            BackupMessage::Have { epoch, through, sent_at } => self.on_have(from, (epoch, through), sent_at, out),
-            BackupMessage::Differs { epoch, after, sent_at } => self.on_differs(from, (epoch, after), sent_at, out),
-            BackupMessage::Newer { epoch } => self.on_newer(epoch, out),
-            BackupMessage::Stand(ask) => self.on_stand(from, ask, out),
+            BackupMessage::Copy(copy) => self.on_entries(from, copy, out),
+            BackupMessage::Have { epoch, through, sent_at } => self.on_ack(from, (epoch, through), sent_at, out),
+            BackupMessage::Differs { epoch, after, sent_at } => {
+                self.on_log_mismatch(from, (epoch, after), sent_at, out)
+            }
+            BackupMessage::Newer { epoch } => self.on_newer_epoch(epoch, out),
+            BackupMessage::Stand(epoch_request) => self.on_epoch_request(from, epoch_request, out),
             BackupMessage::Grant { epoch, is_granted, end, known } => {
                 self.on_grant(from, (epoch, is_granted), (end, known), out);
             }
             BackupMessage::TakeOver { epoch } => self.on_take_over(from, epoch, out),
-            BackupMessage::HandOver { epoch } => self.on_hand_over(from, epoch, out),
+            BackupMessage::HandOver { epoch } => self.on_switchover_request(from, epoch, out),
             BackupMessage::Knowing { set, message } => {
-                self.on_knowing(from, set, &message, out);
+                self.on_in_sync_set(from, set, &message, out);
                 self.on_message(from, *message, out);
             }
         }
@@ -315,26 +324,26 @@ impl Backup {
 
     fn on_timer(&mut self, timer: TimerId, out: &mut Effects<Self>) {
         match timer {
-            COPY_TIMER => self.copy_again(out),
-            STAND_TIMER => self.on_silence(out),
+            REPLICATION_TIMER => self.replicate_to_all(out),
+            FAILOVER_TIMER => self.on_failover_timeout(out),
             SYNC_TIMER => self.on_sync_timeout(out),
-            HAND_OVER_TIMER => self.on_hand_over_timeout(out),
+            SWITCHOVER_TIMER => self.on_switchover_timeout(out),
             SESSION_TIMER => self.on_session_timeout(out),
             TimerId(unknown) => unreachable!("no server sets a timer {unknown}"),
         }
     }
 
     fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
-        let before = self.writes.durable();
-        self.writes.done(token);
-        match &self.part {
-            Part::Backup(_) => self.acknowledge(out),
-            Part::Candidate(_) => self.maybe_lead(token, out),
-            Part::Primary(_) => {
-                self.agree();
-                self.confirm(out);
+        let before = self.disk_writes.durable();
+        self.disk_writes.mark_durable(token);
+        match &self.role {
+            BackupRole::Backup(_) => self.acknowledge(out),
+            BackupRole::Candidate(_) => self.maybe_become_primary(token, out),
+            BackupRole::Primary(_) => {
+                self.maybe_agree_in_sync_set();
+                self.advance_commit(out);
                 if !self.config.breaks(Break::CopyBeforePersisting) {
-                    self.send(before, self.members, out);
+                    self.send_entries(before, self.members, out);
                 }
                 self.maybe_hand_over(false, out);
             }
@@ -348,8 +357,8 @@ mod tests {
     use netsplit_sim::base::{ClientId, OpId, RequestId};
     use netsplit_sim::protocol::{Context, Effect, Operation, Request, Update};
 
-    /// The disk write that each reply waits for, to a write and to a read right after it.
-    fn waits(break_it: &[Break]) -> Vec<Option<PersistToken>> {
+    /// The disk writes that the replies wait for, for a write followed at once by a read.
+    fn reply_barriers(break_it: &[Break]) -> Vec<Option<PersistToken>> {
         let config = BackupConfig { break_it: break_it.iter().copied().collect(), ..BackupConfig::default() };
         let mut primary = Backup::new(NodeId(1), NodeSet::first(3), &config);
         let mut disk = BackupDurable::default();
@@ -367,8 +376,8 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_told_of_a_write_that_a_crash_could_take_back() {
-        assert_eq!(waits(&[]), [Some(PersistToken(1)); 2]);
-        assert_eq!(waits(&[Break::AnswerBeforePersisting]), [None; 2]);
+    fn replies_wait_until_the_write_is_durable() {
+        assert_eq!(reply_barriers(&[]), [Some(PersistToken(1)); 2]);
+        assert_eq!(reply_barriers(&[Break::AnswerBeforePersisting]), [None; 2]);
     }
 }

@@ -1,15 +1,18 @@
-//! Leaderless replication (G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007; called the paper),
-//! as one node of it. This file owns the node's state and the dispatch of its inputs; each concern has a file of its own.
-//! Preference lists: `placement`; keys whose writes one replica takes alone: `owner`. The coordinator of a request: `coordinate`,
-//! `forward`, `writes`, `reads`; the replica's side: `replica`; what an operation does to a copy: `update`. Repair: `read_repair`, `hints` (hinted handoff), `anti_entropy`, and
-//! `catch_up` after a disk was erased. Causal order across keys: `causal`, with the dependencies in `past`. Deletions:
-//! `tombstones`. Failure detection: `gossip`. Text boxes: `typing`. The versions of a key and their merge: [`version`]. State:
-//! `store`, `persist`. Rules that can be switched off: [`breaks`].
+//! One node of a leaderless cluster (G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP
+//! 2007; "the paper" below). This file holds the node's state and dispatches its inputs; each concern has its own file.
+//!
+//! Preference lists: `placement`. Single-writer keys: `owner`. Coordinating a request: `coordinate`, `forward`,
+//! `writes`, `reads`. The replica's side: `replica`. Applying an operation to versions: `update`. Repair:
+//! `read_repair`, `hints` (hinted handoff), `anti_entropy`, and `catch_up` after a disk was erased. Causal consistency
+//! across keys: `causal`, `causal_deps`. Deletions: `tombstones`. Failure detection: `gossip`. Collaborative text:
+//! `typing`. A key's versions and their merge: [`version`]. State: `store`, `persist`. Rules that can be switched off:
+//! [`breaks`].
 
 mod anti_entropy;
 pub mod breaks;
 mod catch_up;
 mod causal;
+mod causal_deps;
 mod config_and_defaults;
 mod coordinate;
 mod elements;
@@ -19,7 +22,6 @@ mod hints;
 mod message;
 mod note;
 mod owner;
-mod past;
 mod persist;
 mod placement;
 mod read_repair;
@@ -36,19 +38,22 @@ mod writes;
 
 pub use breaks::{Break, Breaks};
 pub use catch_up::CatchingUp;
+pub use causal_deps::{CausalDeps, KeyDep, VersionsWithDeps};
 pub use config_and_defaults::{
     AntiEntropy, Conflicts, Coordinator, Detector, Fanout, KeyRule, LeaderlessConfig, ReadRepair,
 };
-pub use coordinate::{Coordination, Phase};
-pub use elements::united;
-pub use gossip::Beat;
+pub use coordinate::{Coordination, RequestPhase};
+pub use elements::union_of_lists;
+pub use gossip::Heartbeat;
 pub use hints::Hint;
 pub use message::LeaderlessMessage;
-pub use note::{LeaderlessNote, Way};
-pub use past::{Past, Resting, Seen};
-pub use persist::{LeaderlessChange, LeaderlessDurable, Memory};
-pub use store::Held;
-pub use version::{Content, Versions, Written};
+pub use note::{ArrivalPath, LeaderlessNote};
+pub use persist::{DiskState, LeaderlessChange, LeaderlessDurable};
+pub use store::StoredKey;
+pub use version::{SiblingValue, VersionContent, Versions};
+
+#[doc(hidden)]
+pub use crate::compat::leaderless_node::*;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -57,78 +62,80 @@ use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, RequestId, Share
 use netsplit_sim::data::{Ring, VersionVector};
 use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Role, Value};
 
-use self::anti_entropy::Allowance;
+use self::anti_entropy::RepairBudget;
 use self::causal::HeldBack;
 use self::gossip::Gossip;
 use self::hints::Hints;
-use self::persist::Writes;
-use self::replica::{Arrival, Then};
-use self::store::Store;
+use self::persist::DiskWrites;
+use self::replica::{AfterMerge, Arrival};
+use self::store::ReplicaStore;
 
-/// Fires when a node gossips the heartbeats that it has heard of.
+/// Fires when a node gossips the heartbeats it knows.
 pub const GOSSIP_TIMER: TimerId = TimerId(0);
 /// Fires when the oldest request that this node coordinates times out.
 pub const DEADLINE_TIMER: TimerId = TimerId(1);
-/// Fires when hints are handed over.
+/// Fires when it is time to deliver hints.
 pub const HANDOFF_TIMER: TimerId = TimerId(2);
 /// Fires when a node compares its Merkle tree with that of another.
 pub const ANTI_ENTROPY_TIMER: TimerId = TimerId(3);
-/// Fires when tombstones are purged whose grace period is over.
+/// Fires when it is time to purge tombstones whose grace period is over.
 pub const COMPACTION_TIMER: TimerId = TimerId(4);
 
-/// Fires when a replica whose disk was erased asks the others again.
+/// Fires when a replica whose disk was erased repeats its catch-up requests.
 pub const CATCH_UP_TIMER: TimerId = TimerId(5);
 
-/// The kind of wait for acknowledgements of a write. The numbers of all waits come from one counter.
+/// The `WaitId` kind for a write's acknowledgements. All wait numbers come from one counter.
 pub const WRITE_WAIT: u8 = 0;
-/// The kind of wait for replies to a read.
+/// The `WaitId` kind for a read's replies.
 pub const READ_WAIT: u8 = 1;
-/// The kind of wait for acknowledgements of a write-back.
+/// The `WaitId` kind for a write-back's acknowledgements.
 pub const WRITE_BACK_WAIT: u8 = 2;
-/// The kind of wait for the replica that a request was forwarded to.
+/// The `WaitId` kind for the reply to a forwarded request.
 pub const FORWARD_WAIT: u8 = 3;
-/// The kind of wait for dependencies: what the client has seen elsewhere.
-pub const PAST_WAIT: u8 = 4;
+/// The `WaitId` kind for a request's missing causal dependencies.
+pub const CAUSAL_DEPS_WAIT: u8 = 4;
 
 /// The number of positions on the ring for each node ("virtual nodes").
-const PLACES: u16 = 16;
+const VIRTUAL_NODES: u16 = 16;
 
-/// One replica.
+/// One node of a leaderless, Dynamo-style cluster.
 #[derive(Clone, Debug)]
 pub struct Leaderless {
     id: NodeId,
     config: Arc<LeaderlessConfig>,
     members: NodeSet,
     ring: Arc<Ring>,
-    homes: Arc<Vec<Vec<NodeId>>>,
+    /// The preference list for each position on the ring.
+    preference_lists: Arc<Vec<Vec<NodeId>>>,
     /// The readings of its own clocks at the current input.
     now: LocalTime,
-    store: Store,
+    store: ReplicaStore,
     hints: Hints,
     gossip: Gossip,
-    /// The requests that this node coordinates. An answered one stays until all replicas have replied, or until its timeout.
+    /// The requests that this node coordinates. One that already has its reply stays until all replicas have responded,
+    /// or until its timeout.
     open: BTreeMap<RequestId, Box<Coordination>>,
     /// When each of them times out, soonest first.
     deadlines: VecDeque<(Monotonic, RequestId)>,
-    writes: Writes,
+    disk_writes: DiskWrites,
     /// Received versions whose dependencies are missing here.
     held_back: Vec<HeldBack>,
-    /// For each other node and text, the edits that the node is known to have.
-    heard: BTreeMap<(NodeId, Key), VersionVector>,
-    /// Counts comparisons, to choose the next node to compare with.
-    compare_next: u8,
-    /// The byte budget for comparisons.
-    allowance: Allowance,
+    /// For each other node and text key, the edits that the node has acknowledged.
+    acked_edits: BTreeMap<(NodeId, Key), VersionVector>,
+    /// Counts anti-entropy rounds, to choose the next peer in turn.
+    anti_entropy_round: u8,
+    /// The byte budget for anti-entropy.
+    repair_budget: RepairBudget,
     /// Whether its disk was erased.
-    memory: Memory,
-    /// The name under which it assigns dots: one for each disk that it has had. None if it has lost more than there are names.
-    name: Option<NodeId>,
+    disk_state: DiskState,
+    /// The actor id under which it assigns dots: a new one for each disk it has had. `None` if it has run out of ids.
+    actor_id: Option<NodeId>,
     /// The progress of catching up after its disk was erased.
     catching_up: Option<Box<CatchingUp>>,
     /// The last timestamp that this node has assigned, so that no two writes get the same one.
-    last_stamp: i64,
+    last_timestamp: i64,
     /// The number of the last wait.
-    waits: u64,
+    last_wait_number: u64,
 }
 
 impl Protocol for Leaderless {
@@ -139,29 +146,29 @@ impl Protocol for Leaderless {
     type Note = LeaderlessNote;
 
     fn new(id: NodeId, members: NodeSet, config: &LeaderlessConfig) -> Self {
-        let ring = Ring::new(members, PLACES);
+        let ring = Ring::new(members, VIRTUAL_NODES);
         Self {
             id,
             config: Arc::new(config.clone()),
             members,
-            homes: Arc::new(placement::homes(&ring, config.n)),
+            preference_lists: Arc::new(placement::preference_lists(&ring, config.n)),
             ring: Arc::new(ring),
             now: LocalTime::default(),
-            store: Store::new(members.without(id)),
+            store: ReplicaStore::new(members.without(id)),
             hints: Hints::default(),
             gossip: Gossip::default(),
             open: BTreeMap::new(),
             deadlines: VecDeque::new(),
-            writes: Writes::default(),
+            disk_writes: DiskWrites::default(),
             held_back: Vec::new(),
-            heard: BTreeMap::new(),
-            compare_next: 0,
-            allowance: Allowance::default(),
-            memory: Memory::Whole,
-            name: Some(id),
+            acked_edits: BTreeMap::new(),
+            anti_entropy_round: 0,
+            repair_budget: RepairBudget::default(),
+            disk_state: DiskState::Whole,
+            actor_id: Some(id),
             catching_up: None,
-            last_stamp: i64::MIN,
-            waits: 0,
+            last_timestamp: i64::MIN,
+            last_wait_number: 0,
         }
     }
 
@@ -178,7 +185,7 @@ impl Protocol for Leaderless {
             Input::Typed(typing) => self.on_typed(typing, out),
         }
         if self.config.causal {
-            self.let_in(out);
+            self.release_held_back(out);
         }
     }
 
@@ -207,7 +214,7 @@ impl Protocol for Leaderless {
     }
 
     fn holds(&self, key: &Key, value: &Value) -> bool {
-        self.store.get(key).is_some_and(|versions| versions.contents().contains(&Content::Value(value.clone())))
+        self.store.get(key).is_some_and(|versions| versions.contents().contains(&VersionContent::Value(value.clone())))
     }
 
     fn keeps_pasts(config: &LeaderlessConfig) -> bool {
@@ -240,19 +247,19 @@ impl Leaderless {
         &self.ring
     }
 
-    /// What it holds of a key.
+    /// The versions of a key that this node stores.
     #[must_use]
     pub fn versions(&self, key: &Key) -> Option<&Versions> {
         self.store.get(key)
     }
 
-    /// Everything that it holds. Cloning is cheap, since copies share it.
+    /// The whole store. Cloning is cheap, since clones share structure.
     #[must_use]
-    pub fn held(&self) -> &SharedMap<Key, Held> {
-        self.store.held()
+    pub fn held(&self) -> &SharedMap<Key, StoredKey> {
+        self.store.by_key()
     }
 
-    /// Everything that it holds, in the order of the keys.
+    /// Every stored key with its versions, in key order.
     pub fn cells(&self) -> impl Iterator<Item = (&Key, &Versions)> {
         self.store.iter()
     }
@@ -297,8 +304,8 @@ impl Leaderless {
     fn on_message(&mut self, from: NodeId, body: LeaderlessMessage, out: &mut Effects<Self>) {
         match body {
             LeaderlessMessage::Put { request, key, versions, hint_for, way } => {
-                let then = Then::AcknowledgePut { request, hint_for };
-                self.receive(Arrival { from, key, versions, way, then }, out);
+                let then = AfterMerge::AcknowledgePut { request, hint_for };
+                self.receive(Arrival { from, key, versions, path: way, after_merge: then }, out);
             }
             LeaderlessMessage::PutAck { request } => self.on_put_ack(from, request, out),
             LeaderlessMessage::Get { request, key } => self.on_get(from, request, &key, out),
@@ -316,10 +323,10 @@ impl Leaderless {
                 self.on_sync(from, &leaves, cells, is_answer, out);
             }
             LeaderlessMessage::Gossip { beats } => self.on_gossip(beats, out),
-            LeaderlessMessage::Letters { key, changes } => self.on_letters(from, key, changes, out),
-            LeaderlessMessage::LettersAck { key, seen } => self.on_letters_ack(from, key, &seen, out),
-            LeaderlessMessage::Lacks { keys } => self.on_lacks(from, &keys, out),
-            LeaderlessMessage::Causes { cells } => self.on_causes(from, cells, out),
+            LeaderlessMessage::Letters { key, changes } => self.on_text_edits(from, key, changes, out),
+            LeaderlessMessage::LettersAck { key, seen } => self.on_text_edits_ack(from, key, &seen, out),
+            LeaderlessMessage::Lacks { keys } => self.on_deps_request(from, &keys, out),
+            LeaderlessMessage::Causes { cells } => self.on_deps_response(from, cells, out),
             LeaderlessMessage::CatchUp { since, after } => self.on_catch_up(from, since, after, out),
             LeaderlessMessage::CatchUpPart { since, after, cells, is_last, is_whole } => {
                 self.on_catch_up_part(from, (since, after), cells, (is_last, is_whole), out);

@@ -1,18 +1,20 @@
-//! Raft (D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", extended version, 2014; called the
-//! paper. D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, called the thesis), as one node of it. This file owns the
-//! node's state and the dispatch of its inputs; each concern has a file of its own. Decisions are pure functions: [`vote`],
-//! [`log_match`], [`commit_rule`], [`quorum`]. What a node does: `election`, `replication`, `apply`, `persist`, `requests`,
-//! `forward`, `typing`, `reads`, `lease`, `check_quorum`, `transfer`, [`membership`], [`snapshot`], `expiry`, `beside`. What it keeps: [`log`], [`locks`],
-//! [`store`], `sessions`, `leadership`, [`progress`]. What can be switched off: [`breaks`].
+//! One Raft node (D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", extended version,
+//! 2014, "the paper" below; D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, "the thesis"). This file holds
+//! the node's state and dispatches its inputs; each concern has its own file.
+//!
+//! Decisions, as pure functions: [`vote`], [`log_match`], [`commit_rule`], [`quorum`]. Behaviour: `election`,
+//! `replication`, `apply`, `persist`, `requests`, `forward`, `typing`, `reads`, `lease`, `check_quorum`, `transfer`,
+//! [`membership`], [`snapshot`], `expiry`, `fenced_storage`. State: [`log`], [`locks`], [`store`], `sessions`,
+//! `leadership`, [`progress`]. Rules that can be switched off: [`breaks`].
 
 mod apply;
-mod beside;
 pub mod breaks;
 mod check_quorum;
 pub mod commit_rule;
 mod config_and_defaults;
 mod election;
 mod expiry;
+mod fenced_storage;
 mod forward;
 mod leadership;
 mod lease;
@@ -37,21 +39,24 @@ mod typing;
 pub mod vote;
 
 pub use breaks::{Break, Breaks};
-pub use config_and_defaults::{Apps, FollowerReads, LockService, RaftConfig, ReadPath};
+pub use config_and_defaults::{AppFeatures, FollowerReads, LockService, RaftConfig, ReadPath};
 pub use election::Candidacy;
 pub use leadership::Leadership;
 pub use lease::Lease;
 pub use log::{Command, Entries, Entry, Index, Log, LogEnd, Proposal, Term};
 pub use membership::Configuration;
 pub use message::{Append, AppendOutcome, InstallSnapshot, RaftMessage};
-pub use note::{AppendRefusal, OrderRefusal, RaftNote, ReadBy, StepDown, VoteRefusal};
+pub use note::{AppendRefusal, OrderRefusal, RaftNote, ReadGuarantee, StepDownReason, VoteRefusal};
 pub use persist::{RaftChange, RaftDurable};
-pub use progress::{Mode, Progress};
-pub use reads::{Asker, FollowerRead, PendingRead};
+pub use progress::{FollowerProgress, ReplicationMode};
+pub use reads::{FollowerRead, PendingRead, ReadRequester};
 pub use snapshot::Snapshot;
-pub use transfer::Transfer;
-pub use typing::{Letters, Unstored};
+pub use transfer::LeadershipTransfer;
+pub use typing::{TextEditCommand, UncommittedEdits};
 pub use vote::Ballot;
+
+#[doc(hidden)]
+pub use crate::compat::raft_node::*;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -60,32 +65,32 @@ use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, RequestId, Timer
 use netsplit_sim::protocol::locks::token_value;
 use netsplit_sim::protocol::settings::Settings;
 use netsplit_sim::protocol::storage::{Files, Storage};
-use netsplit_sim::protocol::{Effects, Input, Key, LockTerms, Observation, Protocol, Role, Value};
+use netsplit_sim::protocol::{Effects, Input, Key, LockPolicy, Observation, Protocol, Role, Value};
 
-use self::membership::Memberships;
-use self::persist::Writes;
-use self::store::Store;
-use self::typing::Draft;
+use self::membership::ConfigurationHistory;
+use self::persist::DiskWrites;
+use self::store::StateMachine;
+use self::typing::TextDraft;
 
 /// The election timeout: fires when no leader was heard for too long.
 pub const ELECTION_TIMER: TimerId = TimerId(0);
 /// Fires when a leader must send the next heartbeat.
 pub const HEARTBEAT_TIMER: TimerId = TimerId(1);
-/// Fires when a leader must check that a majority still answers.
+/// Fires when a leader must check that a majority still responds.
 pub const CHECK_QUORUM_TIMER: TimerId = TimerId(2);
 /// Fires when a leadership transfer has timed out.
 pub const TRANSFER_TIMER: TimerId = TimerId(3);
-/// Fires when the lease of a lock ends.
+/// Fires when a client's lock lease expires.
 pub const EXPIRY_TIMER: TimerId = TimerId(4);
 
-/// The kind of wait that a leader has for an entry's acknowledgements; its number is the entry's index.
+/// The `WaitId` kind for a leader waiting for an entry's acknowledgements. The wait's number is the entry's index.
 pub const ENTRY_WAIT: u8 = 0;
-/// The kind of wait that a candidate has for votes; its number is the term.
+/// The `WaitId` kind for a candidate waiting for votes. The wait's number is the term.
 pub const VOTES_WAIT: u8 = 1;
-/// The kind of wait for pre-votes; its number is the term that they are about.
+/// The `WaitId` kind for a pre-candidate waiting for pre-votes. The wait's number is the proposed term.
 pub const PRE_VOTES_WAIT: u8 = 2;
 
-/// One Raft server (figure 2 of the paper).
+/// One Raft node (figure 2 of the paper).
 #[derive(Clone, Debug)]
 pub struct Raft {
     id: NodeId,
@@ -96,27 +101,27 @@ pub struct Raft {
     voted_for: Option<NodeId>,
     log: Log,
     snapshot: Option<Arc<Snapshot>>,
-    memberships: Memberships,
+    memberships: ConfigurationHistory,
     role: RaftRole,
-    /// When it last heard from a leader of its term. A start counts as hearing one, since the server may have acknowledged a
-    /// leader before a crash.
+    /// When it last heard from a leader of its term. A start counts as hearing one, since the node may have
+    /// acknowledged a leader before a crash.
     heard_leader_at: Option<Monotonic>,
-    /// As a follower, when it last heard from its present leader that it had applied all that was committed.
-    kept_up_at: Option<Monotonic>,
+    /// As a follower: when it last received its current leader's commit index and had applied all of it.
+    caught_up_at: Option<Monotonic>,
     commit_index: Index,
     applied_index: Index,
-    store: Store,
+    store: StateMachine,
     follower_reads: Vec<FollowerRead>,
     /// Client requests that were forwarded to the leader and are not applied here yet.
     forwarded: BTreeSet<RequestId>,
-    draft: Draft,
-    writes: Writes,
-    /// Whether it is the node after the first members, where a storage runs if there is one.
-    is_beside: bool,
+    draft: TextDraft,
+    disk_writes: DiskWrites,
+    /// Whether this is the first node after the initial members, which hosts the fenced storage if there is one.
+    is_storage_node: bool,
     storage: Option<Storage>,
 }
 
-/// The role of a server in its current term, with the state that only this role needs.
+/// A node's role in its current term, with the state that only this role needs.
 #[derive(Clone, Debug)]
 pub enum RaftRole {
     /// Follows a leader, or waits to hear of one.
@@ -148,18 +153,18 @@ impl Protocol for Raft {
             voted_for: None,
             log: Log::default(),
             snapshot: None,
-            memberships: Memberships::starting_with(Configuration::of(members)),
+            memberships: ConfigurationHistory::starting_with(Configuration::of(members)),
             role: RaftRole::Follower { leader: None },
             heard_leader_at: None,
-            kept_up_at: None,
+            caught_up_at: None,
             commit_index: Index(0),
             applied_index: Index(0),
-            store: Store::default(),
+            store: StateMachine::default(),
             follower_reads: Vec::new(),
             forwarded: BTreeSet::new(),
-            draft: Draft::default(),
-            writes: Writes::default(),
-            is_beside: usize::from(id.0) == members.len() + 1,
+            draft: TextDraft::default(),
+            disk_writes: DiskWrites::default(),
+            is_storage_node: usize::from(id.0) == members.len() + 1,
             storage: None,
         }
     }
@@ -176,7 +181,7 @@ impl Protocol for Raft {
             Input::Order(order) => self.on_order(order, out),
             Input::Typed(typing) => self.on_typed(typing, out),
         }
-        self.watch_leases(is_timer, out);
+        self.update_lease_countdowns(is_timer, out);
     }
 
     fn preload(durable: &mut RaftDurable, members: NodeSet, data: &[(Key, Value)]) {
@@ -204,7 +209,7 @@ impl Protocol for Raft {
         self.store.get(key).cloned().or_else(token).or_else(saved).into_iter().collect()
     }
 
-    fn locks(config: &RaftConfig) -> Option<LockTerms> {
+    fn locks(config: &RaftConfig) -> Option<LockPolicy> {
         Settings::locks(config)
     }
 
@@ -229,7 +234,7 @@ impl Raft {
         self.term
     }
 
-    /// The candidate that this server voted for in its current term.
+    /// The candidate that this node voted for in its current term.
     #[must_use]
     pub fn voted_for(&self) -> Option<NodeId> {
         self.voted_for
@@ -259,14 +264,14 @@ impl Raft {
 
     /// The state machine.
     #[must_use]
-    pub fn store(&self) -> &Store {
+    pub fn store(&self) -> &StateMachine {
         &self.store
     }
 
     /// The last log index that is known to be durable.
     #[must_use]
     pub fn durable_index(&self) -> Index {
-        self.writes.durable_index()
+        self.disk_writes.durable_index()
     }
 
     #[must_use]
@@ -291,7 +296,7 @@ impl Raft {
     fn on_start(&mut self, durable: RaftDurable, out: &mut Effects<Self>) {
         self.term = durable.term;
         self.voted_for = durable.voted_for;
-        self.writes = Writes::all_durable(durable.log.last_index());
+        self.disk_writes = DiskWrites::all_durable(durable.log.last_index());
         self.log = durable.log;
         self.recover_snapshot(durable.snapshot);
         self.recover_memberships();
@@ -307,25 +312,25 @@ impl Raft {
             HEARTBEAT_TIMER => self.on_heartbeat_due(out),
             CHECK_QUORUM_TIMER => self.on_check_quorum_due(out),
             TRANSFER_TIMER => self.on_transfer_timeout(out),
-            // Leases are looked at after every input.
+            // Lock leases are checked after every input anyway.
             EXPIRY_TIMER => {}
             TimerId(unknown) => unreachable!("Raft sets no timer {unknown}"),
         }
     }
 
-    /// Rules for all servers (figure 2): adopt a newer term first, and reject messages of an older one. A vote request is decided
-    /// before its term is adopted, and a pre-vote concerns a term that has not begun.
+    /// Rules for all nodes (figure 2): adopt a newer term first, and reject messages of a stale one. A vote request is
+    /// decided before its term is adopted, and a pre-vote concerns a term that has not begun.
     fn on_message(&mut self, from: NodeId, body: RaftMessage, out: &mut Effects<Self>) {
         let decides_on_term = matches!(body, RaftMessage::RequestVote { .. }) || body.is_about_next_term();
         if body.term() > self.term && !decides_on_term {
-            if self.is_unmoved_by(from, &body) {
+            if self.ignores_term_from(from, &body) {
                 return;
             }
             self.enter_term(body.term(), None, out);
         }
         match body {
             RaftMessage::RequestVote { term, last, ballot } => {
-                self.on_request_vote(vote::Ask { candidate: from, term, last, ballot }, out);
+                self.on_request_vote(vote::VoteRequest { candidate: from, term, last, ballot }, out);
             }
             RaftMessage::Vote { term, granted: true, ballot: Ballot::Pre } => self.on_pre_vote(from, term, out),
             RaftMessage::Vote { ballot: Ballot::Pre, .. } => {}

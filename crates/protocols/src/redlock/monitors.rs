@@ -1,6 +1,6 @@
-//! Redlock has the one invariant of all locks with leases, F4.
+//! Monitors for Redlock. Its only invariant is the mutual exclusion that every lock with leases must provide.
 
-use netsplit_check::invariant::{InvariantBroken, Report};
+use netsplit_check::invariant::{InvariantBroken, ViolationLog};
 use netsplit_check::lock_monitors::LockMonitors;
 use netsplit_sim::sim::{TraceCursor, World};
 
@@ -9,16 +9,16 @@ use super::node::Redlock;
 /// The monitors of one run.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    place: TraceCursor,
+    cursor: TraceCursor,
     locks: LockMonitors,
-    report: Report,
+    report: ViolationLog,
 }
 
 impl netsplit_check::Monitors<Redlock> for Monitors {
     fn see(&mut self, world: &World<Redlock>) {
         self.report.set_moment(world.now());
-        let records: Vec<_> = std::iter::from_fn(|| world.trace().read_on(&mut self.place)).collect();
-        self.locks.see(world, &records, &mut self.report);
+        let records: Vec<_> = std::iter::from_fn(|| world.trace().read_next(&mut self.cursor)).collect();
+        self.locks.check(world, &records, &mut self.report);
     }
 
     fn broken(&self) -> &[InvariantBroken] {

@@ -1,48 +1,52 @@
-//! One of Redlock's servers: it keeps locks in memory, each until its wall clock says that it is over, as Redis does with `SET NX PX`.
-//! The client's part, to ask all and to count, is in `sim::world::polls`.
+//! One Redlock node: it keeps locks in memory, each until it expires by the node's wall clock, as Redis does with `SET
+//! NX PX`. The client's part, asking every node and counting the grants, is in the simulator (`sim::world`).
 
 mod settings;
 
 pub use settings::{Break, Breaks, RedlockConfig};
+
+#[doc(hidden)]
+pub use crate::compat::redlock_node::*;
 
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{
     ClientId, LocalTime, Monotonic, NodeId, NodeSet, PersistToken, RequestId, SimDuration, TimerId, Wall,
 };
-use netsplit_sim::protocol::locks::{answer, random_value, token_value};
+use netsplit_sim::protocol::locks::{lock_reply, random_value, token_value};
 use netsplit_sim::protocol::settings::Settings;
 use netsplit_sim::protocol::storage::{Files, Saved, Storage, StorageNote};
 use netsplit_sim::protocol::{
-    Effects, Input, Key, LockAct, LockTerms, Observation, Protocol, Refusal, Reply, Request, Role, Update, Value,
+    Effects, Input, Key, LockOp, LockPolicy, Observation, Protocol, Refusal, Reply, Request, Role, Update, Value,
 };
 use serde::{Deserialize, Serialize};
 
-/// Fires while a lock is kept, to look whether it is over.
+/// Fires periodically while any lock is held, to remove expired ones.
 pub const SWEEP_TIMER: TimerId = TimerId(0);
 
-/// Redis looks ten times a second.
-const SWEEP: SimDuration = SimDuration::from_millis(100);
+/// Redis checks for expired keys ten times a second.
+const SWEEP_INTERVAL: SimDuration = SimDuration::from_millis(100);
 
+/// One independent Redlock node, or the storage node that the locks guard.
 #[derive(Clone, Debug)]
 pub struct Redlock {
     config: RedlockConfig,
-    locks: BTreeMap<Key, Granted>,
-    /// After a restart it grants nothing until all that it may have forgotten is over.
-    silent_until: Monotonic,
+    locks: BTreeMap<Key, RedlockGrant>,
+    /// Delayed restart: it grants no lock until then, when any lock it may have forgotten has expired.
+    unavailable_until: Monotonic,
     storage: Option<Storage>,
-    written: PersistToken,
+    last_token: PersistToken,
 }
 
-/// A lock on one server.
+/// A lock granted by one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Granted {
+pub struct RedlockGrant {
     pub holder: ClientId,
     pub token: u64,
     pub until: Wall,
 }
 
-/// A disk keeps no locks.
+/// What survives a crash: whether the node has run before, and the storage's files. Locks do not.
 #[derive(Clone, Debug, Default)]
 pub struct RedlockDurable {
     has_run: bool,
@@ -55,17 +59,17 @@ pub enum RedlockChange {
     Saved(Key, Saved),
 }
 
-/// The servers send each other nothing.
+/// Uninhabited: Redlock nodes send each other no messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NoMessage {}
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RedlockNote {
-    /// A lock is over by this server's clock.
+    /// A lock expired by this node's clock.
     Forgot {
         holder: ClientId,
     },
-    /// It has restarted, and grants nothing for a lease.
+    /// The node restarted, and grants no lock for one lease length (delayed restart).
     KeepsSilent,
     Storage(StorageNote),
 }
@@ -82,19 +86,19 @@ impl Protocol for Redlock {
         Self {
             config: config.clone(),
             locks: BTreeMap::new(),
-            silent_until: Monotonic(0),
+            unavailable_until: Monotonic(0),
             storage,
-            written: PersistToken(0),
+            last_token: PersistToken(0),
         }
     }
 
     fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>) {
         self.locks.retain(|_, lock| {
-            let is_over = lock.until <= now.wall;
-            if is_over {
+            let is_expired = lock.until <= now.wall;
+            if is_expired {
                 out.note(RedlockNote::Forgot { holder: lock.holder });
             }
-            !is_over
+            !is_expired
         });
         let sweeps = self.locks.is_empty() || matches!(input, Input::Timer(_));
         match input {
@@ -103,7 +107,7 @@ impl Protocol for Redlock {
             Input::Message { .. } | Input::Timer(_) | Input::Persisted(_) | Input::Order(_) | Input::Typed(_) => {}
         }
         if sweeps && !self.locks.is_empty() {
-            out.set_timer_exactly(SWEEP_TIMER, SWEEP);
+            out.set_timer_exactly(SWEEP_TIMER, SWEEP_INTERVAL);
         }
     }
 
@@ -125,7 +129,7 @@ impl Protocol for Redlock {
         self.locks.get(key).map(|lock| token_value(lock.token)).or_else(saved).into_iter().collect()
     }
 
-    fn locks(config: &RedlockConfig) -> Option<LockTerms> {
+    fn locks(config: &RedlockConfig) -> Option<LockPolicy> {
         config.locks()
     }
 
@@ -141,61 +145,61 @@ impl Redlock {
         } else if !durable.has_run {
             self.persist(RedlockChange::HasRun, out);
         } else if !self.config.break_it.contains(Break::NoDelayedRestart) {
-            self.silent_until = now.monotonic + self.config.lock_lease;
+            self.unavailable_until = now.monotonic + self.config.lock_lease;
             out.note(RedlockNote::KeepsSilent);
         }
     }
 
     fn persist(&mut self, change: RedlockChange, out: &mut Effects<Self>) {
-        self.written.0 += 1;
-        out.persist(self.written, change);
+        self.last_token.0 += 1;
+        out.persist(self.last_token, change);
     }
 
     fn on_request(&mut self, request: &Request, now: LocalTime, out: &mut Effects<Self>) {
         let key = &request.operation.key;
         let reply = match (&request.operation.update, &mut self.storage) {
-            (Update::Lock(LockAct::Save(token)), Some(storage)) => {
+            (Update::Lock(LockOp::Save(token)), Some(storage)) => {
                 let save = Saved { token: *token, by: request.id };
                 out.note(RedlockNote::Storage(storage.save(key, save)));
                 self.persist(RedlockChange::Saved(key.clone(), save), out);
                 Reply::done()
             }
-            (Update::Lock(LockAct::Save(_)), None) | (_, Some(_)) => Reply::Refused(Refusal::Unsupported),
-            (Update::Lock(_), None) if now.monotonic < self.silent_until => Reply::Refused(Refusal::Unavailable),
-            (Update::Lock(act), None) => answer(self.decide(key, *act, request.id, now.wall)),
+            (Update::Lock(LockOp::Save(_)), None) | (_, Some(_)) => Reply::Refused(Refusal::Unsupported),
+            (Update::Lock(_), None) if now.monotonic < self.unavailable_until => Reply::Refused(Refusal::Unavailable),
+            (Update::Lock(act), None) => lock_reply(self.apply_lock_request(key, *act, request.id, now.wall)),
             (_, None) => Reply::Refused(Refusal::Unsupported),
         };
-        // It grants nothing before its disk says that it has run: a restart must be known as one.
-        out.reply(request.id, reply, Some(self.written).filter(|written| written.0 > 0));
+        // Nothing is granted before the disk records that the node has run, so that a restart is recognised as one.
+        out.reply(request.id, reply, Some(self.last_token).filter(|written| written.0 > 0));
     }
 
-    /// The token, if the lock is the client's.
-    fn decide(&mut self, key: &Key, act: LockAct, by: RequestId, now: Wall) -> Option<u64> {
+    /// Applies a lock request. Returns the client's token if it succeeded.
+    fn apply_lock_request(&mut self, key: &Key, act: LockOp, by: RequestId, now: Wall) -> Option<u64> {
         let token = act.token().unwrap_or_else(|| random_value(by.op));
         let is_own = self.locks.get(key).map(|lock| (lock.holder, lock.token) == (by.client, token));
         match (act, is_own) {
-            (LockAct::Release(_) | LockAct::Withdraw(_), Some(true)) => _ = self.locks.remove(key),
-            (LockAct::Acquire, None) | (_, Some(true)) => {
+            (LockOp::Release(_) | LockOp::Withdraw(_), Some(true)) => _ = self.locks.remove(key),
+            (LockOp::Acquire, None) | (_, Some(true)) => {
                 let until = Wall(now.0.saturating_add_unsigned(self.config.lock_lease.0));
-                self.locks.insert(key.clone(), Granted { holder: by.client, token, until });
+                self.locks.insert(key.clone(), RedlockGrant { holder: by.client, token, until });
             }
             _ => return None,
         }
         Some(token)
     }
 
-    /// The locks that it keeps.
-    pub fn granted(&self) -> impl Iterator<Item = (&Key, &Granted)> {
+    /// The locks currently granted by this node.
+    pub fn granted(&self) -> impl Iterator<Item = (&Key, &RedlockGrant)> {
         self.locks.iter()
     }
 
-    /// Until when it grants nothing, on its monotonic clock.
+    /// The end of its delayed restart, on its monotonic clock. Until then it grants no lock.
     #[must_use]
-    pub fn silent_until(&self) -> Monotonic {
-        self.silent_until
+    pub fn unavailable_until(&self) -> Monotonic {
+        self.unavailable_until
     }
 
-    /// The storage, if this node is it.
+    /// The storage, if this node hosts it.
     #[must_use]
     pub fn storage(&self) -> Option<&Storage> {
         self.storage.as_ref()

@@ -1,9 +1,9 @@
-//! Every interaction log of etcd's that is there, acted out on our servers.
+//! Runs each available etcd interaction test on our Raft.
 
-use super::script::{Play, blocks};
+use super::script::{Interaction, blocks};
 
 #[test]
-fn every_interaction_log_goes_as_at_etcd() {
+fn every_interaction_test_matches_etcd() {
     let folder = super::path("testdata");
     let files = std::fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     let mut files: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
@@ -12,11 +12,11 @@ fn every_interaction_log_goes_as_at_etcd() {
         let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
         let text = std::fs::read_to_string(path).expect("a log can be read");
         let blocks = blocks(&text);
-        let mut play: Option<Play> = None;
+        let mut play: Option<Interaction> = None;
         for block in &blocks {
             println!("{name}:{}", block.line);
             if block.is_setup() {
-                play = Some(Play::new(block.directive()));
+                play = Some(Interaction::new(block.directive()));
             } else if let Some(play) = &mut play {
                 play.act(block);
             }

@@ -1,4 +1,4 @@
-//! Majority and joint quorums: the index that a quorum has reached, and where a vote stands.
+//! Majority and joint quorums: the committed index and the result of a vote.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ fn ids(list: &Value) -> Vec<u64> {
     numbers.map(|id| id.as_u64().expect("a number")).collect()
 }
 
-/// Every server of a case in the order in which it first appears. That gives it its name here, where ids end at 63.
+/// The nodes of a case in order of first appearance. The position becomes the node's id here, since our ids end at 63.
 fn servers(case: &Value) -> Vec<u64> {
     let mut order = Vec::new();
     for id in ids(&case["cfg"]).into_iter().chain(ids(&case["cfgj"])) {
@@ -22,7 +22,7 @@ fn servers(case: &Value) -> Vec<u64> {
     order
 }
 
-/// Answers are listed in the order of the servers.
+/// Maps a case's list of values to the nodes, which it lists in the same order.
 fn by_server<'a>(case: &'a Value, list: &str) -> BTreeMap<NodeId, &'a Value> {
     let answers = case[list].as_array().map(Vec::as_slice).unwrap_or_default();
     assert_eq!(answers.len(), servers(case).len(), "{case}");
@@ -37,7 +37,7 @@ fn quorum(case: &Value) -> Quorum {
 }
 
 #[test]
-fn quorums_reach_what_etcd_says() {
+fn quorum_results_match_etcd() {
     let cases = super::text("quorum_cases.dev.jsonl");
     let (mut reached, mut votes) = (0, 0);
     for line in cases.lines().filter(|line| !line.trim().is_empty()) {

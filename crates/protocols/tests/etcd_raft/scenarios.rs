@@ -1,4 +1,4 @@
-//! The scenarios: small clusters acted out step by step, as etcd's own tests do.
+//! Scenarios from etcd's tests: small clusters driven step by step.
 
 use netsplit_protocols::raft::node::{
     ELECTION_TIMER, FollowerReads, Raft, RaftConfig, RaftMessage, RaftNote, ReadPath,
@@ -7,22 +7,22 @@ use netsplit_sim::base::{Endpoint, NodeId, SimDuration, SimTime, TimeSpan};
 use netsplit_sim::sim::{Command, Kind, World, WorldConfig};
 use serde_json::Value;
 
-use crate::support::raft_group::Group;
+use crate::support::raft_group::RaftGroup;
 
-/// At etcd, check-quorum brings leader stickiness with it. Here they are two settings.
+/// In etcd, check-quorum implies leader stickiness. Here they are separate settings.
 fn check_quorum() -> RaftConfig {
     RaftConfig { check_quorum: true, leader_stickiness: true, ..RaftConfig::default() }
 }
 
-/// Whatever was promised before the story begins is over.
-fn group(size: u8, config: &RaftConfig) -> Group {
-    let mut group = Group::new(size, config);
-    group.pass_all(200);
+/// A group that has been up long enough for leader stickiness after startup to expire.
+fn group(size: u8, config: &RaftConfig) -> RaftGroup {
+    let mut group = RaftGroup::new(size, config);
+    group.advance_all_ms(200);
     group
 }
 
 #[test]
-fn every_scenario_goes_as_at_etcd() {
+fn every_scenario_matches_etcd() {
     let tables = super::text("raft_tables.dev.json");
     let tables: Value = serde_json::from_str(&tables).expect("the tables are JSON");
     let scenarios = tables["scenarios"].as_array().expect("scenarios");
@@ -79,7 +79,7 @@ fn no_commit_without_an_entry_of_the_own_term(scenario: &Value) {
         }
     }
     assert_eq!((group.at(2).role(), group.at(2).raft.commit_index().0), ("leader", 1));
-    group.beat(2);
+    group.heartbeat(2);
     group.write(2, "x", 3);
     group.settle();
     assert_eq!(Some(group.at(2).raft.commit_index().0), scenario["expect"]["commit_final"].as_u64());
@@ -94,9 +94,10 @@ fn dueling_candidates(scenario: &Value) {
     group.campaign(3);
     assert_eq!(group.at(3).role(), "candidate");
     group.heal().campaign(3);
-    for (id, (role, term, last, _)) in (1..=3).zip(group.standing()) {
+    for (id, (role, term, last, _)) in (1..=3).zip(group.statuses()) {
         let expected = &scenario["expect"][id.to_string()];
-        // n3 is refused by both. etcd calls it a follower then; the paper leaves it a candidate until its time is up.
+        // Both peers reject n3. In etcd it then becomes a follower; in the paper it stays a candidate until its
+        // timeout.
         assert_eq!(Some(role), if id == 3 { Some("candidate") } else { expected[0].as_str() });
         assert_eq!((Some(term), Some(last)), (expected[1].as_u64(), expected[2].as_u64()), "n{id}");
     }
@@ -106,8 +107,8 @@ fn disruptive_follower(scenario: &Value) {
     let mut group = group(3, &RaftConfig { pre_vote: true, ..check_quorum() });
     group.campaign(2);
     // So that n1 can win term 2, n2 must have been silent for long enough.
-    group.pass(1, 200);
-    group.pass(3, 200);
+    group.advance_ms(1, 200);
+    group.advance_ms(3, 200);
     group.campaign(1);
     assert_eq!((group.at(1).role(), group.at(1).raft.term().0), ("leader", 2));
     group.isolate(3);
@@ -116,7 +117,7 @@ fn disruptive_follower(scenario: &Value) {
         group.settle();
     }
     group.heal().campaign(3);
-    for (id, (role, term, ..)) in (1..=3).zip(group.standing()) {
+    for (id, (role, term, ..)) in (1..=3).zip(group.statuses()) {
         let expected = &scenario["expect"][id.to_string()];
         assert_eq!((Some(role), Some(term)), (expected[0].as_str(), expected[1].as_u64()), "n{id}");
     }
@@ -127,7 +128,7 @@ fn vote_lease() {
     group.campaign(1);
     group.campaign(3);
     assert_eq!(group.at(3).role(), "candidate", "n2 has just heard the leader");
-    group.pass(2, 150);
+    group.advance_ms(2, 150);
     group.campaign(3);
     assert_eq!(group.at(3).role(), "leader");
 }
@@ -136,10 +137,10 @@ fn check_quorum_steps_down() {
     let mut group = group(3, &check_quorum());
     group.campaign(1);
     group.isolate(1);
-    // etcd looks once in each election timeout, so it may take two; here it takes exactly one.
-    group.pass(1, 149);
+    // etcd checks once in each election timeout, so stepping down may take two. Here it takes exactly one.
+    group.advance_ms(1, 149);
     assert_eq!(group.at(1).role(), "leader");
-    group.pass(1, 1);
+    group.advance_ms(1, 1);
     assert_eq!((group.at(1).role(), group.at(1).raft.term().0), ("follower", 1));
 }
 
@@ -167,7 +168,7 @@ fn read_index(scenario: &Value) {
     }
 }
 
-/// A server that hears nobody stands again and again: the time between is what the world draws.
+/// An isolated node campaigns repeatedly, and the intervals are the election timeouts that the world draws.
 fn randomised_timeout() {
     let election_timeout = TimeSpan { min: SimDuration(10), max: SimDuration(19) };
     let raft = RaftConfig { election_timeout, ..RaftConfig::default() };

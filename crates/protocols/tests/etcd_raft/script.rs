@@ -1,27 +1,27 @@
-//! Acts out an interaction log of etcd's: its directives move the servers of a `Group`, and what it tells of terms, roles,
-//! votes, commit indexes, logs and progress is compared. The words of messages are etcd's own affair.
+//! Runs an etcd interaction test. Its directives drive the nodes of a `RaftGroup`, and the terms, roles, votes, commit
+//! indexes, logs and progress in its output are compared. The text of messages is specific to etcd and is ignored.
 //!
-//! Two things differ on purpose, and are compared as they are meant. At etcd a leader tells its followers at once that
-//! more is committed; here they learn it with the next message, so a follower may know of less for a while, never of more.
-//! And what etcd reports of its own transport (`report-unreachable`) has no counterpart: a follower that is silent is found
-//! out by its answers.
+//! There are two deliberate differences. An etcd leader announces a new commit index at once, whereas here followers
+//! learn it from the next message, so a follower's commit index may lag behind etcd's but never exceed it. And
+//! `report-unreachable`, which comes from etcd's transport, has no counterpart: here a leader learns about a follower
+//! only from its replies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use netsplit_protocols::raft::node::snapshot::Snapshot;
-use netsplit_protocols::raft::node::store::Store;
+use netsplit_protocols::raft::node::store::StateMachine;
 use netsplit_protocols::raft::node::{
     Command, Configuration, HEARTBEAT_TIMER, Index, Log, Raft, RaftConfig, RaftDurable, RaftMessage, RaftRole, Term,
 };
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::{Input, Operation, Update, Value};
 
-use crate::support::raft_group::{Group, log_end};
+use crate::support::raft_group::{RaftGroup, log_end};
 
 type Message = (NodeId, NodeId, RaftMessage);
 
-/// One directive, and what etcd's log says came of it.
+/// One directive and the output that etcd recorded for it.
 pub(crate) struct Block<'a> {
     pub(crate) line: usize,
     directive: &'a str,
@@ -52,17 +52,17 @@ pub(crate) fn blocks(text: &str) -> Vec<Block<'_>> {
     blocks
 }
 
-/// The servers, what each has not sent yet, and what is on its way.
-pub(crate) struct Play {
-    group: Group,
+/// The state of a running interaction test: the nodes, their unsent messages, and the messages in flight.
+pub(crate) struct Interaction {
+    group: RaftGroup,
     unsent: Vec<Message>,
     network: Vec<Message>,
     /// How many statements were compared.
     pub(crate) compared: usize,
 }
 
-impl Play {
-    /// Servers whose log begins after an index, of term 1, as etcd's do.
+impl Interaction {
+    /// Starts nodes from an `add-nodes` directive. As in etcd, each log begins after a snapshot of term 1.
     pub(crate) fn new(directive: &str) -> Self {
         let mut words = directive.split_whitespace();
         assert_eq!(words.next(), Some("add-nodes"));
@@ -80,15 +80,15 @@ impl Play {
             }
         }
         let (last, members) = (log_end(1, index), (1..=size).map(NodeId).collect());
-        let snapshot = Snapshot { last, configuration: Configuration::of(members), store: Store::default() };
+        let snapshot = Snapshot { last, configuration: Configuration::of(members), store: StateMachine::default() };
         let disk = RaftDurable { log: Log::after(last), snapshot: Some(Arc::new(snapshot)), ..RaftDurable::default() };
-        let mut group = Group::starting_with(size, &config, &disk);
-        // Whatever a server that has just started must assume is over.
-        group.pass_all(200);
+        let mut group = RaftGroup::starting_with(size, &config, &disk);
+        // Let leader stickiness after startup expire.
+        group.advance_all_ms(200);
         Self { group, unsent: Vec::new(), network: Vec::new(), compared: 0 }
     }
 
-    /// Carries a directive out, and compares.
+    /// Executes a directive and compares the result with etcd's output.
     pub(crate) fn act(&mut self, block: &Block<'_>) {
         let mut words = block.directive.split_whitespace();
         let verb = words.next().unwrap_or_default();
@@ -99,7 +99,7 @@ impl Play {
             "propose" => self.propose(nodes[0], rest[1]),
             "tick-heartbeat" => self.group.feed(nodes[0], Input::Timer(HEARTBEAT_TIMER)),
             // A tick is one heartbeat interval, and an election timeout is three of them.
-            "tick-election" => self.group.pass(nodes[0], 150),
+            "tick-election" => self.group.advance_ms(nodes[0], 150),
             "process-ready" => self.send(&nodes),
             "deliver-msgs" => self.deliver_or_drop(&rest, &nodes),
             "stabilize" => self.stabilize(&nodes),
@@ -117,11 +117,11 @@ impl Play {
         }
     }
 
-    /// Whatever was still under way arrives, and one more heartbeat: then everybody knows what the leader knows.
+    /// Delivers everything in flight and sends more heartbeats, then asserts that every node matches the leader.
     pub(crate) fn end(&mut self) {
         self.stabilize(&[]);
-        let leads = |server: &&crate::support::raft_group::Server| server.leads();
-        let Some(leader) = self.group.servers.values().filter(leads).map(|server| server.id.0).next_back() else {
+        let leads = |server: &&crate::support::raft_group::RaftNode| server.is_leader();
+        let Some(leader) = self.group.nodes.values().filter(leads).map(|server| server.id.0).next_back() else {
             return;
         };
         for _ in 0..2 {
@@ -130,7 +130,7 @@ impl Play {
         }
         let standing = |raft: &Raft| (raft.term(), raft.commit_index(), raft.log().end());
         let expected = standing(&self.group.at(leader).raft);
-        for server in self.group.servers.values() {
+        for server in self.group.nodes.values() {
             assert_eq!(standing(&server.raft), expected, "n{} as its leader n{leader}", server.id.0);
         }
     }
@@ -178,7 +178,7 @@ impl Play {
         }
     }
 
-    /// "INFO 1 became leader at term 1": the last word on each server counts.
+    /// Compares lines such as "INFO 1 became leader at term 1". Only the last one for each node counts.
     fn compare_roles(&mut self, output: &[&str]) {
         let mut last = BTreeMap::new();
         for line in output {
@@ -192,7 +192,7 @@ impl Play {
             let found = (server.role().to_owned(), server.raft.term().0);
             // A server that is alone wins once its vote is on disk. etcd waits for a `stabilize` to write it; here it is
             // written at once.
-            let wins_alone = self.group.servers.len() == 1 && found == ("leader".to_owned(), term);
+            let wins_alone = self.group.nodes.len() == 1 && found == ("leader".to_owned(), term);
             if wins_alone && role == "candidate" {
                 continue;
             }
@@ -201,7 +201,7 @@ impl Play {
         }
     }
 
-    /// "HardState Term:1 Vote:1 Commit:3", below the server that it is of.
+    /// Compares lines such as "HardState Term:1 Vote:1 Commit:3", which follow a line that names the node.
     fn compare_hard_states(&mut self, verb: &str, nodes: &[u8], output: &[&str]) {
         let mut last = BTreeMap::new();
         let mut of = (verb == "process-ready").then(|| nodes[0]);
@@ -243,13 +243,14 @@ impl Play {
     /// `1/12 EntryNormal "prop_1_12"`.
     fn compare_log(&mut self, id: u8, output: &[&str]) {
         let log = self.group.at(id).raft.log();
-        let found: Vec<String> = log.iter().map(|(index, entry)| shown(entry.term, index, &entry.command)).collect();
+        let found: Vec<String> =
+            log.iter().map(|(index, entry)| format_entry(entry.term, index, &entry.command)).collect();
         assert_eq!(found, output, "the log of n{id}");
         self.compared += output.len();
     }
 }
 
-fn shown(term: Term, index: Index, command: &Command) -> String {
+fn format_entry(term: Term, index: Index, command: &Command) -> String {
     let data = match command {
         Command::Operation(proposal) => match &proposal.operation.update {
             Update::Write(Value::Text(text)) => text.to_string(),

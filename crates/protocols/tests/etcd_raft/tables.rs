@@ -1,4 +1,4 @@
-//! The rule tables: one server, fed one message, and what it makes of it.
+//! The rule tables from etcd's tests: how a single node responds to a single message.
 
 use netsplit_protocols::raft::node::commit_rule::newly_committed;
 use netsplit_protocols::raft::node::quorum::Quorum;
@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::{AppendOutcome, Ballot, Index, RaftConfig, R
 use netsplit_sim::base::{NodeId, NodeSet};
 use serde_json::Value;
 
-use crate::support::raft_group::{Server, append, ask, disk, outcome, vote_given};
+use crate::support::raft_group::{RaftNode, append, append_outcome, disk, request_vote, vote_given};
 
 fn number(case: &Value, name: &str) -> u64 {
     case[name].as_u64().unwrap_or_else(|| panic!("{name} in {case}"))
@@ -17,8 +17,8 @@ fn numbers(case: &Value, name: &str) -> Vec<u64> {
     list.iter().map(|it| it.as_u64().expect("a number")).collect()
 }
 
-fn restarted(term: u64, vote: Option<u8>, log: &[u64]) -> Server {
-    Server::start(NodeId(1), NodeSet::first(3), &RaftConfig::default(), disk(term, vote, log))
+fn restarted(term: u64, vote: Option<u8>, log: &[u64]) -> RaftNode {
+    RaftNode::start(NodeId(1), NodeSet::first(3), &RaftConfig::default(), disk(term, vote, log))
 }
 
 #[test]
@@ -48,20 +48,20 @@ fn every_rule_table_holds() {
     assert_eq!(named, 3, "only the elections that are lost by refusals");
 }
 
-/// Says whether the case is one of those that differ.
+/// Like the other table checks, returns whether the case deliberately differs from etcd.
 fn election_one_round(case: &Value) -> bool {
     let size = number(case, "size") as u8;
-    let mut server = Server::start(NodeId(1), NodeSet::first(size), &RaftConfig::default(), disk(0, None, &[]));
+    let mut server = RaftNode::start(NodeId(1), NodeSet::first(size), &RaftConfig::default(), disk(0, None, &[]));
     server.time_out();
     for (voter, granted) in case["votes"].as_object().expect("votes by voter") {
         let granted = granted.as_bool().expect("yes or no");
         let vote = RaftMessage::Vote { term: Term(1), granted, ballot: Ballot::Real };
-        server.hear_and_sync(voter.parse().expect("a voter's number"), vote);
+        server.receive_and_sync(voter.parse().expect("a voter's number"), vote);
     }
     assert_eq!(server.raft.term(), Term(1), "{case}");
-    // A candidate whom a majority has refused becomes a follower at etcd. The paper (section 5.2) ends a candidacy in three
-    // ways only: it wins, another wins, or the time is up. It can win no more in this term either way, and its timer runs
-    // on either way, so this Raft does as the paper says, and shows the candidate that it is.
+    // In etcd, a candidate that a majority has rejected becomes a follower. The paper (section 5.2) ends a candidacy in
+    // only three ways: it wins, another node wins, or it times out. Either way it can't win this term and its timer
+    // keeps running, so this Raft follows the paper and stays a candidate.
     let is_lost = case["role"] == "follower";
     let expected = if is_lost { "candidate" } else { case["role"].as_str().expect("a role") };
     assert_eq!(server.role(), expected, "{case}");
@@ -71,7 +71,7 @@ fn election_one_round(case: &Value) -> bool {
 fn follower_vote_once(case: &Value) -> bool {
     let vote = Some(number(case, "vote") as u8).filter(|vote| *vote > 0);
     let mut server = restarted(1, vote, &[]);
-    let effects = server.hear(number(case, "from") as u8, ask(Ballot::Real, 1, (0, 0)));
+    let effects = server.receive(number(case, "from") as u8, request_vote(Ballot::Real, 1, (0, 0)));
     assert_eq!(vote_given(&effects), case["reject"].as_bool().map(|reject| !reject), "{case}");
     false
 }
@@ -82,7 +82,7 @@ fn voter_log_check(case: &Value) -> bool {
     // A pre-vote compares the same logs by the same rule.
     for ballot in [Ballot::Real, Ballot::Pre] {
         let mut server = restarted(2, None, &log);
-        let effects = server.hear(2, ask(ballot, 3, end));
+        let effects = server.receive(2, request_vote(ballot, 3, end));
         assert_eq!(vote_given(&effects), case["reject"].as_bool().map(|reject| !reject), "{case}");
     }
     false
@@ -90,11 +90,11 @@ fn voter_log_check(case: &Value) -> bool {
 
 fn append_check(case: &Value) -> bool {
     let mut server = restarted(2, None, &[1, 2]);
-    server.hear_and_sync(2, append(2, (1, 1), &[], 1));
+    server.receive_and_sync(2, append(2, (1, 1), &[], 1));
     assert_eq!(server.raft.commit_index(), Index(1));
     let previous = (number(case, "prev_term"), number(case, "prev_index"));
-    let effects = server.hear_and_sync(2, append(2, previous, &[], 1));
-    let is_refused = matches!(outcome(&effects), Some(AppendOutcome::Conflict { .. }));
+    let effects = server.receive_and_sync(2, append(2, previous, &[], 1));
+    let is_refused = matches!(append_outcome(&effects), Some(AppendOutcome::Conflict { .. }));
     assert_eq!(Some(is_refused), case["reject"].as_bool(), "{case}");
     false
 }
@@ -102,8 +102,8 @@ fn append_check(case: &Value) -> bool {
 fn append_overwrite(case: &Value) -> bool {
     let mut server = restarted(2, None, &[1, 2]);
     let previous = (number(case, "prev_term"), number(case, "prev_index"));
-    let effects = server.hear_and_sync(2, append(2, previous, &numbers(case, "entries"), 0));
-    assert!(matches!(outcome(&effects), Some(AppendOutcome::Matched(_))), "{case}");
+    let effects = server.receive_and_sync(2, append(2, previous, &numbers(case, "entries"), 0));
+    assert!(matches!(append_outcome(&effects), Some(AppendOutcome::Matched(_))), "{case}");
     assert_eq!(server.log_terms(), numbers(case, "log"), "{case}");
     let on_disk: Vec<u64> = server.disk.log.iter().map(|(_, entry)| entry.term.0).collect();
     assert_eq!(on_disk, numbers(case, "log"), "{case}");
@@ -121,17 +121,17 @@ fn commit_rule(case: &Value) -> bool {
 }
 
 fn step_down(case: &Value) -> bool {
-    for message in [ask(Ballot::Real, 3, (9, 9)), append(3, (0, 0), &[], 0)] {
+    for message in [request_vote(Ballot::Real, 3, (9, 9)), append(3, (0, 0), &[], 0)] {
         let role = case["role"].as_str().expect("a role");
         let config = RaftConfig { pre_vote: role == "precandidate", ..RaftConfig::default() };
-        let mut server = Server::new(&config);
+        let mut server = RaftNode::new(&config);
         match role {
             "precandidate" | "candidate" => drop(server.time_out()),
-            "leader" => drop(server.lead(&[2])),
+            "leader" => drop(server.become_leader(&[2])),
             _ => {}
         }
         assert_eq!(server.role(), role);
-        server.hear_and_sync(2, message.clone());
+        server.receive_and_sync(2, message.clone());
         assert_eq!(Some(server.role()), case["role_after"].as_str(), "{case} {message:?}");
         assert_eq!(server.raft.term().0, number(case, "term_after"), "{case} {message:?}");
     }

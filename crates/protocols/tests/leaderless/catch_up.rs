@@ -1,4 +1,4 @@
-//! A replica that has lost its disk answers nobody before it has heard enough of the others.
+//! A replica that has lost its disk serves no reads until it has caught up from enough peers.
 
 use netsplit_protocols::leaderless::node::{
     AntiEntropy, Break, Breaks, Conflicts, Leaderless, LeaderlessConfig, LeaderlessMessage, LeaderlessNote, Versions,
@@ -7,7 +7,7 @@ use netsplit_sim::base::{ClientId, NodeId, OpId, RequestId, SimDuration, SimTime
 use netsplit_sim::protocol::{Key, Update, Value};
 use netsplit_sim::sim::{Command, World, WorldConfig};
 
-use crate::support::replica_alone::{Outcome, Replica, notes, sent};
+use crate::support::replica_alone::{EffectList, Replica, notes, sent};
 
 fn page() -> Key {
     "page".into()
@@ -17,18 +17,18 @@ fn held(value: i64) -> Vec<(Key, Versions)> {
     vec![(page(), Versions::preloaded(Conflicts::LastWriterWins, false, &Value::Int(value)))]
 }
 
-/// What it says when another asks what it holds: nothing if it cannot say.
-fn says(replica: &mut Replica) -> Option<Option<Versions>> {
+/// The replica's reply to a peer's read, or `None` if it does not reply.
+fn get_reply(replica: &mut Replica) -> Option<Option<Versions>> {
     let request = RequestId { client: ClientId(0), op: OpId(99), attempt: 1 };
-    let replies = sent(&replica.hear(2, LeaderlessMessage::Get { request, key: page() }));
+    let replies = sent(&replica.receive(2, LeaderlessMessage::Get { request, key: page() }));
     replies.into_iter().find_map(|(_, body, _)| match body {
         LeaderlessMessage::GetReply { versions, .. } => Some(versions),
         _ => None,
     })
 }
 
-/// Whom it asks for what they hold, and from where on.
-fn asks(effects: &Outcome) -> Vec<(u8, Wall, Option<Key>)> {
+/// The catch-up requests sent: the recipient, when catch-up began, and the key to continue after.
+fn catch_up_requests(effects: &EffectList) -> Vec<(u8, Wall, Option<Key>)> {
     let one = |(to, body, _): (u8, LeaderlessMessage, bool)| match body {
         LeaderlessMessage::CatchUp { since, after } => Some((to, since, after)),
         _ => None,
@@ -38,78 +38,78 @@ fn asks(effects: &Outcome) -> Vec<(u8, Wall, Option<Key>)> {
 
 fn erased(config: &LeaderlessConfig) -> (Replica, Wall) {
     let mut replica = Replica::of_three(1, config);
-    replica.pass(1_000);
-    let asked = asks(&replica.erase());
+    replica.advance_ms(1_000);
+    let asked = catch_up_requests(&replica.erase());
     assert_eq!(asked.iter().map(|(to, ..)| *to).collect::<Vec<_>>(), [2, 3]);
     (replica, asked[0].1)
 }
 
-/// Another says all that it holds.
-fn tells(replica: &mut Replica, from: u8, since: Wall, is_whole: bool) -> Outcome {
+/// Delivers a peer's complete catch-up response.
+fn receive_catch_up(replica: &mut Replica, from: u8, since: Wall, is_whole: bool) -> EffectList {
     let part = LeaderlessMessage::CatchUpPart { since, after: None, cells: held(7), is_last: true, is_whole };
-    let mut effects = replica.hear(from, part);
+    let mut effects = replica.receive(from, part);
     effects.extend(replica.sync());
     effects
 }
 
 #[test]
 fn a_first_start_is_exempt() {
-    assert_eq!(says(&mut Replica::of_three(1, &LeaderlessConfig::default())), Some(None));
+    assert_eq!(get_reply(&mut Replica::of_three(1, &LeaderlessConfig::default())), Some(None));
 }
 
 #[test]
-fn two_of_three_may_have_a_write_so_both_others_are_heard_first() {
+fn with_w_2_of_3_catch_up_needs_both_peers() {
     let (mut replica, since) = erased(&LeaderlessConfig::default());
-    assert_eq!(says(&mut replica), None);
-    tells(&mut replica, 2, since, true);
-    assert_eq!(says(&mut replica), None, "n3 may have what n2 has missed");
-    let effects = tells(&mut replica, 3, since, true);
+    assert_eq!(get_reply(&mut replica), None);
+    receive_catch_up(&mut replica, 2, since, true);
+    assert_eq!(get_reply(&mut replica), None, "n3 may have what n2 has missed");
+    let effects = receive_catch_up(&mut replica, 3, since, true);
     assert!(matches!(notes(&effects)[..], [LeaderlessNote::CaughtUp { .. }]));
-    assert_eq!(says(&mut replica), Some(Some(held(7)[0].1.clone())));
+    assert_eq!(get_reply(&mut replica), Some(Some(held(7)[0].1.clone())));
 }
 
 #[test]
-fn where_all_three_have_each_write_one_is_enough_unless_it_has_lost_its_own_disk() {
+fn with_w_3_of_3_one_peer_is_enough_unless_it_also_lost_its_disk() {
     let config = LeaderlessConfig { w: 3, r: 1, ..LeaderlessConfig::default() };
     let (mut replica, since) = erased(&config);
-    tells(&mut replica, 2, since, false);
-    assert_eq!(says(&mut replica), None);
-    tells(&mut replica, 3, since, true);
-    assert!(says(&mut replica).is_some());
+    receive_catch_up(&mut replica, 2, since, false);
+    assert_eq!(get_reply(&mut replica), None);
+    receive_catch_up(&mut replica, 3, since, true);
+    assert!(get_reply(&mut replica).is_some());
     let (mut replica, since) = erased(&config);
-    tells(&mut replica, 2, since, false);
-    tells(&mut replica, 3, since, false);
-    assert!(says(&mut replica).is_some(), "there is nobody else");
+    receive_catch_up(&mut replica, 2, since, false);
+    receive_catch_up(&mut replica, 3, since, false);
+    assert!(get_reply(&mut replica).is_some(), "there is nobody else");
 }
 
 #[test]
-fn a_part_is_not_all() {
+fn a_partial_response_does_not_complete_catch_up() {
     let (mut replica, since) = erased(&LeaderlessConfig::default());
-    tells(&mut replica, 2, since, true);
+    receive_catch_up(&mut replica, 2, since, true);
     let part =
         |after, is_last| LeaderlessMessage::CatchUpPart { since, after, cells: held(7), is_last, is_whole: true };
-    let asked = asks(&replica.hear(3, part(None, false)));
+    let asked = catch_up_requests(&replica.receive(3, part(None, false)));
     assert_eq!(asked, [(3, since, Some(page()))], "it asks for the rest");
-    assert_eq!(says(&mut replica), None);
-    replica.hear(3, part(None, true));
-    assert_eq!(says(&mut replica), None, "that was an answer to an earlier question");
-    replica.hear(3, part(Some(page()), true));
+    assert_eq!(get_reply(&mut replica), None);
+    replica.receive(3, part(None, true));
+    assert_eq!(get_reply(&mut replica), None, "that was an answer to an earlier question");
+    replica.receive(3, part(Some(page()), true));
     replica.sync();
-    assert!(says(&mut replica).is_some());
+    assert!(get_reply(&mut replica).is_some());
 }
 
 #[test]
-fn whoever_sends_keeps_to_its_allowance() {
+fn the_sender_respects_its_bandwidth_limit() {
     let comparing = AntiEntropy { interval: SimDuration::from_secs(1), bytes_per_second: 10, depth: 0 };
     let config = LeaderlessConfig { anti_entropy: Some(comparing), ..LeaderlessConfig::default() };
     let mut replica = Replica::of_three(2, &config);
     for key in ["a", "b"] {
-        replica.hear(3, LeaderlessMessage::Repair { key: key.into(), versions: held(7)[0].1.clone() });
+        replica.receive(3, LeaderlessMessage::Repair { key: key.into(), versions: held(7)[0].1.clone() });
     }
     replica.sync();
     let mut parts = |after: Option<Key>| -> Vec<(usize, bool)> {
-        let effects = replica.hear(1, LeaderlessMessage::CatchUp { since: Wall(0), after });
-        replica.pass(20_000);
+        let effects = replica.receive(1, LeaderlessMessage::CatchUp { since: Wall(0), after });
+        replica.advance_ms(20_000);
         let one = |(_, body, _): (u8, LeaderlessMessage, bool)| match body {
             LeaderlessMessage::CatchUpPart { cells, is_last, .. } => Some((cells.len(), is_last)),
             _ => None,
@@ -121,31 +121,31 @@ fn whoever_sends_keeps_to_its_allowance() {
 }
 
 #[test]
-fn a_crash_on_the_way_begins_anew_and_one_afterwards_does_not() {
+fn a_crash_restarts_an_unfinished_catch_up_but_not_a_finished_one() {
     let (mut replica, since) = erased(&LeaderlessConfig::default());
-    tells(&mut replica, 2, since, true);
-    replica.pass(10);
+    receive_catch_up(&mut replica, 2, since, true);
+    replica.advance_ms(10);
     replica.restart();
-    tells(&mut replica, 3, since, true);
-    assert_eq!(says(&mut replica), None, "that was an answer to the process before");
+    receive_catch_up(&mut replica, 3, since, true);
+    assert_eq!(get_reply(&mut replica), None, "that was an answer to the process before");
     let since = Wall(since.0 + 10_000);
-    tells(&mut replica, 2, since, true);
-    tells(&mut replica, 3, since, true);
+    receive_catch_up(&mut replica, 2, since, true);
+    receive_catch_up(&mut replica, 3, since, true);
     replica.restart();
-    assert!(says(&mut replica).is_some());
+    assert!(get_reply(&mut replica).is_some());
 }
 
 #[test]
-fn changes_are_handed_on_until_its_copy_counts() {
+fn writes_are_forwarded_until_catch_up_completes() {
     let config = LeaderlessConfig { conflicts: Conflicts::Siblings, ..LeaderlessConfig::default() };
     let (mut replica, since) = erased(&config);
     let hands_on = |replica: &mut Replica| {
-        let effects = replica.asked(Update::Write(Value::Int(1)));
+        let effects = replica.request(Update::Write(Value::Int(1)));
         sent(&effects).iter().any(|(_, body, _)| matches!(body, LeaderlessMessage::Forward(_)))
     };
-    tells(&mut replica, 2, since, true);
+    receive_catch_up(&mut replica, 2, since, true);
     assert!(hands_on(&mut replica));
-    tells(&mut replica, 3, since, true);
+    receive_catch_up(&mut replica, 3, since, true);
     assert!(!hands_on(&mut replica));
 }
 
@@ -154,11 +154,11 @@ fn with_the_rule_off_it_answers_at_once() {
     let break_it = Breaks::from(Break::AnswerAfterErasure);
     let mut replica = Replica::of_three(1, &LeaderlessConfig { break_it, ..LeaderlessConfig::default() });
     replica.erase();
-    assert_eq!(says(&mut replica), Some(None));
+    assert_eq!(get_reply(&mut replica), Some(None));
 }
 
 #[test]
-fn whoever_loses_their_disks_and_whenever_all_answer_in_the_end() {
+fn catch_up_finishes_whichever_disks_are_wiped_and_whenever() {
     for seed in 0..60_u32 {
         let nodes = 3 + (seed % 3) as u8;
         let erased = 1 + seed / 3 % u32::from(nodes);

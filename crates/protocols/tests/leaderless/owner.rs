@@ -18,23 +18,23 @@ fn replica(is_owner: bool) -> (Replica, NodeId) {
 }
 
 #[test]
-fn a_write_goes_to_the_owner_and_is_refused_without_it() {
+fn a_write_is_forwarded_to_the_owner_and_rejected_if_it_is_unreachable() {
     let (mut other, owner) = replica(false);
     let write = || Update::Write(Value::Int(1));
-    let handed = sent(&other.asked(write()));
+    let handed = sent(&other.request(write()));
     assert!(matches!(handed[..], [(to, LeaderlessMessage::Forward(_), _)] if to == owner.0), "{handed:?}");
-    other.pass(2_000);
-    other.gossips();
-    let effects = other.asked(write());
+    other.advance_ms(2_000);
+    other.fire_gossip_timer();
+    let effects = other.request(write());
     let is_refusal =
         |note: &LeaderlessNote| matches!(note, LeaderlessNote::OwnerAway { owner: away, .. } if *away == owner);
     assert!(sent(&effects).is_empty() && notes(&effects).iter().any(is_refusal), "{effects:?}");
 }
 
 #[test]
-fn the_owner_sends_no_write_that_it_could_forget() {
+fn the_owner_persists_a_write_before_replicating_it() {
     let (mut owner, _) = replica(true);
-    let sent = sent(&owner.asked(Update::Write(Value::Int(1))));
+    let sent = sent(&owner.request(Update::Write(Value::Int(1))));
     assert_eq!(sent.len(), 2);
     assert!(sent.iter().all(|(_, body, waits)| matches!(body, LeaderlessMessage::Put { .. }) && *waits), "{sent:?}");
 }

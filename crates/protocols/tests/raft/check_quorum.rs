@@ -1,108 +1,110 @@
-//! Check-quorum (thesis, 6.2): a leader that no majority has answered for the minimum election timeout steps down.
+//! Check-quorum (Ongaro's thesis, section 6.2): a leader steps down if it has not heard from a majority for the minimum
+//! election timeout.
 
-use netsplit_protocols::raft::node::{AppendOutcome, Break, RaftConfig, RaftMessage, RaftNote, StepDown, Term};
+use netsplit_protocols::raft::node::{AppendOutcome, Break, RaftConfig, RaftMessage, RaftNote, StepDownReason, Term};
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 
-use crate::support::raft_group::{Group, Server, append_text, disk, notes, outcome};
+use crate::support::raft_group::{RaftGroup, RaftNode, append_outcome, append_text, disk, notes};
 
 fn settings() -> RaftConfig {
     RaftConfig { check_quorum: true, ..RaftConfig::default() }
 }
 
-fn leader_of(size: u8, config: &RaftConfig) -> Server {
-    let mut server = Server::start(NodeId(1), NodeSet::first(size), config, disk(0, None, &[]));
+fn leader_of(size: u8, config: &RaftConfig) -> RaftNode {
+    let mut server = RaftNode::start(NodeId(1), NodeSet::first(size), config, disk(0, None, &[]));
     let voters: Vec<u8> = (2..=size / 2 + 1).collect();
-    server.lead(&voters);
+    server.become_leader(&voters);
     server
 }
 
-/// Of five, the leader needs two others. n2 is heard last at 10 ms, n3 at 40 ms, n4 at 70 ms: with n3 the majority goes.
+/// A leader of five needs two followers. It last hears from n2 at 10 ms, n3 at 40 ms and n4 at 70 ms, so the timeout
+/// counts from n3's reply.
 #[test]
-fn it_counts_from_the_answer_that_made_the_last_majority() {
+fn the_timeout_counts_from_the_last_contact_with_a_majority() {
     let mut server = leader_of(5, &settings());
     for (at, follower) in [(10, 2), (40, 3), (70, 4)] {
-        server.pass(at - server.clock().0 / 1_000);
+        server.advance_ms(at - server.clock().0 / 1_000);
         server.acknowledge(follower, 1, 1);
     }
-    server.pass(119);
-    assert!(server.leads(), "at 189 ms");
-    let effects = server.pass(1);
+    server.advance_ms(119);
+    assert!(server.is_leader(), "at 189 ms");
+    let effects = server.advance_ms(1);
     assert_eq!((server.role(), server.raft.term()), ("follower", Term(1)), "at 190 ms, and the term stays");
-    let why = StepDown::LostQuorum { silent_for: SimDuration::from_millis(150) };
+    let why = StepDownReason::LostQuorum { silent_for: SimDuration::from_millis(150) };
     assert!(notes(&effects).contains(&RaftNote::SteppedDown { term: Term(1), why }));
 }
 
 #[test]
-fn any_answer_is_a_sign_of_life_even_a_refusal_of_entries() {
+fn a_rejected_append_counts_as_contact() {
     let mut server = leader_of(3, &settings());
-    server.pass(100);
+    server.advance_ms(100);
     let outcome = AppendOutcome::Conflict {
         previous: server.raft.log().last_index(),
         retry_from: server.raft.log().last_index(),
     };
-    server.hear_and_sync(2, RaftMessage::AppendReply { term: Term(1), outcome, round: 1 });
-    server.pass(149);
-    assert!(server.leads());
-    server.pass(1);
-    assert!(!server.leads());
+    server.receive_and_sync(2, RaftMessage::AppendReply { term: Term(1), outcome, round: 1 });
+    server.advance_ms(149);
+    assert!(server.is_leader());
+    server.advance_ms(1);
+    assert!(!server.is_leader());
 }
 
-/// n2 refuses what this leader sent in an earlier term: that says nothing of the present one.
+/// n2 rejects a message that this leader sent in an earlier term, which says nothing about the current one.
 #[test]
-fn an_answer_to_an_older_term_is_no_sign_of_life() {
+fn a_reply_to_an_older_term_does_not_count_as_contact() {
     let mut server = leader_of(3, &settings());
-    server.pass(100);
-    server.hear(2, RaftMessage::AppendReply { term: Term(1), outcome: AppendOutcome::OldTerm, round: 9 });
-    server.pass(50);
-    assert!(!server.leads());
+    server.advance_ms(100);
+    server.receive(2, RaftMessage::AppendReply { term: Term(1), outcome: AppendOutcome::OldTerm, round: 9 });
+    server.advance_ms(50);
+    assert!(!server.is_leader());
 }
 
 #[test]
-fn whoever_is_alone_is_a_majority() {
-    let mut server = Server::start(NodeId(1), NodeSet::first(1), &settings(), disk(0, None, &[]));
-    server.lead(&[]);
-    server.pass(10_000);
-    assert!(server.leads());
+fn a_single_node_is_its_own_majority() {
+    let mut server = RaftNode::start(NodeId(1), NodeSet::first(1), &settings(), disk(0, None, &[]));
+    server.become_leader(&[]);
+    server.advance_ms(10_000);
+    assert!(server.is_leader());
 }
 
 #[test]
 fn of_two_both_are_needed() {
     let mut server = leader_of(2, &settings());
-    server.pass(149);
-    assert!(server.leads());
-    server.pass(1);
-    assert!(!server.leads());
+    server.advance_ms(149);
+    assert!(server.is_leader());
+    server.advance_ms(1);
+    assert!(!server.is_leader());
 }
 
 #[test]
-fn without_it_a_leader_that_nobody_answers_leads_on() {
+fn without_check_quorum_an_isolated_leader_stays_leader() {
     let mut server = leader_of(3, &RaftConfig::default());
-    server.pass(10_000);
-    assert!(server.leads());
+    server.advance_ms(10_000);
+    assert!(server.is_leader());
 }
 
 #[test]
 fn a_learner_is_no_part_of_a_majority() {
-    let mut group = Group::new(3, &settings());
+    let mut group = RaftGroup::new(3, &settings());
     group.join(4);
     group.campaign(1);
-    group.order(1, Order::AddLearner(NodeId(4))).settle().beat(1).beat(1);
+    group.order(1, AdminCommand::AddLearner(NodeId(4))).settle().heartbeat(1).heartbeat(1);
     assert_eq!(group.at(4).raft.log().last_index(), group.at(1).raft.log().last_index());
     for voter in [2, 3] {
         group.isolate(voter);
     }
-    group.pass_all(200);
+    group.advance_all_ms(200);
     assert_eq!(group.at(1).role(), "follower");
 }
 
 #[test]
-fn what_was_asked_of_it_is_refused_afterwards() {
-    let mut group = Group::new(3, &settings());
+fn after_stepping_down_pending_requests_stay_open_and_new_ones_are_rejected() {
+    let mut group = RaftGroup::new(3, &settings());
     group.campaign(1);
     group.isolate(1);
     let lost = group.request(1, append_text("x", "a"), None);
-    group.pass(1, 150);
+    group.advance_ms(1, 150);
     assert_eq!(group.at(1).role(), "follower");
     assert_eq!(group.reply(lost), None, "it may still be committed: nobody knows");
     let late = group.write(1, "x", 1);
@@ -110,18 +112,18 @@ fn what_was_asked_of_it_is_refused_afterwards() {
 }
 
 #[test]
-fn to_take_sending_for_hearing_is_a_break() {
+fn counting_sends_as_contact_defeats_check_quorum() {
     let config = RaftConfig { break_it: Break::CheckQuorumCountsSends.into(), ..settings() };
     let mut server = leader_of(3, &config);
-    server.pass(10_000);
-    assert!(server.leads());
+    server.advance_ms(10_000);
+    assert!(server.is_leader());
 }
 
 #[test]
-fn a_deposed_leader_answers_its_old_followers_no_more() {
+fn a_deposed_leader_ignores_late_acknowledgements() {
     let mut server = leader_of(3, &settings());
-    server.pass(150);
+    server.advance_ms(150);
     let effects = server.acknowledge(2, 1, 1);
-    assert!(outcome(&effects).is_none() && !server.leads());
+    assert!(append_outcome(&effects).is_none() && !server.is_leader());
     assert_eq!(server.raft.commit_index().0, 0, "it counts nothing any more");
 }

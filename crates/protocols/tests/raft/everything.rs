@@ -1,14 +1,14 @@
-//! Everything at once: every feature of Raft, every fault that it must survive, orders of all kinds. And everything at
-//! once with rules off and disks that lie: then it may go wrong, and must not fall over.
+//! Every Raft feature at once, under every tolerated fault and all kinds of operator commands. Then the same with
+//! disabled rules and lying disks, where invariants may be violated but nothing may panic.
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::raft::node::store::Store;
+use netsplit_protocols::raft::node::store::StateMachine;
 use netsplit_protocols::raft::node::{
-    Break, FollowerReads, Index, Lease, Raft, RaftConfig, RaftNote, RaftRole, ReadBy, ReadPath, Term,
+    Break, FollowerReads, Index, Lease, Raft, RaftConfig, RaftNote, RaftRole, ReadGuarantee, ReadPath, Term,
 };
 use netsplit_sim::base::{ClientId, Distribution, NodeId, OpId, RecordId, SimDuration, SimTime};
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 use netsplit_sim::sim::{ClientConfig, Command, Kind, Mix, Outcome, Pace, Retry, Workload, World, WorldConfig};
 use netsplit_test_support::faults::{EVERY_KIND, plan, with_faults};
@@ -17,12 +17,12 @@ use netsplit_test_support::lab::{ms, op};
 const END: SimTime = ms(3_000);
 const CAROL: ClientId = ClientId(2);
 
-/// What must never be seen, without a look into any log: two leaders of a term (R1), two states after one entry (R5), a
-/// read of less than was committed when it was asked (R12), two leases at one time (R11).
+/// Checks four safety properties without inspecting any log: at most one leader in a term, equal states at equal
+/// applied indexes, no read below the commit index at the time of its request, and at most one lease at a time.
 #[derive(Default)]
-struct Watch {
+struct SafetyChecker {
     leaders: BTreeMap<Term, NodeId>,
-    states: BTreeMap<Index, Store>,
+    states: BTreeMap<Index, StateMachine>,
     committed: Index,
     asked: BTreeMap<OpId, Index>,
     applied: BTreeMap<NodeId, (u32, Index)>,
@@ -33,8 +33,8 @@ struct Watch {
     transfers: usize,
 }
 
-impl Watch {
-    fn look(&mut self, world: &World<Raft>) -> Result<(), String> {
+impl SafetyChecker {
+    fn check(&mut self, world: &World<Raft>) -> Result<(), String> {
         let (mut lease, now) = (None, world.now().time);
         for (node, slot) in world.nodes() {
             let Some(raft) = slot.process() else { continue };
@@ -54,10 +54,10 @@ impl Watch {
             }
             self.compare(node, slot.incarnation(), raft)?;
         }
-        self.read(world)
+        self.check_new_records(world)
     }
 
-    /// Whoever has applied the same entries is in the same state, sessions included.
+    /// Nodes with the same applied index must have the same state, including client sessions.
     fn compare(&mut self, node: NodeId, incarnation: u32, raft: &Raft) -> Result<(), String> {
         let now = (incarnation, raft.applied_index());
         if self.applied.insert(node, now) == Some(now) {
@@ -71,7 +71,7 @@ impl Watch {
         }
     }
 
-    fn read(&mut self, world: &World<Raft>) -> Result<(), String> {
+    fn check_new_records(&mut self, world: &World<Raft>) -> Result<(), String> {
         for record in world.trace().iter_from(RecordId(self.next_record)) {
             self.next_record = record.id.0 + 1;
             match record.kind {
@@ -85,7 +85,7 @@ impl Watch {
 
     fn note(&mut self, node: NodeId, note: &RaftNote) -> Result<(), String> {
         match note {
-            RaftNote::ReadServed { request, index, by: ReadBy::ReadIndex | ReadBy::Lease } => {
+            RaftNote::ReadServed { request, index, by: ReadGuarantee::ReadIndex | ReadGuarantee::Lease } => {
                 self.reads += 1;
                 let needed = self.asked.get(&request.op).copied().unwrap_or_default();
                 if *index < needed {
@@ -101,7 +101,7 @@ impl Watch {
     }
 }
 
-/// Five servers, two more that wait, and two clients with sessions.
+/// Five nodes, two spare nodes that may join, and clients with sessions.
 fn cluster(seed: u32) -> WorldConfig {
     let mut config = WorldConfig { nodes: 5, ..WorldConfig::default() };
     for (name, interval) in [("Alice", 9), ("Bob", 13)] {
@@ -119,7 +119,7 @@ fn cluster(seed: u32) -> WorldConfig {
             ..ClientConfig::default()
         });
     }
-    // Carol asks once all is well again, and does not give up.
+    // Carol sends one request after the faults end, and retries until it succeeds.
     let retry = Retry {
         after_unknown: true,
         attempts: u16::MAX,
@@ -137,14 +137,14 @@ fn cluster(seed: u32) -> WorldConfig {
     config.schedule.push((END, Command::Invoke { client: CAROL, operation: op("last", 1), contact: None }));
     config.schedule.extend([(ms(250), Command::AddNode), (ms(260), Command::AddNode)]);
     for at in 0..30_u32 {
-        // A step that shares nothing with 7 or 5 brings every order to every server.
+        // Strides that are coprime to 7 and 5 pair every kind of command with every node.
         let mixed = seed.wrapping_mul(31).wrapping_add(at.wrapping_mul(17)).wrapping_add(at * at);
         let node = NodeId((mixed % 7 + 1) as u8);
         let order = match mixed / 7 % 5 {
-            0 | 1 => Order::AddServer(node),
-            2 => Order::RemoveServer(node),
-            3 => Order::AddLearner(node),
-            _ => Order::Transfer { to: node },
+            0 | 1 => AdminCommand::AddServer(node),
+            2 => AdminCommand::RemoveServer(node),
+            3 => AdminCommand::AddLearner(node),
+            _ => AdminCommand::Transfer { to: node },
         };
         config.schedule.push((ms(u64::from(300 + at * 90)), Command::Order { node: None, order }));
     }
@@ -166,12 +166,12 @@ fn settings(seed: u32) -> RaftConfig {
     }
 }
 
-fn run(seed: u32, kinds: FaultKinds, raft: &RaftConfig) -> Result<Watch, String> {
+fn run(seed: u32, kinds: FaultKinds, raft: &RaftConfig) -> Result<SafetyChecker, String> {
     let config = with_faults(&cluster(seed), &FaultPlan { kinds, ..plan(END) }, seed);
     let mut world: World<Raft> = World::new(&config, raft, seed);
-    let mut watch = Watch::default();
+    let mut watch = SafetyChecker::default();
     let named = |broken: String, world: &World<Raft>| format!("seed {seed}, {}: {broken}", world.now());
-    // Whoever has the majority of the voters, and no fault left, answers within 30 maximum election timeouts.
+    // Once the faults end, the cluster must respond within 30 maximum election timeouts.
     let patience = SimDuration(30 * raft.election_timeout.max.0);
     let is_done = |world: &World<Raft>| {
         world.clients().nth(CAROL.slot()).is_some_and(|(_, carol)| matches!(carol.last, Some(Outcome::Ok { .. })))
@@ -180,7 +180,7 @@ fn run(seed: u32, kinds: FaultKinds, raft: &RaftConfig) -> Result<Watch, String>
         if !world.step_until(END + patience) {
             return Err(named("Carol has no answer".to_owned(), &world));
         }
-        watch.look(&world).map_err(|broken| named(broken, &world))?;
+        watch.check(&world).map_err(|broken| named(broken, &world))?;
     }
     Ok(watch)
 }
@@ -202,7 +202,7 @@ fn no_invariant_breaks_with_every_feature_under_every_fault() {
 }
 
 #[test]
-fn nothing_falls_over_with_rules_off_and_disks_that_lie() {
+fn nothing_panics_with_rules_off_and_lying_disks() {
     let kinds = FaultKinds { lying_disk: 3, wipe: 3, ..EVERY_KIND };
     let mut found = 0;
     for (at, rule) in (0..).zip(Break::ALL.into_iter().cycle().take(21)) {

@@ -1,5 +1,6 @@
-//! Figure 8 of the Raft paper: an entry of an older term on a majority of disks is not committed by that, since it can
-//! still be overwritten. Whoever wins each election plays the paper's S1 or S5; the cuts leave nobody else a chance.
+//! Figure 8 of the Raft paper: an entry from an older term is not committed just because a majority stores it, since it
+//! can still be overwritten. The winner of each election plays the paper's S1 or S5, and the partitions keep any other
+//! node from winning.
 
 use netsplit_protocols::raft::node::{Index, Raft, RaftConfig, RaftRole, Term};
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
@@ -7,26 +8,26 @@ use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command, World, WorldConfig};
 use netsplit_test_support::lab::ALICE;
 
-use crate::support::watched::Watched;
+use crate::support::watched::TestMonitors;
 
-struct Play {
+struct MonitoredCluster {
     world: World<Raft>,
-    watched: Watched,
+    monitors: TestMonitors,
 }
 
-impl Play {
-    /// Five servers. No leader opens its term with an empty entry, as in the paper's figure.
+impl MonitoredCluster {
+    /// Five nodes. As in the figure, a new leader does not append a no-op.
     fn new(seed: u32) -> Self {
         let client = ClientConfig { timeout: SimDuration::from_secs(60), ..ClientConfig::default() };
         let config = WorldConfig { nodes: 5, clients: vec![client], ..WorldConfig::default() };
         let raft = RaftConfig { noop_on_election: false, ..RaftConfig::default() };
-        Self { world: World::new(&config, &raft, seed), watched: Watched::default() }
+        Self { world: World::new(&config, &raft, seed), monitors: TestMonitors::default() }
     }
 
-    fn pass(&mut self, length_ms: u64) {
+    fn advance_ms(&mut self, length_ms: u64) {
         let until = self.world.now().time + SimDuration::from_millis(length_ms);
-        self.watched.run(&mut self.world, until);
-        self.watched.must_be_green();
+        self.monitors.run(&mut self.world, until);
+        self.monitors.assert_no_violations();
     }
 
     fn apply(&mut self, command: Command) {
@@ -37,8 +38,8 @@ impl Play {
         self.apply(Command::Crash { node, keep_some: false });
     }
 
-    /// Only these hear each other; clients hear everybody.
-    fn leave_together(&mut self, nodes: &[NodeId]) {
+    /// Connects only these nodes with each other. Clients still reach every node.
+    fn connect_only(&mut self, nodes: &[NodeId]) {
         let together: Vec<Endpoint> = nodes.iter().map(|&node| node.into()).collect();
         let alone = self.all().into_iter().filter(|node| !nodes.contains(node)).map(|node| vec![node.into()]);
         let groups = std::iter::once(together).chain(alone).collect();
@@ -59,7 +60,7 @@ impl Play {
         self.world.node(node).and_then(|slot| slot.process()).expect("the server runs")
     }
 
-    /// Who leads the newest term among these.
+    /// The leader of the highest term among these nodes.
     fn leader(&self, nodes: &[NodeId]) -> NodeId {
         let leads = |node: &&NodeId| matches!(self.raft(**node).role(), RaftRole::Leader(_));
         *nodes.iter().filter(leads).max_by_key(|node| self.raft(**node).term()).expect("somebody leads")
@@ -79,78 +80,79 @@ impl Play {
 }
 
 fn figure_eight(seed: u32) {
-    let mut play = Play::new(seed);
-    play.pass(1_000);
-    let everybody = play.all();
-    let first = play.leader(&everybody);
-    play.write(first, 1);
-    play.pass(200);
+    let mut cluster = MonitoredCluster::new(seed);
+    cluster.advance_ms(1_000);
+    let everybody = cluster.all();
+    let first = cluster.leader(&everybody);
+    cluster.write(first, 1);
+    cluster.advance_ms(200);
 
     // (a) The first leader has its second entry on one other disk.
     let friend = *everybody.iter().find(|node| **node != first).expect("there are five");
-    play.leave_together(&[first, friend]);
-    play.write(first, 2);
-    play.pass(100);
-    let old = play.term_at(friend, 2).expect("the friend has entry 2");
+    cluster.connect_only(&[first, friend]);
+    cluster.write(first, 2);
+    cluster.advance_ms(100);
+    let old = cluster.term_at(friend, 2).expect("the friend has entry 2");
 
     // (b) It crashes. Another leads the other three, and puts its own entry 2 on its own disk alone.
-    play.crash(first);
+    cluster.crash(first);
     let others: Vec<NodeId> = everybody.iter().copied().filter(|node| ![first, friend].contains(node)).collect();
-    play.leave_together(&others);
-    play.pass(2_000);
-    let rival = play.leader(&others);
-    play.leave_together(&[rival]);
-    play.write(rival, 3);
-    play.pass(100);
-    assert!(play.term_at(rival, 2) > Some(old));
+    cluster.connect_only(&others);
+    cluster.advance_ms(2_000);
+    let rival = cluster.leader(&others);
+    cluster.connect_only(&[rival]);
+    cluster.write(rival, 3);
+    cluster.advance_ms(100);
+    assert!(cluster.term_at(rival, 2) > Some(old));
 
-    // (c) That one crashes and the first returns. With the old entry 2, only it or its friend can win; it brings the
-    // entry to a third disk, which makes a majority. The entry is of an older term: it is not committed.
-    play.crash(rival);
-    play.apply(Command::Restart(first));
+    // (c) The rival crashes and the first leader returns. Only it or the other holder of the old entry 2 can win. The
+    // winner replicates the entry to a third disk, which makes a majority, but it is from an older term and so is not
+    // committed.
+    cluster.crash(rival);
+    cluster.apply(Command::Restart(first));
     let (third, fourth) = match others.iter().copied().filter(|node| *node != rival).collect::<Vec<_>>()[..] {
         [third, fourth] => (third, fourth),
         _ => unreachable!("five servers without three are two"),
     };
-    play.leave_together(&[first, friend, third]);
-    play.pass(3_000);
-    let again = play.leader(&[first, friend]);
-    assert_eq!(play.disks_with(2, old), 3, "seed {seed}: a majority of disks hold the old entry");
-    assert_eq!(play.raft(again).commit_index(), Index(1), "seed {seed}: and still it is not committed");
+    cluster.connect_only(&[first, friend, third]);
+    cluster.advance_ms(3_000);
+    let again = cluster.leader(&[first, friend]);
+    assert_eq!(cluster.disks_with(2, old), 3, "seed {seed}: a majority of disks hold the old entry");
+    assert_eq!(cluster.raft(again).commit_index(), Index(1), "seed {seed}: and still it is not committed");
 
     // (d) The rival returns. Its last term is newer than that of the others, so they elect it, and it overwrites entry 2.
-    play.crash(again);
-    play.apply(Command::Restart(rival));
-    play.leave_together(&[rival, third, fourth]);
-    play.pass(3_000);
-    assert_eq!(play.leader(&[rival, third, fourth]), rival);
-    assert!(play.term_at(third, 2) > Some(old), "seed {seed}: what a majority held is gone");
+    cluster.crash(again);
+    cluster.apply(Command::Restart(rival));
+    cluster.connect_only(&[rival, third, fourth]);
+    cluster.advance_ms(3_000);
+    assert_eq!(cluster.leader(&[rival, third, fourth]), rival);
+    assert!(cluster.term_at(third, 2) > Some(old), "seed {seed}: what a majority held is gone");
 }
 
 #[test]
-fn what_a_majority_holds_can_be_overwritten_if_it_is_of_an_older_term() {
+fn an_entry_of_an_older_term_on_a_majority_can_be_overwritten() {
     (1..=5).for_each(figure_eight);
 }
 
 /// (e) of the figure: with an entry of its own term on a majority of disks, the leader commits the older one as well.
 #[test]
 fn an_entry_of_the_leader_s_own_term_commits_the_older_ones_with_it() {
-    let mut play = Play::new(1);
-    play.pass(1_000);
-    let everybody = play.all();
-    let first = play.leader(&everybody);
+    let mut cluster = MonitoredCluster::new(1);
+    cluster.advance_ms(1_000);
+    let everybody = cluster.all();
+    let first = cluster.leader(&everybody);
     let friend = *everybody.iter().find(|node| **node != first).expect("there are five");
-    play.leave_together(&[first, friend]);
-    play.write(first, 1);
-    play.pass(100);
-    play.crash(first);
-    play.apply(Command::Restart(first));
+    cluster.connect_only(&[first, friend]);
+    cluster.write(first, 1);
+    cluster.advance_ms(100);
+    cluster.crash(first);
+    cluster.apply(Command::Restart(first));
     let third = *everybody.iter().find(|node| ![first, friend].contains(node)).expect("there are five");
-    play.leave_together(&[first, friend, third]);
-    play.pass(3_000);
-    let leader = play.leader(&[first, friend]);
-    assert_eq!(play.raft(leader).commit_index(), Index(0));
-    play.write(leader, 2);
-    play.pass(100);
-    assert_eq!(play.raft(leader).commit_index(), Index(2));
+    cluster.connect_only(&[first, friend, third]);
+    cluster.advance_ms(3_000);
+    let leader = cluster.leader(&[first, friend]);
+    assert_eq!(cluster.raft(leader).commit_index(), Index(0));
+    cluster.write(leader, 2);
+    cluster.advance_ms(100);
+    assert_eq!(cluster.raft(leader).commit_index(), Index(2));
 }

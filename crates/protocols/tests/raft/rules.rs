@@ -1,5 +1,5 @@
-//! Raft's answers to messages that come late, twice or from a term that is over. One server, fed by hand: what random runs
-//! meet too seldom.
+//! How Raft handles messages that are late, duplicated or from an earlier term. A single node is driven by hand through
+//! cases that random runs rarely reach.
 
 use netsplit_protocols::raft::node::log::LogEnd;
 use netsplit_protocols::raft::node::{
@@ -15,14 +15,14 @@ const N1: NodeId = NodeId(1);
 const N2: NodeId = NodeId(2);
 const N3: NodeId = NodeId(3);
 
-/// n1 of three, with a disk that is done when the test says so.
-struct Server {
+/// Node n1 of three. The test decides when disk writes are reported as complete.
+struct TestNode {
     raft: Raft,
     written: PersistToken,
     disk: RaftDurable,
 }
 
-impl Server {
+impl TestNode {
     fn new() -> Self {
         Self::with(&RaftConfig::default())
     }
@@ -47,32 +47,32 @@ impl Server {
         effects
     }
 
-    fn hear(&mut self, from: NodeId, body: RaftMessage) -> Vec<Effect<Raft>> {
+    fn receive(&mut self, from: NodeId, body: RaftMessage) -> Vec<Effect<Raft>> {
         self.feed(Input::Message { from, body })
     }
 
-    /// The disk is done with everything.
+    /// Reports all disk writes as complete.
     fn sync(&mut self) -> Vec<Effect<Raft>> {
         self.feed(Input::Persisted(self.written))
     }
 
-    /// Stands, and wins with the vote of n2.
-    fn lead(&mut self) -> Term {
+    /// Campaigns and wins with the vote of n2.
+    fn become_leader(&mut self) -> Term {
         self.feed(Input::Timer(ELECTION_TIMER));
         self.sync();
         let term = self.raft.term();
-        self.hear(N2, RaftMessage::Vote { term, granted: true, ballot: Ballot::Real });
-        assert!(self.leads());
+        self.receive(N2, RaftMessage::Vote { term, granted: true, ballot: Ballot::Real });
+        assert!(self.is_leader());
         self.sync();
         term
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         matches!(self.raft.role(), RaftRole::Leader(_))
     }
 
     fn acknowledge(&mut self, from: NodeId, term: Term, index: u64) {
-        self.hear(from, RaftMessage::AppendReply { term, outcome: AppendOutcome::Matched(Index(index)), round: 0 });
+        self.receive(from, RaftMessage::AppendReply { term, outcome: AppendOutcome::Matched(Index(index)), round: 0 });
     }
 
     fn request(&mut self, number: u32) -> Vec<Effect<Raft>> {
@@ -94,13 +94,13 @@ fn replies(effects: &[Effect<Raft>]) -> usize {
 
 #[test]
 fn an_acknowledgement_of_an_older_term_is_not_counted() {
-    let mut server = Server::new();
-    let old = server.lead();
-    server.hear(N3, append(old.0 + 1, (0, 0), &[], 0));
-    assert!(!server.leads());
-    let term = server.lead();
+    let mut server = TestNode::new();
+    let old = server.become_leader();
+    server.receive(N3, append(old.0 + 1, (0, 0), &[], 0));
+    assert!(!server.is_leader());
+    let term = server.become_leader();
     assert!(term > old);
-    // Of the entries that n2 acknowledged in the old term, nothing is known by now.
+    // An acknowledgement from the old term says nothing about n2's log now.
     server.acknowledge(N2, old, 2);
     assert_eq!(server.raft.commit_index(), Index(0));
     server.acknowledge(N2, term, 2);
@@ -109,18 +109,18 @@ fn an_acknowledgement_of_an_older_term_is_not_counted() {
 
 #[test]
 fn a_vote_of_an_older_term_elects_nobody() {
-    let mut server = Server::new();
+    let mut server = TestNode::new();
     server.feed(Input::Timer(ELECTION_TIMER));
     server.feed(Input::Timer(ELECTION_TIMER));
     server.sync();
-    server.hear(N2, RaftMessage::Vote { term: Term(1), granted: true, ballot: Ballot::Real });
-    assert!(!server.leads());
-    server.hear(N2, RaftMessage::Vote { term: Term(2), granted: true, ballot: Ballot::Real });
-    assert!(server.leads());
+    server.receive(N2, RaftMessage::Vote { term: Term(1), granted: true, ballot: Ballot::Real });
+    assert!(!server.is_leader());
+    server.receive(N2, RaftMessage::Vote { term: Term(2), granted: true, ballot: Ballot::Real });
+    assert!(server.is_leader());
 }
 
 #[test]
-fn one_voter_is_one_vote() {
+fn duplicate_votes_count_once() {
     let mut raft = Raft::new(N1, NodeSet::first(5), &RaftConfig::default());
     let mut out = Effects::default();
     let granted = RaftMessage::Vote { term: Term(1), granted: true, ballot: Ballot::Real };
@@ -137,27 +137,27 @@ fn one_voter_is_one_vote() {
 
 #[test]
 fn a_candidate_s_own_vote_counts_once_its_disk_has_it() {
-    let mut server = Server::new();
+    let mut server = TestNode::new();
     server.feed(Input::Timer(ELECTION_TIMER));
-    server.hear(N2, RaftMessage::Vote { term: Term(1), granted: true, ballot: Ballot::Real });
-    assert!(!server.leads(), "one vote of three");
+    server.receive(N2, RaftMessage::Vote { term: Term(1), granted: true, ballot: Ballot::Real });
+    assert!(!server.is_leader(), "one vote of three");
     server.sync();
-    assert!(server.leads());
+    assert!(server.is_leader());
 
-    let mut server = Server::new();
-    server.hear(N3, append(1, (0, 0), &[], 0));
+    let mut server = TestNode::new();
+    server.receive(N3, append(1, (0, 0), &[], 0));
     let earlier = server.written;
     server.feed(Input::Timer(ELECTION_TIMER));
-    server.hear(N2, RaftMessage::Vote { term: Term(2), granted: true, ballot: Ballot::Real });
+    server.receive(N2, RaftMessage::Vote { term: Term(2), granted: true, ballot: Ballot::Real });
     server.feed(Input::Persisted(earlier));
-    assert!(!server.leads(), "that was an earlier write");
+    assert!(!server.is_leader(), "that was an earlier write");
     server.sync();
-    assert!(server.leads());
+    assert!(server.is_leader());
 }
 
 #[test]
-fn nothing_leaves_before_what_it_rests_on_is_durable() {
-    let mut server = Server::new();
+fn no_message_is_sent_before_the_state_it_depends_on_is_durable() {
+    let mut server = TestNode::new();
     let gates = |effects: &[Effect<Raft>]| -> Vec<Option<PersistToken>> {
         let sends = effects
             .iter()
@@ -167,20 +167,20 @@ fn nothing_leaves_before_what_it_rests_on_is_durable() {
     let asked = server.feed(Input::Timer(ELECTION_TIMER));
     assert_eq!(gates(&asked), [Some(server.written); 2]);
     let voted =
-        server.hear(N2, RaftMessage::RequestVote { term: Term(5), last: LogEnd::default(), ballot: Ballot::Real });
+        server.receive(N2, RaftMessage::RequestVote { term: Term(5), last: LogEnd::default(), ballot: Ballot::Real });
     assert_eq!(gates(&voted), [Some(server.written)]);
     assert_eq!((server.disk.term, server.disk.voted_for), (Term(5), Some(N2)));
-    let took = server.hear(N2, append(5, (0, 0), &[5], 0));
+    let took = server.receive(N2, append(5, (0, 0), &[5], 0));
     assert_eq!(gates(&took), [Some(server.written)]);
     server.sync();
-    let heartbeat = server.hear(N2, append(5, (5, 1), &[], 0));
+    let heartbeat = server.receive(N2, append(5, (5, 1), &[], 0));
     assert_eq!(gates(&heartbeat), [None], "all is durable, so nothing need wait");
 }
 
 #[test]
 fn a_leader_counts_itself_once_its_disk_has_the_entry() {
-    let mut server = Server::new();
-    let term = server.lead();
+    let mut server = TestNode::new();
+    let term = server.become_leader();
     server.request(1);
     server.acknowledge(N2, term, 2);
     assert_eq!(server.raft.commit_index(), Index(1), "n2 alone holds entry 2 on its disk");
@@ -199,8 +199,8 @@ fn sent_to_n2(effects: &[Effect<Raft>]) -> Vec<usize> {
 
 #[test]
 fn a_leader_whose_own_disk_comes_first_sends_and_commits_only_what_is_on_it() {
-    let mut server = Server::with(&RaftConfig { own_disk_first: true, ..RaftConfig::default() });
-    let term = server.lead();
+    let mut server = TestNode::with(&RaftConfig { own_disk_first: true, ..RaftConfig::default() });
+    let term = server.become_leader();
     server.acknowledge(N2, term, 0);
     server.acknowledge(N2, term, 1);
     assert_eq!(server.raft.commit_index(), Index(1));
@@ -208,15 +208,15 @@ fn a_leader_whose_own_disk_comes_first_sends_and_commits_only_what_is_on_it() {
     assert_eq!(sent_to_n2(&server.feed(Input::Timer(HEARTBEAT_TIMER))), [0], "heartbeats go on, without the entry");
     let matched = AppendOutcome::Matched(Index(1));
     let answer = RaftMessage::AppendReply { term, outcome: matched, round: 0 };
-    assert_eq!(sent_to_n2(&server.hear(N2, answer)), [0_usize; 0], "there is nothing to send yet");
+    assert_eq!(sent_to_n2(&server.receive(N2, answer)), [0_usize; 0], "there is nothing to send yet");
     assert_eq!(sent_to_n2(&server.sync()), [1]);
     server.acknowledge(N2, term, 2);
     assert_eq!(server.raft.commit_index(), Index(2));
 
     // An entry that others have already, from the time before it led.
     let mut server =
-        Server::with(&RaftConfig { own_disk_first: true, noop_on_election: false, ..RaftConfig::default() });
-    server.lead();
+        TestNode::with(&RaftConfig { own_disk_first: true, noop_on_election: false, ..RaftConfig::default() });
+    server.become_leader();
     server.request(1);
     server.acknowledge(N2, server.raft.term(), 1);
     server.acknowledge(N3, server.raft.term(), 1);
@@ -227,19 +227,19 @@ fn a_leader_whose_own_disk_comes_first_sends_and_commits_only_what_is_on_it() {
 
 #[test]
 fn a_late_append_does_not_shorten_the_log() {
-    let mut server = Server::new();
-    server.hear(N2, append(1, (0, 0), &[1, 1, 1], 0));
-    server.hear(N2, append(1, (0, 0), &[1], 0));
+    let mut server = TestNode::new();
+    server.receive(N2, append(1, (0, 0), &[1, 1, 1], 0));
+    server.receive(N2, append(1, (0, 0), &[1], 0));
     assert_eq!(server.raft.log().last_index(), Index(3));
-    server.hear(N2, append(1, (0, 0), &[], 0));
+    server.receive(N2, append(1, (0, 0), &[], 0));
     assert_eq!((server.raft.log().last_index(), server.disk.log.last_index()), (Index(3), Index(3)));
 }
 
 #[test]
 fn a_conflict_drops_what_follows_it_on_disk_as_well() {
-    let mut server = Server::new();
-    server.hear(N2, append(1, (0, 0), &[1, 1, 1], 0));
-    server.hear(N3, append(2, (1, 1), &[2], 0));
+    let mut server = TestNode::new();
+    server.receive(N2, append(1, (0, 0), &[1, 1, 1], 0));
+    server.receive(N3, append(2, (1, 1), &[2], 0));
     let terms =
         |log: &netsplit_protocols::raft::node::Log| log.iter().map(|(_, entry)| entry.term.0).collect::<Vec<_>>();
     assert_eq!((terms(server.raft.log()), terms(&server.disk.log)), (vec![1, 2], vec![1, 2]));
@@ -247,26 +247,26 @@ fn a_conflict_drops_what_follows_it_on_disk_as_well() {
 
 #[test]
 fn a_follower_commits_no_further_than_it_is_known_to_agree() {
-    let mut server = Server::new();
-    server.hear(N2, append(1, (0, 0), &[1, 1, 1], 0));
-    // The new leader has committed three entries, but says only that the first is as here.
-    server.hear(N3, append(2, (1, 1), &[], 3));
+    let mut server = TestNode::new();
+    server.receive(N2, append(1, (0, 0), &[1, 1, 1], 0));
+    // The new leader has committed three entries, but this append only confirms that the first one matches.
+    server.receive(N3, append(2, (1, 1), &[], 3));
     assert_eq!(server.raft.commit_index(), Index(1));
 }
 
 #[test]
 fn a_leader_of_an_older_term_is_refused_and_told_why() {
-    let mut server = Server::new();
-    server.hear(N2, append(7, (0, 0), &[], 0));
+    let mut server = TestNode::new();
+    server.receive(N2, append(7, (0, 0), &[], 0));
     server.sync();
-    let effects = server.hear(N3, append(6, (0, 0), &[6], 0));
+    let effects = server.receive(N3, append(6, (0, 0), &[6], 0));
     let refusal = RaftMessage::AppendReply { term: Term(7), outcome: AppendOutcome::OldTerm, round: 0 };
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Send { to: N3, body, .. } if *body == refusal)));
     assert_eq!(server.raft.log().last_index(), Index(0));
 }
 
 #[test]
-fn a_server_that_is_no_member_never_stands() {
+fn a_non_member_never_campaigns() {
     let mut raft = Raft::new(NodeId(4), NodeSet::first(3), &RaftConfig::default());
     let mut out = Effects::default();
     raft.handle(LocalTime::default(), Input::Start(RaftDurable::default()), &mut out);
@@ -274,10 +274,10 @@ fn a_server_that_is_no_member_never_stands() {
 }
 
 #[test]
-fn a_restart_knows_term_vote_and_log_and_nothing_else() {
-    let mut server = Server::new();
-    server.hear(N2, append(3, (0, 0), &[3, 3], 2));
-    server.hear(
+fn a_restart_restores_only_term_vote_and_log() {
+    let mut server = TestNode::new();
+    server.receive(N2, append(3, (0, 0), &[3, 3], 2));
+    server.receive(
         N3,
         RaftMessage::RequestVote {
             term: Term(4),
@@ -292,9 +292,9 @@ fn a_restart_knows_term_vote_and_log_and_nothing_else() {
     assert_eq!((raft.commit_index(), raft.store().iter().count()), (Index(0), 0));
 }
 
-/// Found by the swarm: a learner whose membership was lost with its leader sent clients to that leader for ever.
+/// A learner whose membership entry was lost with its leader must not redirect clients to that leader for ever.
 #[test]
-fn a_server_without_a_vote_forgets_a_leader_that_it_hears_no_more() {
+fn a_non_voter_forgets_a_silent_leader() {
     let config = RaftConfig::default();
     let mut learner = Raft::new(NodeId(4), NodeSet::first(3), &config);
     let mut at = |ms: u64, input| {
@@ -319,28 +319,28 @@ fn a_server_without_a_vote_forgets_a_leader_that_it_hears_no_more() {
 }
 
 #[test]
-fn a_vote_in_a_term_that_is_known_already_is_written_too() {
-    let mut server = Server::new();
-    server.hear(N2, append(3, (0, 0), &[3], 0));
+fn a_vote_in_an_already_known_term_is_persisted() {
+    let mut server = TestNode::new();
+    server.receive(N2, append(3, (0, 0), &[3], 0));
     assert_eq!((server.disk.term, server.disk.voted_for), (Term(3), None));
     let last = LogEnd { term: Term(3), index: Index(1) };
-    let effects = server.hear(N3, RaftMessage::RequestVote { term: Term(3), last, ballot: Ballot::Real });
+    let effects = server.receive(N3, RaftMessage::RequestVote { term: Term(3), last, ballot: Ballot::Real });
     assert_eq!((server.disk.term, server.disk.voted_for), (Term(3), Some(N3)));
     let is_gated = |effect: &Effect<Raft>| matches!(effect, Effect::Send { to: N3, after: Some(_), .. });
     assert!(effects.iter().any(is_gated), "and the answer waits for it");
 }
 
-/// Found by the swarm: the refusal came from a server that had reached this term, and named a round of an older one.
+/// The rejection comes from a node that has reached the current term, but it names a round of an older one.
 #[test]
 fn a_refusal_of_an_older_term_s_message_confirms_no_round() {
-    let mut server = Server::new();
-    let term = server.lead();
-    let round = |server: &Server| match server.raft.role() {
+    let mut server = TestNode::new();
+    let term = server.become_leader();
+    let round = |server: &TestNode| match server.raft.role() {
         RaftRole::Leader(leadership) => leadership.followers()[0].1.round,
         other => panic!("n1 leads, and is {other:?}"),
     };
-    server.hear(N2, RaftMessage::AppendReply { term, outcome: AppendOutcome::OldTerm, round: 1 });
+    server.receive(N2, RaftMessage::AppendReply { term, outcome: AppendOutcome::OldTerm, round: 1 });
     assert_eq!(round(&server), 0);
-    server.hear(N2, RaftMessage::AppendReply { term, outcome: AppendOutcome::Matched(Index(1)), round: 1 });
+    server.receive(N2, RaftMessage::AppendReply { term, outcome: AppendOutcome::Matched(Index(1)), round: 1 });
     assert_eq!(round(&server), 1);
 }

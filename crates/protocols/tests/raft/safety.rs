@@ -9,12 +9,12 @@ use netsplit_test_support::faults::{EVERY_KIND, plan, with_faults};
 use netsplit_test_support::lab::ms;
 
 use crate::support::swarm::{Case, Class};
-use crate::support::watched::{Watched, check_stores, watch};
+use crate::support::watched::{TestMonitors, check_stores, run_monitored};
 
 const FAULTS_END: SimTime = ms(3_000);
 const CAROL: ClientId = ClientId(2);
 
-/// Two clients that write, and Carol, who asks once all is well again and does not give up.
+/// Two clients with workloads, and Carol, who sends one request after the faults end and retries until it succeeds.
 fn cluster(nodes: u8) -> WorldConfig {
     let mut config = WorldConfig { nodes, ..WorldConfig::default() };
     for (name, interval) in [("Alice", 15), ("Bob", 23)] {
@@ -41,27 +41,27 @@ fn cluster(nodes: u8) -> WorldConfig {
 }
 
 fn settings(seed: u32) -> RaftConfig {
-    // Small batches and no empty first entry now and then, since those are other paths.
+    // Sometimes use small batches or no initial no-op, since those take different code paths.
     let max_entries_per_append = if seed.is_multiple_of(4) { 1 } else { 64 };
     RaftConfig { max_entries_per_append, noop_on_election: !seed.is_multiple_of(7), ..RaftConfig::default() }
 }
 
-struct Story {
+struct RunStats {
     leaders: usize,
     acknowledged: u64,
 }
 
-/// One run, looked at after every event. The error names the seed, which is all that is needed to see it again.
-fn run(nodes: u8, seed: u32, plan: &FaultPlan) -> Result<Story, String> {
+/// One run, checked after every event. The error names the seed, which is enough to reproduce it.
+fn run(nodes: u8, seed: u32, plan: &FaultPlan) -> Result<RunStats, String> {
     let config = with_faults(&cluster(nodes), plan, seed);
     let raft = settings(seed);
     let mut world: World<Raft> = World::new(&config, &raft, seed);
-    let mut watched = Watched::default();
+    let mut monitors = TestMonitors::default();
     let named = |broken: String, world: &World<Raft>| format!("{nodes} nodes, seed {seed}, {}: {broken}", world.now());
     // After the last fault, a new write is acknowledged within 30 maximum election timeouts.
     let patience = SimDuration(30 * raft.election_timeout.max.0);
     while world.step_until(FAULTS_END + patience) && !carol_is_done(&world) {
-        watched.look(&world).map_err(|broken| named(broken, &world))?;
+        monitors.check(&world).map_err(|broken| named(broken, &world))?;
     }
     check_stores(&world).map_err(|broken| named(broken, &world))?;
     if !carol_is_done(&world) {
@@ -70,19 +70,19 @@ fn run(nodes: u8, seed: u32, plan: &FaultPlan) -> Result<Story, String> {
     let elected = |record: &netsplit_sim::sim::TraceRecord<Raft>| {
         matches!(record.kind, Kind::Note { note: netsplit_protocols::raft::node::RaftNote::BecameLeader { .. }, .. })
     };
-    Ok(Story { leaders: world.trace().iter().filter(elected).count(), acknowledged: world.counters().ok })
+    Ok(RunStats { leaders: world.trace().iter().filter(elected).count(), acknowledged: world.counters().ok })
 }
 
 fn carol_is_done(world: &World<Raft>) -> bool {
     world.clients().nth(CAROL.slot()).is_some_and(|(_, carol)| matches!(carol.last, Some(Outcome::Ok { .. })))
 }
 
-fn swarm(nodes: u8, seeds: std::ops::RangeInclusive<u32>, plan: &FaultPlan) -> Vec<Story> {
-    let stories: Result<Vec<Story>, String> = seeds.map(|seed| run(nodes, seed, plan)).collect();
+fn swarm(nodes: u8, seeds: std::ops::RangeInclusive<u32>, plan: &FaultPlan) -> Vec<RunStats> {
+    let stories: Result<Vec<RunStats>, String> = seeds.map(|seed| run(nodes, seed, plan)).collect();
     stories.unwrap_or_else(|broken| panic!("{broken}"))
 }
 
-fn check_was_eventful(stories: &[Story]) {
+fn check_was_eventful(stories: &[RunStats]) {
     let elections: usize = stories.iter().map(|story| story.leaders).sum();
     assert!(elections > 2 * stories.len(), "only {elections} elections in {} runs", stories.len());
     let acknowledged: u64 = stories.iter().map(|story| story.acknowledged).sum();
@@ -99,8 +99,8 @@ fn five_servers_are_safe_under_every_fault_and_go_on_after_it() {
     check_was_eventful(&swarm(5, 1_001..=1_120, &plan(FAULTS_END)));
 }
 
-/// Disks so slow and crashes so frequent that many a process dies between its decision and its disk; timeouts so close
-/// that several servers stand in one term. Whoever speaks before his disk has the word is found out here.
+/// Disks are slow and crashes frequent, so many processes crash between a decision and its disk write. Timeouts are
+/// close, so several nodes campaign in one term. This catches any message sent before its state is durable.
 #[test]
 fn crashes_between_a_decision_and_the_disk() {
     let kinds = FaultKinds { crash: 1, ..FaultKinds::default() };
@@ -113,21 +113,21 @@ fn crashes_between_a_decision_and_the_disk() {
     let raft = RaftConfig { election_timeout, ..RaftConfig::default() };
     for seed in 2_001..=2_060 {
         let config = with_faults(&config, &plan, seed);
-        safe(World::new(&config, &raft, seed)).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+        check_safety(World::new(&config, &raft, seed)).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
 }
 
-/// The invariants after every event until the faults end; nothing is said of progress.
-fn safe(mut world: World<Raft>) -> Result<(), String> {
-    let mut watched = Watched::default();
+/// Checks the invariants after every event until the faults end. Liveness is not checked.
+fn check_safety(mut world: World<Raft>) -> Result<(), String> {
+    let mut monitors = TestMonitors::default();
     while world.step_until(FAULTS_END) {
-        watched.look(&world)?;
+        monitors.check(&world)?;
     }
     check_stores(&world)
 }
 
 #[test]
-fn lost_doubled_late_and_overtaking_messages() {
+fn lost_duplicated_delayed_and_reordered_messages() {
     let kinds = FaultKinds { loss: 1, duplicate: 1, delay: 2, ..FaultKinds::default() };
     let every = Distribution::Constant(SimDuration::from_millis(40));
     let lasts = Distribution::Constant(SimDuration::from_millis(600));
@@ -142,13 +142,13 @@ fn timeouts_so_close_that_votes_split() {
     let span = TimeSpan { min: SimDuration::from_millis(150), max: SimDuration::from_millis(160) };
     for seed in 1..=20 {
         let raft = RaftConfig { election_timeout: span, ..RaftConfig::default() };
-        safe(World::new(&config, &raft, seed)).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+        check_safety(World::new(&config, &raft, seed)).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
 }
 
-/// The monitors see a real break, not only states made by hand: a disk that lies breaks Raft's assumption.
+/// The monitors detect a real violation, not only hand-built states: a lying disk breaks one of Raft's assumptions.
 #[test]
-fn lying_disks_turn_the_monitors_red() {
+fn lying_disks_trigger_the_monitors() {
     let mut broken = Vec::new();
     for seed in 1..=10 {
         let kinds = FaultKinds { crash: 4, partition: 1, ..FaultKinds::default() };
@@ -158,7 +158,7 @@ fn lying_disks_turn_the_monitors_red() {
             let lie = Command::SetLying { node: netsplit_sim::base::NodeId(node), flush_after };
             config.schedule.push((SimTime::ZERO, lie));
         }
-        broken.extend(safe(World::new(&config, &settings(seed), seed)).err());
+        broken.extend(check_safety(World::new(&config, &settings(seed), seed)).err());
     }
     assert!(broken.len() >= 8, "only {} of 10 runs were found out: {broken:?}", broken.len());
 }
@@ -168,9 +168,9 @@ fn lying_disks_turn_the_monitors_red() {
 #[test]
 fn every_setting_under_every_fault_and_order() {
     for seed in 1..=200 {
-        let case = Case::draw(seed, Class::Safe, FAULTS_END);
-        let (watched, _) = watch(case.world(), case.until);
-        assert!(watched.broken().is_empty(), "seed {seed}, {:?}: {:#?}", case.raft, watched.words());
+        let case = Case::generate(seed, Class::Safe, FAULTS_END);
+        let (monitors, _) = run_monitored(case.world(), case.until);
+        assert!(monitors.violations().is_empty(), "seed {seed}, {:?}: {:#?}", case.raft, monitors.descriptions());
     }
 }
 

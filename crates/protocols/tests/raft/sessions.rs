@@ -1,10 +1,10 @@
-//! Clients' sessions (section 8; thesis, 6.3): what is asked twice is done once.
+//! Client sessions (Raft paper, section 8; Ongaro's thesis, section 6.3): a retried request is applied only once.
 
 use netsplit_protocols::raft::node::{Break, RaftConfig, RaftNote};
 use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Operation, Refusal, Reply, SessionStamp, Update, Value};
 
-use crate::support::raft_group::{Group, append_text};
+use crate::support::raft_group::{RaftGroup, append_text};
 
 fn stamp(sequence: u32, outstanding_from: u32) -> Option<SessionStamp> {
     Some(SessionStamp { client: ClientId(0), sequence, outstanding_from })
@@ -15,16 +15,16 @@ fn text(value: &str) -> Option<Value> {
 }
 
 /// The first leader commits "a" and goes silent; the client asks the next leader for the same.
-fn retried_at_the_next_leader(config: &RaftConfig) -> Group {
-    let mut group = Group::new(3, config);
+fn retried_at_the_next_leader(config: &RaftConfig) -> RaftGroup {
+    let mut group = RaftGroup::new(3, config);
     group.campaign(1);
     group.request(1, append_text("x", "a"), stamp(1, 1));
-    group.settle().beat(1);
+    group.settle().heartbeat(1);
     group.isolate(1);
     group.campaign(2);
     assert_eq!(group.at(2).role(), "leader");
     let retry = group.request(2, append_text("x", "a"), stamp(1, 1));
-    group.settle().heal().beat(2);
+    group.settle().heal().heartbeat(2);
     assert_eq!(group.reply(retry), Some(&Reply::done()));
     group
 }
@@ -35,20 +35,20 @@ fn a_retry_at_another_leader_is_applied_once() {
     for id in 1..=3 {
         assert_eq!(group.at(id).value("x"), text("a"), "n{id}");
     }
-    assert!(group.noted(|note| matches!(note, RaftNote::AppliedBefore { .. })) >= 1);
+    assert!(group.count_notes(|note| matches!(note, RaftNote::AppliedBefore { .. })) >= 1);
     let without = RaftConfig { break_it: Break::NoSessions.into(), ..RaftConfig::default() };
     assert_eq!(retried_at_the_next_leader(&without).at(2).value("x"), text("aa"), "W24");
 }
 
-/// n3 was away, and knows what was done only from a snapshot. It must know who asked, too.
+/// n3 was partitioned away and catches up from a snapshot, which must include the client sessions.
 #[test]
-fn a_snapshot_remembers_who_asked_for_what() {
+fn a_snapshot_includes_client_sessions() {
     for (forgets, expected) in [(false, "a"), (true, "aa")] {
         let mut config = RaftConfig { snapshot_after: Some(3), ..RaftConfig::default() };
         if forgets {
             config.break_it = Break::SnapshotWithoutSessions.into();
         }
-        let mut group = Group::new(3, &config);
+        let mut group = RaftGroup::new(3, &config);
         group.campaign(1);
         group.isolate(3);
         group.request(1, append_text("x", "a"), stamp(1, 1));
@@ -57,8 +57,8 @@ fn a_snapshot_remembers_who_asked_for_what() {
             group.write(1, "y", number);
             group.settle();
         }
-        group.heal().beat(1).beat(1);
-        let server = group.server(3);
+        group.heal().heartbeat(1).heartbeat(1);
+        let server = group.node_mut(3);
         assert!(server.raft.snapshot().is_some() && server.value("x") == text("a"));
         server.restart();
         group.campaign(3);
@@ -71,7 +71,7 @@ fn a_snapshot_remembers_who_asked_for_what() {
 
 #[test]
 fn a_pipeline_may_arrive_in_any_order() {
-    let mut group = Group::new(3, &RaftConfig::default());
+    let mut group = RaftGroup::new(3, &RaftConfig::default());
     group.campaign(1);
     group.request(1, append_text("x", "c"), stamp(3, 1));
     group.request(1, append_text("x", "a"), stamp(1, 1));
@@ -82,8 +82,8 @@ fn a_pipeline_may_arrive_in_any_order() {
 }
 
 #[test]
-fn what_a_client_has_given_up_is_never_applied_later() {
-    let mut group = Group::new(3, &RaftConfig::default());
+fn a_request_that_the_client_abandoned_is_never_applied_later() {
+    let mut group = RaftGroup::new(3, &RaftConfig::default());
     group.campaign(1);
     group.request(1, append_text("x", "b"), stamp(2, 2));
     let late = group.request(1, append_text("x", "a"), stamp(1, 1));
@@ -93,8 +93,8 @@ fn what_a_client_has_given_up_is_never_applied_later() {
 }
 
 #[test]
-fn the_second_answer_is_the_first_one_again() {
-    let mut group = Group::new(3, &RaftConfig::default());
+fn a_retry_gets_the_original_response() {
+    let mut group = RaftGroup::new(3, &RaftConfig::default());
     group.campaign(1);
     let update = Update::CompareAndSet { expect: None, value: Value::Int(1) };
     let swap = Operation { key: "x".into(), update };
@@ -107,8 +107,8 @@ fn the_second_answer_is_the_first_one_again() {
 }
 
 #[test]
-fn sessions_of_two_clients_have_nothing_to_do_with_each_other() {
-    let mut group = Group::new(1, &RaftConfig::default());
+fn sessions_of_two_clients_are_independent() {
+    let mut group = RaftGroup::new(1, &RaftConfig::default());
     group.campaign(1);
     let other = Some(SessionStamp { client: ClientId(1), sequence: 1, outstanding_from: 1 });
     group.request(1, append_text("x", "a"), stamp(1, 1));
@@ -120,5 +120,5 @@ fn sessions_of_two_clients_have_nothing_to_do_with_each_other() {
 fn every_server_comes_to_the_same_sessions() {
     let group = retried_at_the_next_leader(&RaftConfig::default());
     let store = group.at(1).raft.store();
-    assert!([NodeId(2), NodeId(3)].iter().all(|node| group.servers[node].raft.store() == store));
+    assert!([NodeId(2), NodeId(3)].iter().all(|node| group.nodes[node].raft.store() == store));
 }

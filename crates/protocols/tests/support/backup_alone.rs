@@ -1,35 +1,38 @@
-//! A server of a primary with backups, without a world: fed by hand, one input at a time, with a clock and a disk that go on when
-//! the test says so. No timer runs out by itself.
+//! A single primary/backup node outside the simulator. The test feeds it one input at a time, advances its clock and
+//! completes its disk writes. Timers never fire on their own.
 
 use std::collections::VecDeque;
 
 use netsplit_protocols::backup::node::{
-    Backup, BackupChange, BackupConfig, BackupDurable, BackupMessage, BackupNote, Content, Copy, Entry, Failover,
-    Lease, Part, Position,
+    Backup, BackupChange, BackupConfig, BackupDurable, BackupMessage, BackupNote, BackupRole, Entry, EntryBatch,
+    EntryContent, Failover, Lease, LogPosition,
 };
 use netsplit_sim::base::{
     ClientId, LocalTime, Monotonic, NodeId, NodeSet, OpId, PersistToken, RequestId, SimDuration, TimerId, Wall,
 };
-use netsplit_sim::protocol::{Context, Effect, Input, Operation, Order, Protocol, Reply, Request, Update, Value};
+use netsplit_sim::protocol::{
+    AdminCommand, Context, Effect, Input, Operation, Protocol, Reply, Request, Update, Value,
+};
 use netsplit_test_support::hand_fed::feed;
 
-pub(crate) type Outcome = Vec<Effect<Backup>>;
+/// The effects that the node emitted in response to an input.
+pub(crate) type EffectList = Vec<Effect<Backup>>;
 
-/// One of several servers.
-pub(crate) struct Alone {
+/// One node of a primary/backup cluster, driven by hand.
+pub(crate) struct BackupNode {
     pub(crate) id: NodeId,
-    pub(crate) it: Backup,
-    /// What a crash leaves.
+    pub(crate) process: Backup,
+    /// The durable state, which survives a crash.
     pub(crate) disk: BackupDurable,
     members: NodeSet,
     config: BackupConfig,
     clock: Monotonic,
     unsynced: VecDeque<(PersistToken, BackupChange)>,
-    asked: u32,
+    request_count: u32,
 }
 
-/// Failover by time, with a lease of 100 ms that needs no margin.
-pub(crate) fn failover() -> BackupConfig {
+/// Automatic failover, with a 100 ms lease and no margin for clock drift.
+pub(crate) fn failover_config() -> BackupConfig {
     BackupConfig {
         failover: Failover::Automatic,
         copy_interval: SimDuration::from_millis(20),
@@ -39,8 +42,8 @@ pub(crate) fn failover() -> BackupConfig {
     }
 }
 
-impl Alone {
-    /// One of three.
+impl BackupNode {
+    /// Node `id` of a three-node cluster.
     pub(crate) fn of_three(id: u8, config: &BackupConfig) -> Self {
         Self::new(id, 3, config)
     }
@@ -51,39 +54,41 @@ impl Alone {
         Backup::preload(&mut disk, members, &[]);
         let it = Backup::new(id, members, config);
         let (clock, unsynced) = (Monotonic(0), VecDeque::new());
-        let mut server = Self { id, it, disk, members, config: config.clone(), clock, unsynced, asked: 0 };
+        let mut server =
+            Self { id, process: it, disk, members, config: config.clone(), clock, unsynced, request_count: 0 };
         server.feed(Input::Start(server.disk.clone()));
         server.sync();
         server
     }
 
-    /// n1, the primary of epoch 1, with the first entry of that on its disk.
+    /// Node n1 as the primary of epoch 1, with that epoch's first entry on disk.
     pub(crate) fn primary(size: u8, config: &BackupConfig) -> Self {
         let mut server = Self::new(1, size, config);
         for other in 2..=size / 2 + 1 {
-            server.grants(other, 1, 0);
+            server.receive_grant(other, 1, 0);
         }
         server.sync();
         server.sync();
-        assert!(server.leads(), "{:?}", server.it.part());
+        assert!(server.is_primary(), "{:?}", server.process.role());
         server
     }
 
-    /// Crashes and starts again, with what its disk holds.
-    pub(crate) fn restart(&mut self) -> Outcome {
+    /// Crashes the node and restarts it from its durable state.
+    pub(crate) fn restart(&mut self) -> EffectList {
         self.unsynced.clear();
-        self.it = Backup::new(self.id, self.members, &self.config);
+        self.process = Backup::new(self.id, self.members, &self.config);
         self.feed(Input::Start(self.disk.clone()))
     }
 
-    pub(crate) fn feed(&mut self, input: Input<Backup>) -> Outcome {
+    /// Handles one input and returns the effects. Disk writes stay pending until `sync`.
+    pub(crate) fn feed(&mut self, input: Input<Backup>) -> EffectList {
         let now = LocalTime { monotonic: self.clock, wall: Wall(0) };
-        feed(&mut self.it, now, input, &mut self.unsynced)
+        feed(&mut self.process, now, input, &mut self.unsynced)
     }
 
-    /// Its disk is done with what it was asked for so far.
-    pub(crate) fn sync(&mut self) -> Outcome {
-        let mut effects = Outcome::new();
+    /// Completes the disk writes that are pending now, but not any that they trigger.
+    pub(crate) fn sync(&mut self) -> EffectList {
+        let mut effects = EffectList::new();
         for (token, change) in std::mem::take(&mut self.unsynced) {
             Backup::write(&mut self.disk, change);
             effects.extend(self.feed(Input::Persisted(token)));
@@ -91,73 +96,88 @@ impl Alone {
         effects
     }
 
-    pub(crate) fn pass(&mut self, ms: u64) {
+    /// Advances the node's clock without firing any timer.
+    pub(crate) fn advance_ms(&mut self, ms: u64) {
         self.clock = self.clock + SimDuration::from_millis(ms);
     }
 
-    pub(crate) fn time_out(&mut self, timer: TimerId) -> Outcome {
+    pub(crate) fn fire_timer(&mut self, timer: TimerId) -> EffectList {
         self.feed(Input::Timer(timer))
     }
 
-    pub(crate) fn hear(&mut self, from: u8, body: BackupMessage) -> Outcome {
+    pub(crate) fn receive(&mut self, from: u8, body: BackupMessage) -> EffectList {
         self.feed(Input::Message { from: NodeId(from), body })
     }
 
-    pub(crate) fn order(&mut self, to: u8) -> Outcome {
-        self.feed(Input::Order(Order::Transfer { to: NodeId(to) }))
+    /// Orders the node to hand the primary role over to node `to`.
+    pub(crate) fn transfer_to(&mut self, to: u8) -> EffectList {
+        self.feed(Input::Order(AdminCommand::Transfer { to: NodeId(to) }))
     }
 
-    /// Another server grants this one an epoch, which it asked for with so many entries of the epoch before.
-    pub(crate) fn grants(&mut self, from: u8, epoch: u64, entries: u64) -> Outcome {
-        let end = Position { epoch: if entries == 0 { 0 } else { epoch - 1 }, index: entries };
-        self.hear(from, BackupMessage::Grant { epoch, is_granted: true, end, known: epoch })
+    /// Delivers a grant of `epoch` from node `from`, for a request that this node made with `entries` entries of the
+    /// previous epoch.
+    pub(crate) fn receive_grant(&mut self, from: u8, epoch: u64, entries: u64) -> EffectList {
+        let end = LogPosition { epoch: if entries == 0 { 0 } else { epoch - 1 }, index: entries };
+        self.receive(from, BackupMessage::Grant { epoch, is_granted: true, end, known: epoch })
     }
 
-    /// A backup has so many entries, and has heard what was sent at a time.
-    pub(crate) fn has(&mut self, from: u8, through: u64, sent_at: u64) -> Outcome {
-        let (epoch, sent_at) = (self.it.epoch(), at(sent_at));
-        self.hear(from, BackupMessage::Have { epoch, through, sent_at })
+    /// Delivers a backup's acknowledgement of the log up to `through`, echoing the send time `sent_at` in milliseconds.
+    pub(crate) fn receive_ack(&mut self, from: u8, through: u64, sent_at: u64) -> EffectList {
+        let (epoch, sent_at) = (self.process.epoch(), at(sent_at));
+        self.receive(from, BackupMessage::Have { epoch, through, sent_at })
     }
 
-    /// The primary of an epoch sends what follows so many entries, each given by its epoch.
-    pub(crate) fn copy(&mut self, from: u8, epoch: u64, (after, previous): (u64, u64), entries: &[u64]) -> Outcome {
-        let entry = |&epoch: &u64| Entry { epoch, content: Content::Opening, request: None };
+    /// Delivers a replication message from the primary of `epoch`. The entries, each given by its epoch, follow the
+    /// entry at index `after`, whose epoch is `previous`.
+    pub(crate) fn receive_entries(
+        &mut self,
+        from: u8,
+        epoch: u64,
+        (after, previous): (u64, u64),
+        entries: &[u64],
+    ) -> EffectList {
+        let entry = |&epoch: &u64| Entry { epoch, content: EntryContent::Opening, request: None };
         let entries = entries.iter().map(entry).collect();
-        self.hear(from, BackupMessage::Copy(Copy { epoch, after, previous, entries, confirmed: 0, sent_at: at(7) }))
+        self.receive(
+            from,
+            BackupMessage::Copy(EntryBatch { epoch, after, previous, entries, confirmed: 0, sent_at: at(7) }),
+        )
     }
 
-    pub(crate) fn asked(&mut self, update: Update, context: Context) -> Outcome {
-        self.asked += 1;
-        let id = RequestId { client: ClientId(0), op: OpId(self.asked), attempt: 1 };
+    /// Submits a client request for the key `x`.
+    pub(crate) fn request(&mut self, update: Update, context: Context) -> EffectList {
+        self.request_count += 1;
+        let id = RequestId { client: ClientId(0), op: OpId(self.request_count), attempt: 1 };
         let operation = Operation { key: "x".into(), update };
         self.feed(Input::Request(Box::new(Request { id, operation, session: None, context })))
     }
 
-    /// A client writes.
-    pub(crate) fn write(&mut self, value: i64) -> Outcome {
-        self.asked(Update::Write(Value::Int(value)), Context::default())
+    /// Submits a client write to the key `x`.
+    pub(crate) fn write(&mut self, value: i64) -> EffectList {
+        self.request(Update::Write(Value::Int(value)), Context::default())
     }
 
-    pub(crate) fn leads(&self) -> bool {
-        matches!(self.it.part(), Part::Primary(_))
+    pub(crate) fn is_primary(&self) -> bool {
+        matches!(self.process.role(), BackupRole::Primary(_))
     }
 
     pub(crate) fn lease(&self) -> Lease {
-        self.it.lease(self.clock)
+        self.process.lease(self.clock)
     }
 
-    /// The epochs of its entries.
+    /// The epoch of each log entry.
     pub(crate) fn epochs(&self) -> Vec<u64> {
-        self.it.log().iter().map(|entry| entry.epoch).collect()
+        self.process.log().iter().map(|entry| entry.epoch).collect()
     }
 }
 
+/// The monotonic clock reading at `ms` milliseconds.
 pub(crate) const fn at(ms: u64) -> Monotonic {
     Monotonic(ms * 1_000)
 }
 
-/// What is sent to whom, and whether it waits for the disk.
-pub(crate) fn sent(effects: &Outcome) -> Vec<(u8, BackupMessage, bool)> {
+/// The messages sent: the recipient, the body, and whether the send waits for a disk write.
+pub(crate) fn sent(effects: &EffectList) -> Vec<(u8, BackupMessage, bool)> {
     let one = |effect: &Effect<Backup>| match effect {
         Effect::Send { to, body, after } => Some((to.0, body.clone(), after.is_some())),
         _ => None,
@@ -165,13 +185,14 @@ pub(crate) fn sent(effects: &Outcome) -> Vec<(u8, BackupMessage, bool)> {
     effects.iter().filter_map(one).collect()
 }
 
-pub(crate) fn answered(effects: &Outcome) -> Vec<Reply> {
+pub(crate) fn client_replies(effects: &EffectList) -> Vec<Reply> {
     let one =
         |effect: &Effect<Backup>| if let Effect::Reply { reply, .. } = effect { Some(reply.clone()) } else { None };
     effects.iter().filter_map(one).collect()
 }
 
-pub(crate) fn notes(effects: &Outcome) -> Vec<BackupNote> {
+/// The trace notes among the effects.
+pub(crate) fn notes(effects: &EffectList) -> Vec<BackupNote> {
     let one = |effect: &Effect<Backup>| if let Effect::Note(note) = effect { Some(note.clone()) } else { None };
     effects.iter().filter_map(one).collect()
 }

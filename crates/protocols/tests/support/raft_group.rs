@@ -1,6 +1,6 @@
-//! Raft servers without a world: fed by hand, one input at a time, each with a clock and a disk that go on when the test
-//! says so. One of them alone is a `Server`; several with messages between them are a `Group`. No timer of an election
-//! runs out by itself here; the other timers do when a server's clock passes them.
+//! Raft nodes outside the simulator. The test feeds each node one input at a time, advances its clock and completes its
+//! disk writes. A `RaftNode` is a single node, and a `RaftGroup` is several with a message queue between them. Election
+//! timers never fire on their own. Other timers fire when the node's clock passes their deadline.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -13,17 +13,18 @@ use netsplit_sim::base::{
     ClientId, LocalTime, Monotonic, NodeId, NodeSet, OpId, PersistToken, RequestId, SimDuration, TimerId,
 };
 use netsplit_sim::protocol::{
-    Context, Effect, Element, Input, Operation, Order, Protocol, Reply, Request, SessionStamp, Update, Value,
+    AdminCommand, Context, Effect, Element, Input, Operation, Protocol, Reply, Request, SessionStamp, Update, Value,
 };
 use netsplit_test_support::hand_fed::feed;
 
-pub(crate) type Outcome = Vec<Effect<Raft>>;
+/// The effects that a node emitted in response to an input.
+pub(crate) type EffectList = Vec<Effect<Raft>>;
 
-/// One server.
-pub(crate) struct Server {
+/// One Raft node, driven by hand.
+pub(crate) struct RaftNode {
     pub(crate) id: NodeId,
     pub(crate) raft: Raft,
-    /// What a crash leaves.
+    /// The durable state, which survives a crash.
     pub(crate) disk: RaftDurable,
     members: NodeSet,
     config: RaftConfig,
@@ -32,8 +33,8 @@ pub(crate) struct Server {
     timers: BTreeMap<TimerId, Monotonic>,
 }
 
-impl Server {
-    /// n1 of three.
+impl RaftNode {
+    /// Node n1 of a three-node cluster, with an empty disk.
     pub(crate) fn new(config: &RaftConfig) -> Self {
         Self::start(NodeId(1), NodeSet::first(3), config, RaftDurable::default())
     }
@@ -47,7 +48,7 @@ impl Server {
         server
     }
 
-    /// Crashes and starts again, with what its disk holds.
+    /// Crashes the node and restarts it from its durable state.
     pub(crate) fn restart(&mut self) {
         self.unsynced.clear();
         self.timers.clear();
@@ -55,7 +56,8 @@ impl Server {
         self.feed(Input::Start(self.disk.clone()));
     }
 
-    pub(crate) fn feed(&mut self, input: Input<Raft>) -> Outcome {
+    /// Handles one input and returns the effects. Disk writes stay pending until `sync`.
+    pub(crate) fn feed(&mut self, input: Input<Raft>) -> EffectList {
         let now = LocalTime { monotonic: self.clock, ..LocalTime::default() };
         let effects = feed(&mut self.raft, now, input, &mut self.unsynced);
         for effect in &effects {
@@ -68,9 +70,9 @@ impl Server {
         effects
     }
 
-    /// Its disk is done with everything, and with what comes of that.
-    pub(crate) fn sync(&mut self) -> Outcome {
-        let mut effects = Outcome::new();
+    /// Completes all pending disk writes, including any that they trigger.
+    pub(crate) fn sync(&mut self) -> EffectList {
+        let mut effects = EffectList::new();
         while let Some((token, change)) = self.unsynced.pop_front() {
             Raft::write(&mut self.disk, change);
             if self.unsynced.is_empty() {
@@ -80,21 +82,21 @@ impl Server {
         effects
     }
 
-    pub(crate) fn hear(&mut self, from: u8, body: RaftMessage) -> Outcome {
+    pub(crate) fn receive(&mut self, from: u8, body: RaftMessage) -> EffectList {
         self.feed(Input::Message { from: NodeId(from), body })
     }
 
-    /// Hears, and its disk is done at once.
-    pub(crate) fn hear_and_sync(&mut self, from: u8, body: RaftMessage) -> Outcome {
-        let mut effects = self.hear(from, body);
+    /// Receives a message and completes the resulting disk writes at once.
+    pub(crate) fn receive_and_sync(&mut self, from: u8, body: RaftMessage) -> EffectList {
+        let mut effects = self.receive(from, body);
         effects.extend(self.sync());
         effects
     }
 
-    /// Its clock goes on, and its timers run out, but for that of an election.
-    pub(crate) fn pass(&mut self, ms: u64) -> Outcome {
+    /// Advances the clock and fires every timer that is due, except the election timer.
+    pub(crate) fn advance_ms(&mut self, ms: u64) -> EffectList {
         let until = self.clock + SimDuration::from_millis(ms);
-        let mut effects = Outcome::new();
+        let mut effects = EffectList::new();
         while let Some((&timer, &at)) =
             self.timers.iter().filter(|(id, at)| **id != ELECTION_TIMER && **at <= until).min_by_key(|(_, at)| **at)
         {
@@ -107,8 +109,8 @@ impl Server {
         effects
     }
 
-    /// Its election timer runs out now.
-    pub(crate) fn time_out(&mut self) -> Outcome {
+    /// Fires the election timer now.
+    pub(crate) fn time_out(&mut self) -> EffectList {
         self.timers.remove(&ELECTION_TIMER);
         let mut effects = self.feed(Input::Timer(ELECTION_TIMER));
         effects.extend(self.sync());
@@ -119,25 +121,25 @@ impl Server {
         self.timers.contains_key(&timer)
     }
 
-    /// Stands, and wins with the votes of these.
-    pub(crate) fn lead(&mut self, voters: &[u8]) -> Term {
+    /// Campaigns and wins with the votes of `voters`. Returns the new term.
+    pub(crate) fn become_leader(&mut self, voters: &[u8]) -> Term {
         self.time_out();
         if self.config.pre_vote {
             let term = Term(self.raft.term().0 + 1);
             for &voter in voters {
-                self.hear_and_sync(voter, RaftMessage::Vote { term, granted: true, ballot: Ballot::Pre });
+                self.receive_and_sync(voter, RaftMessage::Vote { term, granted: true, ballot: Ballot::Pre });
             }
         }
         let term = self.raft.term();
         for &voter in voters {
-            self.hear_and_sync(voter, RaftMessage::Vote { term, granted: true, ballot: Ballot::Real });
+            self.receive_and_sync(voter, RaftMessage::Vote { term, granted: true, ballot: Ballot::Real });
         }
-        assert!(self.leads(), "{:?}", self.raft.role());
+        assert!(self.is_leader(), "{:?}", self.raft.role());
         self.sync();
         term
     }
 
-    pub(crate) fn leads(&self) -> bool {
+    pub(crate) fn is_leader(&self) -> bool {
         matches!(self.raft.role(), RaftRole::Leader(_))
     }
 
@@ -154,15 +156,15 @@ impl Server {
         self.clock
     }
 
-    pub(crate) fn lease_runs(&self) -> bool {
+    pub(crate) fn holds_lease(&self) -> bool {
         matches!(self.raft.lease(self.clock), netsplit_protocols::raft::node::Lease::Until(_))
     }
 
-    /// A follower holds the log up to an index, and answers a round.
-    pub(crate) fn acknowledge(&mut self, from: u8, index: u64, round: u64) -> Outcome {
+    /// Delivers a follower's acknowledgement of the log up to `index`, in heartbeat round `round`.
+    pub(crate) fn acknowledge(&mut self, from: u8, index: u64, round: u64) -> EffectList {
         let term = self.raft.term();
         let outcome = AppendOutcome::Matched(Index(index));
-        self.hear_and_sync(from, RaftMessage::AppendReply { term, outcome, round })
+        self.receive_and_sync(from, RaftMessage::AppendReply { term, outcome, round })
     }
 
     pub(crate) fn log_terms(&self) -> Vec<u64> {
@@ -174,9 +176,9 @@ impl Server {
     }
 }
 
-/// Several servers. Disks are done at once; messages wait until the test lets them go.
-pub(crate) struct Group {
-    pub(crate) servers: BTreeMap<NodeId, Server>,
+/// Several Raft nodes. Disk writes complete at once, and messages stay queued until the test delivers them.
+pub(crate) struct RaftGroup {
+    pub(crate) nodes: BTreeMap<NodeId, RaftNode>,
     pub(crate) queue: VecDeque<(NodeId, NodeId, RaftMessage)>,
     cut: BTreeSet<(NodeId, NodeId)>,
     config: RaftConfig,
@@ -186,43 +188,45 @@ pub(crate) struct Group {
     requests: u32,
 }
 
-impl Group {
+impl RaftGroup {
     pub(crate) fn new(size: u8, config: &RaftConfig) -> Self {
         Self::starting_with(size, config, &RaftDurable::default())
     }
 
-    /// Every server begins with the same disk.
+    /// A group in which every node starts from the same durable state.
     pub(crate) fn starting_with(size: u8, config: &RaftConfig, disk: &RaftDurable) -> Self {
         let members = NodeSet::first(size);
-        let server = |id| (id, Server::start(id, members, config, disk.clone()));
+        let server = |id| (id, RaftNode::start(id, members, config, disk.clone()));
         let servers = members.iter().map(server).collect();
         let (queue, cut) = (VecDeque::new(), BTreeSet::new());
         let (notes, replies) = (Vec::new(), Vec::new());
-        Self { servers, queue, cut, config: config.clone(), members, notes, replies, requests: 0 }
+        Self { nodes: servers, queue, cut, config: config.clone(), members, notes, replies, requests: 0 }
     }
 
-    /// Starts a server with an empty disk that is no member.
+    /// Starts a node that has an empty disk and is not yet a member.
     pub(crate) fn join(&mut self, id: u8) {
-        let server = Server::start(NodeId(id), self.members, &self.config, RaftDurable::default());
-        self.servers.insert(NodeId(id), server);
+        let server = RaftNode::start(NodeId(id), self.members, &self.config, RaftDurable::default());
+        self.nodes.insert(NodeId(id), server);
     }
 
-    pub(crate) fn at(&self, id: u8) -> &Server {
-        &self.servers[&NodeId(id)]
+    /// The node with this id.
+    pub(crate) fn at(&self, id: u8) -> &RaftNode {
+        &self.nodes[&NodeId(id)]
     }
 
-    pub(crate) fn server(&mut self, id: u8) -> &mut Server {
-        self.servers.get_mut(&NodeId(id)).expect("there is such a server")
+    pub(crate) fn node_mut(&mut self, id: u8) -> &mut RaftNode {
+        self.nodes.get_mut(&NodeId(id)).expect("there is such a server")
     }
 
     pub(crate) fn feed(&mut self, id: u8, input: Input<Raft>) {
-        let server = self.server(id);
+        let server = self.node_mut(id);
         let mut effects = server.feed(input);
         effects.extend(server.sync());
-        self.take(id, effects);
+        self.route_effects(id, effects);
     }
 
-    fn take(&mut self, id: u8, effects: Outcome) {
+    /// Queues a node's outgoing messages and records its client replies and trace notes.
+    fn route_effects(&mut self, id: u8, effects: EffectList) {
         let from = NodeId(id);
         for effect in effects {
             match effect {
@@ -234,14 +238,14 @@ impl Group {
         }
     }
 
-    /// Delivers one message, or lets it die on a link that is cut.
+    /// Delivers one message, or drops it if its link is cut.
     pub(crate) fn deliver(&mut self, (from, to, body): (NodeId, NodeId, RaftMessage)) {
-        if !self.cut.contains(&(from, to)) && self.servers.contains_key(&to) {
+        if !self.cut.contains(&(from, to)) && self.nodes.contains_key(&to) {
             self.feed(to.0, Input::Message { from, body });
         }
     }
 
-    /// Delivers messages, and what comes of them, until there are none.
+    /// Delivers messages, including those sent in response, until the queue is empty.
     pub(crate) fn settle(&mut self) -> &mut Self {
         for _ in 0..100_000 {
             let Some(message) = self.queue.pop_front() else { return self };
@@ -250,39 +254,36 @@ impl Group {
         panic!("the servers never stop talking: {:?}", self.queue.front());
     }
 
-    pub(crate) fn lose_everything(&mut self) {
-        self.queue.clear();
-    }
-
-    /// An election timer runs out, and all that follows.
+    /// Fires a node's election timer and delivers all resulting messages.
     pub(crate) fn campaign(&mut self, id: u8) -> &mut Self {
         self.time_out(id);
         self.settle()
     }
 
+    /// Fires a node's election timer and leaves the resulting messages queued.
     pub(crate) fn time_out(&mut self, id: u8) {
-        let effects = self.server(id).time_out();
-        self.take(id, effects);
+        let effects = self.node_mut(id).time_out();
+        self.route_effects(id, effects);
     }
 
-    /// One heartbeat, and all that follows.
-    pub(crate) fn beat(&mut self, id: u8) -> &mut Self {
+    /// Fires a node's heartbeat timer and delivers all resulting messages.
+    pub(crate) fn heartbeat(&mut self, id: u8) -> &mut Self {
         self.feed(id, Input::Timer(HEARTBEAT_TIMER));
         self.settle()
     }
 
-    /// One server's clock goes on.
-    pub(crate) fn pass(&mut self, id: u8, ms: u64) {
-        let effects = self.server(id).pass(ms);
-        self.take(id, effects);
+    /// Advances one node's clock.
+    pub(crate) fn advance_ms(&mut self, id: u8, ms: u64) {
+        let effects = self.node_mut(id).advance_ms(ms);
+        self.route_effects(id, effects);
     }
 
-    /// All clocks go on, and messages arrive meanwhile.
-    pub(crate) fn pass_all(&mut self, ms: u64) -> &mut Self {
-        let ids: Vec<NodeId> = self.servers.keys().copied().collect();
+    /// Advances all clocks in steps of 1 ms, delivering messages after each step.
+    pub(crate) fn advance_all_ms(&mut self, ms: u64) -> &mut Self {
+        let ids: Vec<NodeId> = self.nodes.keys().copied().collect();
         for _ in 0..ms {
             for id in &ids {
-                self.pass(id.0, 1);
+                self.advance_ms(id.0, 1);
             }
             self.settle();
         }
@@ -307,7 +308,8 @@ impl Group {
         self.request(id, Operation { key: key.into(), update: Update::Read }, None)
     }
 
-    pub(crate) fn order(&mut self, id: u8, order: Order) -> &mut Self {
+    /// Gives a node an operator's command, such as a membership change.
+    pub(crate) fn order(&mut self, id: u8, order: AdminCommand) -> &mut Self {
         self.feed(id, Input::Order(order));
         self
     }
@@ -317,7 +319,7 @@ impl Group {
     }
 
     pub(crate) fn isolate(&mut self, id: u8) {
-        for other in self.servers.keys().map(|node| node.0).filter(|other| *other != id) {
+        for other in self.nodes.keys().map(|node| node.0).filter(|other| *other != id) {
             self.cut.extend([(NodeId(id), NodeId(other)), (NodeId(other), NodeId(id))]);
         }
     }
@@ -331,16 +333,16 @@ impl Group {
         self.replies.iter().find(|(_, id, _)| *id == request).map(|(_, _, reply)| reply)
     }
 
-    /// Role, term, last index, commit index of each.
-    pub(crate) fn standing(&self) -> Vec<(&'static str, u64, u64, u64)> {
-        let standing = |server: &Server| {
+    /// The role, term, last log index and commit index of each node.
+    pub(crate) fn statuses(&self) -> Vec<(&'static str, u64, u64, u64)> {
+        let standing = |server: &RaftNode| {
             let raft = &server.raft;
             (server.role(), raft.term().0, raft.log().last_index().0, raft.commit_index().0)
         };
-        self.servers.values().map(standing).collect()
+        self.nodes.values().map(standing).collect()
     }
 
-    pub(crate) fn noted(&self, wanted: impl Fn(&RaftNote) -> bool) -> usize {
+    pub(crate) fn count_notes(&self, wanted: impl Fn(&RaftNote) -> bool) -> usize {
         self.notes.iter().filter(|(_, note)| wanted(note)).count()
     }
 }
@@ -357,18 +359,19 @@ pub(crate) fn log_end(term: u64, index: u64) -> LogEnd {
     LogEnd { term: Term(term), index: Index(index) }
 }
 
-/// A leader's message, with empty entries of these terms.
+/// An append from a leader, with one no-op entry for each of `terms`. `previous` is a term and an index.
 pub(crate) fn append(term: u64, previous: (u64, u64), terms: &[u64], commit: u64) -> RaftMessage {
     let entries = terms.iter().map(|&term| Entry { term: Term(term), command: Command::Noop }).collect();
     let previous = log_end(previous.0, previous.1);
     RaftMessage::Append(Append { term: Term(term), previous, entries, commit: Index(commit), round: 1 })
 }
 
-pub(crate) fn ask(ballot: Ballot, term: u64, end: (u64, u64)) -> RaftMessage {
+/// A vote request from a candidate whose log ends at `end`, a term and an index.
+pub(crate) fn request_vote(ballot: Ballot, term: u64, end: (u64, u64)) -> RaftMessage {
     RaftMessage::RequestVote { term: Term(term), last: log_end(end.0, end.1), ballot }
 }
 
-/// A disk with a term, a vote and a log.
+/// Durable state with a term, a vote, and one no-op entry for each of `terms`.
 pub(crate) fn disk(term: u64, voted_for: Option<u8>, terms: &[u64]) -> RaftDurable {
     let mut disk = RaftDurable { term: Term(term), voted_for: voted_for.map(NodeId), ..RaftDurable::default() };
     for &term in terms {
@@ -377,6 +380,7 @@ pub(crate) fn disk(term: u64, voted_for: Option<u8>, terms: &[u64]) -> RaftDurab
     disk
 }
 
+/// The messages sent, with their recipients.
 pub(crate) fn sent(effects: &[Effect<Raft>]) -> Vec<(u8, RaftMessage)> {
     let send = |effect: &Effect<Raft>| match effect {
         Effect::Send { to, body, .. } => Some((to.0, body.clone())),
@@ -385,7 +389,7 @@ pub(crate) fn sent(effects: &[Effect<Raft>]) -> Vec<(u8, RaftMessage)> {
     effects.iter().filter_map(send).collect()
 }
 
-pub(crate) fn answered(effects: &[Effect<Raft>]) -> Vec<Reply> {
+pub(crate) fn client_replies(effects: &[Effect<Raft>]) -> Vec<Reply> {
     let reply = |effect: &Effect<Raft>| match effect {
         Effect::Reply { reply, .. } => Some(reply.clone()),
         _ => None,
@@ -393,6 +397,7 @@ pub(crate) fn answered(effects: &[Effect<Raft>]) -> Vec<Reply> {
     effects.iter().filter_map(reply).collect()
 }
 
+/// The trace notes among the effects.
 pub(crate) fn notes(effects: &[Effect<Raft>]) -> Vec<RaftNote> {
     let note = |effect: &Effect<Raft>| match effect {
         Effect::Note(note) => Some(note.clone()),
@@ -401,7 +406,7 @@ pub(crate) fn notes(effects: &[Effect<Raft>]) -> Vec<RaftNote> {
     effects.iter().filter_map(note).collect()
 }
 
-/// Whether a vote was given; none if nobody was answered.
+/// Whether the node granted its vote, or `None` if it sent no vote reply.
 pub(crate) fn vote_given(effects: &[Effect<Raft>]) -> Option<bool> {
     sent(effects).into_iter().find_map(|(_, body)| match body {
         RaftMessage::Vote { granted, .. } => Some(granted),
@@ -409,8 +414,8 @@ pub(crate) fn vote_given(effects: &[Effect<Raft>]) -> Option<bool> {
     })
 }
 
-/// The answer to an append or a snapshot.
-pub(crate) fn outcome(effects: &[Effect<Raft>]) -> Option<AppendOutcome> {
+/// The outcome in the node's reply to an append or a snapshot.
+pub(crate) fn append_outcome(effects: &[Effect<Raft>]) -> Option<AppendOutcome> {
     sent(effects).into_iter().find_map(|(_, body)| match body {
         RaftMessage::AppendReply { outcome, .. } => Some(outcome),
         _ => None,

@@ -1,4 +1,4 @@
-//! A world of Raft servers under the product's monitors: a test that runs one shows it to them after every event.
+//! Runs a Raft world under the product's invariant monitors, checking them after every event.
 
 use netsplit_check::InvariantBroken;
 use netsplit_protocols::Invariants;
@@ -6,55 +6,56 @@ use netsplit_protocols::raft::node::Raft;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::World;
 
-/// The invariants of one run, as a test asks for them.
+/// The invariant monitors of one run, with assertions for tests.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Watched(Invariants);
+pub(crate) struct TestMonitors(Invariants);
 
-impl Watched {
-    /// Looks at the world after an event. The error is the first thing that is wrong with the run so far.
-    pub(crate) fn look(&mut self, world: &World<Raft>) -> Result<(), String> {
-        self.0.see_raft(world);
-        self.0.broken().first().map_or(Ok(()), |broken| Err(words(broken)))
+impl TestMonitors {
+    /// Checks the world after an event. The error describes the first violation in the run so far.
+    pub(crate) fn check(&mut self, world: &World<Raft>) -> Result<(), String> {
+        self.0.check_raft(world);
+        self.0.broken().first().map_or(Ok(()), |broken| Err(describe(broken)))
     }
 
-    /// Takes every event up to a time and looks after each, whatever is found.
+    /// Runs every event up to `until` and checks after each, without stopping at a violation.
     pub(crate) fn run(&mut self, world: &mut World<Raft>, until: SimTime) {
         while world.step_until(until) {
-            self.0.see_raft(world);
+            self.0.check_raft(world);
         }
         world.advance(until);
     }
 
-    /// The ids of what is broken, in the order of their numbers.
-    pub(crate) fn broken(&self) -> Vec<&'static str> {
+    /// The ids of the violated invariants, in numerical order.
+    pub(crate) fn violations(&self) -> Vec<&'static str> {
         let mut broken: Vec<_> = self.0.broken().iter().map(|broken| broken.invariant).collect();
         broken.sort_unstable();
         broken.into_iter().map(|invariant| invariant.id()).collect()
     }
 
-    /// What was seen of each.
-    pub(crate) fn words(&self) -> Vec<String> {
-        self.0.broken().iter().map(words).collect()
+    /// A description of each violation.
+    pub(crate) fn descriptions(&self) -> Vec<String> {
+        self.0.broken().iter().map(describe).collect()
     }
 
-    /// Nothing is broken.
-    pub(crate) fn must_be_green(&self) {
-        assert!(self.0.broken().is_empty(), "{:#?}", self.words());
+    /// Panics if any invariant was violated.
+    pub(crate) fn assert_no_violations(&self) {
+        assert!(self.0.broken().is_empty(), "{:#?}", self.descriptions());
     }
 }
 
-fn words(broken: &InvariantBroken) -> String {
+fn describe(broken: &InvariantBroken) -> String {
     format!("{} broken at {}: {}", broken.invariant, broken.at, broken.seen)
 }
 
-/// A whole run under the monitors.
-pub(crate) fn watch(mut world: World<Raft>, until: SimTime) -> (Watched, World<Raft>) {
-    let mut watched = Watched::default();
-    watched.run(&mut world, until);
-    (watched, world)
+/// Runs a world up to `until` under the monitors.
+pub(crate) fn run_monitored(mut world: World<Raft>, until: SimTime) -> (TestMonitors, World<Raft>) {
+    let mut monitors = TestMonitors::default();
+    monitors.run(&mut world, until);
+    (monitors, world)
 }
 
-/// Servers that have applied equally much hold the same. No monitor walks whole stores, so this is for the end of a run.
+/// Checks that nodes with the same applied index have equal state machines. No monitor compares whole stores, so call
+/// this at the end of a run.
 pub(crate) fn check_stores(world: &World<Raft>) -> Result<(), String> {
     let servers: Vec<_> = world.nodes().filter_map(|(node, slot)| Some((node, slot.process()?))).collect();
     for (at, (a, raft)) in servers.iter().enumerate() {

@@ -1,18 +1,18 @@
-//! What a write costs at a primary with backups: an order statistic of the round trips, which is that of the k-th of them for k
-//! synchronous copies, and nothing for asynchronous ones. Disks take no time here, and a client is 1 us away.
+//! Write latency at a primary with backups is an order statistic: the k-th fastest round trip with k synchronous
+//! replicas, and none with asynchronous replication. Disks take no time here, and a client is 1 us away.
 
 use netsplit_protocols::backup::node::{Backup, BackupConfig};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
-use netsplit_sim::sim::{Command, Kind, LinkPatch, Wire, World};
+use netsplit_sim::sim::{Command, Kind, LinkPatch, LinkSpec, World};
 
 use super::stage::{assert_mean, cluster};
 
 const WRITES: u64 = 2_000;
-/// Of the time that a backup's answer takes, in microseconds; the way there takes none.
+/// The mean delay of a backup's reply, in microseconds. The outbound message takes no time.
 const MEAN: f64 = 10_000.0;
 
-/// The mean time from a client's question to its answer, with four backups.
+/// The latency of each write in microseconds, with four backups.
 fn latency(wait_for_replica_count: u8) -> Vec<f64> {
     let config = BackupConfig {
         wait_for_replica_count,
@@ -23,7 +23,7 @@ fn latency(wait_for_replica_count: u8) -> Vec<f64> {
     let back = Distribution::Exponential { min: SimDuration::ZERO, mean: SimDuration(MEAN as u64) };
     for node in 2..=5 {
         let patch = LinkPatch { delay: Some(back), reorder: Some(true), ..LinkPatch::default() };
-        let wire = Wire::one_way(NodeId(node), NodeId(1));
+        let wire = LinkSpec::one_way(NodeId(node), NodeId(1));
         world.apply(&Command::SetLink { wire, patch }).expect("the link is there");
     }
     for number in 1..=WRITES {

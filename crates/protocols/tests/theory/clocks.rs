@@ -1,7 +1,7 @@
-//! What the error of clocks costs: a write under commit-wait, and a read with an uncertainty window. Disks take no time here, and a
-//! client is 1 us away.
+//! The cost of clock uncertainty: commit wait for writes, and restarts for reads with an uncertainty window. Disks take
+//! no time here, and a client is 1 us away.
 
-use netsplit_protocols::clocked::node::{Clocked, ClockedConfig, ClockedNote, Clocks};
+use netsplit_protocols::clocked::node::{ClockKind, Clocked, ClockedConfig, ClockedNote};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command, Contact, Kind, Mix, Pace, Workload, World};
@@ -12,7 +12,7 @@ const fn ms(length: u64) -> SimDuration {
     SimDuration::from_millis(length)
 }
 
-/// How long a client waits for a write, where copying takes 12 ms and the leader's clock is off by `off_us`.
+/// The latency of a write when replication takes 12 ms and the leader's clock is off by `off_us`.
 fn latency(bound: SimDuration, off_us: i64) -> SimDuration {
     let config = ClockedConfig { groups: 1, bound, ..ClockedConfig::default() };
     let mut world: World<Clocked> = World::new(&cluster(3, ms(6)), &config, 7);
@@ -46,7 +46,7 @@ const BETWEEN_WRITES: u64 = 25;
 /// One way between two servers, in milliseconds.
 const DELAY: i64 = 10;
 
-/// How many reads at n3 start again, where the clock of the leader is `skew` milliseconds ahead of all others.
+/// How many reads at n3 restart when the leader's clock is `skew` milliseconds ahead of all others.
 fn restarts(bound: i64, skew: i64) -> usize {
     let client = |name: &str, node, (read, write), interval, operations| {
         let (mix, pace) = (Mix { read, write, cas: 0, append: 0, add: 0 }, Pace::Open { interval });
@@ -64,7 +64,7 @@ fn restarts(bound: i64, skew: i64) -> usize {
     let reader = client("Bob", 3, (1, 0), Distribution::Constant(ms(30)), Some(READS));
     world.clients = vec![client("Alice", 1, (0, 1), at_random, None), reader];
     let config =
-        ClockedConfig { groups: 1, clocks: Clocks::Hybrid, bound: ms(bound as u64), ..ClockedConfig::default() };
+        ClockedConfig { groups: 1, clocks: ClockKind::Hybrid, bound: ms(bound as u64), ..ClockedConfig::default() };
     let mut world: World<Clocked> = World::new(&world, &config, 7);
     world.apply(&Command::StepWall { node: NodeId(1), by_us: skew * 1_000 }).expect("the server is there");
     world.advance(SimTime::from_millis(2_000 + 30 * u64::from(READS)));
@@ -84,15 +84,17 @@ fn assert_restarts(bound: i64, skew: i64, window: i64) {
     assert!((found as f64 / f64::from(READS) - expected).abs() <= 0.1 * expected, "{found} and not {expected}");
 }
 
-/// The window begins at the read's stamp. It ends after the bound, or at the leader's clock when the read arrives.
+/// The window starts at the read's timestamp. It ends after the bound, or at the leader's clock reading when the read
+/// arrives, whichever is earlier.
 #[test]
-fn reads_start_again_if_a_write_falls_into_their_window() {
+fn reads_restart_if_a_write_falls_into_their_uncertainty_window() {
     for (bound, skew) in [(500, 0), (500, 8), (12, 8), (500, -3), (500, -20)] {
         assert_restarts(bound, skew, bound.min(skew + DELAY));
     }
 }
 
-/// The copy of each write moves the reader's hybrid clock past its stamp, so only those of the last delay can be above it.
+/// Replicating a write advances the reader's hybrid clock past its timestamp, so only writes from the last one-way
+/// delay can be ahead of it.
 #[test]
 fn a_skew_counts_only_up_to_the_delay() {
     assert_restarts(500, 100, 2 * DELAY);

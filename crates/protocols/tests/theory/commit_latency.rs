@@ -1,13 +1,13 @@
-//! Commit latency is an order statistic: with five servers, a leader commits with the second acknowledgement of four (its
-//! own disk takes no time here). Only the way back to the leader takes time, drawn anew for each message.
+//! Commit latency is an order statistic: with five nodes, the leader commits on the second of four acknowledgements
+//! (its own disk takes no time here). Only replies to the leader are delayed, with an independent draw for each.
 
 use netsplit_protocols::raft::node::{Index, Raft, RaftConfig, RaftNote};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
-use netsplit_sim::sim::{Command, LinkPatch, Wire, World};
+use netsplit_sim::sim::{Command, LinkPatch, LinkSpec, World};
 
-use super::stage::{assert_mean, assert_share, cluster, leader, notes_since, waiting};
-use crate::support::watched::Watched;
+use super::stage::{assert_mean, assert_share, cluster, leader, notes_since, with_election_timeout};
+use crate::support::watched::TestMonitors;
 
 const WRITES: u64 = 6_000;
 
@@ -16,28 +16,28 @@ const WRITES: u64 = 6_000;
 fn latencies(back: impl Fn(u8) -> Distribution) -> Vec<f64> {
     let seconds = SimDuration::from_secs;
     // One heartbeat in 100 s: the answer to a heartbeat would acknowledge an entry as well.
-    let raft = RaftConfig { heartbeat_interval: seconds(100), ..waiting(seconds(200), seconds(300)) };
+    let raft = RaftConfig { heartbeat_interval: seconds(100), ..with_election_timeout(seconds(200), seconds(300)) };
     let mut world: World<Raft> = World::new(&cluster(5, SimDuration::ZERO), &raft, 7);
-    let mut watched = Watched::default();
+    let mut monitors = TestMonitors::default();
     let until = SimTime::from_secs(301);
-    watched.run(&mut world, until);
+    monitors.run(&mut world, until);
     let first = leader(&world).expect("somebody leads before long");
     let apply = |world: &mut World<Raft>, command| world.apply(&command).expect("the command names what exists");
     for (rank, node) in (1..=5).map(NodeId).filter(|node| *node != first).enumerate() {
         let patch = LinkPatch { delay: Some(back(rank as u8)), reorder: Some(true), ..LinkPatch::default() };
-        apply(&mut world, Command::SetLink { wire: Wire::one_way(node, first), patch });
+        apply(&mut world, Command::SetLink { wire: LinkSpec::one_way(node, first), patch });
     }
     let start = world.now().time;
     for number in 0..WRITES {
         // Far enough from each other, and never at the time of a heartbeat.
         let until = start + SimDuration(number * 300_007);
-        watched.run(&mut world, until);
+        monitors.run(&mut world, until);
         let operation = Operation { key: "x".into(), update: Update::Write(Value::Int(number as i64)) };
         apply(&mut world, Command::Invoke { client: ClientId(0), operation, contact: Some(first) });
     }
     let until = world.now().time + seconds(2);
-    watched.run(&mut world, until);
-    watched.must_be_green();
+    monitors.run(&mut world, until);
+    monitors.assert_no_violations();
     let mut appended_at = Vec::new();
     let mut found = Vec::new();
     for (at, node, note) in notes_since(&world, start) {

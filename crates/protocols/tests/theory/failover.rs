@@ -1,14 +1,14 @@
-//! How long a cluster is without a leader after a crash. All followers hear the last heartbeat at one time, `c` after it
-//! was sent; the leader crashes at a time uniform in the heartbeat interval `h`; each of `m` followers waits from `T` to
-//! `T + w`. The first of them runs out on average `w / (m + 1)` after `T`, so that the mean from crash to candidacy is
-//! `T + c - h/2 + w / (m + 1)`. A candidate whom nobody disturbs then leads after one round trip.
+//! How long a cluster is without a leader after a crash. All followers receive the last heartbeat `c` after it was
+//! sent. The leader crashes at a uniformly random point in the heartbeat interval `h`, and each of the `m` followers
+//! has a timeout between `T` and `T + w`. The first expires on average `w / (m + 1)` after `T`, so the mean time from
+//! crash to candidacy is `T + c - h/2 + w / (m + 1)`. An uncontested candidate then wins after one round trip.
 
 use netsplit_protocols::raft::node::{Raft, RaftNote};
-use netsplit_sim::base::{Place, Purpose, SimDuration, SimTime, Stream, range};
+use netsplit_sim::base::{Purpose, SimDuration, SimTime, Stream, StreamId, range};
 use netsplit_sim::sim::{Command, World};
 
-use super::stage::{assert_mean, cluster, leader, notes_since, waiting};
-use crate::support::watched::Watched;
+use super::stage::{assert_mean, cluster, leader, notes_since, with_election_timeout};
+use crate::support::watched::TestMonitors;
 
 const T: SimDuration = SimDuration::from_millis(150);
 const W: SimDuration = SimDuration::from_millis(150);
@@ -16,25 +16,26 @@ const H: SimDuration = SimDuration::from_millis(50);
 const ONE_WAY: SimDuration = SimDuration(500);
 const RUNS: u32 = 3_000;
 
-/// From crash to the first candidacy, and from there to the next leader if nobody else stood.
+/// The time from the crash to the first candidacy, and from there to the next leader if no other node campaigned.
 fn fail_over(nodes: u8, seed: u32) -> (SimDuration, Option<SimDuration>) {
-    let mut world: World<Raft> = World::new(&cluster(nodes, ONE_WAY), &waiting(T, SimDuration(T.0 + W.0)), seed);
-    let mut watched = Watched::default();
+    let mut world: World<Raft> =
+        World::new(&cluster(nodes, ONE_WAY), &with_election_timeout(T, SimDuration(T.0 + W.0)), seed);
+    let mut monitors = TestMonitors::default();
     let until = SimTime::from_secs(2);
-    watched.run(&mut world, until);
+    monitors.run(&mut world, until);
     while leader(&world).is_none() {
         let until = world.now().time + SimDuration::from_secs(1);
-        watched.run(&mut world, until);
+        monitors.run(&mut world, until);
     }
-    let mut draws = Stream::new(seed, Purpose::FaultTime, Place(0, 0));
+    let mut draws = Stream::new(seed, Purpose::FaultTime, StreamId(0, 0));
     let until = world.now().time + SimDuration(range(draws.at(0), 0, H.0 - 1));
-    watched.run(&mut world, until);
+    monitors.run(&mut world, until);
     let crashed_at = world.now().time;
     let node = leader(&world).expect("nothing has disturbed the leader");
     world.apply(&Command::Crash { node, keep_some: false }).expect("the leader is there");
     let until = crashed_at + SimDuration(2 * (T.0 + W.0));
-    watched.run(&mut world, until);
-    watched.must_be_green();
+    monitors.run(&mut world, until);
+    monitors.assert_no_violations();
     let notes = notes_since(&world, crashed_at);
     let stood: Vec<SimTime> = notes
         .iter()
@@ -60,11 +61,11 @@ fn measure(nodes: u8) {
 }
 
 #[test]
-fn a_crash_is_noticed_when_arithmetic_says_so_by_two_followers() {
+fn crash_detection_time_matches_theory_with_two_followers() {
     measure(3);
 }
 
 #[test]
-fn a_crash_is_noticed_when_arithmetic_says_so_by_four_followers() {
+fn crash_detection_time_matches_theory_with_four_followers() {
     measure(5);
 }

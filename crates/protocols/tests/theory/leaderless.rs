@@ -1,18 +1,19 @@
-//! The replicated store itself against arithmetic, where the assumptions of a formula can be built: requests go through a
-//! proxy that holds no copy, a read asks R replicas drawn anew each time, nothing mends, and one leg alone takes time.
+//! Compares the simulated leaderless store with closed-form results, in a setup that meets their assumptions: requests
+//! go through a proxy that is not a replica, each read picks R random replicas, nothing is repaired, and only one leg
+//! has a delay.
 
 use netsplit_protocols::leaderless::node::{Coordinator, Detector, Fanout, Leaderless, LeaderlessConfig, ReadRepair};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
-use netsplit_sim::sim::{ClientConfig, Command, Kind, LinkPatch, Outcome, TraceCursor, Wire, World};
+use netsplit_sim::sim::{ClientConfig, Command, Kind, LinkPatch, LinkSpec, Outcome, TraceCursor, World};
 
 use super::stage::{assert_mean, assert_share, cluster};
 
 const MEAN_MS: f64 = 10.0;
-/// After so long the last copy of a write has come, but for one time in ten million.
+/// The gap between trials. By then a write has reached every replica, except about one time in ten million.
 const APART: SimDuration = SimDuration::from_millis(200);
 
-/// A store with the replicas of one key and two nodes beside them, which see to writes and to reads.
+/// A store with the replicas of one key and two extra nodes, which coordinate writes and reads.
 struct Store {
     world: World<Leaderless>,
     place: TraceCursor,
@@ -40,19 +41,19 @@ impl Store {
         let mut config = cluster(n + 2, SimDuration::ZERO);
         config.clients =
             ["writer", "reader"].map(|name| ClientConfig { name: name.into(), ..Default::default() }).into();
-        // Who has the key is for the ring to say: only then is it known which links take time.
+        // The ring decides which nodes hold the key, so the delays can be set only after the world is built.
         let world: World<Leaderless> = World::new(&config, &leaderless, seed);
         let anybody = world.node(NodeId(1)).and_then(|slot| slot.process()).expect("it runs");
-        let replicas = anybody.home(&"x".into()).to_vec();
+        let replicas = anybody.preference_list(&"x".into()).to_vec();
         let others: Vec<_> = (1..=n + 2).map(NodeId).filter(|node| !replicas.contains(node)).collect();
         let [writer, reader] = others[..] else { panic!("two nodes have no copy") };
         Self { world, place: TraceCursor::default(), replicas, writer, reader }
     }
 
-    /// Lets what goes from one node to another take a time that is drawn for each message.
+    /// Gives one direction of a link a delay that is drawn for each message.
     fn slow(&mut self, from: NodeId, to: NodeId, delay: Distribution) {
         let patch = LinkPatch { delay: Some(delay), reorder: Some(true), ..LinkPatch::default() };
-        self.world.apply(&Command::SetLink { wire: Wire::one_way(from, to), patch }).expect("both exist");
+        self.world.apply(&Command::SetLink { wire: LinkSpec::one_way(from, to), patch }).expect("both exist");
     }
 
     /// The same for what a node sends to each replica, or they to it.
@@ -63,13 +64,13 @@ impl Store {
         }
     }
 
-    /// Asks and waits for the answer. Returns when it came, and what it was.
+    /// Submits a request and runs until it ends. Returns the time and the outcome.
     fn ask(&mut self, client: u8, contact: NodeId, update: Update) -> (SimTime, Outcome) {
         let operation = Operation { key: "x".into(), update };
         let invoke = Command::Invoke { client: ClientId(client), operation, contact: Some(contact) };
         self.world.apply(&invoke).expect("it is a client, and a node");
         loop {
-            while let Some(record) = self.world.trace().read_on(&mut self.place) {
+            while let Some(record) = self.world.trace().read_next(&mut self.place) {
                 if let Kind::Ended { outcome, .. } = record.kind {
                     return (record.moment.time, outcome);
                 }
@@ -112,7 +113,7 @@ fn stale_reads(quorums: (u8, u8, u8), after_ms: u64, trials: usize) -> usize {
     store.slow_all(store.writer, true, exponential());
     let stale = (1..=trials as i64).filter(|number| {
         store.write(*number);
-        // The client has its answer one microsecond after the proxy gave it, and its question takes another.
+        // The reply reaches the client one microsecond after the proxy sends it, and the next request takes another.
         store.wait(SimDuration((after_ms * 1_000).saturating_sub(2)));
         let is_stale = store.is_stale(*number);
         store.wait(APART);
@@ -121,8 +122,8 @@ fn stale_reads(quorums: (u8, u8, u8), after_ms: u64, trials: usize) -> usize {
     stale.count()
 }
 
-/// Analytic 3 and W7 on the store itself: with copies on their way for an exponential time, a read of R replicas `t` after
-/// the acknowledgement misses the write with `C(N-W, R) / C(N, R) * exp(-R t / mean)` (Bailis et al., PVLDB 2012).
+/// With exponential propagation delays, a read of R replicas `t` after the acknowledgement misses the write with
+/// probability `C(N-W, R) / C(N, R) * exp(-R t / mean)` (Bailis et al., PVLDB 2012).
 #[test]
 fn reads_are_stale_as_often_as_quorums_and_propagation_say() {
     const TRIALS: usize = 6_000;
@@ -150,7 +151,7 @@ fn reads_are_never_stale_where_quorums_overlap() {
     }
 }
 
-/// What a write waited for, in milliseconds, where each acknowledgement takes as long as is drawn for it.
+/// Write latencies in milliseconds, where each acknowledgement's delay is drawn from `back`.
 fn write_latencies((n, w): (u8, u8), back: Distribution, trials: usize) -> Vec<f64> {
     let mut store = Store::new((n, 1, w), 13);
     store.slow_all(store.writer, false, back);
@@ -164,7 +165,7 @@ fn write_latencies((n, w): (u8, u8), back: Distribution, trials: usize) -> Vec<f
     (0..trials).map(&mut one).collect()
 }
 
-/// Analytic 5 on the store itself: a write takes as long as the W-th of N acknowledgements.
+/// A write takes as long as the W-th fastest of N acknowledgements.
 #[test]
 fn a_write_takes_as_long_as_the_order_statistic_of_its_quorum() {
     const TRIALS: usize = 4_000;

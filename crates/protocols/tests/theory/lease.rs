@@ -1,12 +1,12 @@
-//! The lease condition: two servers can believe at one time that they may answer alone exactly if the lease outlasts the
-//! shortest wait for another leader, `l / (1 - slow) > t / (1 + fast)` in true time, where the leader's clock is slow and
-//! the others' are fast.
+//! The lease safety condition. A new leader can be elected during the old leader's lease exactly if the lease outlasts
+//! the minimum election timeout in true time: `l / (1 - slow) > t / (1 + fast)`, where the leader's clock is slow and
+//! the other clocks are fast.
 
 use netsplit_protocols::raft::node::{Lease, Raft, RaftConfig, RaftRole, ReadPath};
 use netsplit_sim::base::{Drift, NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, World};
 
-use super::stage::{cluster, leader, waiting};
+use super::stage::{cluster, leader, with_election_timeout};
 
 const SHORTEST: SimDuration = SimDuration::from_secs(1);
 
@@ -16,7 +16,7 @@ fn overlaps(lease: SimDuration, slow_ppm: i32, fast_ppm: i32, seed: u32) -> bool
         leader_stickiness: true,
         reads: ReadPath::Lease,
         lease_length: Some(lease),
-        ..waiting(SHORTEST, SHORTEST + SimDuration::from_millis(1))
+        ..with_election_timeout(SHORTEST, SHORTEST + SimDuration::from_millis(1))
     };
     let mut world: World<Raft> = World::new(&cluster(3, SimDuration(5)), &raft, seed);
     let apply = |world: &mut World<Raft>, command| world.apply(&command).expect("the command names what exists");
@@ -43,7 +43,7 @@ fn overlaps(lease: SimDuration, slow_ppm: i32, fast_ppm: i32, seed: u32) -> bool
 }
 
 #[test]
-fn a_lease_is_safe_exactly_where_arithmetic_says() {
+fn a_lease_is_safe_exactly_where_theory_predicts() {
     let (mut safe, mut unsafe_) = (0, 0);
     for (slow, fast) in [(0, 0), (10_000, 0), (0, 50_000), (50_000, 50_000), (150_000, 0), (100_000, 200_000)] {
         let longest = SHORTEST.0 as f64 * (1.0 - f64::from(slow) * 1e-6) / (1.0 + f64::from(fast) * 1e-6);
@@ -64,11 +64,11 @@ fn a_lease_is_safe_exactly_where_arithmetic_says() {
     println!("{safe} leases within the bound were safe, {unsafe_} beyond it were not");
 }
 
-/// What the settings choose by themselves is safe with the worst clocks that they allow for.
+/// The lease length derived from the settings is safe under the worst drift that they allow.
 #[test]
 fn the_lease_that_is_chosen_is_safe() {
     for bound in [0, 1_000, 10_000, 100_000] {
-        let raft = RaftConfig { drift_bound_ppm: bound, ..waiting(SHORTEST, SHORTEST) };
+        let raft = RaftConfig { drift_bound_ppm: bound, ..with_election_timeout(SHORTEST, SHORTEST) };
         for seed in 1..=5 {
             assert!(
                 !overlaps(raft.longest_safe_lease(), bound as i32, bound as i32, seed),

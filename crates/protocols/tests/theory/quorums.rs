@@ -1,28 +1,28 @@
-//! Quorums that need not overlap, by a sampler of their own: the figures of "Probabilistically Bounded Staleness for
-//! Practical Partial Quorums" (Bailis et al., PVLDB 2012; PBS). No simulator here: a formula's assumptions, and nothing else.
+//! Partial quorums, checked with a standalone Monte Carlo sampler against "Probabilistically Bounded Staleness for
+//! Practical Partial Quorums" (Bailis et al., PVLDB 2012; PBS). The simulator is not involved, only the model's
+//! assumptions.
 //!
-//! WARS (section 4.1 there): a write goes to all N replicas; the message takes W to each, its acknowledgement A back, and
-//! the write is acknowledged with the W-th of these. A read goes to **all** N replicas, as in Dynamo, `t` after that; the
-//! question takes R, the answer S, and the first R answers count. It is fresh if one of them was asked after the write had
-//! come: `w_t + t + R >= W`.
+//! In the WARS model (section 4.1), a write goes to all N replicas. The message takes W to reach each and the
+//! acknowledgement takes A to return, and the write completes with the W-th acknowledgement. After a further `t`, a
+//! read goes to **all** N replicas, as in Dynamo. The request takes R and the response S, and the first R responses
+//! count. The read is fresh if one of those replicas got the request after the write: `w_t + t + R >= W`.
 
 use std::fs;
-use std::io::Write;
 use std::str::FromStr;
 
-use netsplit_sim::base::{Place, Purpose, Stream};
+use netsplit_sim::base::{Purpose, Stream, StreamId};
 
 use super::stage::{assert_mean, assert_share};
 
-/// Draws for one table.
-struct Draws {
+/// The random number source for one table.
+struct Sampler {
     stream: Stream,
     next: u64,
 }
 
-impl Draws {
+impl Sampler {
     fn new(seed: u32) -> Self {
-        Self { stream: Stream::new(seed, Purpose::Swarm, Place(0, 0)), next: 0 }
+        Self { stream: Stream::new(seed, Purpose::Swarm, StreamId(0, 0)), next: 0 }
     }
 
     /// Strictly between 0 and 1.
@@ -39,8 +39,8 @@ impl Draws {
         -libm::log(self.unit()) / rate
     }
 
-    /// So many of `0..of`, each set as likely as another.
-    fn some(&mut self, count: usize, of: usize) -> Vec<usize> {
+    /// A uniformly random subset of `0..of` with `count` elements.
+    fn subset(&mut self, count: usize, of: usize) -> Vec<usize> {
         let mut all: Vec<usize> = (0..of).collect();
         for at in 0..count {
             let other = at + self.below(of - at);
@@ -51,7 +51,7 @@ impl Draws {
     }
 }
 
-/// One way of a message: a Pareto body with an exponential tail (table 3).
+/// The distribution of a one-way delay: a Pareto body with an exponential tail (table 3).
 #[derive(Clone, Copy)]
 struct Fit {
     body: f64,
@@ -61,7 +61,7 @@ struct Fit {
 }
 
 impl Fit {
-    fn draw(self, draws: &mut Draws) -> f64 {
+    fn draw(self, draws: &mut Sampler) -> f64 {
         if draws.unit() < self.body {
             self.least_ms * libm::exp(-libm::log(draws.unit()) / self.shape)
         } else {
@@ -69,20 +69,20 @@ impl Fit {
         }
     }
 
-    /// How likely it is to take longer.
+    /// The probability that the delay exceeds `ms`.
     fn exceeds(self, ms: f64) -> f64 {
         let body = libm::pow(self.least_ms / ms.max(self.least_ms), self.shape);
         self.body * body + (1.0 - self.body) * libm::exp(-self.rate * ms.max(0.0))
     }
 }
 
-/// What the legs of requests take.
+/// The delay distributions of the legs of a request.
 #[derive(Clone, Copy)]
 struct Legs {
     write: Fit,
     other: Fit,
-    /// One way to a replica elsewhere, where each replica is in a place of its own; then the coordinators of a write and of
-    /// a read are in two places that are drawn apart.
+    /// The extra one-way delay to a remote replica, if each replica is in its own data centre. The coordinators of the
+    /// write and the read are then placed independently at random.
     away_ms: Option<f64>,
 }
 
@@ -102,12 +102,12 @@ const YMMR: Legs = Legs {
 struct Trial {
     write_ms: f64,
     read_ms: f64,
-    /// The read is stale at `t` if the write's message to each of the replicas that answered first takes longer than `t`
-    /// and this. None where one of them must be among those that acknowledged.
+    /// The read is stale at `t` if the write's message to each of the first responders takes longer than `t` plus its
+    /// value here. `None` if one of them must be in the write quorum.
     stale_beyond_ms: Option<Vec<f64>>,
 }
 
-fn trial(legs: Legs, (n, r, w): (usize, usize, usize), draws: &mut Draws) -> Trial {
+fn trial(legs: Legs, (n, r, w): (usize, usize, usize), draws: &mut Sampler) -> Trial {
     let (writer, reader) = (draws.below(n), draws.below(n));
     let away = |replica: usize, from: usize| legs.away_ms.filter(|_| replica != from).unwrap_or(0.0);
     let mut acks = Vec::new();
@@ -121,7 +121,8 @@ fn trial(legs: Legs, (n, r, w): (usize, usize, usize), draws: &mut Draws) -> Tri
     acks.sort_by(|one, other| one.0.total_cmp(&other.0));
     answers.sort_by(|one, other| one.0.total_cmp(&other.0));
     let (write_ms, read_ms) = (acks[w - 1].0, answers[r - 1].0);
-    // A replica that answers without the write has acknowledged after all that count: the others decide when that is.
+    // A replica that responds without the write can't be in the write quorum, so the other replicas determine when the
+    // write completes.
     let first = &answers[..r];
     let mut others = acks.iter().filter(|(_, replica)| first.iter().all(|(_, _, answered)| answered != replica));
     let stale_beyond_ms = others.nth(w - 1).map(|(acknowledged, _)| {
@@ -130,8 +131,8 @@ fn trial(legs: Legs, (n, r, w): (usize, usize, usize), draws: &mut Draws) -> Tri
     Trial { write_ms, read_ms, stale_beyond_ms }
 }
 
-/// The least `t` at which at most one read in a thousand is stale. The writes' way to the replicas that answered is not
-/// drawn but taken with its whole distribution: draws alone would need tens of millions for three digits.
+/// The smallest `t` at which at most one read in a thousand is stale. The write's delay to the responders is integrated
+/// over its distribution rather than sampled, because sampling would need tens of millions of trials for three digits.
 fn visible_after_ms(legs: Legs, trials: &[Trial]) -> f64 {
     let stale_at = |t: f64| {
         let stale = trials.iter().filter_map(|trial| trial.stale_beyond_ms.as_ref());
@@ -159,7 +160,7 @@ fn p999(mut all: Vec<f64>) -> f64 {
     *all.select_nth_unstable_by(at, f64::total_cmp).1
 }
 
-/// A table of published figures, if it is at hand: the fields of each line but the first.
+/// The rows of a published table without its header. Empty if `NETSPLIT_ORACLES` is not set.
 fn published(file: &str) -> Vec<Vec<String>> {
     let text = fs::read_to_string(netsplit_test_support::oracle("pbs").join(file)).expect("the table is there");
     text.lines().skip(1).map(|line| line.split(',').map(str::to_owned).collect()).collect()
@@ -171,7 +172,7 @@ fn number<T: FromStr>(field: &str) -> T {
 
 /// Table 4: the 99.9th percentiles of reads and writes, and after how long 99.9 % of reads are fresh.
 #[test]
-fn the_published_tables_come_out_again() {
+fn the_published_tables_are_reproduced() {
     const TRIALS: usize = 400_000;
     for (at, row) in published("table4_tvisibility_latency.csv").iter().enumerate() {
         let [name, n, r, w, reads_ms, writes_ms, t_ms] = &row[..] else { panic!("{row:?} has other columns") };
@@ -183,7 +184,7 @@ fn the_published_tables_come_out_again() {
             other => panic!("{other} is a new model"),
         };
         let sizes = (number(n), number(r), number(w));
-        let mut draws = Draws::new(at as u32);
+        let mut draws = Sampler::new(at as u32);
         let trials: Vec<Trial> = (0..TRIALS).map(|_| trial(legs, sizes, &mut draws)).collect();
         let of = |figure: fn(&Trial) -> f64| p999(trials.iter().map(figure).collect());
         let visible = visible_after_ms(legs, &trials[..TRIALS / 10]);
@@ -199,7 +200,7 @@ fn the_published_tables_come_out_again() {
 }
 
 #[test]
-fn published_shares_of_fresh_reads_are_those_of_arithmetic() {
+fn published_k_staleness_matches_the_formula() {
     for row in published("k_staleness.csv") {
         let [n, r, w, k] = [0, 1, 2, 3].map(|at| number::<u64>(&row[at]));
         let missed = choose(n - w, r) / choose(n, r);
@@ -208,15 +209,15 @@ fn published_shares_of_fresh_reads_are_those_of_arithmetic() {
     }
 }
 
-/// Ways to choose.
+/// The binomial coefficient.
 fn choose(n: u64, k: u64) -> f64 {
     (0..k).map(|at| (n - at) as f64 / (at + 1) as f64).product()
 }
 
-/// Analytic 1: quorums that stay as they are. A read misses a write with `C(N-W, R) / C(N, R)`, and `k` writes in a row
-/// with the `k`-th power of it.
+/// With quorums that don't expand, a read misses a write with probability `C(N-W, R) / C(N, R)`, and `k` writes in a
+/// row with the `k`-th power of that.
 #[test]
-fn static_quorums_are_stale_as_often_as_arithmetic_says() {
+fn static_quorum_staleness_matches_the_formula() {
     const TRIALS: usize = 200_000;
     let cases = [
         (3, 1, 1, 1),
@@ -229,10 +230,10 @@ fn static_quorums_are_stale_as_often_as_arithmetic_says() {
         (5, 2, 2, 1),
     ];
     for (case, (n, r, w, k)) in cases.into_iter().enumerate() {
-        let mut draws = Draws::new(100 + case as u32);
+        let mut draws = Sampler::new(100 + case as u32);
         let mut misses = || {
-            let read = draws.some(r, n);
-            (0..k).all(|_| draws.some(w, n).iter().all(|replica| !read.contains(replica)))
+            let read = draws.subset(r, n);
+            (0..k).all(|_| draws.subset(w, n).iter().all(|replica| !read.contains(replica)))
         };
         let stale = (0..TRIALS).filter(|_| misses()).count();
         let p = choose((n - w) as u64, r as u64) / choose(n as u64, r as u64);
@@ -242,23 +243,23 @@ fn static_quorums_are_stale_as_often_as_arithmetic_says() {
     assert!((p / 1.88e-6 - 1.0).abs() < 0.01, "N=100, R=W=30: {p}");
 }
 
-/// Analytic 3: acknowledged by W replicas at once, come to each other one after an exponential time. A read that asks R
-/// replicas `t` later, and waits for no answer, is stale with `C(N-W, R) / C(N, R) * exp(-R * t / mean)`.
+/// A write reaches each replica after an exponential delay and completes when W have it. An instantaneous read of R
+/// replicas `t` later is stale with probability `C(N-W, R) / C(N, R) * exp(-R * t / mean)`.
 #[test]
-fn exponential_propagation_is_stale_as_often_as_arithmetic_says() {
+fn exponential_propagation_staleness_matches_the_formula() {
     const TRIALS: usize = 200_000;
     let mean = 10.0;
     for (case, (n, r, w, t)) in
         [(3, 1, 1, 0.0), (3, 1, 1, 10.0), (3, 1, 2, 5.0), (3, 2, 1, 5.0), (5, 2, 2, 8.0)].into_iter().enumerate()
     {
-        let mut draws = Draws::new(200 + case as u32);
+        let mut draws = Sampler::new(200 + case as u32);
         let mut is_stale = || {
             // Every replica's copy is on its way from the start; the W-th to come acknowledges.
             let come: Vec<f64> = (0..n).map(|_| draws.exponential(1.0 / mean)).collect();
             let mut sorted = come.clone();
             sorted.sort_by(f64::total_cmp);
             let asked_at = sorted[w - 1] + t;
-            draws.some(r, n).iter().all(|&replica| come[replica] > asked_at)
+            draws.subset(r, n).iter().all(|&replica| come[replica] > asked_at)
         };
         let stale = (0..TRIALS).filter(|_| is_stale()).count();
         let p = choose((n - w) as u64, r as u64) / choose(n as u64, r as u64) * libm::exp(-(r as f64) * t / mean);
@@ -266,15 +267,15 @@ fn exponential_propagation_is_stale_as_often_as_arithmetic_says() {
     }
 }
 
-/// Analytic 5: a quorum of `k` answers among `n` takes as long as the `k`-th smallest.
+/// A quorum of `k` responses out of `n` takes as long as the `k`-th fastest.
 #[test]
 fn a_quorum_takes_as_long_as_its_order_statistic() {
     const TRIALS: usize = 200_000;
     for (case, (n, k)) in [(3, 1), (3, 2), (3, 3), (5, 3), (7, 4)].into_iter().enumerate() {
-        let mut draws = Draws::new(300 + case as u32);
+        let mut draws = Sampler::new(300 + case as u32);
         let mut sample = |uniform: bool| -> Vec<f64> {
             let mut one = || {
-                let leg = |draws: &mut Draws| if uniform { 20.0 * draws.unit() } else { draws.exponential(0.1) };
+                let leg = |draws: &mut Sampler| if uniform { 20.0 * draws.unit() } else { draws.exponential(0.1) };
                 let mut all: Vec<f64> = (0..n).map(|_| leg(&mut draws)).collect();
                 all.sort_by(f64::total_cmp);
                 all[k - 1]

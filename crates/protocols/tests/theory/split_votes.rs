@@ -1,24 +1,25 @@
-//! Split votes: how likely it is that a second server stands before it hears of the first. With `m` servers that wait
-//! uniformly over `w`, the gap between the first and the second is shorter than `d` with chance `1 - (1 - d/w)^m`, which
-//! bounds the chance of a vain election from above.
+//! Split votes: the probability that a second node campaigns before it hears from the first. With `m` nodes whose
+//! timeouts are uniform over a range `w`, the gap between the first two is shorter than `d` with probability `1 - (1 -
+//! d/w)^m`. That is an upper bound on the probability of a failed election.
 
 use netsplit_protocols::raft::node::{Raft, RaftNote, Term};
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::World;
 
-use super::stage::{assert_share, binomial_bound, cluster, notes_since, waiting};
-use crate::support::watched::Watched;
+use super::stage::{assert_share, binomial_bound, cluster, notes_since, with_election_timeout};
+use crate::support::watched::TestMonitors;
 
 const T: SimDuration = SimDuration::from_millis(100);
 const W: SimDuration = SimDuration::from_millis(100);
 
-/// When servers stood in term 1, and whether somebody won it.
+/// The times at which nodes campaigned in term 1, and whether one of them won it.
 fn first_term(nodes: u8, one_way: SimDuration, spread: SimDuration, seed: u32) -> (Vec<SimTime>, bool) {
-    let mut world: World<Raft> = World::new(&cluster(nodes, one_way), &waiting(T, SimDuration(T.0 + spread.0)), seed);
-    let mut watched = Watched::default();
+    let mut world: World<Raft> =
+        World::new(&cluster(nodes, one_way), &with_election_timeout(T, SimDuration(T.0 + spread.0)), seed);
+    let mut monitors = TestMonitors::default();
     let until = SimTime(T.0 + spread.0 + 3 * one_way.0);
-    watched.run(&mut world, until);
-    watched.must_be_green();
+    monitors.run(&mut world, until);
+    monitors.assert_no_violations();
     let notes = notes_since(&world, SimTime::ZERO);
     let stood = notes.iter().filter_map(|(at, _, note)| match note {
         RaftNote::BecameCandidate { term: Term(1) } => Some(*at),
@@ -43,14 +44,14 @@ fn gaps(nodes: u8, one_way: SimDuration, runs: u32) {
 }
 
 #[test]
-fn a_second_server_stands_as_often_as_arithmetic_says() {
+fn the_rate_of_competing_candidates_matches_the_formula() {
     gaps(5, SimDuration::from_millis(5), 4_000);
     gaps(3, SimDuration::from_millis(15), 4_000);
 }
 
 /// Five servers over ten equally likely ticks: `1 - 5/10 * (0^4 + 1^4 + ... + 9^4) / 10^4 = 0.23335`.
 #[test]
-fn five_servers_share_the_first_of_ten_ticks_as_often_as_arithmetic_says() {
+fn the_rate_of_ties_over_ten_ticks_matches_the_formula() {
     let runs = 20_000;
     let tied = |seed: &u32| {
         let (stood, _) = first_term(5, SimDuration::from_millis(1), SimDuration(9), *seed);

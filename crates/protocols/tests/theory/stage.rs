@@ -1,4 +1,5 @@
-//! What the tests of this folder share: settings with nothing random but what is measured, and bounds.
+//! Shared helpers for the theory tests: configurations in which only the measured quantity is random, and statistical
+//! assertions.
 
 use netsplit_protocols::raft::node::{Raft, RaftConfig, RaftNote, RaftRole};
 use netsplit_sim::base::{Distribution, NodeId, SimDuration, SimTime, TimeSpan};
@@ -17,8 +18,8 @@ pub(crate) fn cluster(nodes: u8, one_way: SimDuration) -> WorldConfig {
     }
 }
 
-/// Raft whose followers wait from `min` to `max`.
-pub(crate) fn waiting(min: SimDuration, max: SimDuration) -> RaftConfig {
+/// Raft with election timeouts between `min` and `max`.
+pub(crate) fn with_election_timeout(min: SimDuration, max: SimDuration) -> RaftConfig {
     RaftConfig { election_timeout: TimeSpan { min, max }, ..RaftConfig::default() }
 }
 
@@ -38,7 +39,7 @@ pub(crate) fn notes_since(world: &World<Raft>, since: SimTime) -> Vec<(SimTime, 
     noted.collect()
 }
 
-/// The mean of a sample must be the expected one, within four standard deviations of the mean of so many.
+/// Asserts that a sample's mean is within four standard errors of the expected mean.
 pub(crate) fn assert_mean(name: &str, sample: &[f64], expected: f64, deviation: f64) {
     let mean = sample.iter().sum::<f64>() / sample.len() as f64;
     let bound = 4.0 * deviation / (sample.len() as f64).sqrt();
@@ -46,7 +47,7 @@ pub(crate) fn assert_mean(name: &str, sample: &[f64], expected: f64, deviation: 
     assert!((mean - expected).abs() <= bound, "{name}: measured {mean}, expected {expected} +- {bound}");
 }
 
-/// A share of successes must be the expected one, within four standard deviations of a binomial.
+/// Asserts that a proportion is within four binomial standard deviations of the expected one.
 pub(crate) fn assert_share(name: &str, successes: usize, of: usize, expected: f64) {
     let share = successes as f64 / of as f64;
     let bound = binomial_bound(of, expected);

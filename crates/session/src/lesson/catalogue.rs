@@ -1,37 +1,40 @@
-//! The index of the scenarios that come with the page, and the gallery of those that are chosen for newcomers.
+//! The index of the built-in scenarios, and the gallery of those featured for newcomers.
 
 use serde::{Deserialize, Serialize};
 
-use super::Opens;
+use super::LinkTarget;
 
 /// The format version of the index.
 pub const INDEX_FORMAT: u32 = 1;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Index {
+pub struct ScenarioIndex {
     /// The format version: [`INDEX_FORMAT`].
     pub format: u32,
     /// The scenarios, by id.
-    pub scenarios: Vec<Entry>,
-    /// Chosen ones, in groups.
+    pub scenarios: Vec<ScenarioEntry>,
+    /// The featured scenarios, in groups.
     #[serde(default)]
-    pub gallery: Vec<Group>,
-    /// What people ask, with what answers it.
+    pub gallery: Vec<GalleryGroup>,
+    /// Common questions, each with what answers it.
     #[serde(default)]
-    pub questions: Vec<Asked>,
+    pub questions: Vec<CommonQuestion>,
 }
 
-/// A question in people's own words, and the run that answers it.
+/// A common question in a user's own words, with the scenario, lesson or system that answers it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Asked {
+pub struct CommonQuestion {
+    /// The text of the question.
     pub ask: String,
-    pub open: Opens,
+    /// What the page opens to answer it.
+    pub open: LinkTarget,
 }
 
-impl Asked {
-    /// How many words of a search it has, in any of their forms; 0 if it has fewer than half of them. Short words say nothing.
+impl CommonQuestion {
+    /// How many of the search's words the question contains, ignoring word endings, or 0 if fewer than half. Short
+    /// words are ignored.
     #[must_use]
-    pub fn likeness(&self, search: &str) -> usize {
+    pub fn match_score(&self, search: &str) -> usize {
         let words = |text: &str| {
             let letters = text.to_lowercase();
             let words = letters.split(|letter: char| !letter.is_alphanumeric()).filter(|word| word.len() > 3);
@@ -47,7 +50,7 @@ impl Asked {
 
 /// A scenario in the index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct ScenarioEntry {
     /// The id in links.
     pub id: String,
     /// The name to show.
@@ -62,7 +65,7 @@ pub struct Entry {
     pub file: String,
 }
 
-impl Entry {
+impl ScenarioEntry {
     /// The index entry of a scenario.
     #[must_use]
     pub fn of(scenario: &super::Scenario) -> Self {
@@ -71,8 +74,8 @@ impl Entry {
     }
 }
 
-impl Entry {
-    /// Whether its id, title or summary has every word of a search, in capitals or not.
+impl ScenarioEntry {
+    /// Whether its id, title or summary contains every word of a search, ignoring case.
     #[must_use]
     pub fn has_words(&self, search: &str) -> bool {
         let text = format!("{} {} {}", self.id, self.title, self.summary).to_lowercase();
@@ -80,20 +83,20 @@ impl Entry {
     }
 }
 
-/// Some chosen scenarios that have something in common.
+/// A titled group of related scenarios in the gallery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Group {
+pub struct GalleryGroup {
     pub title: String,
-    pub cards: Vec<Card>,
+    pub cards: Vec<GalleryCard>,
 }
 
-/// A chosen scenario.
+/// A featured scenario in the gallery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Card {
+pub struct GalleryCard {
     /// The scenario's id.
     pub scenario: String,
-    /// The moment that its picture shows.
+    /// The simulated time that its thumbnail shows.
     pub at_us: u64,
-    /// A sentence that makes one want to open it.
+    /// A one-sentence teaser.
     pub say: String,
 }

@@ -12,7 +12,7 @@ use super::system::System;
 /// Changes to a scenario's settings. They make a new run with the same workload, seed and commands, replayed to the same time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Change {
+pub struct ScenarioChange {
     /// The number of nodes. The new run starts over, without the commands so far.
     pub nodes: Option<u8>,
     /// The complete settings of the protocol: those that the step does not name are as in the lesson's scenario.
@@ -25,7 +25,7 @@ pub struct Change {
     pub workload: Option<(ClientId, Workload)>,
 }
 
-impl Change {
+impl ScenarioChange {
     /// Whether nothing changes.
     #[must_use]
     pub fn is_nothing(&self) -> bool {
@@ -61,22 +61,22 @@ impl Change {
     }
 }
 
-/// One act of a script.
+/// One action in a lesson's script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Act {
+pub enum ScriptAction {
     /// Carries out a command.
     Do(Command),
     /// Lets time pass.
     Wait(SimDuration),
     /// Lets time pass until a condition holds, up to a limit.
-    Until(Until),
+    Until(WaitUntil),
 }
 
-/// How long to let time pass.
+/// A wait that ends when a condition holds or a time limit is reached.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Until {
+pub struct WaitUntil {
     /// The condition; without one, the limit alone decides.
     pub holds: Option<Predicate>,
     /// The most time that may pass.

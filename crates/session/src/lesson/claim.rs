@@ -1,18 +1,18 @@
 //! Claims: what a run is said to show, as predicates over facts, with a quantifier over a period. Knows neither how facts are
 //! determined (`fact`) nor when claims are evaluated (`watcher`).
 
+mod describe;
 mod fact;
 mod names;
-mod seen;
 
 use netsplit_check::{Invariant, Undecided};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
-pub use fact::{Comparison, Fact, NodeWord, OutcomeWord, Sight, epoch};
-pub use names::Named;
-pub use seen::Telling;
+pub use describe::FactDescriber;
+pub use fact::{ClaimedOutcome, Comparison, Fact, FactContext, ProcessState, highest_term};
+pub use names::FactSubjects;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -29,8 +29,8 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// The invariants that it expects to be violated. With this claim, their violation is no failure.
-    pub fn broken(&self) -> impl Iterator<Item = Invariant> {
+    /// The invariants that the claim expects to be violated. Violating them doesn't fail the run.
+    pub fn expected_violations(&self) -> impl Iterator<Item = Invariant> {
         let literals = if self.quantifier == Quantifier::Never { &[] } else { self.predicate.literals() };
         literals.iter().filter(|literal| literal.holds).filter_map(|literal| match literal.fact {
             Fact::Broken(invariant) => Some(invariant),
@@ -77,20 +77,20 @@ impl Predicate {
 
     /// Whether it certainly holds now.
     #[must_use]
-    pub fn holds(&self, sight: &Sight<'_>) -> bool {
-        self.judge(sight) == Ok(true)
+    pub fn holds(&self, context: &FactContext<'_>) -> bool {
+        self.evaluate(context) == Ok(true)
     }
 
     /// Whether it holds now.
     ///
     /// # Errors
     /// When a checker is undecided and the other facts do not settle the result.
-    pub fn judge(&self, sight: &Sight<'_>) -> Result<bool, Undecided> {
+    pub fn evaluate(&self, context: &FactContext<'_>) -> Result<bool, Undecided> {
         // One such literal settles the result: a true one for `Any`, a false one for `All`.
         let deciding = matches!(self, Self::Any(_));
         let mut undecided = None;
         for literal in self.literals() {
-            match literal.fact.judge(sight) {
+            match literal.fact.evaluate(context) {
                 Ok(holds) if (holds == literal.holds) == deciding => return Ok(deciding),
                 Ok(_) => {}
                 Err(why) => undecided = undecided.or(Some(why)),

@@ -4,8 +4,8 @@ use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
 use super::scenario::Scenario;
-use super::step::Step;
-use super::text::{Span, plain};
+use super::step::LessonStep;
+use super::text::{TextSpan, plain_text};
 use super::topic::Topic;
 
 /// The version of the compiled format. Older versions must stay readable forever.
@@ -27,22 +27,23 @@ pub struct Lesson {
     pub minutes: u8,
     pub level: Level,
     /// What the learner can do afterwards.
-    pub objectives: Vec<Vec<Span>>,
+    pub objectives: Vec<Vec<TextSpan>>,
     /// Common misconceptions that the lesson corrects.
-    pub misconceptions: Vec<Vec<Span>>,
+    pub misconceptions: Vec<Vec<TextSpan>>,
     /// The ids of the lessons to take before this one.
     pub prereqs: Vec<String>,
     /// The terms that it explains.
     pub glossary: Vec<GlossaryEntry>,
     /// Its references.
-    pub sources: Vec<Source>,
+    pub sources: Vec<Citation>,
     /// The scenario of its run, seed included.
     pub scenario: Scenario,
-    pub steps: Vec<Step>,
+    pub steps: Vec<LessonStep>,
     /// The lectures that it suits.
     #[serde(default)]
     pub topics: Vec<Topic>,
-    /// Further seeds with which it is proven. In homework, a learner's name chooses among these and the scenario's own.
+    /// Additional seeds with which the lesson is proven. In homework, the learner's name selects one of these or the
+    /// scenario's own.
     #[serde(default)]
     pub seeds: Vec<u32>,
 }
@@ -80,20 +81,20 @@ words! {
 #[serde(deny_unknown_fields)]
 pub struct GlossaryEntry {
     pub word: String,
-    pub meaning: Vec<Span>,
+    pub meaning: Vec<TextSpan>,
 }
 
-/// A reference.
+/// A bibliographic reference.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Source {
+pub struct Citation {
     /// Authors, title and year.
     pub title: String,
     pub url: Option<String>,
 }
 
 impl Lesson {
-    /// The same lesson with another seed as its own.
+    /// The same lesson with a different default seed.
     #[must_use]
     pub fn with_seed(&self, seed: u32) -> Self {
         Self { scenario: Scenario { seed, ..self.scenario.clone() }, ..self.clone() }
@@ -137,7 +138,7 @@ pub struct LessonEntry {
     pub file: String,
     #[serde(default)]
     pub topics: Vec<Topic>,
-    /// What a search finds it by besides its title and summary: its objectives, and the terms that it explains.
+    /// Search terms besides its title and summary: its objectives and its glossary terms.
     #[serde(default)]
     pub keywords: String,
 }
@@ -147,7 +148,7 @@ impl LessonEntry {
     #[must_use]
     pub fn of(lesson: &Lesson) -> Self {
         let terms = lesson.glossary.iter().map(|entry| entry.word.clone());
-        let keywords: Vec<String> = lesson.objectives.iter().map(|line| plain(line)).chain(terms).collect();
+        let keywords: Vec<String> = lesson.objectives.iter().map(|line| plain_text(line)).chain(terms).collect();
         Self {
             id: lesson.id.clone(),
             title: lesson.title.clone(),
@@ -163,7 +164,7 @@ impl LessonEntry {
         }
     }
 
-    /// Whether it has every word of a search, in capitals or not, in the plural or not.
+    /// Whether it contains every word of a search, ignoring case and plural endings.
     #[must_use]
     pub fn has_words(&self, search: &str) -> bool {
         let topics: String = self.topics.iter().map(|topic| topic.meaning()).collect();

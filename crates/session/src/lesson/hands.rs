@@ -1,13 +1,16 @@
-//! What people can do to a run by hand: which tool leads to which command, and which operations the page offers. The page keeps to it,
-//! and so does the proof that a learner can reach a goal.
+//! What a user can do to a run manually: which tool sends which command, and which operations the page offers. Both the
+//! page and the proof that a learner can reach a goal follow these rules.
 
-use netsplit_sim::protocol::{Element, Key, Operation, Order, Update, Value};
+use netsplit_sim::protocol::{AdminCommand, Element, Key, Operation, Update, Value};
 use netsplit_sim::sim::Command;
 
 use super::scenario::Scenario;
 use super::step::Tool;
 
-/// A small app for the keys of some names, with operations of its own.
+#[doc(hidden)]
+pub use crate::compat::lesson_hands::*;
+
+/// A small demo app with its own operations, selected by the name of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppKind {
     /// A shopping cart: the key `cart`.
@@ -44,7 +47,7 @@ impl AppKind {
         }
     }
 
-    /// Whether the app has a control for this.
+    /// Whether the app has a control for this update.
     fn offers(self, update: &Update) -> bool {
         matches!(
             (self, update),
@@ -57,9 +60,9 @@ impl AppKind {
     }
 }
 
-/// The key of a command in files.
+/// The keyword for a command in scenario and lesson files.
 #[must_use]
-pub fn word(command: &Command) -> &'static str {
+pub fn command_keyword(command: &Command) -> &'static str {
     match command {
         Command::Cut(_) => "cut",
         Command::CutMany(_) => "cut_many",
@@ -92,15 +95,15 @@ pub fn word(command: &Command) -> &'static str {
         Command::SetWorkload { on: false, .. } => "stop_workload",
         Command::Order { node: Some(_), .. } => "order",
         Command::Order { order, .. } => match order {
-            Order::Transfer { .. } => "transfer",
-            Order::AddServer(_) => "add_server",
-            Order::AddLearner(_) => "add_learner",
-            Order::RemoveServer(_) => "remove_server",
+            AdminCommand::Transfer { .. } => "transfer",
+            AdminCommand::AddServer(_) => "add_server",
+            AdminCommand::AddLearner(_) => "add_learner",
+            AdminCommand::RemoveServer(_) => "remove_server",
         },
     }
 }
 
-/// The tools of which each can send a command by itself.
+/// The tools that can each send this command directly.
 #[must_use]
 pub fn tools_for(command: &Command) -> &'static [Tool] {
     match command {
@@ -129,9 +132,10 @@ pub fn tools_for(command: &Command) -> &'static [Tool] {
     }
 }
 
-/// The tools that come to the same, some of them in several moves: a split is many cut links.
+/// The tools that can achieve the same effect as this command, possibly in several actions. For example, a partition
+/// can be made by cutting many links.
 #[must_use]
-pub fn ways_to(command: &Command) -> &'static [Tool] {
+pub fn equivalent_tools(command: &Command) -> &'static [Tool] {
     match command {
         Command::Partition { .. } => &[Tool::Partition, Tool::Knife, Tool::Links],
         Command::Isolate(_) => &[Tool::Isolate, Tool::Partition, Tool::Knife, Tool::Links],
@@ -148,30 +152,36 @@ pub fn permits(tools: &[Tool], command: &Command) -> bool {
     tools_for(command).iter().any(|tool| tools.contains(tool))
 }
 
-/// The key that people's requests are about: the first in the scenario's data, or `x` if there is none.
+/// The key that manual requests use: the first in the scenario's data, or `x` if there is none.
 #[must_use]
-pub fn own_key(scenario: &Scenario) -> Key {
+pub fn manual_key(scenario: &Scenario) -> Key {
     scenario.world.data.first().map_or_else(|| Key::from("x"), |(key, _)| key.clone())
 }
 
-/// What people write: 101 plus the number of operations so far, so that their writes have different values. Workloads count on their
-/// own, and may write the same value.
+/// The value of a manual write: 101 plus the number of operations so far, so that manual writes differ from each other.
+/// Workloads count separately, and may write the same value.
 #[must_use]
-pub fn own_value(asked: u64) -> Value {
+pub fn manual_value(asked: u64) -> Value {
     Value::Int(101 + asked as i64)
 }
 
-/// The operation nearest to this one that a client can be made to do by hand, after so many operations; `None` if there is none.
-/// `has_conflict` says whether the client has read conflicting versions, one of which it may write.
+/// The closest operation to `wanted` that the page lets a user invoke, after `asked` operations so far, or `None` if
+/// there is none. `has_conflict` says whether the client has read conflicting versions, in which case it may write one
+/// of them.
 #[must_use]
-pub fn by_hand(wanted: &Operation, scenario: &Scenario, asked: u64, has_conflict: bool) -> Option<Operation> {
+pub fn closest_manual_operation(
+    wanted: &Operation,
+    scenario: &Scenario,
+    asked: u64,
+    has_conflict: bool,
+) -> Option<Operation> {
     let app = AppKind::of(&wanted.key).filter(|_| !scenario.system.has_text_at(&wanted.key));
-    let is_own = wanted.key == own_key(scenario);
+    let is_own = wanted.key == manual_key(scenario);
     match &wanted.update {
         update if app.is_some_and(|app| app.offers(update)) => Some(wanted.clone()),
         Update::Write(_) if has_conflict => Some(wanted.clone()),
         Update::Write(_) if is_own => {
-            Some(Operation { key: wanted.key.clone(), update: Update::Write(own_value(asked)) })
+            Some(Operation { key: wanted.key.clone(), update: Update::Write(manual_value(asked)) })
         }
         update if is_own && update.is_read() => Some(wanted.clone()),
         _ => None,

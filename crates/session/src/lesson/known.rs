@@ -1,9 +1,9 @@
-//! Databases that people know, each as it is usually run: a file each in `assets/systems`. Knows no protocol: what a file sets up is a
-//! [`System`] like any other.
+//! Well-known databases in their usual configuration, one file each in `assets/systems`. Independent of any protocol: a
+//! file configures a [`System`] like any other.
 
-mod under_cut;
+mod partition;
 
-pub use under_cut::{Fate, Heard, Remedy, UnderCut};
+pub use partition::{MinorityRead, MinorityWrite, PartitionBehaviour, Remedy};
 
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
 use netsplit_sim::protocol::Class;
@@ -12,41 +12,44 @@ use serde::{Deserialize, Serialize};
 
 use super::{SCENARIO_FORMAT, Scenario, Story, System};
 
-/// A database, as it is usually run.
+/// A well-known database in its usual configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KnownSystem {
     pub id: String,
     pub name: String,
-    /// What else people call it.
+    /// Other names for it.
     pub also: Vec<String>,
-    /// How it is run here, in a sentence.
+    /// One sentence on how it is configured here.
     pub setup: String,
-    /// Its place among the buttons below the first story, from 1.
+    /// Its one-based position among the buttons below the opening story.
     pub button: Option<u8>,
     pub nodes: u8,
     pub system: System,
-    pub published: Published,
-    pub cut: UnderCut,
+    /// Its published PACELC class.
+    pub published: PublishedClass,
+    /// How it behaves during a partition.
+    pub cut: PartitionBehaviour,
+    /// The setting that changes its behaviour during a partition.
     pub remedy: Option<Remedy>,
-    /// What the real one has and this one has not, and which of its times are shorter here.
+    /// What the real database has that this model lacks, and which of its timeouts are shorter here.
     pub missing: Vec<String>,
     /// Where the settings are from.
     pub sources: Vec<String>,
 }
 
-/// A class of PACELC that is not measured.
+/// A PACELC class according to the literature, as opposed to a measured one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Published {
-    /// None for a single server: PACELC is about several.
+pub struct PublishedClass {
+    /// `None` for a single node, since PACELC is about replicated systems.
     pub class: Option<Class>,
-    /// What the measured class is, where it is another, and why.
+    /// The measured class and an explanation, if it differs from the published one.
     pub measured: Option<(Class, String)>,
-    /// Who says so, or what it follows from.
+    /// The source of the classification, or the reasoning behind it.
     pub by: String,
 }
 
 impl KnownSystem {
-    /// Whether people mean it by a word. Capitals, spaces and hyphens make no difference.
+    /// Whether `word` is one of its names, ignoring case, spaces and hyphens.
     #[must_use]
     pub fn is_called(&self, word: &str) -> bool {
         let letters =
@@ -55,7 +58,7 @@ impl KnownSystem {
         [&self.id, &self.name].into_iter().chain(&self.also).any(|name| letters(name) == word)
     }
 
-    /// Its servers in one data centre, without people and faults.
+    /// A scenario with its nodes in one data centre, without clients or faults.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         let delay = Distribution::Uniform { min: SimDuration(400), max: SimDuration(600) };
@@ -78,13 +81,14 @@ impl KnownSystem {
     }
 }
 
-/// A known system as the page reads it, with what was measured when it was compiled.
+/// A known system as the page reads it, with the measurements taken when it was compiled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Placed {
+pub struct MeasuredSystem {
     pub system: KnownSystem,
-    /// None for a single server.
+    /// The measured PACELC class. `None` for a single node.
     pub class: Option<Class>,
-    /// The median latency of a write and of a read, while the network is whole.
+    /// The median latency of a write without a partition.
     pub write: SimDuration,
+    /// The median latency of a read without a partition.
     pub read: SimDuration,
 }

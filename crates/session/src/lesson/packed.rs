@@ -7,8 +7,8 @@ use netsplit_sim::base::packing::{self, UnpackError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// Packed data starts with this, so that a foreign file is not taken for a damaged one.
-const HEADING: [u8; 3] = *b"NSP";
+/// The magic bytes that start packed data, so that an unrelated file is not mistaken for a corrupt one.
+const MAGIC: [u8; 3] = *b"NSP";
 
 /// The format version that is written. Older versions must stay readable forever.
 pub const PACKED_FORMAT: u8 = 2;
@@ -32,7 +32,7 @@ pub enum PackedError {
 
 #[must_use]
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    let [a, b, c] = HEADING;
+    let [a, b, c] = MAGIC;
     packing::pack(value, vec![a, b, c, PACKED_FORMAT])
 }
 
@@ -41,9 +41,9 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 /// # Errors
 /// When the bytes do not hold such a value.
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, PackedError> {
-    let (format, body) = bytes.strip_prefix(&HEADING).and_then(<[u8]>::split_first).ok_or(PackedError::Foreign)?;
+    let (format, body) = bytes.strip_prefix(&MAGIC).and_then(<[u8]>::split_first).ok_or(PackedError::Foreign)?;
     let unpacked = match format {
-        1 => packing::unpack_first(body),
+        1 => packing::unpack_v1(body),
         &PACKED_FORMAT => packing::unpack(body),
         _ => return Err(PackedError::Format(*format)),
     };
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_packed_comes_back() {
+    fn packing_round_trips() {
         let value = (7_u32, "seven".to_owned(), vec![None, Some(-7_i64)]);
         assert_eq!(unpack(&pack(&value)).as_ref(), Ok(&value));
         let first = postcard::to_extend(&value, b"NSP\x01".to_vec()).expect("a vector takes all bytes");
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_told_apart() {
+    fn each_kind_of_bad_input_has_its_own_error() {
         let bytes = pack(&(7_u32, 8_u32));
         let read = unpack::<(u32, u32)>;
         assert_eq!(read(b"<!doctype html>"), Err(PackedError::Foreign));

@@ -3,7 +3,7 @@
 
 use netsplit_sim::base::{Distribution, NodeId, sort_by_key};
 use netsplit_sim::sim::fault_plan::FaultPlan;
-use netsplit_sim::sim::{ClientConfig, Command, Contact, Holder, Limits, LinkSettings, Pace, ValueKind, Workload};
+use netsplit_sim::sim::{ClientConfig, Command, Contact, Limits, LinkSettings, LockHolder, Pace, ValueKind, Workload};
 
 use super::claim::{Claim, Fact, Predicate, Quantifier};
 use super::scenario::{SCENARIO_FORMAT, Scenario, ScenarioError};
@@ -20,7 +20,7 @@ impl Scenario {
     /// Checks what the types do not, and returns all problems. A scenario without problems can run.
     #[must_use]
     pub fn problems(&self) -> Vec<ScenarioError> {
-        let mut found = Problems::default();
+        let mut found = ErrorList::default();
         self.check_sizes(&mut found);
         self.check_world(&mut found);
         self.check_schedule(&mut found);
@@ -34,9 +34,9 @@ impl Scenario {
             check_plan(plan, &mut found);
         }
         if let Some(stores) = &self.stores {
-            check_names(stores, &mut found);
-            for problem in self.of_each_store().iter().skip(1).flat_map(Self::problems) {
-                // Report a problem of what the stores share only once.
+            check_store_names(stores, &mut found);
+            for problem in self.per_store().iter().skip(1).flat_map(Self::problems) {
+                // Report a problem in the stores' shared settings only once.
                 if !found.list.contains(&problem) {
                     found.add(problem);
                 }
@@ -45,7 +45,7 @@ impl Scenario {
         found.list
     }
 
-    fn check_sizes(&self, found: &mut Problems) {
+    fn check_sizes(&self, found: &mut ErrorList) {
         if self.format > SCENARIO_FORMAT {
             found.add(ScenarioError::Format { found: self.format });
         }
@@ -65,11 +65,11 @@ impl Scenario {
             ("claim", self.claims.len()),
         ];
         for (field, _) in sizes.into_iter().filter(|(_, size)| *size > ENTRIES_MAX) {
-            found.value(field, "has more than 10,000 entries");
+            found.add_value_error(field, "has more than 10,000 entries");
         }
     }
 
-    fn check_world(&self, found: &mut Problems) {
+    fn check_world(&self, found: &mut ErrorList) {
         let world = &self.world;
         check_link("network.between_nodes", &world.network.between_nodes, found);
         check_link("network.to_clients", &world.network.to_clients, found);
@@ -79,19 +79,19 @@ impl Scenario {
                 found.add(ScenarioError::LinkRule { error });
             }
         }
-        drawable("disk.sync", &world.disk.sync, found);
+        check_distribution("disk.sync", &world.disk.sync, found);
         for client in &world.clients {
             self.check_client(client, found);
         }
         check_limits(&world.limits, found);
     }
 
-    fn check_client(&self, client: &ClientConfig, found: &mut Problems) {
+    fn check_client(&self, client: &ClientConfig, found: &mut ErrorList) {
         if client.timeout.is_zero() {
-            found.value("client.timeout", "must be longer than nothing");
+            found.add_value_error("client.timeout", "must be longer than nothing");
         }
         if client.retry.attempts == 0 {
-            found.value("client.retry.attempts", "must be at least 1");
+            found.add_value_error("client.retry.attempts", "must be at least 1");
         }
         if let Contact::Pinned(node) | Contact::Near(node) | Contact::ReadsNear(node) = client.contact {
             self.check_node("client.contact", node, found);
@@ -104,21 +104,23 @@ impl Scenario {
         }
     }
 
-    fn check_holder(&self, holder: &Holder, found: &mut Problems) {
+    fn check_holder(&self, holder: &LockHolder, found: &mut ErrorList) {
         match self.system.locks() {
-            None => found.value("client.holder", "needs a system with locks: Raft with `lock_lease`, or Redlock"),
-            Some(terms) if holder.file.is_some() && terms.storage_of(self.world.nodes).is_none() => {
-                found.value("client.holder.file", "needs a system with a `storage`");
+            None => {
+                found.add_value_error("client.holder", "needs a system with locks: Raft with `lock_lease`, or Redlock")
+            }
+            Some(terms) if holder.file.is_some() && terms.storage_node(self.world.nodes).is_none() => {
+                found.add_value_error("client.holder.file", "needs a system with a `storage`");
             }
             Some(_) => {}
         }
         let pauses = [Some(holder.tries_every), holder.renews_every, Some(holder.works), holder.rests];
         if pauses.into_iter().flatten().any(|pause| pause.is_zero()) {
-            found.value("client.holder", "its times must be longer than nothing");
+            found.add_value_error("client.holder", "its times must be longer than nothing");
         }
     }
 
-    fn check_schedule(&self, found: &mut Problems) {
+    fn check_schedule(&self, found: &mut ErrorList) {
         let mut nodes = self.world.nodes;
         let mut schedule: Vec<_> = self.world.schedule.iter().collect();
         sort_by_key(&mut schedule, |(time, _)| *time);
@@ -132,9 +134,9 @@ impl Scenario {
         }
     }
 
-    fn check_claim(&self, claim: &Claim, found: &mut Problems) {
+    fn check_claim(&self, claim: &Claim, found: &mut ErrorList) {
         if claim.from > self.until || claim.until.is_some_and(|until| until > self.until || until < claim.from) {
-            found.value("claim", "is about a time that the run does not have");
+            found.add_value_error("claim", "is about a time that the run does not have");
         }
         let (Predicate::All(literals) | Predicate::Any(literals)) = &claim.predicate;
         for literal in literals {
@@ -143,26 +145,26 @@ impl Scenario {
                 self.check_node("claim", node, found);
             }
             if names.clients.iter().any(|client| client.0 >= self.client_count()) {
-                found.value("claim", "names a client that does not exist");
+                found.add_value_error("claim", "names a client that does not exist");
             }
             if literal.fact.is_about_history() && claim.quantifier != Quantifier::Eventually {
-                found.value("claim", "is about the history as a whole: only `eventually` can ask for that");
+                found.add_value_error("claim", "is about the history as a whole: only `eventually` can ask for that");
             }
             if literal.fact.needs_leaders() && !self.system.has_leaders() {
-                found.value("claim", "is about leaders or terms, which this system does not have");
+                found.add_value_error("claim", "is about leaders or terms, which this system does not have");
             }
             if let Fact::Broken(invariant) = &literal.fact
-                && !self.system.has(*invariant)
+                && !self.system.has_invariant(*invariant)
             {
-                found.value("claim", "is about an invariant of another system");
+                found.add_value_error("claim", "is about an invariant of another system");
             }
         }
     }
 
-    fn check_node(&self, field: &'static str, node: NodeId, found: &mut Problems) {
+    fn check_node(&self, field: &'static str, node: NodeId, found: &mut ErrorList) {
         let added = self.world.schedule.iter().filter(|(_, command)| matches!(command, Command::AddNode)).count();
         if node.0 == 0 || usize::from(node.0) > usize::from(self.world.nodes) + added {
-            found.value(field, "names a node that does not exist");
+            found.add_value_error(field, "names a node that does not exist");
         }
     }
 
@@ -172,70 +174,70 @@ impl Scenario {
 }
 
 #[derive(Default)]
-struct Problems {
+struct ErrorList {
     list: Vec<ScenarioError>,
 }
 
-impl Problems {
+impl ErrorList {
     fn add(&mut self, problem: ScenarioError) {
         self.list.push(problem);
     }
 
-    fn value(&mut self, field: &'static str, problem: &'static str) {
+    fn add_value_error(&mut self, field: &'static str, problem: &'static str) {
         self.add(ScenarioError::Value { field, problem });
     }
 }
 
-fn check_names(stores: &Stores, found: &mut Problems) {
+fn check_store_names(stores: &Stores, found: &mut ErrorList) {
     let names: Vec<&str> = stores.names().take(Stores::MAX + 1).collect();
     if !(2..=Stores::MAX).contains(&names.len()) {
-        found.value("store", "has two entries: a scenario with one store names its system alone");
+        found.add_value_error("store", "has two entries: a scenario with one store names its system alone");
     }
     if names.iter().enumerate().any(|(at, name)| names[..at].contains(name)) {
-        found.value("store.name", "two stores have one name");
+        found.add_value_error("store.name", "two stores have one name");
     }
     if names.iter().any(|name| name.is_empty() || name.chars().count() > Stores::NAME_MAX) {
-        found.value("store.name", "has 1 to 32 characters");
+        found.add_value_error("store.name", "has 1 to 32 characters");
     }
 }
 
-fn check_link(field: &'static str, link: &LinkSettings, found: &mut Problems) {
-    drawable(field, &link.delay, found);
+fn check_link(field: &'static str, link: &LinkSettings, found: &mut ErrorList) {
+    check_distribution(field, &link.delay, found);
     if link.loss_ppm > 1_000_000 || link.duplicate_ppm > 1_000_000 {
-        found.value(field, "a chance is above certainty");
+        found.add_value_error(field, "a chance is above certainty");
     }
 }
 
-fn check_workload(workload: &Workload, found: &mut Problems) {
+fn check_workload(workload: &Workload, found: &mut ErrorList) {
     let (Pace::Closed { think: pause } | Pace::Open { interval: pause }) = &workload.pace;
-    drawable("client.workload.pace", pause, found);
-    if matches!(workload.pace, Pace::Open { .. }) && is_always_nothing(pause) {
-        found.value("client.workload.pace", "an open loop with no time between operations never ends");
+    check_distribution("client.workload.pace", pause, found);
+    if matches!(workload.pace, Pace::Open { .. }) && is_always_zero(pause) {
+        found.add_value_error("client.workload.pace", "an open loop with no time between operations never ends");
     }
     if workload.mix.total() == 0 {
-        found.value("client.workload.mix", "at least one weight must be above 0");
+        found.add_value_error("client.workload.mix", "at least one weight must be above 0");
     }
     if workload.keys > KEYS_MAX {
-        found.value("client.workload.keys", "is above 1,000,000");
+        found.add_value_error("client.workload.keys", "is above 1,000,000");
     }
     if matches!(workload.values, ValueKind::Bytes(length) if length > VALUE_BYTES_MAX) {
-        found.value("client.workload.values", "a value has more than 65,536 bytes");
+        found.add_value_error("client.workload.values", "a value has more than 65,536 bytes");
     }
 }
 
-fn check_plan(plan: &FaultPlan, found: &mut Problems) {
-    drawable("faults.every", &plan.every, found);
-    drawable("faults.lasts", &plan.lasts, found);
+fn check_plan(plan: &FaultPlan, found: &mut ErrorList) {
+    check_distribution("faults.every", &plan.every, found);
+    check_distribution("faults.lasts", &plan.lasts, found);
     if plan.kinds.total() == 0 {
-        found.value("faults", "at least one kind of fault must have a weight above 0");
+        found.add_value_error("faults", "at least one kind of fault must have a weight above 0");
     }
-    if is_always_nothing(&plan.every) {
-        found.value("faults.every", "must be longer than nothing");
+    if is_always_zero(&plan.every) {
+        found.add_value_error("faults.every", "must be longer than nothing");
     }
 }
 
 /// A file may lower the limits that protect the machine, but not raise them.
-fn check_limits(limits: &Limits, found: &mut Problems) {
+fn check_limits(limits: &Limits, found: &mut ErrorList) {
     let most = Limits::default();
     let is_lifted = limits.messages_in_flight > most.messages_in_flight
         || limits.open_operations > most.open_operations
@@ -243,17 +245,17 @@ fn check_limits(limits: &Limits, found: &mut Problems) {
         || limits.trace_bytes > most.trace_bytes
         || limits.events > most.events;
     if is_lifted {
-        found.value("limits", "can be lowered, not lifted above what they are without being named");
+        found.add_value_error("limits", "can be lowered, not lifted above what they are without being named");
     }
 }
 
-fn drawable(field: &'static str, distribution: &Distribution, found: &mut Problems) {
+fn check_distribution(field: &'static str, distribution: &Distribution, found: &mut ErrorList) {
     if let Some(problem) = distribution.problem() {
-        found.value(field, problem);
+        found.add_value_error(field, problem);
     }
 }
 
-fn is_always_nothing(distribution: &Distribution) -> bool {
+fn is_always_zero(distribution: &Distribution) -> bool {
     match *distribution {
         Distribution::Constant(length) => length.is_zero(),
         Distribution::Uniform { max, .. } => max.is_zero(),

@@ -2,26 +2,26 @@
 //! in regions gets its delays from here.
 
 use netsplit_sim::base::{Endpoint, SimDuration};
-use netsplit_sim::sim::{LinkPatch, LinkRule, Site, Wire};
+use netsplit_sim::sim::{LinkPatch, LinkRule, LinkSpec, Site};
 
 use super::distance;
 
 const TABLE: &str = include_str!("../../../../assets/regions.tsv");
 
-/// A row of the table.
+/// A geographic region: one row of the table.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Region {
     /// Its name in files.
     pub id: &'static str,
-    /// Its name for people.
+    /// Its display name.
     pub name: &'static str,
     pub continent: &'static str,
-    /// Degrees of latitude; minus is south.
+    /// Latitude in degrees. Negative is south.
     pub north: f32,
-    /// Degrees of longitude; minus is west.
+    /// Longitude in degrees. Negative is west.
     pub east: f32,
-    /// The round trips in milliseconds to the regions above, in their order.
-    to_earlier: &'static str,
+    /// The round-trip times in milliseconds to the regions in earlier rows, in order.
+    round_trips_ms: &'static str,
 }
 
 impl Region {
@@ -31,7 +31,7 @@ impl Region {
         Site { name: self.name.to_owned(), north: hundredths(self.north), east: hundredths(self.east) }
     }
 
-    /// The region that a place is, if it is one.
+    /// The region at a site, if there is one.
     #[must_use]
     pub fn at(site: &Site) -> Option<Self> {
         regions().find(|region| region.name == site.name && region.site() == *site)
@@ -40,7 +40,7 @@ impl Region {
 
 /// The round trip between two zones of one region. Of ten regions, IBM Cloud published averages from 0.63 ms (Madrid) to 2.83 ms (São Paulo)
 /// for 3 February to 3 March 2024.
-pub(super) const WITHIN: SimDuration = SimDuration::from_millis(1);
+pub(super) const INTRA_REGION_RTT: SimDuration = SimDuration::from_millis(1);
 
 /// All regions.
 pub fn regions() -> impl Iterator<Item = Region> {
@@ -48,7 +48,7 @@ pub fn regions() -> impl Iterator<Item = Region> {
         let mut cells = line.split('\t');
         let (id, name, continent) = (cells.next()?, cells.next()?, cells.next()?);
         let (north, east) = (cells.next()?.parse().ok()?, cells.next()?.parse().ok()?);
-        Some(Region { id, name, continent, north, east, to_earlier: cells.next().unwrap_or_default() })
+        Some(Region { id, name, continent, north, east, round_trips_ms: cells.next().unwrap_or_default() })
     })
 }
 
@@ -64,10 +64,10 @@ pub fn round_trip(one: &str, other: &str) -> Option<SimDuration> {
     let place = |id: &str| regions().position(|region| region.id == id);
     let (one, other) = (place(one)?, place(other)?);
     if one == other {
-        return Some(WITHIN);
+        return Some(INTRA_REGION_RTT);
     }
     let later = regions().nth(one.max(other))?;
-    let ms = later.to_earlier.split(' ').nth(one.min(other))?.parse().ok()?;
+    let ms = later.round_trips_ms.split(' ').nth(one.min(other))?.parse().ok()?;
     Some(SimDuration::from_millis(ms))
 }
 
@@ -79,8 +79,8 @@ pub fn region_links(places: &[(Endpoint, String)]) -> Vec<LinkRule> {
         for (other, there) in &places[at + 1..] {
             let has_node = one.node().is_some() || other.node().is_some();
             let Some(length) = round_trip(here, there).filter(|_| has_node) else { continue };
-            let patch = LinkPatch { delay: Some(distance::one_way(length)), ..LinkPatch::default() };
-            links.push(LinkRule { wire: Wire::both(*one, *other), patch });
+            let patch = LinkPatch { delay: Some(distance::one_way_delay(length)), ..LinkPatch::default() };
+            links.push(LinkRule { wire: LinkSpec::both(*one, *other), patch });
         }
     }
     links
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_is_faster_than_light_in_glass() {
+    fn no_round_trip_is_faster_than_light_in_fibre() {
         let all: Vec<Region> = regions().collect();
         assert_eq!(all.len(), 13);
         for (at, &one) in all.iter().enumerate() {
@@ -99,14 +99,14 @@ mod tests {
             for &other in &all[..at] {
                 let there = round_trip(one.id, other.id).expect("every pair is in the table");
                 assert_eq!(Some(there), round_trip(other.id, one.id));
-                let least = distance::at_light(&one.site(), &other.site());
+                let least = distance::fibre_round_trip(&one.site(), &other.site());
                 assert!(there > least, "{} to {}: {there}, light takes {least}", one.id, other.id);
             }
         }
     }
 
     #[test]
-    fn each_region_says_whose_figures_it_has() {
+    fn each_region_names_its_source_region() {
         let rows: Vec<Vec<&str>> =
             TABLE.lines().skip_while(|line| line.starts_with('#')).map(|row| row.split('\t').collect()).collect();
         assert_eq!(rows[0].last(), Some(&"Azure calls it"));

@@ -2,7 +2,7 @@
 //! protocol. Authors write TOML; this is the compiled form, which the page fetches.
 
 use netsplit_sim::base::{SimTime, sort_by_key};
-use netsplit_sim::sim::fault_plan::{FaultPlan, Normal};
+use netsplit_sim::sim::fault_plan::{Baseline, FaultPlan};
 use netsplit_sim::sim::{CommandError, WorldConfig};
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +40,7 @@ pub struct Scenario {
     /// The stores, if there are several. The fields above then describe the first one.
     #[serde(default)]
     pub stores: Option<Stores>,
-    /// What the run tells people; it changes nothing that happens.
+    /// The narration shown with the run. It has no effect on the simulation.
     #[serde(default)]
     pub story: Story,
 }
@@ -107,7 +107,7 @@ impl Scenario {
         let mut world = self.world.clone();
         if let Some(plan) = &self.faults {
             let normal =
-                Normal { nodes: world.nodes, link: world.network.between_nodes.clone(), sync: world.disk.sync };
+                Baseline { nodes: world.nodes, link: world.network.between_nodes.clone(), sync: world.disk.sync };
             world.schedule.extend(plan.commands(seed, &normal));
             sort_by_key(&mut world.schedule, |(time, _)| *time);
         }

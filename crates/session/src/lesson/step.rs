@@ -3,31 +3,31 @@
 mod kinds;
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
-use netsplit_sim::sim::{DropReason, Wire};
+use netsplit_sim::sim::{DropReason, LinkSpec};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
-use super::change::{Act, Change, Until};
+use super::change::{ScenarioChange, ScriptAction, WaitUntil};
 use super::claim::{Claim, Predicate};
-use super::text::{Block, Span};
+use super::text::{Block, TextSpan};
 
-pub use kinds::{Happening, Runs, Way};
+pub use kinds::{RunMode, StepActivity, StepProperties};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Step {
+pub struct LessonStep {
     /// The id within the lesson, for links.
     pub id: String,
     /// Its heading.
     pub title: String,
-    /// The text that the learner reads: at most 60 words, and as many once the step is done.
+    /// The text that the learner reads: at most 60 words, and up to 60 more that appear once the step is done.
     pub say: Vec<Block>,
     /// What the page shows besides the stage.
     pub view: StepView,
     /// The tools that the learner may use, at most three; in an explore step, all tools.
     pub allow: Vec<Tool>,
     /// Three hints for a goal, each one telling more; none for other steps.
-    pub hints: Vec<Vec<Span>>,
+    pub hints: Vec<Vec<TextSpan>>,
     /// The references for this step, as indexes in the lesson's sources.
     pub sources: Vec<usize>,
     /// Notes for teachers.
@@ -35,7 +35,7 @@ pub struct Step {
     /// A text alternative for the picture at the end of the step.
     pub alt: String,
     /// Preparations before the step is shown.
-    pub setup: Setup,
+    pub setup: StepSetup,
     /// What the learner does.
     pub kind: StepKind,
     /// What holds from the beginning of the step to its end, if the learner does what the author intends.
@@ -45,13 +45,13 @@ pub struct Step {
 /// Preparations before a step is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Setup {
+pub struct StepSetup {
     /// Whether the lesson's run starts over.
     pub start_over: bool,
     /// Changes to the settings from here on; may be empty.
-    pub change: Change,
-    /// What is done, in order, before the learner sees the step.
-    pub acts: Vec<Act>,
+    pub change: ScenarioChange,
+    /// The actions that are carried out, in order, before the learner sees the step.
+    pub acts: Vec<ScriptAction>,
 }
 
 /// What a step shows besides the stage.
@@ -60,25 +60,25 @@ pub struct Setup {
 pub struct StepView {
     /// Panels, in order.
     pub panels: Vec<Panel>,
-    /// Readings, at most three.
+    /// The live metrics to show, at most three.
     pub readings: Vec<Reading>,
     /// The node or client whose view is shown; `None` for the observer's.
     pub see_as: Option<Endpoint>,
     /// What is highlighted on the stage.
-    pub highlight: Vec<Mark>,
-    /// The tool that is pointed out, once.
+    pub highlight: Vec<StageHighlight>,
+    /// The tool that the page points out to the learner, once.
     pub cue: Option<Tool>,
-    /// Simulated time in each second on the screen; `None` for the story's own pace.
+    /// Simulated time per second of screen time. `None` uses the automatic pacing.
     pub speed: Option<SimDuration>,
 }
 
-/// Something on the stage.
+/// Something to highlight on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Mark {
+pub enum StageHighlight {
     /// A node or client.
     End(Endpoint),
-    Link(Wire),
+    Link(LinkSpec),
 }
 
 words! {
@@ -96,7 +96,7 @@ words! {
 }
 
 words! {
-    /// A number that is shown live.
+    /// A metric that is shown live.
     Reading {
         Availability = "availability", "The share of operations that were answered well, by side.";
         Latency = "latency", "How long operations take.";
@@ -131,7 +131,7 @@ words! {
 
 words! {
     /// A kind of step: what the learner does in it.
-    StepWord {
+    StepKeyword {
         Predict = "predict", "The learner says beforehand what the next step will show.";
         Run = "run", "The learner watches something happen.";
         Observe = "observe", "The learner says what happened, and sees the deciding moment.";
@@ -143,29 +143,30 @@ words! {
     }
 }
 
-/// What the learner does, with the data for it. A new kind goes to the end; the compiler then names what else has to know of it.
+/// What the learner does in a step, with the data for it. Add new kinds at the end. The compiler then points out what
+/// else must handle them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StepKind {
     /// Predicts what will happen; the next step shows it.
-    Predict(Question),
+    Predict(MultipleChoice),
     /// Watches something happen.
     Run {
         /// What is done while the learner watches.
-        script: Vec<Act>,
+        script: Vec<ScriptAction>,
         /// When the step is over.
-        until: Until,
+        until: WaitUntil,
     },
     /// Says what happened, and sees the deciding moment.
     Observe {
         /// The question, if there is one.
-        question: Option<Question>,
-        /// How to find the deciding record.
-        deciding: Deciding,
+        question: Option<MultipleChoice>,
+        /// How to find the trace record that decides the outcome.
+        deciding: DecidingRecord,
     },
     /// Explains it in their own words, then reads a model answer.
     Explain {
-        question: Vec<Span>,
+        question: Vec<TextSpan>,
         /// A good answer, to compare with.
         model: Vec<Block>,
     },
@@ -174,21 +175,21 @@ pub enum StepKind {
         /// The condition that the learner must bring about.
         reach: Predicate,
         /// A way to do so.
-        solution: Vec<Act>,
+        solution: Vec<ScriptAction>,
         /// How long after the solution the condition must hold at the latest.
         limit: SimDuration,
     },
     /// Changes one setting and compares the runs. The lesson's own run then continues without the change.
     Vary {
         /// Where the compared runs start.
-        start: Start,
+        start: ComparisonStart,
         /// The settings to choose from.
         options: Vec<Variant>,
     },
     /// Watches two runs with one difference. The lesson's own run then continues unchanged.
     Twin {
         /// Where both runs start.
-        start: Start,
+        start: ComparisonStart,
         /// The run on the left.
         first: Box<Variant>,
         /// The run on the right.
@@ -201,32 +202,32 @@ pub enum StepKind {
 /// A question with choices, of which one is right.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Question {
-    pub text: Vec<Span>,
+pub struct MultipleChoice {
+    pub text: Vec<TextSpan>,
     /// Two to four.
-    pub choices: Vec<Choice>,
+    pub choices: Vec<AnswerChoice>,
 }
 
-/// One answer.
+/// One answer to a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Choice {
-    pub text: Vec<Span>,
+pub struct AnswerChoice {
+    pub text: Vec<TextSpan>,
     /// The feedback for a learner who has chosen it.
-    pub why: Vec<Span>,
+    pub why: Vec<TextSpan>,
     pub is_right: bool,
     /// Holds at the end of the deciding run exactly if this is the right answer.
     pub shows: Predicate,
 }
 
-/// Where the runs of a step start.
+/// Where the runs that a step compares start.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Start {
+pub struct ComparisonStart {
     /// The moment of the lesson's run.
     pub from: Origin,
     /// What is done before the learner sees the step.
-    pub before: Vec<Act>,
+    pub before: Vec<ScriptAction>,
 }
 
 /// A moment of the lesson's run.
@@ -249,24 +250,25 @@ pub struct Variant {
     /// The name to show.
     pub label: String,
     /// The text that appears when it is over.
-    pub say: Vec<Span>,
+    pub say: Vec<TextSpan>,
     /// Changes to the settings; may be empty.
-    pub change: Change,
+    pub change: ScenarioChange,
     /// What is done while the learner watches. If it is empty, everything that the learner did after the start is repeated.
-    pub script: Vec<Act>,
+    pub script: Vec<ScriptAction>,
     /// When it is over.
-    pub until: Until,
+    pub until: WaitUntil,
     /// What holds from its beginning to its end.
     pub claims: Vec<Claim>,
 }
 
-/// How to find a record: the last one of this kind since the step's run began.
+/// Selects the trace record that an observe step points to: the last one of this kind since the step's run began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Deciding {
+pub enum DecidingRecord {
     /// A client's operation ended.
     Ended(ClientId),
-    /// A node or client waited in vain: the record says which endpoints did not answer, and which messages were dropped.
+    /// A node or client got no response. The record says which endpoints did not reply, and which messages were
+    /// dropped.
     WaitedInVain(Endpoint),
     /// A message was dropped.
     Dropped {
@@ -286,16 +288,16 @@ pub enum Deciding {
 impl StepKind {
     /// The keyword in files.
     #[must_use]
-    pub fn word(&self) -> StepWord {
+    pub fn word(&self) -> StepKeyword {
         match self {
-            Self::Predict(_) => StepWord::Predict,
-            Self::Run { .. } => StepWord::Run,
-            Self::Observe { .. } => StepWord::Observe,
-            Self::Explain { .. } => StepWord::Explain,
-            Self::Goal { .. } => StepWord::Goal,
-            Self::Vary { .. } => StepWord::Vary,
-            Self::Twin { .. } => StepWord::Twin,
-            Self::Explore => StepWord::Explore,
+            Self::Predict(_) => StepKeyword::Predict,
+            Self::Run { .. } => StepKeyword::Run,
+            Self::Observe { .. } => StepKeyword::Observe,
+            Self::Explain { .. } => StepKeyword::Explain,
+            Self::Goal { .. } => StepKeyword::Goal,
+            Self::Vary { .. } => StepKeyword::Vary,
+            Self::Twin { .. } => StepKeyword::Twin,
+            Self::Explore => StepKeyword::Explore,
         }
     }
 }

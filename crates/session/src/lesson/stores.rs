@@ -1,5 +1,5 @@
-//! Several stores in one run: each has its own protocol, data and workloads, and all share the servers, the network and the
-//! faults. They do not communicate with each other, so each is simulated as a world of its own, on a common clock.
+//! Several stores in one run: each has its own protocol, data and workloads, and all share the nodes, the network and
+//! the faults. They don't communicate with each other, so each is simulated as a separate world on a common clock.
 
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
@@ -16,13 +16,13 @@ use super::system::System;
 pub struct Stores {
     /// The name of the first store, whose system, data, operations and claims are those of the scenario itself.
     pub first: String,
-    pub others: Vec<Store>,
+    pub others: Vec<ExtraStore>,
 }
 
-/// A store other than the first, as far as it differs from that.
+/// A store other than the first: the parts of the scenario that are specific to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Store {
+pub struct ExtraStore {
     pub name: String,
     /// The protocol that runs, with its settings.
     pub system: System,
@@ -49,10 +49,10 @@ impl Stores {
 }
 
 impl Scenario {
-    /// This scenario with the current settings of its stores: the reverse of [`Scenario::of_each_store`].
+    /// This scenario with the current settings of its stores: the reverse of [`Scenario::per_store`].
     #[must_use]
     pub fn with_stores(&self, first: &Self, other: &Self) -> Self {
-        let others = self.stores.iter().flat_map(|stores| &stores.others).take(1).map(|store| Store {
+        let others = self.stores.iter().flat_map(|stores| &stores.others).take(1).map(|store| ExtraStore {
             name: store.name.clone(),
             system: other.system.clone(),
             data: other.world.data.clone(),
@@ -67,7 +67,7 @@ impl Scenario {
 
     /// This scenario with the nodes, the network and the disks of another, as the stores of one run share them.
     #[must_use]
-    pub fn on_servers_of(&self, other: &Self) -> Self {
+    pub fn on_nodes_of(&self, other: &Self) -> Self {
         let mut moved = self.clone();
         moved.world.nodes = other.world.nodes;
         moved.world.network.clone_from(&other.world.network);
@@ -77,7 +77,7 @@ impl Scenario {
 
     /// One scenario for each store, which can run alone. With one store, that is this scenario.
     #[must_use]
-    pub fn of_each_store(&self) -> Vec<Self> {
+    pub fn per_store(&self) -> Vec<Self> {
         let Some(stores) = &self.stores else { return vec![self.clone()] };
         let named = |name: &str| Self {
             id: format!("{}/{name}", self.id),
@@ -85,7 +85,7 @@ impl Scenario {
             stores: None,
             ..self.clone()
         };
-        let other = |store: &Store| {
+        let other = |store: &ExtraStore| {
             let mut scenario = named(&store.name);
             scenario.system = store.system.clone();
             scenario.claims.clone_from(&store.claims);

@@ -1,5 +1,5 @@
-//! What a run tells: what its keys are to people, the moment it opens at, the bet before its outcome, and where it leads.
-//! None of it changes the run.
+//! The narration of a run: labels for its keys, the moment at which it opens, a prediction question, and follow-up
+//! links. None of it affects the simulation.
 
 use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::protocol::Key;
@@ -10,81 +10,87 @@ use super::claim::Predicate;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Story {
-    /// What a key is to people: `x` is the "price".
+    /// A display label for each key, such as "price" for `x`.
     pub things: Vec<(Key, String)>,
-    /// What the run is about happens here: it opens shortly before.
+    /// The time of the run's main event. Playback opens shortly before it.
     pub event: Option<SimTime>,
-    pub bet: Option<Bet>,
-    /// Where to go from here: two runs or lessons.
-    pub next: Vec<Next>,
+    /// The prediction that the user is asked to make.
+    pub bet: Option<StoryPrediction>,
+    /// Follow-up links: two runs or lessons.
+    pub next: Vec<FollowUpLink>,
 }
 
 impl Story {
-    /// Whether it is told of a database that people know: it leads to all of them.
+    /// Whether this is the story of a known database, which links to the list of all databases.
     #[must_use]
     pub fn is_of_database(&self) -> bool {
-        self.next.iter().any(|next| next.open == Opens::Databases)
+        self.next.iter().any(|next| next.open == LinkTarget::Databases)
     }
 
-    /// Whether its author tells it, from a question to an end. With other settings only the end is left.
+    /// Whether the author scripted the story, with a prediction or follow-up links. If the user changes the settings,
+    /// only the ending remains.
     #[must_use]
-    pub fn is_told(&self) -> bool {
+    pub fn is_scripted(&self) -> bool {
         self.bet.is_some() || !self.next.is_empty()
     }
 }
 
-/// A question that is asked before the run answers it.
+/// A question that asks the user to predict the outcome before the run shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Bet {
-    /// The run waits here for an answer.
+pub struct StoryPrediction {
+    /// When playback pauses for the user's answer.
     pub at: SimTime,
-    /// What is so at that moment: "Both were told ok. Only one price can stay."
+    /// The situation at that moment, such as "Both writes were acknowledged. Only one price can stay."
     pub say: String,
-    /// "Which one?"
+    /// The question, such as "Which one?"
     pub ask: String,
-    pub answers: Vec<Answer>,
+    pub answers: Vec<PredictionChoice>,
     /// The store that the answers are about, where there are several.
     pub store: usize,
     /// By this time the run has decided which answer is right.
     pub decided: SimTime,
-    /// Whether an answer also mends the network. People wait until then, so that nothing new hides what is left.
+    /// Whether answering also heals the network. Clients then issue no new operations, so that nothing overwrites the
+    /// result.
     pub mends: bool,
-    /// The reason for what came of it, whichever answer was right; it may be empty.
+    /// The explanation of the outcome, whichever answer was right. May be empty.
     #[serde(default)]
     pub why: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Answer {
+pub struct PredictionChoice {
+    /// The text of the answer.
     pub say: String,
-    /// Whose value stands beside it.
+    /// The client whose value is shown next to the answer.
     pub client: Option<ClientId>,
-    /// It is right if this holds when the bet is decided.
+    /// The answer is right if this holds when the prediction is decided.
     pub when: Predicate,
-    /// What has come of the run if it is right.
+    /// The sentence that describes the outcome if this answer is right.
     pub then: String,
 }
 
-/// A way on.
+/// A follow-up link, offered at the end of a story.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Next {
+pub struct FollowUpLink {
+    /// The text of the link.
     pub say: String,
-    pub open: Opens,
+    /// What the link opens.
+    pub open: LinkTarget,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Opens {
+pub enum LinkTarget {
     /// The scenario with this id.
     Scenario(String),
     /// The lesson with this id.
     Lesson(String),
-    /// A database that people know, under a cut.
+    /// A known database during a partition.
     System(String),
-    /// Two databases under the same cut, side by side.
+    /// Two databases during the same partition, side by side.
     Systems([String; 2]),
     /// The page of all databases.
     Databases,

@@ -2,9 +2,9 @@
 
 use netsplit_protocols::families;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
-use netsplit_protocols::raft::node::{Apps, RaftConfig};
-use netsplit_sim::protocol::settings::{Cost, Field, Setting, Settings, Value};
-use netsplit_sim::protocol::{Class, Key, LockTerms, Role};
+use netsplit_protocols::raft::node::{AppFeatures, RaftConfig};
+use netsplit_sim::protocol::settings::{Consequence, Field, Setting, SettingType, Settings};
+use netsplit_sim::protocol::{Class, Key, LockPolicy, Role};
 use serde::{Deserialize, Serialize};
 
 macro_rules! system {
@@ -37,7 +37,7 @@ macro_rules! system {
                 }
             }
 
-            /// Its name within a sentence.
+            /// Its name as used within a sentence.
             #[must_use]
             pub fn title(&self) -> &'static str {
                 match self {
@@ -47,7 +47,7 @@ macro_rules! system {
 
             /// The worst that can happen if one of its rules is switched off.
             #[must_use]
-            pub fn cost(&self, rule: &str) -> Cost {
+            pub fn cost(&self, rule: &str) -> Consequence {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::cost(rule),)+
                 }
@@ -68,7 +68,7 @@ macro_rules! system {
                 }
             }
 
-            /// The names of the rules that are switched off. Wherever such a run is shown, this must be said.
+            /// The names of the rules that are switched off. Every display of such a run must mention them.
             #[must_use]
             pub fn switched_off(&self) -> Vec<&'static str> {
                 match self {
@@ -100,7 +100,7 @@ macro_rules! system {
                 }
             }
 
-            /// Whether servers can join and leave during a run.
+            /// Whether nodes can join and leave during a run.
             #[must_use]
             pub fn changes_members(&self) -> bool {
                 match self {
@@ -108,7 +108,8 @@ macro_rules! system {
                 }
             }
 
-            /// Whether a key holds a text that people edit at the replicas: clients can then read values that no client wrote.
+            /// Whether a key holds a text that users edit directly at the replicas. Clients can then read values that
+            /// no client wrote.
             #[must_use]
             pub fn has_text_at(&self, key: &Key) -> bool {
                 match self {
@@ -116,9 +117,9 @@ macro_rules! system {
                 }
             }
 
-            /// The terms on which it hands out locks, if it does.
+            /// The parameters of its lock service, if it has one.
             #[must_use]
-            pub fn locks(&self) -> Option<LockTerms> {
+            pub fn locks(&self) -> Option<LockPolicy> {
                 match self {
                     $(Self::$Family(config) => Settings::locks(config),)+
                 }
@@ -132,8 +133,8 @@ macro_rules! system {
                 }
             }
 
-            /// The class of PACELC of a cluster with this many nodes. `None` for a single node, which has no copies that could differ,
-            /// and if a rule is switched off.
+            /// The PACELC class of a cluster with this many nodes. `None` for a single node, which has no replicas that
+            /// could diverge, and if a rule is switched off.
             #[must_use]
             pub fn class(&self, nodes: u8) -> Option<Class> {
                 match self {
@@ -175,7 +176,7 @@ pub trait Configures: Settings {
 }
 
 fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
-    let Some(Setting { value: Value::Switch(field), .. }) = C::RULES.iter().find(|it| it.key == rule) else {
+    let Some(Setting { value: SettingType::Switch(field), .. }) = C::RULES.iter().find(|it| it.key == rule) else {
         return false;
     };
     (field.set)(config, true);
@@ -183,12 +184,13 @@ fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
 }
 
 fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
-    let is_off = |rule: &&Setting<C>| matches!(rule.value, Value::Switch(Field { get, .. }) if get(config));
+    let is_off = |rule: &&Setting<C>| matches!(rule.value, SettingType::Switch(Field { get, .. }) if get(config));
     C::RULES.iter().filter(is_off).map(|rule| rule.key).collect()
 }
 
-/// The serialised form of a system, in links and compiled scenarios. Settings from before structs could grow have variants of
-/// their own, which must be read and written forever. The bytes name variants by index, so new ones go to the end.
+/// The serialized form of a system, in links and compiled scenarios. Settings that predate extensible structs have
+/// variants of their own, which must stay readable and writable forever. Variants are encoded by index, so add new ones
+/// at the end.
 macro_rules! written {
     (
         Raft $raft:literal $_raft:ident $RaftConfig:ident; Leaderless $leaderless:literal $_leaderless:ident $LeaderlessConfig:ident;
@@ -199,7 +201,7 @@ macro_rules! written {
         enum Written {
             Raft(RaftConfig),
             Leaderless(LeaderlessConfig),
-            RaftWithApps(RaftConfig, Apps),
+            RaftWithApps(RaftConfig, AppFeatures),
             LeaderlessCausal(LeaderlessConfig),
             $($Family(netsplit_protocols::$module::node::$Config),)*
         }
@@ -247,9 +249,9 @@ impl System {
         matches!(self, Self::Backup(_))
     }
 
-    /// Whether an invariant can be broken in it.
+    /// Whether an invariant applies to this system.
     #[must_use]
-    pub fn has(&self, invariant: netsplit_check::Invariant) -> bool {
+    pub fn has_invariant(&self, invariant: netsplit_check::Invariant) -> bool {
         invariant.system() == self.name() || invariant.system() == "locks" && self.locks().is_some()
     }
 

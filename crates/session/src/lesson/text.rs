@@ -2,23 +2,26 @@
 
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::compat::lesson_text::*;
+
 /// A paragraph or a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Block {
-    Paragraph(Vec<Span>),
+    Paragraph(Vec<TextSpan>),
     /// A bulleted list.
-    Bullets(Vec<Vec<Span>>),
+    Bullets(Vec<Vec<TextSpan>>),
     /// A list that is numbered from 1.
-    Numbers(Vec<Vec<Span>>),
-    /// What follows is read once the step is done.
+    Numbers(Vec<Vec<TextSpan>>),
+    /// A separator. The text after it appears once the step is done.
     Break,
 }
 
 /// A piece of text within a line. Pieces do not nest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Span {
+pub enum TextSpan {
     Plain(String),
     /// Important.
     Strong(String),
@@ -28,7 +31,7 @@ pub enum Span {
     Code(String),
 }
 
-impl Span {
+impl TextSpan {
     #[must_use]
     pub fn text(&self) -> &str {
         match self {
@@ -40,7 +43,7 @@ impl Span {
 impl Block {
     /// The paragraph, or the items of the list.
     #[must_use]
-    pub fn lines(&self) -> Vec<&[Span]> {
+    pub fn lines(&self) -> Vec<&[TextSpan]> {
         match self {
             Self::Paragraph(spans) => vec![spans],
             Self::Bullets(items) | Self::Numbers(items) => items.iter().map(Vec::as_slice).collect(),
@@ -49,7 +52,7 @@ impl Block {
     }
 }
 
-/// What is read before a step is done, and what is read after that.
+/// Splits a step's text into the part shown before the step is done and the part shown after.
 #[must_use]
 pub fn before_and_after(blocks: &[Block]) -> (&[Block], &[Block]) {
     match blocks.iter().position(|block| *block == Block::Break) {
@@ -60,13 +63,13 @@ pub fn before_and_after(blocks: &[Block]) -> (&[Block], &[Block]) {
 
 /// The text of a line, without formatting.
 #[must_use]
-pub fn plain(spans: &[Span]) -> String {
-    spans.iter().map(Span::text).collect()
+pub fn plain_text(spans: &[TextSpan]) -> String {
+    spans.iter().map(TextSpan::text).collect()
 }
 
 #[must_use]
-pub fn words_in_line(spans: &[Span]) -> usize {
-    plain(spans).split_whitespace().count()
+pub fn words_in_line(spans: &[TextSpan]) -> usize {
+    plain_text(spans).split_whitespace().count()
 }
 
 /// How many words some blocks have.

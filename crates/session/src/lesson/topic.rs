@@ -1,4 +1,4 @@
-//! The topics of a course on distributed systems, by which teachers find a lesson, and where well-known courses have them.
+//! Distributed systems course topics, by which teachers find lessons, and where well-known courses cover them.
 
 use netsplit_sim::words;
 
@@ -17,7 +17,7 @@ words! {
     }
 }
 
-/// Courses that many others follow.
+/// Well-known courses that many others are modelled on.
 pub const COURSES: [&str; 3] = [
     "Cambridge, Distributed Systems (M. Kleppmann)",
     "MIT 6.5840, Distributed Systems",
@@ -30,7 +30,8 @@ impl Topic {
         self.meaning().trim_end_matches('.')
     }
 
-    /// Where each of [`COURSES`] has it, if it does. MIT numbers its lectures anew each year.
+    /// Where each of [`COURSES`] covers it, if it does. MIT's lectures are named rather than numbered, because the
+    /// numbers change every year.
     #[must_use]
     pub fn taught_in(self) -> [Option<&'static str>; 3] {
         const TROUBLE: &str = "chapter 8, The Trouble with Distributed Systems";

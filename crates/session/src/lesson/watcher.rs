@@ -1,27 +1,27 @@
-//! Evaluates claims: sees every state of a run in order, and says in the end which claims hold.
+//! Evaluates claims: checks every state of a run in order, and reports at the end which claims hold.
 
 use netsplit_check::{Facts, Undecided};
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::SimTime;
 use serde::Serialize;
 
-use super::claim::{Claim, Quantifier, Sight, epoch};
+use super::claim::{Claim, FactContext, Quantifier, highest_term};
 
 /// Evaluates the claims of one run. It must see every state in order before it is asked for the verdicts.
 #[derive(Clone, Debug)]
-pub struct Watcher {
-    watched: Vec<Watched>,
+pub struct ClaimMonitor {
+    claims: Vec<ClaimState>,
     /// When the run ends.
     end: SimTime,
 }
 
 #[derive(Clone, Debug)]
-struct Watched {
+struct ClaimState {
     claim: Claim,
     /// The highest term at the start of the claim's period.
-    epoch: Option<u64>,
-    first_hold: Option<SimTime>,
-    first_miss: Option<SimTime>,
+    start_term: Option<u64>,
+    first_true_at: Option<SimTime>,
+    first_false_at: Option<SimTime>,
     holds_now: bool,
     /// Why a checker could not decide whether it holds now.
     undecided: Option<Undecided>,
@@ -41,42 +41,43 @@ pub struct ClaimVerdict {
     pub decided_at: Option<SimTime>,
 }
 
-impl Watcher {
+impl ClaimMonitor {
     /// Watches claims from the start of a run to its end.
     #[must_use]
     pub fn new(claims: &[Claim], end: SimTime) -> Self {
-        let watch = |claim: &Claim| Watched {
+        let watch = |claim: &Claim| ClaimState {
             claim: claim.clone(),
-            epoch: None,
-            first_hold: None,
-            first_miss: None,
+            start_term: None,
+            first_true_at: None,
+            first_false_at: None,
             holds_now: false,
             undecided: None,
         };
-        Self { watched: claims.iter().map(watch).collect(), end }
+        Self { claims: claims.iter().map(watch).collect(), end }
     }
 
     /// Whether there are no claims.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.watched.is_empty()
+        self.claims.is_empty()
     }
 
-    /// The times at which the claims' periods begin or end. The watcher must see the run at these times even without an event.
+    /// The times at which the claims' periods begin or end. The monitor must check the run at these times even if no
+    /// event occurs.
     #[must_use]
-    pub fn edges(&self) -> Vec<SimTime> {
+    pub fn period_boundaries(&self) -> Vec<SimTime> {
         let mut edges: Vec<SimTime> =
-            self.watched.iter().flat_map(|watched| [Some(watched.claim.from), watched.claim.until]).flatten().collect();
+            self.claims.iter().flat_map(|watched| [Some(watched.claim.from), watched.claim.until]).flatten().collect();
         netsplit_sim::base::sort(&mut edges);
         edges.dedup();
         edges
     }
 
     /// Evaluates the claims in the state of the run at time `now`.
-    pub fn see(&mut self, now: SimTime, facts: &dyn Facts, invariants: &Invariants) {
-        for watched in &mut self.watched {
+    pub fn check(&mut self, now: SimTime, facts: &dyn Facts, invariants: &Invariants) {
+        for watched in &mut self.claims {
             if now >= watched.claim.from {
-                watched.epoch.get_or_insert_with(|| epoch(facts));
+                watched.start_term.get_or_insert_with(|| highest_term(facts));
             }
             let until = watched.claim.until.unwrap_or(self.end);
             let is_early = match watched.claim.quantifier {
@@ -86,10 +87,10 @@ impl Watcher {
             if is_early || now > until {
                 continue;
             }
-            let sight = Sight { facts, invariants: Some(invariants), epoch: watched.epoch.unwrap_or(0) };
-            let judged = watched.claim.predicate.judge(&sight);
+            let context = FactContext { facts, invariants: Some(invariants), epoch: watched.start_term.unwrap_or(0) };
+            let judged = watched.claim.predicate.evaluate(&context);
             (watched.holds_now, watched.undecided) = (judged == Ok(true), judged.err());
-            let first = if watched.holds_now { &mut watched.first_hold } else { &mut watched.first_miss };
+            let first = if watched.holds_now { &mut watched.first_true_at } else { &mut watched.first_false_at };
             first.get_or_insert(now);
         }
     }
@@ -97,18 +98,18 @@ impl Watcher {
     /// The verdicts, in the order of the claims. A claim whose period was never reached does not hold.
     #[must_use]
     pub fn verdicts(&self) -> Vec<ClaimVerdict> {
-        self.watched.iter().map(Watched::verdict).collect()
+        self.claims.iter().map(ClaimState::verdict).collect()
     }
 }
 
-impl Watched {
+impl ClaimState {
     fn verdict(&self) -> ClaimVerdict {
-        let was_seen = self.first_hold.is_some() || self.first_miss.is_some();
+        let was_seen = self.first_true_at.is_some() || self.first_false_at.is_some();
         let (holds, decided_at) = match self.claim.quantifier {
-            Quantifier::Always => (was_seen && self.first_miss.is_none(), self.first_miss),
-            Quantifier::Sometimes => (self.first_hold.is_some(), self.first_hold),
+            Quantifier::Always => (was_seen && self.first_false_at.is_none(), self.first_false_at),
+            Quantifier::Sometimes => (self.first_true_at.is_some(), self.first_true_at),
             Quantifier::Eventually => (self.holds_now, None),
-            Quantifier::Never => (was_seen && self.first_hold.is_none(), self.first_hold),
+            Quantifier::Never => (was_seen && self.first_true_at.is_none(), self.first_true_at),
         };
         // Only these claims ask a checker, and only at the end of their period.
         let undecided = self.undecided.filter(|_| self.claim.quantifier == Quantifier::Eventually);

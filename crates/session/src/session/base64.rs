@@ -1,7 +1,7 @@
 //! URL-safe base64 (RFC 4648, section 5) without padding. Each byte sequence has exactly one text: decoded bytes encode to the
 //! same letters.
 
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /// Encodes three bytes as four letters, and a rest of one or two bytes as two or three.
 pub(super) fn encode(bytes: &[u8]) -> String {
@@ -9,7 +9,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     for group in bytes.chunks(3) {
         let bits = group.iter().enumerate().fold(0_u32, |bits, (at, byte)| bits | u32::from(*byte) << (16 - 8 * at));
         for letter in 0..=group.len() {
-            text.push(LETTERS[(bits >> (18 - 6 * letter) & 63) as usize] as char);
+            text.push(ALPHABET[(bits >> (18 - 6 * letter) & 63) as usize] as char);
         }
     }
     text
@@ -21,7 +21,7 @@ pub(super) fn decode(text: &str) -> Option<Vec<u8>> {
     for group in text.as_bytes().chunks(4) {
         let mut bits = 0_u32;
         for (at, letter) in group.iter().enumerate() {
-            bits |= u32::from(value(*letter)?) << (18 - 6 * at);
+            bits |= u32::from(decode_char(*letter)?) << (18 - 6 * at);
         }
         let whole = group.len().checked_sub(1).filter(|whole| *whole > 0)?;
         let [_, high, middle, low] = bits.to_be_bytes();
@@ -33,11 +33,11 @@ pub(super) fn decode(text: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-pub(super) fn is_letter(letter: char) -> bool {
-    u8::try_from(letter).is_ok_and(|letter| value(letter).is_some())
+pub(super) fn is_in_alphabet(letter: char) -> bool {
+    u8::try_from(letter).is_ok_and(|letter| decode_char(letter).is_some())
 }
 
-fn value(letter: u8) -> Option<u8> {
+fn decode_char(letter: u8) -> Option<u8> {
     match letter {
         b'A'..=b'Z' => Some(letter - b'A'),
         b'a'..=b'z' => Some(letter - b'a' + 26),
@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn each_text_is_that_of_its_bytes_or_none() {
+    fn only_canonical_encodings_decode() {
         for first in 0..=u8::MAX {
             for text in [vec![first], vec![b'Z', first], vec![b'Z', b'm', first], vec![b'Z', b'm', b'9', first]] {
                 let Ok(text) = String::from_utf8(text) else { continue };

@@ -1,18 +1,18 @@
-//! Branches: the commands of one course of events, and where it diverged from another.
+//! Branches: alternative histories of a run, each with its commands and the point where it diverged from its parent.
 
 use std::sync::Arc;
 
 use netsplit_sim::base::Moment;
 use netsplit_sim::sim::Command;
 
-use super::checkpoints::{Checkpoints, Position};
+use super::checkpoints::{BranchPosition, Checkpoints};
 use super::cluster::Cluster;
 
 /// Identifies a branch within a session. The first branch is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(pub u32);
 
-/// One course of events.
+/// One alternative history of a run, defined by its commands.
 #[derive(Clone, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
@@ -21,11 +21,11 @@ pub struct Branch {
     pub(super) commands: Vec<(Moment, Command)>,
     pub(super) checkpoints: Checkpoints,
     /// The furthest position to which it was ever run.
-    pub(super) furthest: Position,
-    /// The world at that position, kept when the run went back from there.
+    pub(super) furthest: BranchPosition,
+    /// The world at the furthest position, cached when the cursor moves back from there.
     pub(super) head: Option<Arc<Cluster>>,
     /// The position of the run when it left this branch.
-    pub(super) left_at: Position,
+    pub(super) left_at: BranchPosition,
 }
 
 impl Branch {
@@ -59,7 +59,7 @@ impl Branch {
     }
 
     /// Forks a branch that shares everything up to a position, and nothing after it.
-    pub(super) fn fork(&self, id: BranchId, name: String, at: Position) -> Self {
+    pub(super) fn fork(&self, id: BranchId, name: String, at: BranchPosition) -> Self {
         Self {
             id,
             name,

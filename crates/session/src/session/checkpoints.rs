@@ -8,21 +8,21 @@ use super::cluster::Cluster;
 
 /// A position of a run on its branch: the moment, and how many of the branch's commands have been carried out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Position {
+pub(super) struct BranchPosition {
     pub(super) moment: Moment,
     pub(super) applied: usize,
 }
 
 /// The distance between checkpoints. It affects only the cost of a seek.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spacing {
+pub struct CheckpointSpacing {
     /// The initial distance, in events.
     pub events: u64,
-    /// The most checkpoints. When there are more, every other one is dropped, and the distance doubles.
+    /// The maximum number of checkpoints. Beyond that, every other one is dropped and the distance doubles.
     pub most: usize,
 }
 
-impl Default for Spacing {
+impl Default for CheckpointSpacing {
     /// A few thousand events can be replayed within a frame.
     fn default() -> Self {
         Self { events: 4_096, most: 512 }
@@ -32,14 +32,14 @@ impl Default for Spacing {
 /// The checkpoints of one branch, oldest first. The first is the start of the run.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
-    spacing: Spacing,
-    list: Vec<(Position, Arc<Cluster>)>,
+    spacing: CheckpointSpacing,
+    list: Vec<(BranchPosition, Arc<Cluster>)>,
 }
 
 impl Checkpoints {
-    pub(super) fn new(spacing: Spacing, start: &Cluster) -> Self {
-        let spacing = Spacing { events: spacing.events.max(1), most: spacing.most.max(2) };
-        Self { spacing, list: vec![(Position::default(), Arc::new(start.clone()))] }
+    pub(super) fn new(spacing: CheckpointSpacing, start: &Cluster) -> Self {
+        let spacing = CheckpointSpacing { events: spacing.events.max(1), most: spacing.most.max(2) };
+        Self { spacing, list: vec![(BranchPosition::default(), Arc::new(start.clone()))] }
     }
 
     /// The number of events at which the next checkpoint is due.
@@ -49,7 +49,7 @@ impl Checkpoints {
     }
 
     /// Keeps a checkpoint if one is due.
-    pub(super) fn offer(&mut self, position: Position, cluster: &Cluster) {
+    pub(super) fn save_if_due(&mut self, position: BranchPosition, cluster: &Cluster) {
         if position.moment.events < self.due_at() {
             return;
         }
@@ -69,21 +69,21 @@ impl Checkpoints {
     }
 
     /// The latest checkpoint that is not after a position.
-    pub(super) fn before(&self, position: Position) -> (Position, &Cluster) {
+    pub(super) fn before(&self, position: BranchPosition) -> (BranchPosition, &Cluster) {
         let after = self.list.partition_point(|(at, _)| *at <= position);
         let (at, cluster) = &self.list[after.max(1) - 1];
         (*at, cluster)
     }
 
     /// The latest checkpoint with fewer than `events` events; the start of the run if there is none.
-    pub(super) fn before_event(&self, events: u64) -> (Position, &Cluster) {
+    pub(super) fn before_event(&self, events: u64) -> (BranchPosition, &Cluster) {
         let after = self.list.partition_point(|(at, _)| at.moment.events < events);
         let (at, cluster) = &self.list[after.max(1) - 1];
         (*at, cluster)
     }
 
     /// The checkpoints up to a position, to be shared with another branch.
-    pub(super) fn up_to(&self, position: Position) -> Self {
+    pub(super) fn up_to(&self, position: BranchPosition) -> Self {
         let list = self.list.iter().take_while(|(at, _)| *at <= position).cloned().collect();
         Self { spacing: self.spacing, list }
     }

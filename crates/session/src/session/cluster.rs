@@ -64,13 +64,13 @@ impl Cluster {
         with_world!(self, world => world.trace().hash())
     }
 
-    /// What the clients asked for and were told.
+    /// The history of the clients' operations and their outcomes.
     #[must_use]
     pub fn history(&self) -> History {
-        with_world!(self, world => History::of(world.trace().iter()))
+        with_world!(self, world => History::from_trace(world.trace().iter()))
     }
 
-    /// Whether a client sleeps.
+    /// Whether a client is paused.
     #[must_use]
     pub fn is_asleep(&self, client: ClientId) -> bool {
         with_world!(self, world => world.clients().any(|(id, it)| id == client && it.is_asleep))
@@ -136,9 +136,9 @@ impl Cluster {
 }
 
 impl Cluster {
-    /// Shows the state after an event to the monitors of its protocol.
-    pub fn show(&self, invariants: &mut Invariants) {
-        with_world!(self, world => invariants.see(world))
+    /// Runs the protocol's invariant monitors on the state after an event.
+    pub fn check_invariants(&self, invariants: &mut Invariants) {
+        with_world!(self, world => invariants.check(world))
     }
 }
 

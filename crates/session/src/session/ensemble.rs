@@ -1,4 +1,5 @@
-//! Several runs side by side on one clock: twins with the same seed and one difference, or two protocols under the same faults.
+//! Several runs side by side on one clock: comparison runs with the same seed and one difference, or two protocols
+//! under the same faults.
 
 use netsplit_protocols::families;
 use netsplit_sim::base::{RecordId, SimTime};

@@ -1,5 +1,6 @@
-//! Homework: what a learner did in a lesson, on a seed that their name chooses. The page keeps it, and the command line replays it.
-//! There is no secret in it, so a replay proves that actions reach a goal, and not who thought of them.
+//! Homework: what a learner did in a lesson, on a seed derived from their name. The page records it, and the command
+//! line replays it. It contains no secret, so a replay proves that the actions reach a goal, but not who came up with
+//! them.
 
 mod file;
 mod marks;
@@ -10,12 +11,15 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::Session;
-use super::walk::{Place, is_reached};
-use crate::lesson::hands::{permits, word};
-use crate::lesson::{Lesson, Step, packed};
+use super::walk::{LessonCursor, is_reached};
+use crate::lesson::hands::{command_keyword, permits};
+use crate::lesson::{Lesson, LessonStep, packed};
 
-pub use file::{FileError, HandedIn};
-pub use marks::{Mark, Marks};
+pub use file::{HomeworkFileError, Submission};
+pub use marks::{GoalGrade, HomeworkGrades};
+
+#[doc(hidden)]
+pub use crate::compat::session_homework::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Homework {
@@ -25,16 +29,16 @@ pub struct Homework {
     pub edition: u64,
     pub name: String,
     pub seed: u32,
-    /// The steps that the learner has been at, in the order of their first visits.
-    pub steps: Vec<Work>,
+    /// The steps that the learner has visited, in order of first visit.
+    pub steps: Vec<StepWork>,
 }
 
 /// What a learner did in one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Work {
+pub struct StepWork {
     /// The step's id.
     pub step: String,
-    /// How long it was on the screen.
+    /// How long the step was on screen, in milliseconds.
     pub ms: u32,
     /// The attempts at its question, each as the index of a choice; `None` where it was skipped.
     pub answers: Vec<Option<u8>>,
@@ -42,40 +46,41 @@ pub struct Work {
     pub hints: u8,
     /// Whether the solution was shown before that.
     pub was_shown: bool,
-    /// How the learner first reached it.
-    pub actions: Option<Actions>,
+    /// The actions with which the learner first reached the goal.
+    pub actions: Option<GoalActions>,
 }
 
-/// What a learner did to a run, from where the lesson's author begins the step.
+/// The commands that a learner applied to a run, starting from the state in which the author's solution enters the
+/// step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Actions {
+pub struct GoalActions {
     pub commands: Vec<(Moment, Command)>,
     /// When the goal was reached.
     pub until: Moment,
 }
 
-/// The most letters of a name.
+/// The maximum length of a learner's name, in characters.
 pub const NAME_MAX: usize = 80;
 
 impl Homework {
-    /// Homework that is not begun yet; `None` if the name is empty.
+    /// Creates empty homework. Returns `None` if the name is empty.
     #[must_use]
     pub fn new(lesson: &Lesson, name: &str) -> Option<Self> {
         let words = name.split(|letter: char| letter.is_whitespace() || letter.is_control());
         let name = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
         let name = name.chars().take(NAME_MAX).collect::<String>().trim_end().to_owned();
-        let (seed, edition) = (seed_for(lesson, &name), edition(lesson));
+        let (seed, edition) = (seed_for(lesson, &name), lesson_hash(lesson));
         (!name.is_empty()).then(|| Self { lesson: lesson.id.clone(), edition, name, seed, steps: Vec::new() })
     }
 
     #[must_use]
-    pub fn work(&self, step: &str) -> Option<&Work> {
+    pub fn work(&self, step: &str) -> Option<&StepWork> {
         self.steps.iter().find(|work| work.step == step)
     }
 
-    pub fn work_mut(&mut self, step: &str) -> &mut Work {
+    pub fn work_mut(&mut self, step: &str) -> &mut StepWork {
         let at = self.steps.iter().position(|work| work.step == step).unwrap_or_else(|| {
-            self.steps.push(Work { step: step.to_owned(), ..Work::default() });
+            self.steps.push(StepWork { step: step.to_owned(), ..StepWork::default() });
             self.steps.len() - 1
         });
         &mut self.steps[at]
@@ -88,7 +93,7 @@ impl Homework {
     }
 }
 
-/// The seed that a name chooses among those of a lesson, in capitals or not.
+/// Selects one of a lesson's seeds by hashing the learner's name, ignoring case.
 #[must_use]
 pub fn seed_for(lesson: &Lesson, name: &str) -> u32 {
     let at = xxh64(name.to_lowercase().as_bytes(), 0) % (lesson.seeds.len() as u64 + 1);
@@ -97,33 +102,33 @@ pub fn seed_for(lesson: &Lesson, name: &str) -> u32 {
 
 /// A hash that changes with anything in a lesson.
 #[must_use]
-pub fn edition(lesson: &Lesson) -> u64 {
+pub fn lesson_hash(lesson: &Lesson) -> u64 {
     xxh64(&packed::pack(lesson), 0)
 }
 
-impl Actions {
-    /// What was done in a run since a step began at a place.
+impl GoalActions {
+    /// The commands applied to a run since the current step began.
     #[must_use]
-    pub fn since(place: &Place, run: &Session) -> Self {
-        let own = run.active_branch().commands().get(place.since().applied..run.applied());
+    pub fn since(state: &LessonCursor, run: &Session) -> Self {
+        let own = run.active_branch().commands().get(state.since().applied..run.applied());
         Self { commands: own.unwrap_or_default().to_vec(), until: run.now() }
     }
 
-    /// Does them again, from the place where their step begins.
+    /// Replays the actions from the state in which their step begins.
     ///
     /// # Errors
-    /// Why they do not reach the step's goal.
-    pub fn replay(&self, step: &Step, place: &Place) -> Result<(), String> {
-        let (mut run, since) = (place.trunk.clone(), place.since());
+    /// The reason why they don't reach the step's goal.
+    pub fn replay(&self, step: &LessonStep, state: &LessonCursor) -> Result<(), String> {
+        let (mut run, since) = (state.trunk.clone(), state.since());
         let go_to = |run: &mut Session, moment: Moment| {
             if run.now() <= moment && moment.time <= crate::lesson::Scenario::UNTIL_MAX {
-                run.approach(moment, u64::MAX);
+                run.advance_towards(moment, u64::MAX);
             }
             if run.now() == moment { Ok(()) } else { Err("its actions belong to another run".to_owned()) }
         };
         for (moment, command) in &self.commands {
             if !permits(&step.allow, command) {
-                return Err(format!("the step has no tool for `{}`", word(command)));
+                return Err(format!("the step has no tool for `{}`", command_keyword(command)));
             }
             go_to(&mut run, *moment)?;
             run.apply(command).map_err(|error| error.to_string())?;

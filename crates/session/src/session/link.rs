@@ -7,6 +7,9 @@ use xxhash_rust::xxh64::xxh64;
 use super::base64;
 use super::record::{RecordError, RunRecord};
 
+#[doc(hidden)]
+pub use crate::compat::session_link::*;
+
 /// The longest link, in characters of the fragment: too many programs that pass links on cut off longer ones.
 pub const LINK_MAX: usize = 8_000;
 
@@ -17,13 +20,14 @@ const KEY: &str = "s=";
 const VERSION: &str = "1";
 
 /// The length of the checksum after the record, in bytes.
-const CHECK: usize = 4;
+const CHECKSUM_LEN: usize = 4;
 
 /// The longest text that is decoded: no record takes more characters.
 const TEXT_MAX: usize = 1_400_000;
 
-/// How the text of every run begins, from the version on: its record has format 1 or 2. Identifies a link that has lost its key.
-const BEGINS: [&str; 2] = ["1.AQ", "1.Ag"];
+/// The prefixes of every encoded run, starting at the version, for record formats 1 and 2. They identify a link that
+/// has lost its key.
+const PREFIXES: [&str; 2] = ["1.AQ", "1.Ag"];
 
 /// A run that is too long for a link. It can be saved as a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -65,11 +69,11 @@ pub fn encode(record: &RunRecord) -> Result<String, TooLong> {
     if text.len() > LINK_MAX { Err(TooLong { length: text.len() }) } else { Ok(text) }
 }
 
-/// The same text without a limit on its length, for files.
+/// Encodes a run like [`encode`], but without a length limit, for files.
 #[must_use]
 pub fn encode_whole(record: &RunRecord) -> String {
     let mut bytes = record.encode();
-    bytes.extend(check(&bytes));
+    bytes.extend(checksum(&bytes));
     format!("{KEY}{VERSION}.{}", base64::encode(&bytes))
 }
 
@@ -80,7 +84,7 @@ pub fn encode_whole(record: &RunRecord) -> String {
 /// When there is no run, or the text is incomplete, or this version cannot read it.
 pub fn decode(text: &str) -> Result<RunRecord, LinkError> {
     let text = unescaped(text);
-    let run = run_in(&text).ok_or(LinkError::NoRun)?;
+    let run = find_run(&text).ok_or(LinkError::NoRun)?;
     if run.len() > TEXT_MAX {
         return Err(LinkError::TooLong(run.len()));
     }
@@ -93,29 +97,30 @@ pub fn decode(text: &str) -> Result<RunRecord, LinkError> {
         return Err(newer.map_or(LinkError::NotOurs, LinkError::Newer));
     }
     // Drop line breaks, quotation marks, brackets and invisible characters: programs that passed the link on have inserted them.
-    let letters: String = letters.split('&').take(1).flat_map(str::chars).filter(|&it| base64::is_letter(it)).collect();
+    let letters: String =
+        letters.split('&').take(1).flat_map(str::chars).filter(|&it| base64::is_in_alphabet(it)).collect();
     if let Some(bytes) = base64::decode(&letters)
-        && let Some((record, told)) = bytes.split_last_chunk::<CHECK>()
-        && *told == check(record)
+        && let Some((record, stored_checksum)) = bytes.split_last_chunk::<CHECKSUM_LEN>()
+        && *stored_checksum == checksum(record)
     {
         return Ok(RunRecord::decode(record)?);
     }
-    run_before_words(&letters).ok_or(LinkError::Damaged)
+    decode_with_trailing_text(&letters).ok_or(LinkError::Damaged)
 }
 
 /// The query and the fragment of a URL, even if a program has encoded the `#` before a run as `%23`, or `&` as an HTML entity.
 #[must_use]
-pub fn parts(search: &str, fragment: String) -> (String, String) {
+pub fn query_and_fragment(search: &str, fragment: String) -> (String, String) {
     let search = search.replace("&amp;", "&");
     let encoded = search.rsplit_once("%23").map(|(search, rest)| (search.to_owned(), format!("#{rest}")));
     // Without a run after it, it belongs to a value, such as the name of a frame.
-    let encoded = encoded.filter(|(_, rest)| fragment.is_empty() && run_in(rest).is_some());
+    let encoded = encoded.filter(|(_, rest)| fragment.is_empty() && find_run(rest).is_some());
     encoded.unwrap_or((search, fragment))
 }
 
 /// A name from a URL, without the quotation marks, brackets and punctuation that chat programs include in a link.
 #[must_use]
-pub fn bare(name: &str) -> &str {
+pub fn trim_punctuation(name: &str) -> &str {
     let bare = name.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
     // `*` stands for all scenarios.
     if bare.is_empty() { name } else { bare }
@@ -129,30 +134,31 @@ fn unescaped(text: &str) -> String {
 
 /// Finds the text of the run: after the key, or without it by its beginning. The key must not end a longer word. It may be a
 /// capital letter, since phones capitalise the start of a line.
-fn run_in(text: &str) -> Option<&str> {
+fn find_run(text: &str) -> Option<&str> {
     let is_in_word = |letter: char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
     let keyed = text.match_indices(['s', 'S']).find_map(|(at, _)| {
         let after = text[at + 1..].strip_prefix('=')?;
         (!text[..at].ends_with(is_in_word)).then_some(after)
     });
-    let keyless = || BEGINS.iter().find_map(|begin| text.find(begin)).map(|at| &text[at..]);
+    let keyless = || PREFIXES.iter().find_map(|begin| text.find(begin)).map(|at| &text[at..]);
     // A text that ends within the key is a link that was cut short, not another address.
     keyed.or_else(keyless).or_else(|| text.strip_prefix("#s").filter(|rest| rest.is_empty()))
 }
 
-/// Reads the run at the start of some letters. A word after the link consists of the same letters, and so does the `_` with
-/// which chat programs mark italics, so only the record itself shows where it ends.
-fn run_before_words(letters: &str) -> Option<RunRecord> {
+/// Decodes a run that is followed by other text. A word after the link uses the same alphabet, and so does the `_` that
+/// chat programs use for italics, so only the record itself shows where it ends.
+fn decode_with_trailing_text(letters: &str) -> Option<RunRecord> {
     let missing = letters.len().next_multiple_of(4) - letters.len();
     let bytes = base64::decode(&format!("{letters}{}", &"AAA"[..missing]))?;
     let (record, rest) = RunRecord::decode_start(&bytes).ok()?;
-    let (own, told) = (&bytes[..bytes.len() - rest.len()], rest.first_chunk::<CHECK>()?);
-    let is_whole = *told == check(own) && letters.starts_with(&base64::encode(&bytes[..own.len() + CHECK]));
+    let (own, stored_checksum) = (&bytes[..bytes.len() - rest.len()], rest.first_chunk::<CHECKSUM_LEN>()?);
+    let is_whole =
+        *stored_checksum == checksum(own) && letters.starts_with(&base64::encode(&bytes[..own.len() + CHECKSUM_LEN]));
     is_whole.then_some(record)
 }
 
 /// The checksum of a record: the low half of its XXH64 hash, lowest byte first.
-fn check(record: &[u8]) -> [u8; CHECK] {
+fn checksum(record: &[u8]) -> [u8; CHECKSUM_LEN] {
     (xxh64(record, 0) as u32).to_le_bytes()
 }
 
@@ -180,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_comes_back_whatever_stands_around_it() {
+    fn a_link_decodes_despite_surrounding_text() {
         let text = text();
         for fragment in [
             text.clone(),
@@ -205,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_comes_back_whatever_was_put_into_it() {
+    fn a_link_decodes_despite_inserted_characters() {
         let text = text();
         let (start, end) = text.split_at(text.len() / 2);
         let spaced = |with: &str| text.replace('=', &format!("={with}")).replace('.', &format!(".{with}"));
@@ -227,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_link_is_told_apart() {
+    fn each_kind_of_non_link_has_its_own_error() {
         for fragment in ["", "#", "#step=3", "#lab", "#x&ss=1.A", "#class=1.AAAA"] {
             assert_eq!(decode(fragment), Err(LinkError::NoRun), "{fragment}");
         }
@@ -238,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn damage_is_seen() {
+    fn corruption_is_detected() {
         let text = text();
         for fragment in
             ["s=1.", "s=1.A", "s=1.AAAA", "s=1.A+/A", "s=1.é", &text[..text.len() - 1], &text[..40], &text[2..40]]
@@ -254,7 +260,7 @@ mod tests {
     #[test]
     fn a_whole_link_to_a_record_that_cannot_be_read_says_so() {
         let mut bytes = vec![9, 1, 2, 3];
-        bytes.extend(check(&bytes));
+        bytes.extend(checksum(&bytes));
         let fragment = format!("#s=1.{}", base64::encode(&bytes));
         assert_eq!(decode(&fragment), Err(LinkError::Record(RecordError::Newer(9))));
     }
@@ -268,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_has_none_and_may_hold_a_whole_address() {
+    fn a_file_has_no_limit_and_may_hold_a_whole_url() {
         let long = record(&"x".repeat(200_000));
         let text = encode_whole(&long);
         assert_eq!(decode(&text).as_ref(), Ok(&long));
@@ -278,15 +284,15 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_read_whatever_chats_make_of_it() {
+    fn a_url_is_parsed_after_chat_programs_mangle_it() {
         let whole = || ("?lesson=the-cut&step=2".to_owned(), "#s=1.AQ".to_owned());
-        assert_eq!(parts("?lesson=the-cut&step=2", "#s=1.AQ".to_owned()), whole());
-        assert_eq!(parts("?lesson=the-cut&amp;step=2%23s=1.AQ", String::new()), whole());
+        assert_eq!(query_and_fragment("?lesson=the-cut&step=2", "#s=1.AQ".to_owned()), whole());
+        assert_eq!(query_and_fragment("?lesson=the-cut&amp;step=2%23s=1.AQ", String::new()), whole());
         let named = "?id=%23first&lesson=the-cut";
-        assert_eq!(parts(named, String::new()), (named.to_owned(), String::new()));
+        assert_eq!(query_and_fragment(named, String::new()), (named.to_owned(), String::new()));
         for name in ["the-cut", "the-cut.", "\u{201c}the-cut\u{201d}", "the-cut)\u{200b}", " the-cut>"] {
-            assert_eq!(bare(name), "the-cut");
+            assert_eq!(trim_punctuation(name), "the-cut");
         }
-        assert_eq!((bare("*"), bare("")), ("*", ""));
+        assert_eq!((trim_punctuation("*"), trim_punctuation("")), ("*", ""));
     }
 }

@@ -1,67 +1,72 @@
-//! Measures where a configuration stands in PACELC, by running it. The result depends on nothing but the runs.
+//! Measures a configuration's PACELC class by running it. The result depends only on the runs.
 //!
-//! - While the network is whole, it is consistent (EC) only if everything that clients are told could come from a single copy: the
-//!   history is linearizable. Reads after confirmed writes are not enough to tell. So people also read while a write is under way
-//!   and after one that was broken off, and write in turn where clocks differ.
-//! - When a minority is cut off, it is available (A) if it confirms what a consistent system must not: changes of one key on both
-//!   sides, or a write that is gone once the network is mended. Whoever else is refused.
+//! - Without a partition, it is consistent (EC) only if the clients' history is linearizable. Reads after acknowledged
+//!   writes are not enough to tell, so clients also read during a write and after an interrupted one, and write in turn
+//!   through nodes with skewed clocks.
+//! - With a minority partitioned off, it is available (A) if it acknowledges what a consistent system must not: writes
+//!   to one key on both sides, or a write that is lost once the partition heals. It doesn't matter which other requests
+//!   are rejected.
 //!
-//! The scenario keeps its system, network, disks and seed. Its clients and faults are replaced: beside each node stands one client,
-//! which reads from that node or the nearest that answers.
+//! The scenario keeps its system, network, disks and seed. Its clients and faults are replaced: each node gets one
+//! co-located client, which reads from that node or from the nearest one that responds.
 //!
-//! On even links, a copy may always arrive just before anybody can miss it. So the same is asked again with one node after another
-//! slow to hear from the others, or to be heard: a promise must not rest on luck.
+//! With uniform link delays, replication may always finish just before a read could miss it. So the probes are repeated
+//! with each node in turn slow to receive or to send, because a guarantee must not depend on lucky timing.
 
 mod probe;
-mod scene;
+mod scenario;
 
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::pacelc::minority;
-use netsplit_sim::protocol::{Class, Otherwise, WhenCut};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
-use self::probe::{Probe, Seen};
-use self::scene::with_probes;
+use self::probe::{Probe, ReadAfterWriteStats};
+use self::scenario::with_probes;
 use crate::lesson::Scenario;
+
+#[doc(hidden)]
+pub use crate::compat::session_pacelc::*;
 
 /// The measured behaviour of a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct PacelcMeasurement {
     pub class: Class,
-    /// The median latency of a write while the network is whole, over clients beside every node.
+    /// The median latency of a write without a partition, over the clients next to all nodes.
     pub write: SimDuration,
-    /// The same for a read.
+    /// The median latency of a read without a partition.
     pub read: SimDuration,
-    /// How many reads were made after confirmed writes while the network was whole.
+    /// How many reads were made after acknowledged writes, without a partition.
     pub reads: u32,
-    /// How many of them missed a write that was confirmed before they began.
+    /// How many of those reads missed a write that was acknowledged before they began.
     pub stale_reads: u32,
-    /// How many requests were made while a minority was cut off, on both sides.
+    /// How many requests were made during partitions, on both sides.
     pub asked_when_cut: u32,
-    /// How many of them were refused or got no answer.
+    /// How many of the requests made during partitions were rejected or timed out.
     pub refused_when_cut: u32,
-    /// What shows that a single copy could not have given the answers while the network was whole; `None` if it could.
+    /// The evidence that the history without a partition was not linearizable. `None` if it was.
     pub anomaly: Option<Anomaly>,
-    /// How many keys were changed on both sides of a cut, each time with a confirmation.
+    /// How many keys had acknowledged writes on both sides of a partition.
     pub conflicts_when_cut: u32,
-    /// How many keys had been changed during a cut, with a confirmation, and showed no change after it.
+    /// How many keys had an acknowledged write during a partition, but showed no change after it healed.
     pub lost_when_cut: u32,
 }
 
-/// Where answers first contradicted each other while the network was whole.
+/// The first kind of linearizability violation that was found without a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anomaly {
-    /// Reads after a confirmed write missed it.
+    /// Reads after an acknowledged write missed it.
     AfterWrite,
-    /// Reads while a write was under way showed it, and later ones did not.
+    /// A read during a write returned the new value, and a later read did not.
     DuringWrite,
-    /// The same after a write that was broken off, so that one copy has it.
+    /// After an interrupted write that reached only some replicas, a read returned the new value and a later read did
+    /// not.
     BrokenOff,
-    /// Of two writes in turn, through servers whose clocks differed, the earlier one stayed, or both did.
+    /// Of two consecutive writes through nodes with skewed clocks, the earlier one survived, or both did.
     InTurn,
 }
 
 impl Anomaly {
-    /// What was seen, as the end of a sentence: "no read missed a confirmed write, but ...".
+    /// Describes the anomaly, as a clause for use in a sentence.
     #[must_use]
     pub fn sentence(self) -> &'static str {
         match self {
@@ -74,92 +79,96 @@ impl Anomaly {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum PlaceError {
+pub enum PacelcError {
     #[error("a single server has no copies that could differ: PACELC is about several")]
     OneNode,
     #[error("its keys hold neither values, numbers nor sets, so there is nothing to compare")]
     NoWrites,
     #[error("not every request is answered while the network is whole, so a cut would prove nothing")]
     Unanswered,
-    /// The caller did not want to go on.
+    /// The caller cancelled the measurement.
     #[error("stopped")]
     Stopped,
 }
 
-/// How much later than the slowest confirmation a slow node hears, or is heard.
-const LATER: SimDuration = SimDuration::from_millis(10);
+/// How much longer than the slowest acknowledged write a slow node's messages are delayed.
+const STRAGGLER_MARGIN: SimDuration = SimDuration::from_millis(10);
 
-/// Measures a configuration. Calls `goes_on` every few hundred events, so that a page can stay responsive; if that returns `false`, the
-/// measurement ends.
+/// Measures a configuration's PACELC class. Calls `goes_on` every few hundred events, so that a page can stay
+/// responsive, and stops if it returns `false`.
 ///
 /// # Errors
-/// When the configuration has no place.
-pub async fn place(scenario: &Scenario, mut goes_on: impl AsyncFnMut() -> bool) -> Result<Place, PlaceError> {
+/// When the configuration has no class, or the measurement is cancelled.
+pub async fn measure_pacelc(
+    scenario: &Scenario,
+    mut goes_on: impl AsyncFnMut() -> bool,
+) -> Result<PacelcMeasurement, PacelcError> {
     let nodes = scenario.world.nodes;
     if nodes < 2 {
-        return Err(PlaceError::OneNode);
+        return Err(PacelcError::OneNode);
     }
-    // Who repeats a write with an unknown outcome may write twice, and a single copy would look like two. In a cut, people insist.
+    // Retrying a write with an unknown outcome may apply it twice, which would make even a single replica look
+    // non-linearizable, so clients only retry here if the system has sessions. During a partition, they always retry.
     let mut whole = Probe::new(&with_probes(scenario, scenario.system.has_sessions()), &mut goes_on);
-    whole.get_ready().await?;
+    whole.warm_up().await?;
     let mut even = whole.fork();
-    let mut seen = even.ask_in_turns().await?;
-    let mut anomaly = (!even.could_be_one_copy()).then_some(Anomaly::AfterWrite);
-    let late = seen.writes.iter().max().copied().ok_or(PlaceError::Unanswered)? + LATER;
+    let mut seen = even.read_after_write().await?;
+    let mut anomaly = (!even.is_linearizable()).then_some(Anomaly::AfterWrite);
+    let late = seen.writes.iter().max().copied().ok_or(PacelcError::Unanswered)? + STRAGGLER_MARGIN;
     for slow in (1..=nodes).map(NodeId) {
         if seen.stale == 0 {
-            let (asked, stale, is_one_copy) = whole.fork().ask_with_a_straggler(slow, late).await?;
-            (seen.asked, seen.stale) = (seen.asked + asked, seen.stale + stale);
-            anomaly = anomaly.or((!is_one_copy).then_some(Anomaly::AfterWrite));
+            let (asked, stale, is_linearizable) = whole.fork().read_with_straggler(slow, late).await?;
+            (seen.read_count, seen.stale) = (seen.read_count + asked, seen.stale + stale);
+            anomaly = anomaly.or((!is_linearizable).then_some(Anomaly::AfterWrite));
         }
     }
     if anomaly.is_none() {
-        anomaly = look_closer(&mut whole, nodes, late).await?;
+        anomaly = find_subtle_anomaly(&mut whole, nodes, late).await?;
     }
-    let mut insistent = Probe::new(&with_probes(scenario, true), &mut goes_on);
-    insistent.get_ready().await?;
-    let mut cut = probe::Parted::default();
+    let mut retrying = Probe::new(&with_probes(scenario, true), &mut goes_on);
+    retrying.warm_up().await?;
+    let mut cut = probe::PartitionStats::default();
     for away in minorities(nodes) {
-        cut.add(&insistent.fork().ask_when_cut(&away).await?);
+        cut.add(&retrying.fork().probe_partition(&away).await?);
     }
-    let when_cut = if cut.conflicts + cut.lost > 0 { WhenCut::Answer } else { WhenCut::Refuse };
+    let when_cut = if cut.conflicts + cut.lost > 0 { OnPartition::Answer } else { OnPartition::Refuse };
     let otherwise = if anomaly.is_none() { Otherwise::Wait } else { Otherwise::BeFast };
-    let Seen { writes, reads, asked, stale } = seen;
-    Ok(Place {
+    let ReadAfterWriteStats { writes, reads, read_count: asked, stale } = seen;
+    Ok(PacelcMeasurement {
         class: Class::new(when_cut, otherwise),
-        write: median(writes).ok_or(PlaceError::Unanswered)?,
+        write: median(writes).ok_or(PacelcError::Unanswered)?,
         reads: asked,
-        read: median(reads).ok_or(PlaceError::Unanswered)?,
+        read: median(reads).ok_or(PacelcError::Unanswered)?,
         stale_reads: stale,
-        asked_when_cut: cut.asked,
-        refused_when_cut: cut.refused,
+        asked_when_cut: cut.requests,
+        refused_when_cut: cut.unserved,
         anomaly,
         conflicts_when_cut: cut.conflicts,
         lost_when_cut: cut.lost,
     })
 }
 
-/// Looks for answers that contradict each other although no read misses a confirmed write.
-async fn look_closer<G: AsyncFnMut() -> bool>(
+/// Looks for linearizability violations that occur even though no read misses an acknowledged write.
+async fn find_subtle_anomaly<G: AsyncFnMut() -> bool>(
     whole: &mut Probe<'_, G>,
     nodes: u8,
     late: SimDuration,
-) -> Result<Option<Anomaly>, PlaceError> {
+) -> Result<Option<Anomaly>, PacelcError> {
     for slow in (1..=nodes).map(NodeId) {
         if !whole.fork().read_during_a_write(slow, late).await? {
             return Ok(Some(Anomaly::DuringWrite));
         }
-        if !whole.fork().read_after_breaking_off(&[slow], late).await? {
+        if !whole.fork().read_after_partial_write(&[slow], late).await? {
             return Ok(Some(Anomaly::BrokenOff));
         }
     }
-    if !whole.fork().read_after_breaking_off(&[NodeId(1), NodeId(2)], late).await? {
+    if !whole.fork().read_after_partial_write(&[NodeId(1), NodeId(2)], late).await? {
         return Ok(Some(Anomaly::BrokenOff));
     }
-    Ok((!whole.fork().write_in_turn().await?).then_some(Anomaly::InTurn))
+    Ok((!whole.fork().write_with_clock_skew().await?).then_some(Anomaly::InTurn))
 }
 
-/// Minorities, as large as they can be, such that each node is in one of them.
+/// Maximal minorities, chosen so that every node is in at least one.
 fn minorities(nodes: u8) -> Vec<Vec<NodeId>> {
     let size = minority(nodes);
     let from = |first: u8| (first..first + size).map(|at| NodeId(at % nodes + 1)).collect();

@@ -116,18 +116,20 @@ impl RunRecord {
         let (&format, body) = bytes.split_first().ok_or(RecordError::Empty)?;
         let unpacked = match format {
             0 => return Err(RecordError::NoFormat),
-            1 => packing::unpack_first::<Self>(body),
+            1 => packing::unpack_v1::<Self>(body),
             RECORD_FORMAT => packing::unpack::<Self>(body),
             newer => return Err(RecordError::Newer(newer)),
         };
         match unpacked {
-            Ok((record, rest)) => Ok((record.checked()?, rest)),
-            Err(UnpackError::Newer) => Err(RecordError::NewerProgram(engine(body).ok_or(RecordError::Damaged)?)),
+            Ok((record, rest)) => Ok((record.validated()?, rest)),
+            Err(UnpackError::Newer) => {
+                Err(RecordError::NewerProgram(engine_version(body).ok_or(RecordError::Damaged)?))
+            }
             Err(UnpackError::Damaged) => Err(RecordError::Damaged),
         }
     }
 
-    /// The record of another store's run on its own. `at` counts the stores after the first, from 0.
+    /// The standalone record of one of the other stores. `at` is zero-based and doesn't count the first store.
     #[must_use]
     pub fn of_store(&self, at: usize) -> Option<Self> {
         let StoreRun { commands, at, applied, hash } = self.stores.get(at)?.clone();
@@ -135,7 +137,8 @@ impl RunRecord {
         Some(Self { engine, scenario, seed, commands, at, applied, hash, stores: Vec::new() })
     }
 
-    /// The record of one store's run on its own, counted from 0. What the record lacks has not begun.
+    /// The standalone record of the store with this zero-based index. A store that the record lacks is treated as not
+    /// started.
     #[must_use]
     pub fn of_store_at(&self, at: usize) -> Self {
         let first = Self { stores: Vec::new(), ..self.clone() };
@@ -145,12 +148,12 @@ impl RunRecord {
         }
     }
 
-    fn checked(self) -> Result<Self, RecordError> {
+    fn validated(self) -> Result<Self, RecordError> {
         if self.stores.len() >= Stores::MAX {
             return Err(RecordError::Contradiction("it has more stores than a run can have"));
         }
         for at in 0..self.stores.len() {
-            self.of_store(at).map_or(Ok(()), |other| other.checked().map(drop))?;
+            self.of_store(at).map_or(Ok(()), |other| other.validated().map(drop))?;
         }
         if self.commands.len() > COMMANDS_MAX {
             return Err(RecordError::TooManyCommands(self.commands.len()));
@@ -165,21 +168,21 @@ impl RunRecord {
         if self.applied as usize > self.commands.len() {
             return Err(RecordError::Contradiction("more commands were carried out than there are"));
         }
-        if self.latest() > Scenario::UNTIL_MAX.0 {
+        if self.latest_time_us() > Scenario::UNTIL_MAX.0 {
             return Err(RecordError::Contradiction("it goes on for longer than any run"));
         }
         Ok(self)
     }
 
     /// The latest moment that it names, in microseconds.
-    pub(super) fn latest(&self) -> u64 {
+    pub(super) fn latest_time_us(&self) -> u64 {
         let last = self.commands.last().map_or(0, |(moment, _)| moment.time.0);
         last.max(self.at.time.0)
     }
 }
 
 /// The version of the program that wrote a record: the first field, after the number of fields.
-fn engine(body: &[u8]) -> Option<String> {
+fn engine_version(body: &[u8]) -> Option<String> {
     let (_, fields) = body.split_first()?;
     Some(packing::unpack(fields).ok()?.0)
 }
@@ -188,7 +191,7 @@ fn engine(body: &[u8]) -> Option<String> {
 mod tests {
     use super::*;
     use netsplit_sim::base::{NodeId, SimTime};
-    use netsplit_sim::sim::Wire;
+    use netsplit_sim::sim::LinkSpec;
 
     fn record() -> RunRecord {
         let moment = |ms, events| Moment { time: SimTime::from_millis(ms), events };
@@ -197,7 +200,7 @@ mod tests {
             scenario: ScenarioRef::Named("minority-cut".to_owned()),
             seed: 7,
             commands: vec![
-                (moment(5, 2), Command::Cut(Wire::both(NodeId(1), NodeId(2)))),
+                (moment(5, 2), Command::Cut(LinkSpec::both(NodeId(1), NodeId(2)))),
                 (moment(5, 2), Command::HealAll),
             ],
             at: moment(9, 4),
@@ -208,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_survives_its_own_bytes() {
+    fn a_record_round_trips() {
         assert_eq!(RunRecord::decode(&record().encode()), Ok(record()));
     }
 

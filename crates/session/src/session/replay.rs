@@ -11,9 +11,9 @@ pub struct Replay {
     session: Session,
     record: RunRecord,
     /// How many of the record's commands have been processed.
-    behind: usize,
+    next_command: usize,
     /// The indexes of those that could not be carried out, and were skipped.
-    left_out: Vec<usize>,
+    skipped: Vec<usize>,
     is_done: bool,
 }
 
@@ -24,7 +24,7 @@ impl Replay {
     /// When the scenario cannot run.
     pub fn new(scenario: &Scenario, record: RunRecord) -> Result<Self, SessionError> {
         let session = Session::new(scenario, record.seed)?;
-        Ok(Self { session, record, behind: 0, left_out: Vec::new(), is_done: false })
+        Ok(Self { session, record, next_command: 0, skipped: Vec::new(), is_done: false })
     }
 
     /// Advances by at most `events` events, apart from a final step back, which costs as much as a seek. Returns whether the
@@ -34,33 +34,35 @@ impl Replay {
     /// When a command of the record cannot be carried out at its moment. The replay then stays there.
     pub fn advance_some(&mut self, events: u64) -> Result<bool, SessionError> {
         let last = self.session.now().events.saturating_add(events.max(1));
-        while let Some((moment, command)) = self.record.commands.get(self.behind) {
+        while let Some((moment, command)) = self.record.commands.get(self.next_command) {
             let left = last.saturating_sub(self.session.now().events);
-            if !self.session.approach(*moment, left) {
+            if !self.session.advance_towards(*moment, left) {
                 return Ok(false);
             }
             self.session.apply(command).map_err(|error| match error {
-                SessionError::Command(error) => SessionError::Replay { number: self.behind + 1, at: *moment, error },
+                SessionError::Command(error) => {
+                    SessionError::Replay { number: self.next_command + 1, at: *moment, error }
+                }
                 other => other,
             })?;
-            self.behind += 1;
+            self.next_command += 1;
         }
         if !self.is_done {
             let left = last.saturating_sub(self.session.now().events);
-            self.is_done = self.arrive(left);
+            self.is_done = self.seek_to_saved_moment(left);
         }
         Ok(self.is_done)
     }
 
-    /// The same for a run that may differ from the recorded one, because a rule has been corrected since then: commands that
-    /// cannot be carried out any more are skipped, and the rest is replayed.
-    pub fn advance_anyway(&mut self, events: u64) -> bool {
+    /// Like [`Replay::advance_some`], for a run that may diverge from the recorded one because a protocol rule has
+    /// since been corrected. Commands that can no longer be carried out are skipped.
+    pub fn advance_lenient(&mut self, events: u64) -> bool {
         loop {
             match self.advance_some(events) {
                 Ok(is_done) => return is_done,
                 Err(_) => {
-                    self.left_out.push(self.behind);
-                    self.behind += 1;
+                    self.skipped.push(self.next_command);
+                    self.next_command += 1;
                 }
             }
         }
@@ -68,25 +70,25 @@ impl Replay {
 
     /// How many commands were skipped.
     #[must_use]
-    pub fn left_out(&self) -> usize {
-        self.left_out.len()
+    pub fn skipped_count(&self) -> usize {
+        self.skipped.len()
     }
 
     /// Moves to the record's moment: forward, or back if later commands were replayed too. Returns whether it got there.
-    fn arrive(&mut self, events: u64) -> bool {
+    fn seek_to_saved_moment(&mut self, events: u64) -> bool {
         let applied = self.record.applied as usize;
         if applied == self.record.commands.len() && self.session.now() <= self.record.at {
-            return self.session.approach(self.record.at, events);
+            return self.session.advance_towards(self.record.at, events);
         }
-        let left_out = self.left_out.iter().filter(|&&command| command < applied).count();
+        let left_out = self.skipped.iter().filter(|&&command| command < applied).count();
         self.session.return_to(self.record.at, applied - left_out);
         true
     }
 
     /// The progress from 0 to 1000, by simulated time up to the record's latest moment.
     #[must_use]
-    pub fn thousandths(&self) -> u16 {
-        let whole = self.record.latest();
+    pub fn progress_permille(&self) -> u16 {
+        let whole = self.record.latest_time_us();
         let here = self.session.now().time.0.min(whole);
         if whole == 0 || self.is_done { 1_000 } else { (u128::from(here) * 1_000 / u128::from(whole)) as u16 }
     }

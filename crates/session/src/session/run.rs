@@ -1,12 +1,12 @@
 //! A complete run, with the claims of its scenario and the invariants of its protocol checked after every event.
 
-use netsplit_check::{Invariant, InvariantBroken, Leadership, Leaderships};
+use netsplit_check::{Invariant, InvariantBroken, LeadershipPeriod, Leaderships};
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::sim::{Command, Counters, Halt};
 
 use super::cluster::Cluster;
-use crate::lesson::{Claim, ClaimVerdict, Scenario, Watcher};
+use crate::lesson::{Claim, ClaimMonitor, ClaimVerdict, Scenario};
 
 /// The result of a run.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub struct RunReport {
     /// The invariants that the scenario claims to be violated.
     pub claimed_broken: Vec<Invariant>,
     /// The periods of leadership.
-    pub leaderships: Vec<Leadership>,
+    pub leaderships: Vec<LeadershipPeriod>,
     /// Why the run halted before its end, if it did.
     pub halted: Option<Halt>,
 }
@@ -61,7 +61,7 @@ pub fn run_scenario(
     run_with(scenario, seed, &[], Moment { time: until, events: u64::MAX }, progress)
 }
 
-/// The same up to a moment, with commands on the way: those of a session, each at its moment there.
+/// Like [`run_scenario`], but runs up to a moment and applies a session's commands on the way, each at its own moment.
 pub fn run_with(
     scenario: &Scenario,
     seed: u32,
@@ -70,23 +70,24 @@ pub fn run_with(
     mut progress: impl FnMut(SimTime) -> bool,
 ) -> RunReport {
     let mut cluster = Cluster::new(scenario, seed);
-    let mut watcher = Watcher::new(&scenario.claims, end.time);
+    let mut claim_monitor = ClaimMonitor::new(&scenario.claims, end.time);
     let mut invariants = Invariants::default();
     let mut leaderships = Leaderships::default();
     let edge = |time: SimTime| (Moment { time, events: u64::MAX }, None);
     let mut stops: Vec<(Moment, Option<&Command>)> =
         commands.iter().map(|(moment, command)| (*moment, Some(command))).collect();
-    stops.extend(watcher.edges().into_iter().filter(|time| *time < end.time).map(edge));
-    // At an edge, everything of that time has happened, commands too.
+    stops.extend(claim_monitor.period_boundaries().into_iter().filter(|time| *time < end.time).map(edge));
+    // At the boundary of a claim's period, everything at that time has already happened, including commands.
     netsplit_sim::base::sort_by_key(&mut stops, |(moment, command)| (moment.time, command.is_none()));
     stops.push((end, None));
-    // Only now can the monitors see what happened before the first event, and at which time on each node's clock.
-    cluster.show(&mut invariants);
+    // This is the monitors' only chance to see what happened before the first event, and at what time on each node's
+    // clock.
+    cluster.check_invariants(&mut invariants);
     let mut goes_on = true;
     for (stop, command) in stops {
         while goes_on && cluster.now().events < stop.events && cluster.step_until(stop.time) {
-            watch(&cluster, &mut watcher, &mut invariants);
-            leaderships.see(cluster.now().time, &cluster);
+            check_state(&cluster, &mut claim_monitor, &mut invariants);
+            leaderships.observe(cluster.now().time, &cluster);
             if cluster.now().events.is_multiple_of(4_096) {
                 goes_on = progress(cluster.now().time);
             }
@@ -96,27 +97,27 @@ pub fn run_with(
         }
         cluster.advance_to(stop);
         if let Some(command) = command {
-            // In a run that has halted, nothing can be done any more.
+            // A run that has halted accepts no more commands.
             let _ = cluster.apply(command);
         }
-        watch(&cluster, &mut watcher, &mut invariants);
+        check_state(&cluster, &mut claim_monitor, &mut invariants);
     }
     RunReport {
         end: cluster.now(),
         trace_hash: cluster.trace_hash(),
         counters: *cluster.counters(),
-        claims: watcher.verdicts(),
+        claims: claim_monitor.verdicts(),
         broken: invariants.broken().to_vec(),
-        claimed_broken: scenario.claims.iter().flat_map(Claim::broken).collect(),
+        claimed_broken: scenario.claims.iter().flat_map(Claim::expected_violations).collect(),
         leaderships: leaderships.all().to_vec(),
         halted: cluster.halted(),
         cluster,
     }
 }
 
-fn watch(cluster: &Cluster, watcher: &mut Watcher, invariants: &mut Invariants) {
-    cluster.show(invariants);
-    if !watcher.is_empty() {
-        watcher.see(cluster.now().time, cluster, invariants);
+fn check_state(cluster: &Cluster, claim_monitor: &mut ClaimMonitor, invariants: &mut Invariants) {
+    cluster.check_invariants(invariants);
+    if !claim_monitor.is_empty() {
+        claim_monitor.check(cluster.now().time, cluster, invariants);
     }
 }

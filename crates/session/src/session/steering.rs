@@ -11,7 +11,7 @@ use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::sim::CommandError;
 
 use super::branch::{Branch, BranchId};
-use super::checkpoints::{Checkpoints, Position, Spacing};
+use super::checkpoints::{BranchPosition, CheckpointSpacing, Checkpoints};
 use super::cluster::Cluster;
 use super::record::{RunRecord, ScenarioRef};
 use super::replay::Replay;
@@ -23,7 +23,7 @@ pub struct Session {
     scenario: Arc<Scenario>,
     seed: u32,
     cluster: Cluster,
-    at: Position,
+    cursor: BranchPosition,
     branches: Vec<Branch>,
     active: usize,
     undone: Vec<BranchId>,
@@ -57,6 +57,7 @@ pub enum SessionError {
     },
 }
 
+/// Joins scenario errors into one message.
 fn list(problems: &[ScenarioError]) -> String {
     let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
     words.join("; ")
@@ -68,14 +69,14 @@ impl Session {
     /// # Errors
     /// When the scenario cannot run.
     pub fn new(scenario: &Scenario, seed: u32) -> Result<Self, SessionError> {
-        Self::with_spacing(scenario, seed, Spacing::default())
+        Self::with_spacing(scenario, seed, CheckpointSpacing::default())
     }
 
     /// The same, with another distance between checkpoints.
     ///
     /// # Errors
     /// When the scenario cannot run.
-    pub fn with_spacing(scenario: &Scenario, seed: u32, spacing: Spacing) -> Result<Self, SessionError> {
+    pub fn with_spacing(scenario: &Scenario, seed: u32, spacing: CheckpointSpacing) -> Result<Self, SessionError> {
         let problems = scenario.problems();
         if !problems.is_empty() {
             return Err(SessionError::Scenario(problems));
@@ -87,12 +88,20 @@ impl Session {
             parent: None,
             commands: Vec::new(),
             checkpoints: Checkpoints::new(spacing, &cluster),
-            furthest: Position::default(),
+            furthest: BranchPosition::default(),
             head: None,
-            left_at: Position::default(),
+            left_at: BranchPosition::default(),
         };
         let scenario = Arc::new(scenario.clone());
-        Ok(Self { scenario, seed, cluster, at: Position::default(), branches: vec![first], active: 0, undone: vec![] })
+        Ok(Self {
+            scenario,
+            seed,
+            cluster,
+            cursor: BranchPosition::default(),
+            branches: vec![first],
+            active: 0,
+            undone: vec![],
+        })
     }
 
     /// Replays a record up to its moment. The caller may compare the hash with that of the record: a record of another version
@@ -130,7 +139,7 @@ impl Session {
     #[must_use]
     pub fn furthest(&self) -> &Cluster {
         let branch = &self.branches[self.active];
-        branch.head.as_deref().filter(|_| self.at < branch.furthest).unwrap_or(&self.cluster)
+        branch.head.as_deref().filter(|_| self.cursor < branch.furthest).unwrap_or(&self.cluster)
     }
 
     /// The moment of the cursor.
@@ -142,7 +151,7 @@ impl Session {
     /// When the next event or command of the branch is due, if there is one.
     #[must_use]
     pub fn next_at(&mut self) -> Option<SimTime> {
-        let command = self.branches[self.active].commands.get(self.at.applied).map(|(moment, _)| moment.time);
+        let command = self.branches[self.active].commands.get(self.cursor.applied).map(|(moment, _)| moment.time);
         self.cluster.next_event_at().into_iter().chain(command).min()
     }
 
@@ -163,16 +172,16 @@ impl Session {
         let last = self.cluster.now().events.saturating_add(events);
         while let Some(moment) = self.next_command_by(until) {
             if !self.go_to(moment, last) {
-                self.arrived();
+                self.update_cursor();
                 return self.cluster.halted().is_some();
             }
-            self.carry_out_next();
+            self.apply_next_command();
         }
         let is_there = self.go_until(until, last);
         if is_there {
             self.cluster.advance(until);
         }
-        self.arrived();
+        self.update_cursor();
         is_there || self.cluster.halted().is_some()
     }
 
@@ -182,10 +191,10 @@ impl Session {
         self.step_until(SimTime(u64::MAX))
     }
 
-    /// The same, if the step is due by a time.
+    /// Like [`Session::step`], but only if the step is due by `until`.
     pub fn step_until(&mut self, until: SimTime) -> bool {
         let next_event = self.cluster.next_event_at();
-        let command = self.branches[self.active].commands.get(self.at.applied).map(|(moment, _)| *moment);
+        let command = self.branches[self.active].commands.get(self.cursor.applied).map(|(moment, _)| *moment);
         let is_command_next = command.is_some_and(|moment| {
             moment.events <= self.now().events && next_event.is_none_or(|event| moment.time <= event)
         });
@@ -195,12 +204,12 @@ impl Session {
                 return false;
             }
             self.cluster.advance_to(moment);
-            self.carry_out_next();
+            self.apply_next_command();
             true
         } else {
             self.cluster.step_until(until)
         };
-        self.arrived();
+        self.update_cursor();
         stepped
     }
 
@@ -215,9 +224,9 @@ impl Session {
     pub fn seek(&mut self, time: SimTime) {
         let branch = &self.branches[self.active];
         let applied = branch.commands.partition_point(|(moment, _)| moment.time <= time);
-        let target = Position { moment: Moment { time, events: u64::MAX }, applied };
+        let target = BranchPosition { moment: Moment { time, events: u64::MAX }, applied };
         let (start, _) = branch.checkpoints.before(target);
-        let is_on_the_way = start <= self.at && self.now().time <= time;
+        let is_on_the_way = start <= self.cursor && self.now().time <= time;
         if !is_on_the_way {
             self.stash_head();
             self.restart_before(target);
@@ -247,7 +256,7 @@ impl Session {
             seed: self.seed,
             commands: self.branches[self.active].commands.clone(),
             at: self.now(),
-            applied: self.at.applied as u32,
+            applied: self.cursor.applied as u32,
             hash: self.trace_hash(),
             stores: Vec::new(),
         }

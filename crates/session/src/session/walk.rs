@@ -9,13 +9,18 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{Moment, RecordId, SimDuration, SimTime};
 
-use self::job::{Job, Who};
+use self::job::{Job, RunTarget};
 use super::steering::{Session, SessionError};
-use crate::lesson::{Act, Deciding, Happening, Lesson, Predicate, Sight, Step, Until, epoch};
+use crate::lesson::{
+    DecidingRecord, FactContext, Lesson, LessonStep, Predicate, ScriptAction, StepActivity, WaitUntil, highest_term,
+};
+
+#[doc(hidden)]
+pub use crate::compat::session_walk::*;
 
 /// The position of a run when a step, or one of its compared runs, began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Entry {
+pub struct EntryPoint {
     pub moment: Moment,
     /// How many commands had been carried out.
     pub applied: usize,
@@ -25,88 +30,95 @@ pub struct Entry {
     pub records: u64,
 }
 
-impl Entry {
+impl EntryPoint {
     /// The current position of a run.
     #[must_use]
     pub fn of(session: &Session) -> Self {
         let cluster = session.cluster();
-        Self { moment: session.now(), applied: session.applied(), epoch: epoch(cluster), records: cluster.records() }
+        Self {
+            moment: session.now(),
+            applied: session.applied(),
+            epoch: highest_term(cluster),
+            records: cluster.records(),
+        }
     }
 }
 
 /// Where each step was entered in the lesson's current run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Trail(Vec<Option<Entry>>);
+pub struct StepEntries(Vec<Option<EntryPoint>>);
 
-impl Trail {
+impl StepEntries {
     /// Where a step was entered; `None` if it was not, or only in a run that has been abandoned since then.
     #[must_use]
-    pub fn entry(&self, step: usize) -> Option<Entry> {
+    pub fn entry(&self, step: usize) -> Option<EntryPoint> {
         self.0.get(step).copied().flatten()
     }
 
-    fn mark(&mut self, step: usize, entry: Entry) {
+    fn mark(&mut self, step: usize, entry: EntryPoint) {
         self.0.resize(step, None);
         self.0.push(Some(entry));
     }
 }
 
-/// One of the runs that a vary or twin step shows.
+/// One of the comparison runs that a vary or twin step shows.
 #[derive(Clone, Debug)]
-pub struct Side {
+pub struct SideRun {
     pub session: Session,
     /// Where the learner started to watch it.
-    pub since: Entry,
+    pub since: EntryPoint,
     /// Its index among the runs of the step.
     pub variant: usize,
 }
 
-/// A learner's place in a lesson, which each step passes to the next. It is cheap to clone; to go back, restore a clone.
+/// A learner's state in a lesson, which each step passes to the next. It is cheap to clone, so going back means
+/// restoring a clone.
 #[derive(Clone, Debug)]
-pub struct Place {
+pub struct LessonCursor {
     /// The index of the step.
     pub step: usize,
-    /// The lesson's own run. Vary and twin steps leave it unchanged.
+    /// The lesson's main run. Vary and twin steps leave it unchanged.
     pub trunk: Session,
-    /// The runs that are shown instead: one in a vary step after a choice, two in a twin step, otherwise none.
-    pub sides: Vec<Side>,
+    /// The comparison runs that are shown instead: one in a vary step after a choice, two in a twin step, otherwise
+    /// none.
+    pub sides: Vec<SideRun>,
     /// Where the steps were entered.
-    pub trail: Trail,
+    pub trail: StepEntries,
     /// How many waits of scripts ran into their limit, and how many commands could not be carried out after a change of
     /// settings or an intervention. 0 if everything went as the author intended.
     pub missed: u32,
-    /// The first wait that ran into its limit: what it waited for, and since when.
-    pub in_vain: Option<(Until, Entry)>,
+    /// The first wait that timed out: its condition, and where it began.
+    pub in_vain: Option<(WaitUntil, EntryPoint)>,
 }
 
-impl Place {
+impl LessonCursor {
     /// The run that is shown: the first side if there is one, otherwise the lesson's own.
     #[must_use]
     pub fn shown(&self) -> &Session {
         self.sides.first().map_or(&self.trunk, |side| &side.session)
     }
 
-    /// The same, mutable.
+    /// The run that is shown, mutably.
     pub fn shown_mut(&mut self) -> &mut Session {
         self.sides.first_mut().map_or(&mut self.trunk, |side| &mut side.session)
     }
 
     /// Where the last run or goal step before this one began. An observe step looks at what has happened since then.
     #[must_use]
-    pub fn observed_since(&self, lesson: &Lesson) -> Entry {
-        let happened = |step: &usize| lesson.steps[*step].kind.word().happens();
+    pub fn observed_since(&self, lesson: &Lesson) -> EntryPoint {
+        let happened = |step: &usize| lesson.steps[*step].kind.word().advances_run();
         let last = (0..self.step.min(lesson.steps.len())).rev().find(happened);
         last.and_then(|step| self.trail.entry(step)).unwrap_or_default()
     }
 
-    /// Where the run that is shown began in this step.
+    /// Where the run that is shown entered this step.
     #[must_use]
-    pub fn since(&self) -> Entry {
+    pub fn since(&self) -> EntryPoint {
         self.sides.first().map_or_else(|| self.trail.entry(self.step).unwrap_or_default(), |side| side.since)
     }
 }
 
-/// Why a lesson cannot be walked.
+/// Why a lesson cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WalkError {
     /// A run cannot do what the lesson asks.
@@ -120,17 +132,17 @@ pub enum WalkError {
     NoOption(usize),
 }
 
-/// Work on the runs of a lesson, done in slices.
+/// A queue of simulation jobs that moves through a lesson, executed in slices.
 #[derive(Clone, Debug)]
 pub struct Walk {
     lesson: Arc<Lesson>,
     jobs: VecDeque<Job>,
-    place: Place,
+    place: LessonCursor,
 }
 
 /// The progress of a step's run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub enum StepProgress {
     /// It continues.
     Open,
     /// It is done.
@@ -145,17 +157,18 @@ impl Walk {
     /// # Errors
     /// When the lesson's scenario cannot run.
     pub fn start(lesson: &Arc<Lesson>) -> Result<Self, WalkError> {
-        Self::reach(lesson, 0)
+        Self::jump_to(lesson, 0)
     }
 
-    /// Jumps to a step, as a link does: each earlier step is done as its author would do it.
+    /// Jumps to a step, as a link does, by completing each earlier step the way its author would.
     ///
     /// # Errors
     /// When there is no such step, or the lesson's scenario cannot run.
-    pub fn reach(lesson: &Arc<Lesson>, step: usize) -> Result<Self, WalkError> {
+    pub fn jump_to(lesson: &Arc<Lesson>, step: usize) -> Result<Self, WalkError> {
         lesson.steps.get(step).ok_or(WalkError::NoStep(step))?;
         let trunk = Session::new(&lesson.scenario, lesson.scenario.seed)?;
-        let place = Place { step: 0, trunk, sides: Vec::new(), trail: Trail::default(), missed: 0, in_vain: None };
+        let place =
+            LessonCursor { step: 0, trunk, sides: Vec::new(), trail: StepEntries::default(), missed: 0, in_vain: None };
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place };
         // Begin with the last step that starts the run over: earlier steps have no effect.
         let first = (0..=step).rev().find(|&at| lesson.steps[at].setup.start_over).unwrap_or(0);
@@ -171,7 +184,7 @@ impl Walk {
     ///
     /// # Errors
     /// When there is no such step.
-    pub fn enter(lesson: &Arc<Lesson>, step: usize, place: Place) -> Result<Self, WalkError> {
+    pub fn enter(lesson: &Arc<Lesson>, step: usize, place: LessonCursor) -> Result<Self, WalkError> {
         lesson.steps.get(step).ok_or(WalkError::NoStep(step))?;
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place };
         walk.place.sides.clear();
@@ -183,9 +196,9 @@ impl Walk {
     ///
     /// # Errors
     /// When the step is no vary step, or has no such run.
-    pub fn choose(lesson: &Arc<Lesson>, option: usize, place: Place) -> Result<Self, WalkError> {
+    pub fn choose(lesson: &Arc<Lesson>, option: usize, place: LessonCursor) -> Result<Self, WalkError> {
         let step = lesson.steps.get(place.step).ok_or(WalkError::NoStep(place.step))?;
-        let Happening::Compared { start, runs, are_together: false } = step.kind.happening() else {
+        let StepActivity::Compared { start, runs, are_together: false } = step.kind.activity() else {
             return Err(WalkError::NoOption(option));
         };
         let variant = runs.get(option).ok_or(WalkError::NoOption(option))?;
@@ -200,14 +213,14 @@ impl Walk {
     ///
     /// # Errors
     /// When there is no such step.
-    pub fn resume(lesson: &Arc<Lesson>, place: Place) -> Result<Self, WalkError> {
+    pub fn resume(lesson: &Arc<Lesson>, place: LessonCursor) -> Result<Self, WalkError> {
         let step = lesson.steps.get(place.step).ok_or(WalkError::NoStep(place.step))?;
         let script = script(step, place.sides.first().map(|side| side.variant));
-        let (done, began) = carried_out(script, place.shown(), &place.since());
-        let acts: VecDeque<Act> = script[done..].iter().cloned().collect();
-        let who = if place.sides.is_empty() { Who::Trunk } else { Who::Side(0) };
+        let (done, began) = script_progress(script, place.shown(), &place.since());
+        let acts: VecDeque<ScriptAction> = script[done..].iter().cloned().collect();
+        let who = if place.sides.is_empty() { RunTarget::Main } else { RunTarget::Side(0) };
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place };
-        if acts.iter().any(|act| matches!(act, Act::Do(_))) {
+        if acts.iter().any(|act| matches!(act, ScriptAction::Do(_))) {
             walk.jobs.push_back(Job::Rehearse { who, acts, from: None, began: Some(began), may_fail: true });
         }
         Ok(walk)
@@ -217,7 +230,7 @@ impl Walk {
     ///
     /// # Errors
     /// When there is no such step.
-    pub fn solve(lesson: &Arc<Lesson>, place: Place) -> Result<Self, WalkError> {
+    pub fn solve(lesson: &Arc<Lesson>, place: LessonCursor) -> Result<Self, WalkError> {
         lesson.steps.get(place.step).ok_or(WalkError::NoStep(place.step))?;
         let step = place.step;
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place };
@@ -237,7 +250,7 @@ impl Walk {
                 self.jobs.push_front(job);
                 return Ok(false);
             }
-            if let Some(rest) = self.work(job, &mut left)? {
+            if let Some(rest) = self.execute(job, &mut left)? {
                 self.jobs.push_front(rest);
             }
         }
@@ -248,7 +261,7 @@ impl Walk {
     ///
     /// # Errors
     /// As [`Walk::advance_some`].
-    pub fn finish(mut self) -> Result<Place, WalkError> {
+    pub fn finish(mut self) -> Result<LessonCursor, WalkError> {
         while !self.advance_some(u64::MAX)? {}
         Ok(self.place)
     }
@@ -258,91 +271,100 @@ impl Walk {
         self.jobs.is_empty()
     }
 
-    /// The learner's place so far.
+    /// The learner's current state.
     #[must_use]
-    pub fn place(&self) -> &Place {
+    pub fn place(&self) -> &LessonCursor {
         &self.place
     }
 
-    /// The same, by value.
+    /// Consumes the walk and returns the learner's state.
     #[must_use]
-    pub fn into_place(self) -> Place {
+    pub fn into_place(self) -> LessonCursor {
         self.place
     }
 }
 
 /// The script that is carried out in a run of a step while the learner watches.
-fn script(step: &Step, variant: Option<usize>) -> &[Act] {
-    match step.kind.happening() {
-        Happening::Watched { script, .. } => script,
-        Happening::Compared { runs, .. } => variant.and_then(|at| runs.get(at)).map_or(&[], |run| &run.script),
-        Happening::Nothing | Happening::Steered { .. } => &[],
+fn script(step: &LessonStep, variant: Option<usize>) -> &[ScriptAction] {
+    match step.kind.activity() {
+        StepActivity::Watched { script, .. } => script,
+        StepActivity::Compared { runs, .. } => variant.and_then(|at| runs.get(at)).map_or(&[], |run| &run.script),
+        StepActivity::Nothing | StepActivity::Steered { .. } => &[],
     }
 }
 
-/// How many acts of a script a run has completed, and its position after the last scripted command, where the next act began.
-/// The script's commands are among those of the run in the same order, with the learner's between them.
-fn carried_out(script: &[Act], run: &Session, since: &Entry) -> (usize, Entry) {
+/// How many actions of a script a run has completed, and its position after the last scripted command, where the next
+/// action began. The script's commands appear among the run's in the same order, possibly with the learner's in
+/// between.
+fn script_progress(script: &[ScriptAction], run: &Session, since: &EntryPoint) -> (usize, EntryPoint) {
     let commands = &run.active_branch().commands()[..run.applied()];
     let wanted = |from: usize| {
-        let act = script.iter().enumerate().skip(from).find(|(_, act)| matches!(act, Act::Do(_)));
+        let act = script.iter().enumerate().skip(from).find(|(_, act)| matches!(act, ScriptAction::Do(_)));
         act.map(|(at, act)| (at, act.clone()))
     };
     let (mut done, mut last) = (0, None);
     for (place, (moment, command)) in commands.iter().enumerate().skip(since.applied) {
-        if let Some((at, Act::Do(next))) = wanted(done)
+        if let Some((at, ScriptAction::Do(next))) = wanted(done)
             && next == *command
         {
             (done, last) = (at + 1, Some((place + 1, moment.time)));
         }
     }
-    let began = last.map_or(*since, |(applied, time)| Entry::of(&run.fork_at(applied, time, false)));
+    let began = last.map_or(*since, |(applied, time)| EntryPoint::of(&run.fork_at(applied, time, false)));
     (done, began)
 }
 
 /// When the current run of a step is over; `None` if the learner decides. `option` is the index of a run in a vary or twin step.
 #[must_use]
-pub fn until(step: &Step, option: usize) -> Option<Until> {
-    match step.kind.happening() {
-        Happening::Watched { until, .. } => Some(until.clone()),
-        Happening::Steered { reach, .. } => Some(Until { holds: Some(reach.clone()), limit: SimDuration(u64::MAX) }),
-        Happening::Compared { runs, .. } => runs.get(option).map(|run| run.until.clone()),
-        Happening::Nothing => None,
+pub fn end_condition(step: &LessonStep, option: usize) -> Option<WaitUntil> {
+    match step.kind.activity() {
+        StepActivity::Watched { until, .. } => Some(until.clone()),
+        StepActivity::Steered { reach, .. } => {
+            Some(WaitUntil { holds: Some(reach.clone()), limit: SimDuration(u64::MAX) })
+        }
+        StepActivity::Compared { runs, .. } => runs.get(option).map(|run| run.until.clone()),
+        StepActivity::Nothing => None,
     }
 }
 
 /// The progress of a run since it began.
 #[must_use]
-pub fn progress(until: &Until, session: &Session, since: &Entry) -> Progress {
+pub fn progress(until: &WaitUntil, session: &Session, since: &EntryPoint) -> StepProgress {
     let is_over = session.now().time.since(since.moment.time) >= until.limit;
     match &until.holds {
-        Some(holds) if is_so(holds, session, since) => Progress::Reached,
-        Some(_) if is_over => Progress::Overdue,
-        Some(_) => Progress::Open,
-        None if is_over => Progress::Reached,
-        None => Progress::Open,
+        Some(holds) if predicate_holds(holds, session, since) => StepProgress::Reached,
+        Some(_) if is_over => StepProgress::Overdue,
+        Some(_) => StepProgress::Open,
+        None if is_over => StepProgress::Reached,
+        None => StepProgress::Open,
     }
 }
 
 /// Whether a step is done: its run is over, or its goal is reached. A step without a run always counts as done.
 #[must_use]
-pub fn is_reached(step: &Step, option: usize, session: &Session, since: &Entry) -> bool {
-    until(step, option).is_none_or(|until| progress(&until, session, since) == Progress::Reached)
+pub fn is_reached(step: &LessonStep, option: usize, session: &Session, since: &EntryPoint) -> bool {
+    end_condition(step, option).is_none_or(|until| progress(&until, session, since) == StepProgress::Reached)
 }
 
 /// Whether a predicate holds in the current state of a run.
 #[must_use]
-pub fn is_so(predicate: &Predicate, session: &Session, since: &Entry) -> bool {
-    predicate.holds(&Sight::plain(session.cluster(), since.epoch))
+pub fn predicate_holds(predicate: &Predicate, session: &Session, since: &EntryPoint) -> bool {
+    predicate.holds(&FactContext::without_invariants(session.cluster(), since.epoch))
 }
 
 /// Advances a run to a time by at most `events` events, and stops at the very event that ends it. Returns whether it reached
 /// the time or its end, and its progress.
-pub fn play(session: &mut Session, until: &Until, since: &Entry, to: SimTime, events: u64) -> (bool, Progress) {
+pub fn play(
+    session: &mut Session,
+    until: &WaitUntil,
+    since: &EntryPoint,
+    to: SimTime,
+    events: u64,
+) -> (bool, StepProgress) {
     let to = to.min(since.moment.time + until.limit);
     for _ in 0..events {
         match progress(until, session, since) {
-            Progress::Open => {}
+            StepProgress::Open => {}
             over => return (true, over),
         }
         if session.advance_some(to, 1) {
@@ -354,6 +376,6 @@ pub fn play(session: &mut Session, until: &Until, since: &Entry, to: SimTime, ev
 
 /// The deciding record of an observe step: the last one of its kind since an entry.
 #[must_use]
-pub fn deciding(what: Deciding, session: &Session, since: &Entry) -> Option<RecordId> {
-    session.cluster().visit(job::Find { what, since: since.records })
+pub fn find_deciding_record(what: DecidingRecord, session: &Session, since: &EntryPoint) -> Option<RecordId> {
+    session.cluster().visit(job::FindDecidingRecord { what, since: since.records })
 }

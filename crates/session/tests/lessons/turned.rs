@@ -1,12 +1,12 @@
-//! A lesson whose claims are turned round is refuted, claim by claim: so no claim holds by accident of how it is looked
-//! at. The same for every answer that is called right.
+//! Negating a lesson's claims must refute every one of them, which shows that none holds vacuously. The same goes for
+//! flipping which answers are marked correct.
 
 use std::sync::Arc;
 
-use netsplit_session::lesson::{Claim, Lesson, Literal, Predicate, Quantifier, Question, StepKind};
+use netsplit_session::lesson::{Claim, Lesson, Literal, MultipleChoice, Predicate, Quantifier, StepKind};
 use netsplit_session::session::proof::prove;
 
-fn turned(claim: &mut Claim) {
+fn negate(claim: &mut Claim) {
     claim.quantifier = match claim.quantifier {
         Quantifier::Always | Quantifier::Sometimes => Quantifier::Never,
         Quantifier::Never => Quantifier::Sometimes,
@@ -43,8 +43,8 @@ fn claims(lesson: &mut Lesson) -> Vec<&mut Claim> {
     all
 }
 
-fn questions(lesson: &mut Lesson) -> Vec<&mut Question> {
-    fn question(kind: &mut StepKind) -> Option<&mut Question> {
+fn questions(lesson: &mut Lesson) -> Vec<&mut MultipleChoice> {
+    fn question(kind: &mut StepKind) -> Option<&mut MultipleChoice> {
         match kind {
             StepKind::Predict(question) => Some(question),
             StepKind::Observe { question, .. } => question.as_mut(),
@@ -55,12 +55,12 @@ fn questions(lesson: &mut Lesson) -> Vec<&mut Question> {
 }
 
 #[test]
-fn every_claim_that_is_turned_round_is_refuted() {
+fn every_negated_claim_is_refuted() {
     for lesson in netsplit_test_assets::lessons() {
         let mut lesson = Lesson::clone(&lesson);
         let mut count = 0;
         for claim in claims(&mut lesson) {
-            turned(claim);
+            negate(claim);
             count += 1;
         }
         assert!(count >= 5, "{}: only {count} claims", lesson.id);
@@ -71,7 +71,7 @@ fn every_claim_that_is_turned_round_is_refuted() {
 }
 
 #[test]
-fn every_wrong_answer_that_is_called_right_is_refuted() {
+fn every_flipped_answer_is_refuted() {
     for lesson in netsplit_test_assets::lessons() {
         let mut lesson = Lesson::clone(&lesson);
         let mut count = 0;

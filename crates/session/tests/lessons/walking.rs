@@ -1,23 +1,23 @@
-//! Walks: in slices or in one go, step by step or by a link, a walk comes to the same place; and a rehearsed script is
-//! played again exactly.
+//! Walking through a lesson reaches the same state in slices or in one go, step by step or from a link. A rehearsed
+//! script replays exactly.
 
 use std::sync::Arc;
 
 use netsplit_session::lesson::{Lesson, StepKind};
-use netsplit_session::session::walk::{Place, Progress, Walk, play, progress, until};
+use netsplit_session::session::walk::{LessonCursor, StepProgress, Walk, end_condition, play, progress};
 use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Command;
 
-/// Everything that a learner could tell two places apart by.
-fn hashes(place: &Place) -> (usize, Vec<u64>, Vec<usize>) {
+/// Everything by which a learner could distinguish two positions in a lesson.
+fn hashes(place: &LessonCursor) -> (usize, Vec<u64>, Vec<usize>) {
     let sessions = || std::iter::once(&place.trunk).chain(place.sides.iter().map(|side| &side.session));
     let planned = |session: &Session| session.active_branch().commands().len();
     (place.step, sessions().map(Session::trace_hash).collect(), sessions().map(planned).collect())
 }
 
-fn in_slices(mut walk: Walk, events: u64) -> Place {
+fn in_slices(mut walk: Walk, events: u64) -> LessonCursor {
     let mut slices = 0_u32;
     while !walk.advance_some(events).expect("the lesson can be walked") {
         slices += 1;
@@ -27,8 +27,8 @@ fn in_slices(mut walk: Walk, events: u64) -> Place {
     walk.into_place()
 }
 
-/// The places at which each step is entered, one after the other.
-fn step_by_step(lesson: &Arc<Lesson>) -> Vec<Place> {
+/// The state on entering each step, in order.
+fn step_by_step(lesson: &Arc<Lesson>) -> Vec<LessonCursor> {
     let mut place = Walk::start(lesson).and_then(Walk::finish).expect("the lesson begins");
     let mut places = vec![place.clone()];
     for step in 1..lesson.steps.len() {
@@ -40,10 +40,10 @@ fn step_by_step(lesson: &Arc<Lesson>) -> Vec<Place> {
 }
 
 #[test]
-fn a_link_into_a_step_comes_where_walking_does() {
+fn a_link_to_a_step_reaches_the_same_state_as_walking() {
     for lesson in netsplit_test_assets::lessons() {
         for (step, walked) in step_by_step(&lesson).iter().enumerate() {
-            let linked = Walk::reach(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
+            let linked = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
             assert_eq!(hashes(&linked), hashes(walked), "{}, step {step}", lesson.id);
             assert_eq!(linked.trail.entry(step), walked.trail.entry(step), "{}, step {step}", lesson.id);
         }
@@ -54,13 +54,14 @@ fn a_link_into_a_step_comes_where_walking_does() {
 fn slices_of_any_size_come_to_the_same_place() {
     for lesson in netsplit_test_assets::lessons() {
         let last = lesson.steps.len() - 1;
-        let at_once = Walk::reach(&lesson, last).and_then(Walk::finish).expect("the step can be reached");
-        let sliced = in_slices(Walk::reach(&lesson, last).expect("there is such a step"), 7);
+        let at_once = Walk::jump_to(&lesson, last).and_then(Walk::finish).expect("the step can be reached");
+        let sliced = in_slices(Walk::jump_to(&lesson, last).expect("there is such a step"), 7);
         assert_eq!(hashes(&sliced), hashes(&at_once), "{}", lesson.id);
         for (step, place) in step_by_step(&lesson).into_iter().enumerate() {
             let StepKind::Vary { options, .. } = &lesson.steps[step].kind else { continue };
             for option in 0..options.len() {
-                let choose = |place: &Place| Walk::choose(&lesson, option, place.clone()).expect("there is a choice");
+                let choose =
+                    |place: &LessonCursor| Walk::choose(&lesson, option, place.clone()).expect("there is a choice");
                 let at_once = choose(&place).finish().expect("the choice can be made");
                 assert_eq!(hashes(&in_slices(choose(&place), 13)), hashes(&at_once), "{}, {option}", lesson.id);
             }
@@ -73,28 +74,30 @@ fn a_step_plays_to_the_same_end_in_frames_of_any_size() {
     for lesson in netsplit_test_assets::lessons() {
         for (step, place) in step_by_step(&lesson).into_iter().enumerate() {
             let StepKind::Run { .. } = &lesson.steps[step].kind else { continue };
-            let until = until(&lesson.steps[step], 0).expect("a run has an end");
+            let until = end_condition(&lesson.steps[step], 0).expect("a run has an end");
             let solved = Walk::solve(&lesson, place.clone()).and_then(Walk::finish).expect("the run can be solved");
             let since = place.since();
             let mut session = place.trunk.clone();
-            assert_eq!(progress(&until, &session, &since), Progress::Open, "{}, step {step}", lesson.id);
+            assert_eq!(progress(&until, &session, &since), StepProgress::Open, "{}, step {step}", lesson.id);
             let mut to = session.now().time;
             let over = loop {
                 to = SimTime(to.0 + 3_777);
-                if let (_, over @ (Progress::Reached | Progress::Overdue)) = play(&mut session, &until, &since, to, 5) {
+                if let (_, over @ (StepProgress::Reached | StepProgress::Overdue)) =
+                    play(&mut session, &until, &since, to, 5)
+                {
                     break over;
                 }
                 to = session.now().time;
             };
-            assert_eq!(over, Progress::Reached);
+            assert_eq!(over, StepProgress::Reached);
             assert_eq!(session.trace_hash(), solved.trunk.trace_hash(), "{}, step {step}", lesson.id);
         }
     }
 }
 
-/// A plain replay knows neither rehearsals nor forks.
+/// The reference is a plain replay, with no rehearsals or forks.
 #[test]
-fn a_walked_run_is_the_run_of_its_record() {
+fn a_walked_run_matches_a_replay_of_its_record() {
     for lesson in netsplit_test_assets::lessons() {
         for place in step_by_step(&lesson) {
             for session in std::iter::once(&place.trunk).chain(place.sides.iter().map(|side| &side.session)) {
@@ -110,7 +113,7 @@ fn a_walked_run_is_the_run_of_its_record() {
 fn steps_and_choices_that_are_not_there_are_refused() {
     let lesson = &netsplit_test_assets::lessons()[0];
     let place = Walk::start(lesson).and_then(Walk::finish).expect("the lesson begins");
-    assert!(Walk::reach(lesson, 99).is_err());
+    assert!(Walk::jump_to(lesson, 99).is_err());
     assert!(Walk::enter(lesson, 99, place.clone()).is_err());
     assert!(Walk::choose(lesson, 0, place).is_err(), "the first step is no vary step");
 }
@@ -129,7 +132,7 @@ fn each_option_is_solved_to_its_own_end() {
                 let [side] = solved.sides.as_slice() else { panic!("one run is shown") };
                 assert_eq!(side.variant, at);
                 let over = progress(&option.until, &side.session, &side.since);
-                assert_eq!(over, Progress::Reached, "{}, {}", lesson.id, option.label);
+                assert_eq!(over, StepProgress::Reached, "{}, {}", lesson.id, option.label);
                 compared += usize::from(at > 0 && option.until != options[0].until);
             }
         }
@@ -137,12 +140,13 @@ fn each_option_is_solved_to_its_own_end() {
     assert!(compared > 3, "only {compared} options end otherwise than the first");
 }
 
-/// The step `heal` of the zombie leader: mend, wait until the ghost is gone, then Carol reads.
-fn healing() -> (Arc<Lesson>, Place) {
+/// The `heal` step of the zombie leader lesson: heal the partition, wait until the uncommitted write is gone, then
+/// Carol reads.
+fn healing() -> (Arc<Lesson>, LessonCursor) {
     let lesson =
         netsplit_test_assets::lessons().into_iter().find(|lesson| lesson.id == "zombie-leader").expect("it is shipped");
     let step = lesson.step_named("heal").expect("it has that step");
-    let place = Walk::reach(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
+    let place = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
     (lesson, place)
 }
 
@@ -175,11 +179,11 @@ fn a_script_goes_on_after_an_intervention() {
 }
 
 #[test]
-fn what_the_learner_did_in_place_of_the_script_is_not_done_again() {
+fn a_scripted_action_that_the_learner_performed_is_not_repeated() {
     let (lesson, place) = healing();
     let own = commands(&place.trunk);
     let mut resumed = place.clone();
-    // Back to before the script's first deed, which the learner then does.
+    // Go back to before the script's first action, which the learner then performs.
     resumed.trunk = place.trunk.fork_at(place.since().applied, place.since().moment.time, false);
     resumed.trunk.apply(&Command::HealAll).expect("the links can be mended");
     let resumed = Walk::resume(&lesson, resumed).and_then(Walk::finish).expect("the run can be resumed");
@@ -189,13 +193,13 @@ fn what_the_learner_did_in_place_of_the_script_is_not_done_again() {
 }
 
 #[test]
-fn a_deed_of_the_script_that_cannot_be_done_any_more_is_left_out() {
+fn a_scripted_action_that_is_no_longer_possible_is_skipped() {
     let lesson = netsplit_test_assets::lessons()
         .into_iter()
         .find(|lesson| lesson.id == "quorum-arithmetic")
         .expect("it is shipped");
     let step = lesson.step_named("sizes").expect("it has that step");
-    let place = Walk::reach(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
+    let place = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("the step can be reached");
     let mut place = Walk::choose(&lesson, 0, place).and_then(Walk::finish).expect("the choice can be made");
     let run = &mut place.sides[0].session;
     run.advance(SimTime(run.now().time.0 + 50_000));

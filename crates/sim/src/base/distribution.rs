@@ -48,7 +48,7 @@ impl Default for Distribution {
 }
 
 /// Cap on the random part of a duration, so that a heavy tail cannot overflow the integers that hold time.
-const LONGEST: SimDuration = SimDuration::from_secs(3_600);
+const MAX_SAMPLE: SimDuration = SimDuration::from_secs(3_600);
 
 impl Distribution {
     /// Why the parameters are invalid; `None` if they are valid.
@@ -102,21 +102,21 @@ impl Distribution {
         match *self {
             Self::Constant(length) => length,
             Self::Uniform { min, max } => SimDuration(range(draw, min.0, max.0)),
-            Self::Exponential { min, mean } => min + whole(-libm::log(unit(draw)) * mean.0 as f64),
+            Self::Exponential { min, mean } => min + capped_duration(-libm::log(unit_interval(draw)) * mean.0 as f64),
             Self::LogNormal { median, sigma_milli } => {
                 let sigma = f64::from(sigma_milli) / 1_000.0;
-                whole(median.0 as f64 * libm::exp(sigma * normal(draw)))
+                capped_duration(median.0 as f64 * libm::exp(sigma * normal(draw)))
             }
             Self::Pareto { min, shape_milli } => {
                 let exponent = 1_000.0 / f64::from(shape_milli);
-                whole(min.0 as f64 * libm::exp(-libm::log(unit(draw)) * exponent))
+                capped_duration(min.0 as f64 * libm::exp(-libm::log(unit_interval(draw)) * exponent))
             }
         }
     }
 }
 
 /// The draw's upper 53 bits as a number greater than 0 and at most 1, so that its logarithm is finite.
-fn unit(draw: u64) -> f64 {
+fn unit_interval(draw: u64) -> f64 {
     ((draw >> 11) as f64 + 0.5) / 9_007_199_254_740_992.0
 }
 
@@ -128,17 +128,18 @@ fn normal(draw: u64) -> f64 {
     radius * libm::cos(std::f64::consts::TAU * half(draw & 0xFFFF_FFFF))
 }
 
-fn whole(us: f64) -> SimDuration {
-    SimDuration((us as u64).min(LONGEST.0))
+/// Truncates to whole microseconds and caps the result at [`MAX_SAMPLE`].
+fn capped_duration(us: f64) -> SimDuration {
+    SimDuration((us as u64).min(MAX_SAMPLE.0))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Place, Purpose, Stream};
+    use crate::base::{Purpose, Stream, StreamId};
 
     fn samples(distribution: Distribution) -> Vec<u64> {
-        let mut stream = Stream::new(5, Purpose::Delay, Place(1, 2));
+        let mut stream = Stream::new(5, Purpose::Delay, StreamId(1, 2));
         let mut all: Vec<u64> = (0..200_000).map(|n| distribution.sample(stream.at(n)).0).collect();
         crate::base::sort(&mut all);
         all
@@ -170,6 +171,6 @@ mod tests {
         let beyond = all.iter().filter(|&&us| us > 10_000).count() as f64 / all.len() as f64;
         assert!((beyond - 0.01).abs() < 0.001, "{beyond}");
         let extreme = Distribution::Pareto { min: SimDuration(1_000_000), shape_milli: 1 };
-        assert_eq!(extreme.sample(0), LONGEST);
+        assert_eq!(extreme.sample(0), MAX_SAMPLE);
     }
 }

@@ -30,33 +30,35 @@ impl NodeId {
         Self(number)
     }
 
-    /// How many nodes can get new names when they lose their disks; the others have one each. The numbers above
-    /// [`NodeId::MAX`] are enough for 16 disks of each.
-    const RENAMED: u8 = 12;
+    /// Nodes up to this number get a fresh actor id whenever they lose their disk; the others only ever have one. The
+    /// ids above [`NodeId::MAX`] are enough for 16 disk losses per node.
+    const MAX_REINCARNATED: u8 = 12;
 
-    /// The name under which a node counts its changes of data after it has lost this many disks: its own at first, then
-    /// one that was never in use, since the node no longer knows how far it had counted. `None` if no name is left.
+    /// The actor id that this node uses in version vectors and CRDTs after losing `lost_disks` disks. At first it is
+    /// the node's own id. After a disk loss it is a fresh one, because the node has forgotten its counters. `None` if
+    /// no id is left.
     #[must_use]
-    pub fn name_after(self, lost_disks: u8) -> Option<Self> {
+    pub fn actor_id_after(self, lost_disks: u8) -> Option<Self> {
         let Some(before) = lost_disks.checked_sub(1) else { return Some(self) };
-        let number = u16::from(Self::MAX) + u16::from(before) * u16::from(Self::RENAMED) + u16::from(self.0);
-        u8::try_from(number).ok().filter(|_| self.0 <= Self::RENAMED).map(Self)
+        let number = u16::from(Self::MAX) + u16::from(before) * u16::from(Self::MAX_REINCARNATED) + u16::from(self.0);
+        u8::try_from(number).ok().filter(|_| self.0 <= Self::MAX_REINCARNATED).map(Self)
     }
 
-    /// The node that counts under this name, and how many disks it had lost by then.
+    /// The inverse of [`Self::actor_id_after`]: the node that uses this actor id, and how many disks it had lost by
+    /// then.
     #[must_use]
-    pub fn named(self) -> (Self, u8) {
+    pub fn split_actor_id(self) -> (Self, u8) {
         match self.0.checked_sub(Self::MAX + 1) {
-            Some(place) => (Self(place % Self::RENAMED + 1), place / Self::RENAMED + 1),
+            Some(place) => (Self(place % Self::MAX_REINCARNATED + 1), place / Self::MAX_REINCARNATED + 1),
             None => (self, 0),
         }
     }
 }
 
 impl fmt::Display for NodeId {
-    /// A name after the loss of a disk has a letter: `n2`, then `n2b`, `n2c`.
+    /// An actor id issued after a disk loss gets a letter: `n2`, then `n2b`, `n2c`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.named() {
+        match self.split_actor_id() {
             (node, 0) => write!(f, "n{}", node.0),
             (node, lost_disks) => write!(f, "n{}{}", node.0, char::from(b'a' + lost_disks)),
         }
@@ -249,8 +251,8 @@ impl fmt::Display for OpId {
     }
 }
 
-/// One attempt at an operation: a retry keeps the operation id and takes the next attempt number. It names the client too, so that a
-/// node can answer a client that has given up since: the answer is sent, and the client ignores it.
+/// One attempt at an operation: a retry keeps the operation id and takes the next attempt number. It includes the
+/// client, so that a node can still reply after the client has given up. The client then ignores the reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RequestId {
     pub client: ClientId,
@@ -286,12 +288,12 @@ pub struct PersistToken(pub u64);
 #[serde(transparent)]
 pub struct TimerId(pub u8);
 
-/// A node's pending wait for answers from other nodes; the node chooses the id.
+/// Identifies a node's pending wait for responses from other nodes; the node chooses the id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct WaitId {
     /// The kind of wait; the protocol defines what each number means.
     pub kind: u8,
-    /// Ascending within the kind: one answer may acknowledge all earlier waits of its kind as well.
+    /// Ascending within the kind: one response may acknowledge all earlier waits of its kind as well.
     pub number: u64,
 }
 
@@ -300,19 +302,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_after_the_loss_of_a_disk_is_new_and_tells_whose_it_is() {
+    fn an_actor_id_after_disk_loss_is_fresh_and_maps_back_to_its_node() {
         let mut names: Vec<NodeId> = (1..=NodeId::MAX).map(NodeId).collect();
-        for node in (1..=NodeId::RENAMED).map(NodeId) {
+        for node in (1..=NodeId::MAX_REINCARNATED).map(NodeId) {
             for lost_disks in 1..=16 {
-                let name = node.name_after(lost_disks).expect("there are enough");
+                let name = node.actor_id_after(lost_disks).expect("there are enough");
                 assert!(!names.contains(&name), "{name} is in use");
-                assert_eq!(name.named(), (node, lost_disks));
+                assert_eq!(name.split_actor_id(), (node, lost_disks));
                 names.push(name);
             }
-            assert_eq!((node.name_after(0), node.name_after(17)), (Some(node), None));
+            assert_eq!((node.actor_id_after(0), node.actor_id_after(17)), (Some(node), None));
         }
-        assert_eq!(NodeId(NodeId::RENAMED + 1).name_after(1), None);
-        let names = [0, 1, 16].map(|lost_disks| NodeId(2).name_after(lost_disks).expect("it is left").to_string());
+        assert_eq!(NodeId(NodeId::MAX_REINCARNATED + 1).actor_id_after(1), None);
+        let names = [0, 1, 16].map(|lost_disks| NodeId(2).actor_id_after(lost_disks).expect("it is left").to_string());
         assert_eq!(names, ["n2", "n2b", "n2q"]);
     }
 

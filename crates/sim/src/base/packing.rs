@@ -5,8 +5,11 @@
 mod read;
 mod write;
 
-pub use read::{UnpackError, unpack, unpack_first};
+pub use read::{UnpackError, unpack, unpack_v1};
 pub(crate) use write::Packer;
+
+#[doc(hidden)]
+pub use crate::compat::base_packing::*;
 
 use serde::Serialize;
 
@@ -30,14 +33,14 @@ mod tests {
         use super::*;
 
         #[derive(Debug, PartialEq, Serialize, Deserialize)]
-        pub(super) struct Setting {
+        pub(super) struct OldSetting {
             pub(super) name: String,
-            pub(super) choice: Choice,
+            pub(super) choice: OldChoice,
             pub(super) limits: Vec<Limit>,
         }
 
         #[derive(Debug, PartialEq, Serialize, Deserialize)]
-        pub(super) enum Choice {
+        pub(super) enum OldChoice {
             Off,
             Delay { min: i64 },
         }
@@ -50,9 +53,9 @@ mod tests {
         use super::*;
 
         #[derive(Debug, PartialEq, Serialize, Deserialize)]
-        pub(super) struct Setting {
+        pub(super) struct NewSetting {
             pub(super) name: String,
-            pub(super) choice: Choice,
+            pub(super) choice: NewChoice,
             pub(super) limits: Vec<older::Limit>,
             #[serde(default = "seven")]
             pub(super) rank: u8,
@@ -65,7 +68,7 @@ mod tests {
         }
 
         #[derive(Debug, PartialEq, Serialize, Deserialize)]
-        pub(super) enum Choice {
+        pub(super) enum NewChoice {
             Off,
             Delay {
                 min: i64,
@@ -76,24 +79,24 @@ mod tests {
         }
     }
 
-    fn older(choice: older::Choice) -> older::Setting {
-        older::Setting {
+    fn older(choice: older::OldChoice) -> older::OldSetting {
+        older::OldSetting {
             name: "é".to_owned(),
             choice,
             limits: vec![older::Limit(300, Some('x')), older::Limit(0, None)],
         }
     }
 
-    fn newer(choice: newer::Choice) -> newer::Setting {
-        let older::Setting { name, limits, .. } = older(older::Choice::Off);
-        newer::Setting { name, choice, limits, rank: 7, by_name: BTreeMap::new() }
+    fn newer(choice: newer::NewChoice) -> newer::NewSetting {
+        let older::OldSetting { name, limits, .. } = older(older::OldChoice::Off);
+        newer::NewSetting { name, choice, limits, rank: 7, by_name: BTreeMap::new() }
     }
 
     #[test]
-    fn what_is_packed_comes_back_with_what_follows_it() {
-        let value = newer::Setting {
+    fn unpack_returns_the_value_and_the_trailing_bytes() {
+        let value = newer::NewSetting {
             by_name: BTreeMap::from([("a".to_owned(), true), ("b".to_owned(), false)]),
-            ..newer(newer::Choice::Delay { min: -300, max: Some(5) })
+            ..newer(newer::NewChoice::Delay { min: -300, max: Some(5) })
         };
         let mut bytes = pack(&value, Vec::new());
         bytes.extend(b"rest");
@@ -102,19 +105,19 @@ mod tests {
 
     #[test]
     fn a_type_may_grow() {
-        let bytes = pack(&older(older::Choice::Delay { min: 5 }), Vec::new());
-        let read: newer::Setting = unpack(&bytes).expect("a newer program reads it").0;
-        assert_eq!(read, newer(newer::Choice::Delay { min: 5, max: None }));
+        let bytes = pack(&older(older::OldChoice::Delay { min: 5 }), Vec::new());
+        let read: newer::NewSetting = unpack(&bytes).expect("a newer program reads it").0;
+        assert_eq!(read, newer(newer::NewChoice::Delay { min: 5, max: None }));
     }
 
     #[test]
-    fn what_a_newer_program_wrote_is_told_from_damage() {
-        let read = |bytes: &[u8]| unpack::<older::Setting>(bytes).map(|(value, _)| value);
-        let bytes = pack(&newer(newer::Choice::Off), Vec::new());
+    fn newer_data_is_distinguished_from_corrupt_data() {
+        let read = |bytes: &[u8]| unpack::<older::OldSetting>(bytes).map(|(value, _)| value);
+        let bytes = pack(&newer(newer::NewChoice::Off), Vec::new());
         assert_eq!(read(&bytes), Err(UnpackError::Newer), "another field");
-        let always = pack(&(newer::Choice::Always, 1), Vec::new());
-        assert_eq!(unpack::<(older::Choice, u8)>(&always).map(|_| ()), Err(UnpackError::Newer), "another choice");
-        let bytes = pack(&older(older::Choice::Off), Vec::new());
+        let always = pack(&(newer::NewChoice::Always, 1), Vec::new());
+        assert_eq!(unpack::<(older::OldChoice, u8)>(&always).map(|_| ()), Err(UnpackError::Newer), "another choice");
+        let bytes = pack(&older(older::OldChoice::Off), Vec::new());
         for length in 0..bytes.len() {
             assert_eq!(read(&bytes[..length]), Err(UnpackError::Damaged), "cut to {length}");
         }
@@ -122,8 +125,8 @@ mod tests {
 
     #[test]
     fn the_first_format_is_postcards_own() {
-        let value = older(older::Choice::Delay { min: -1 });
+        let value = older(older::OldChoice::Delay { min: -1 });
         let bytes = postcard::to_allocvec(&value).expect("a vector takes all bytes");
-        assert_eq!(unpack_first(&bytes), Ok((value, [].as_slice())));
+        assert_eq!(unpack_v1(&bytes), Ok((value, [].as_slice())));
     }
 }

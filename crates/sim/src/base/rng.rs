@@ -28,6 +28,7 @@ pub enum Purpose {
     Service = 7,
     /// Which kind of operation a workload invokes next.
     Operation = 8,
+    /// Which key a workload's next operation uses.
     Key = 9,
     /// Which node a client contacts.
     Contact = 10,
@@ -43,19 +44,19 @@ pub enum Purpose {
     FaultTime = 15,
     /// How long that fault lasts.
     FaultLength = 16,
-    /// Which nodes or links it hits.
+    /// Which nodes or links that fault affects.
     FaultPlace = 17,
-    /// How severe it is.
+    /// How severe that fault is.
     FaultStrength = 18,
     /// How many unsynced writes survive a crash that keeps some.
     CrashKeeps = 19,
-    /// What a swarm test draws for its scenario.
+    /// The random choices that generate a swarm test's scenario.
     Swarm = 20,
 }
 
-/// Where a draw happens: a directed link, a node and one of its timers, a client.
+/// Identifies which entity a random stream belongs to: a directed link, a node and one of its timers, or a client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Place(pub u32, pub u32);
+pub struct StreamId(pub u32, pub u32);
 
 /// The draws of one purpose at one place, with random access by index.
 ///
@@ -66,26 +67,27 @@ pub struct Place(pub u32, pub u32);
 pub struct Stream {
     seed: u32,
     purpose: Purpose,
-    place: Place,
-    memo: Option<Box<Memo>>,
+    place: StreamId,
+    memo: Option<Box<CachedGenerator>>,
 }
 
 #[derive(Debug)]
-struct Memo {
+struct CachedGenerator {
     generator: ChaCha8Rng,
+    /// The index of the draw that the generator produces next.
     next: u64,
 }
 
 impl Stream {
     #[must_use]
-    pub const fn new(seed: u32, purpose: Purpose, place: Place) -> Self {
+    pub const fn new(seed: u32, purpose: Purpose, place: StreamId) -> Self {
         Self { seed, purpose, place, memo: None }
     }
 
     /// The n-th draw, from 0.
     pub fn at(&mut self, n: u64) -> u64 {
         if self.memo.is_none() {
-            self.memo = Some(Box::new(Memo { generator: ChaCha8Rng::from_seed(self.key()), next: 0 }));
+            self.memo = Some(Box::new(CachedGenerator { generator: ChaCha8Rng::from_seed(self.key()), next: 0 }));
         }
         let memo = self.memo.as_mut().expect("the memo was just made");
         if memo.next != n {
@@ -135,14 +137,14 @@ pub fn chance(draw: u64, ppm: u32) -> bool {
 mod tests {
     use super::*;
 
-    fn stream(seed: u32, purpose: Purpose, place: Place) -> Stream {
+    fn stream(seed: u32, purpose: Purpose, place: StreamId) -> Stream {
         Stream::new(seed, purpose, place)
     }
 
     #[test]
     fn draws_are_pinned_for_ever() {
         // If these values change, every share link ever published replays a different run.
-        let mut delay = stream(7, Purpose::Delay, Place(2, 4));
+        let mut delay = stream(7, Purpose::Delay, StreamId(2, 4));
         assert_eq!([delay.at(0), delay.at(1), delay.at(40)], GOLDEN);
     }
 
@@ -151,9 +153,9 @@ mod tests {
 
     #[test]
     fn a_draw_depends_on_its_position_alone() {
-        let mut forward = stream(1, Purpose::Timer, Place(1, 0));
+        let mut forward = stream(1, Purpose::Timer, StreamId(1, 0));
         let in_order: Vec<u64> = (0..100).map(|n| forward.at(n)).collect();
-        let mut jumping = stream(1, Purpose::Timer, Place(1, 0));
+        let mut jumping = stream(1, Purpose::Timer, StreamId(1, 0));
         for n in [99, 3, 50, 51, 0, 7] {
             assert_eq!(jumping.at(n), in_order[n as usize], "draw {n}");
         }
@@ -162,12 +164,12 @@ mod tests {
 
     #[test]
     fn every_part_of_the_key_matters() {
-        let base = stream(1, Purpose::Delay, Place(1, 2)).at(0);
+        let base = stream(1, Purpose::Delay, StreamId(1, 2)).at(0);
         let others = [
-            stream(2, Purpose::Delay, Place(1, 2)).at(0),
-            stream(1, Purpose::Loss, Place(1, 2)).at(0),
-            stream(1, Purpose::Delay, Place(2, 1)).at(0),
-            stream(1, Purpose::Delay, Place(1, 3)).at(0),
+            stream(2, Purpose::Delay, StreamId(1, 2)).at(0),
+            stream(1, Purpose::Loss, StreamId(1, 2)).at(0),
+            stream(1, Purpose::Delay, StreamId(2, 1)).at(0),
+            stream(1, Purpose::Delay, StreamId(1, 3)).at(0),
         ];
         assert!(others.iter().all(|&other| other != base));
     }
@@ -180,8 +182,8 @@ mod tests {
     }
 
     #[test]
-    fn a_chance_of_a_tenth_strikes_a_tenth() {
-        let mut loss = stream(3, Purpose::Loss, Place(1, 2));
+    fn a_probability_of_a_tenth_hits_a_tenth_of_the_draws() {
+        let mut loss = stream(3, Purpose::Loss, StreamId(1, 2));
         let hits = (0..100_000).filter(|&n| chance(loss.at(n), 100_000)).count();
         // Binomial, 4 sigma: 10,000 +- 380.
         assert!((9_620..=10_380).contains(&hits), "{hits} of 100,000");

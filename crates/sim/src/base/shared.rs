@@ -1,40 +1,40 @@
 //! A copy-on-write vector and map with structural sharing, so that a checkpoint copies pointers and not a whole log.
 //!
-//! Both are a list of chunks, called pieces. A clone copies one pointer; the first write after it copies the list of
-//! pointers and one piece. Deeper trees would copy less in very long collections, but take ten times as much code in
-//! the page.
+//! Both are a list of chunks. A clone copies one pointer; the first write after it copies the list of pointers and one
+//! chunk. Deeper trees would copy less in very long collections, but would add ten times as much code to the WASM
+//! bundle.
 
 use std::ops::{Index, IndexMut};
 use std::sync::Arc;
 
-/// How many elements a piece of a vector holds.
-const PIECE: usize = 64;
+/// How many elements a chunk of a vector holds.
+const VEC_CHUNK: usize = 64;
 
-/// The most entries in a piece of a map; beyond that it is split in half.
-const ENTRIES: usize = 48;
+/// The most entries in a chunk of a map; beyond that it is split in half.
+const MAX_MAP_CHUNK: usize = 48;
 
-type Row<T> = Arc<Vec<Arc<Vec<T>>>>;
+type Chunks<T> = Arc<Vec<Arc<Vec<T>>>>;
 
 /// A vector that grows at its end and can be truncated at either end.
 #[derive(Clone, Debug)]
 pub struct SharedVec<T> {
     /// All but the last are full.
-    pieces: Row<T>,
-    /// How many elements at the start of the first piece were dropped.
+    chunks: Chunks<T>,
+    /// How many elements at the start of the first chunk were dropped.
     dropped: usize,
 }
 
 impl<T> Default for SharedVec<T> {
     fn default() -> Self {
-        Self { pieces: Arc::default(), dropped: 0 }
+        Self { chunks: Arc::default(), dropped: 0 }
     }
 }
 
 impl<T: Clone> SharedVec<T> {
     #[must_use]
     pub fn len(&self) -> usize {
-        let full = self.pieces.len().saturating_sub(1) * PIECE;
-        self.pieces.last().map_or(0, |last| full + last.len() - self.dropped)
+        let full = self.chunks.len().saturating_sub(1) * VEC_CHUNK;
+        self.chunks.last().map_or(0, |last| full + last.len() - self.dropped)
     }
 
     #[must_use]
@@ -45,13 +45,13 @@ impl<T: Clone> SharedVec<T> {
     #[must_use]
     pub fn get(&self, at: usize) -> Option<&T> {
         let at = at.checked_add(self.dropped)?;
-        self.pieces.get(at / PIECE)?.get(at % PIECE)
+        self.chunks.get(at / VEC_CHUNK)?.get(at % VEC_CHUNK)
     }
 
     pub fn get_mut(&mut self, at: usize) -> Option<&mut T> {
         let at = at.checked_add(self.dropped)?;
-        let piece = Arc::make_mut(&mut self.pieces).get_mut(at / PIECE)?;
-        Arc::make_mut(piece).get_mut(at % PIECE)
+        let chunk = Arc::make_mut(&mut self.chunks).get_mut(at / VEC_CHUNK)?;
+        Arc::make_mut(chunk).get_mut(at % VEC_CHUNK)
     }
 
     #[must_use]
@@ -65,12 +65,12 @@ impl<T: Clone> SharedVec<T> {
 
     pub fn iter_from(&self, first: usize) -> impl Iterator<Item = &T> {
         let first = first.saturating_add(self.dropped);
-        let pieces = self.pieces.get(first / PIECE..).unwrap_or_default();
-        pieces.iter().flat_map(|piece| piece.iter()).skip(first % PIECE)
+        let chunks = self.chunks.get(first / VEC_CHUNK..).unwrap_or_default();
+        chunks.iter().flat_map(|chunk| chunk.iter()).skip(first % VEC_CHUNK)
     }
 
     pub fn iter_back(&self) -> impl Iterator<Item = &T> {
-        self.pieces.iter().rev().flat_map(|piece| piece.iter().rev()).take(self.len())
+        self.chunks.iter().rev().flat_map(|chunk| chunk.iter().rev()).take(self.len())
     }
 
     /// Inserts an element before index `at`. Rewrites every element after it, so use it only near the end.
@@ -89,10 +89,10 @@ impl<T: Clone> SharedVec<T> {
     }
 
     pub fn push(&mut self, element: T) {
-        let pieces = Arc::make_mut(&mut self.pieces);
-        match pieces.last_mut().filter(|last| last.len() < PIECE) {
+        let chunks = Arc::make_mut(&mut self.chunks);
+        match chunks.last_mut().filter(|last| last.len() < VEC_CHUNK) {
             Some(last) => Arc::make_mut(last).push(element),
-            None => pieces.push(Arc::new(vec![element])),
+            None => chunks.push(Arc::new(vec![element])),
         }
     }
 
@@ -105,10 +105,10 @@ impl<T: Clone> SharedVec<T> {
             return;
         }
         let end = self.dropped + length;
-        let pieces = Arc::make_mut(&mut self.pieces);
-        pieces.truncate(end.div_ceil(PIECE));
-        if let Some(last) = pieces.last_mut().filter(|_| !end.is_multiple_of(PIECE)) {
-            Arc::make_mut(last).truncate(end % PIECE);
+        let chunks = Arc::make_mut(&mut self.chunks);
+        chunks.truncate(end.div_ceil(VEC_CHUNK));
+        if let Some(last) = chunks.last_mut().filter(|_| !end.is_multiple_of(VEC_CHUNK)) {
+            Arc::make_mut(last).truncate(end % VEC_CHUNK);
         }
     }
 
@@ -119,10 +119,10 @@ impl<T: Clone> SharedVec<T> {
             return;
         }
         self.dropped += count;
-        let whole = self.dropped / PIECE;
+        let whole = self.dropped / VEC_CHUNK;
         if whole > 0 {
-            Arc::make_mut(&mut self.pieces).drain(..whole);
-            self.dropped %= PIECE;
+            Arc::make_mut(&mut self.chunks).drain(..whole);
+            self.dropped %= VEC_CHUNK;
         }
     }
 }
@@ -152,13 +152,13 @@ impl<T: Clone + Eq> Eq for SharedVec<T> {}
 /// A map sorted by key.
 #[derive(Clone, Debug)]
 pub struct SharedMap<K, V> {
-    /// In key order. A piece is empty only if it is the only one.
-    pieces: Row<(K, V)>,
+    /// In key order. A chunk is empty only if it is the only one.
+    chunks: Chunks<(K, V)>,
 }
 
 impl<K, V> Default for SharedMap<K, V> {
     fn default() -> Self {
-        Self { pieces: Arc::default() }
+        Self { chunks: Arc::default() }
     }
 }
 
@@ -170,29 +170,29 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
 
     #[must_use]
     pub fn len(&self) -> usize {
-        self.pieces.iter().map(|piece| piece.len()).sum()
+        self.chunks.iter().map(|chunk| chunk.len()).sum()
     }
 
-    /// The index of the piece that holds or would hold a key, and the key's index in that piece, as from a binary
+    /// The index of the chunk that holds or would hold a key, and the key's offset in that chunk, as from a binary
     /// search.
     fn find(&self, key: &K) -> (usize, Result<usize, usize>) {
-        let later = self.pieces.get(1..).unwrap_or_default();
-        let piece = later.partition_point(|piece| piece[0].0 <= *key);
-        let Some(entries) = self.pieces.get(piece) else { return (0, Err(0)) };
+        let later = self.chunks.get(1..).unwrap_or_default();
+        let chunk = later.partition_point(|chunk| chunk[0].0 <= *key);
+        let Some(entries) = self.chunks.get(chunk) else { return (0, Err(0)) };
         // Compare with `<` only, which is cheaper than a full `cmp`.
-        let place = entries.partition_point(|(other, _)| other < key);
-        let is_here = entries.get(place).is_some_and(|(other, _)| other == key);
-        (piece, if is_here { Ok(place) } else { Err(place) })
+        let offset = entries.partition_point(|(other, _)| other < key);
+        let is_here = entries.get(offset).is_some_and(|(other, _)| other == key);
+        (chunk, if is_here { Ok(offset) } else { Err(offset) })
     }
 
-    fn piece_mut(&mut self, at: usize) -> &mut Vec<(K, V)> {
-        Arc::make_mut(&mut Arc::make_mut(&mut self.pieces)[at])
+    fn chunk_mut(&mut self, at: usize) -> &mut Vec<(K, V)> {
+        Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[at])
     }
 
     #[must_use]
     pub fn get(&self, key: &K) -> Option<&V> {
-        let (piece, place) = self.find(key);
-        place.ok().map(|place| &self.pieces[piece][place].1)
+        let (chunk, offset) = self.find(key);
+        offset.ok().map(|offset| &self.chunks[chunk][offset].1)
     }
 
     #[must_use]
@@ -201,17 +201,17 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
     }
 
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let (piece, place) = self.find(key);
-        place.ok().map(|place| &mut self.piece_mut(piece)[place].1)
+        let (chunk, offset) = self.find(key);
+        offset.ok().map(|offset| &mut self.chunk_mut(chunk)[offset].1)
     }
 
     /// Returns the previous value of the key.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let (piece, place) = self.find(&key);
-        match place {
-            Ok(place) => Some(std::mem::replace(&mut self.piece_mut(piece)[place].1, value)),
-            Err(place) => {
-                self.add(piece, place, (key, value));
+        let (chunk, offset) = self.find(&key);
+        match offset {
+            Ok(offset) => Some(std::mem::replace(&mut self.chunk_mut(chunk)[offset].1, value)),
+            Err(offset) => {
+                self.add(chunk, offset, (key, value));
                 None
             }
         }
@@ -219,68 +219,68 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
 
     /// Inserts `value()` first if the key is missing.
     pub fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
-        let (piece, place) = self.find(&key);
-        let (piece, place) = match place {
-            Ok(place) => (piece, place),
-            Err(place) => self.add(piece, place, (key, value())),
+        let (chunk, offset) = self.find(&key);
+        let (chunk, offset) = match offset {
+            Ok(offset) => (chunk, offset),
+            Err(offset) => self.add(chunk, offset, (key, value())),
         };
-        &mut self.piece_mut(piece)[place].1
+        &mut self.chunk_mut(chunk)[offset].1
     }
 
-    /// Inserts an entry, and splits the piece if it gets too long. Returns the indices of the entry's piece and place.
-    fn add(&mut self, piece: usize, place: usize, entry: (K, V)) -> (usize, usize) {
-        if self.pieces.is_empty() {
-            Arc::make_mut(&mut self.pieces).push(Arc::default());
+    /// Inserts an entry, and splits the chunk if it gets too long. Returns the entry's chunk index and offset.
+    fn add(&mut self, chunk: usize, offset: usize, entry: (K, V)) -> (usize, usize) {
+        if self.chunks.is_empty() {
+            Arc::make_mut(&mut self.chunks).push(Arc::default());
         }
-        let full = self.piece_mut(piece);
-        full.insert(place, entry);
-        if full.len() <= ENTRIES {
-            return (piece, place);
+        let full = self.chunk_mut(chunk);
+        full.insert(offset, entry);
+        if full.len() <= MAX_MAP_CHUNK {
+            return (chunk, offset);
         }
         let half = full.len() / 2;
         let upper = full.split_off(half);
-        Arc::make_mut(&mut self.pieces).insert(piece + 1, Arc::new(upper));
-        if place < half { (piece, place) } else { (piece + 1, place - half) }
+        Arc::make_mut(&mut self.chunks).insert(chunk + 1, Arc::new(upper));
+        if offset < half { (chunk, offset) } else { (chunk + 1, offset - half) }
     }
 
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let (piece, place) = self.find(key);
-        let place = place.ok()?;
-        let entries = self.piece_mut(piece);
-        let (_, value) = entries.remove(place);
-        // Keep the last piece and its allocation: a map that was emptied is usually filled again.
-        if entries.is_empty() && self.pieces.len() > 1 {
-            Arc::make_mut(&mut self.pieces).remove(piece);
+        let (chunk, offset) = self.find(key);
+        let offset = offset.ok()?;
+        let entries = self.chunk_mut(chunk);
+        let (_, value) = entries.remove(offset);
+        // Keep the last chunk and its allocation: a map that was emptied is usually filled again.
+        if entries.is_empty() && self.chunks.len() > 1 {
+            Arc::make_mut(&mut self.chunks).remove(chunk);
         }
         Some(value)
     }
 
     #[must_use]
     pub fn first(&self) -> Option<(&K, &V)> {
-        let (key, value) = self.pieces.first()?.first()?;
+        let (key, value) = self.chunks.first()?.first()?;
         Some((key, value))
     }
 
     /// The entry with the greatest key that is at most `key`.
     #[must_use]
     pub fn floor(&self, key: &K) -> Option<(&K, &V)> {
-        let (piece, place) = self.find(key);
-        let place = place.or_else(|place| place.checked_sub(1).ok_or(())).ok()?;
-        let (key, value) = &self.pieces[piece][place];
+        let (chunk, offset) = self.find(key);
+        let offset = offset.or_else(|offset| offset.checked_sub(1).ok_or(())).ok()?;
+        let (key, value) = &self.chunks[chunk][offset];
         Some((key, value))
     }
 
     /// The entry with the smallest key above `key`.
     #[must_use]
     pub fn above(&self, key: &K) -> Option<(&K, &V)> {
-        let (piece, place) = self.find(key);
-        let place = place.map_or_else(|place| place, |place| place + 1);
-        let (key, value) = self.pieces.get(piece)?.get(place).or_else(|| self.pieces.get(piece + 1)?.first())?;
+        let (chunk, offset) = self.find(key);
+        let offset = offset.map_or_else(|offset| offset, |offset| offset + 1);
+        let (key, value) = self.chunks.get(chunk)?.get(offset).or_else(|| self.chunks.get(chunk + 1)?.first())?;
         Some((key, value))
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
-        self.pieces.iter().flat_map(|piece| piece.iter()).map(|(key, value)| (key, value))
+        self.chunks.iter().flat_map(|chunk| chunk.iter()).map(|(key, value)| (key, value))
     }
 
     pub fn keys(&self) -> impl Iterator<Item = &K> {
@@ -291,19 +291,19 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    /// The entries that are not in pieces shared with `other`. If one map is a modified clone of the other, these
+    /// The entries that are not in chunks shared with `other`. If one map is a modified clone of the other, these
     /// include every entry that differs.
     pub fn unshared<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = (&'a K, &'a V)> {
-        let is_shared = |piece: &Arc<Vec<(K, V)>>| other.pieces.iter().any(|it| Arc::ptr_eq(it, piece));
-        let is_whole = Arc::ptr_eq(&self.pieces, &other.pieces);
-        let own = self.pieces.iter().filter(move |piece| !is_whole && !is_shared(piece));
-        own.flat_map(|piece| piece.iter()).map(|(key, value)| (key, value))
+        let is_shared = |chunk: &Arc<Vec<(K, V)>>| other.chunks.iter().any(|it| Arc::ptr_eq(it, chunk));
+        let is_whole = Arc::ptr_eq(&self.chunks, &other.chunks);
+        let own = self.chunks.iter().filter(move |chunk| !is_whole && !is_shared(chunk));
+        own.flat_map(|chunk| chunk.iter()).map(|(key, value)| (key, value))
     }
 }
 
 impl<K: Ord + Clone, V: Clone + PartialEq> PartialEq for SharedMap<K, V> {
     fn eq(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.pieces, &other.pieces) || self.iter().eq(other.iter())
+        Arc::ptr_eq(&self.chunks, &other.chunks) || self.iter().eq(other.iter())
     }
 }
 
@@ -326,7 +326,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[derive(Clone, Debug)]
-    enum Change {
+    enum VecEdit {
         Push(usize),
         Truncate(usize),
         DropFront(usize),
@@ -335,14 +335,14 @@ mod tests {
         Copy,
     }
 
-    fn change() -> impl Strategy<Value = Change> {
+    fn change() -> impl Strategy<Value = VecEdit> {
         prop_oneof![
-            4 => (1_usize..150).prop_map(Change::Push),
-            2 => (0_usize..400).prop_map(Change::Truncate),
-            2 => (0_usize..200).prop_map(Change::DropFront),
-            1 => (0_usize..400).prop_map(Change::Insert),
-            1 => (0_usize..400).prop_map(Change::Remove),
-            1 => Just(Change::Copy),
+            4 => (1_usize..150).prop_map(VecEdit::Push),
+            2 => (0_usize..400).prop_map(VecEdit::Truncate),
+            2 => (0_usize..200).prop_map(VecEdit::DropFront),
+            1 => (0_usize..400).prop_map(VecEdit::Insert),
+            1 => (0_usize..400).prop_map(VecEdit::Remove),
+            1 => Just(VecEdit::Copy),
         ]
     }
 
@@ -355,30 +355,30 @@ mod tests {
             let mut copies = Vec::new();
             for change in changes {
                 match change {
-                    Change::Push(count) => (0..count).for_each(|number| {
+                    VecEdit::Push(count) => (0..count).for_each(|number| {
                         shared.push(number);
                         plain.push(number);
                     }),
-                    Change::Truncate(length) => {
+                    VecEdit::Truncate(length) => {
                         shared.truncate(length);
                         plain.truncate(length);
                     }
-                    Change::DropFront(count) => {
+                    VecEdit::DropFront(count) => {
                         shared.drop_front(count);
                         plain.drain(..count.min(plain.len()));
                     }
-                    Change::Insert(at) => {
+                    VecEdit::Insert(at) => {
                         let at = at.min(plain.len());
                         shared.insert(at, 7);
                         plain.insert(at, 7);
                     }
-                    Change::Remove(at) if at < plain.len() => {
+                    VecEdit::Remove(at) if at < plain.len() => {
                         *shared.get_mut(at).expect("it is there") += 1;
                         shared.remove(at);
                         plain.remove(at);
                     }
-                    Change::Remove(at) => prop_assert!(shared.get_mut(at).is_none()),
-                    Change::Copy => copies.push((shared.clone(), plain.clone())),
+                    VecEdit::Remove(at) => prop_assert!(shared.get_mut(at).is_none()),
+                    VecEdit::Copy => copies.push((shared.clone(), plain.clone())),
                 }
                 copies.push((shared.clone(), plain.clone()));
             }
@@ -386,7 +386,7 @@ mod tests {
                 prop_assert_eq!((shared.len(), shared.last(), shared.is_empty()), (plain.len(), plain.last(), plain.is_empty()));
                 prop_assert!(shared.iter().eq(plain.iter()));
                 prop_assert!(shared.iter_back().eq(plain.iter().rev()));
-                for at in [0, 1, PIECE - 1, PIECE, plain.len() / 2, plain.len()] {
+                for at in [0, 1, VEC_CHUNK - 1, VEC_CHUNK, plain.len() / 2, plain.len()] {
                     prop_assert_eq!(shared.get(at), plain.get(at));
                     prop_assert!(shared.iter_from(at).eq(plain.iter().skip(at)));
                 }

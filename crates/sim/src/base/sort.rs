@@ -1,10 +1,10 @@
-//! A stable sort for the page. Its merge sort is compiled once, and not once per element type as the standard library's
-//! sorts are, at 3 KB each: what a visitor waits for would be a thirtieth longer.
+//! A stable sort that keeps the WASM bundle small. Its merge sort is compiled once, whereas the standard library's
+//! sorts are compiled once per element type, at 3 KB each, which would make the initial download about 3% larger.
 
 use std::cmp::Ordering;
 
 /// Slices up to this length use insertion sort, which allocates nothing.
-const FEW: usize = 20;
+const INSERTION_SORT_MAX: usize = 20;
 
 /// Sorts by the elements' own order. The sort is stable.
 pub fn sort<T: Ord>(list: &mut [T]) {
@@ -18,7 +18,7 @@ pub fn sort_by_key<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
 
 /// Sorts by a comparison. The sort is stable.
 pub fn sort_by<T>(list: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
-    if list.len() <= FEW {
+    if list.len() <= INSERTION_SORT_MAX {
         for end in 1..list.len() {
             let mut at = end;
             while at > 0 && compare(&list[at], &list[at - 1]).is_lt() {
@@ -28,7 +28,7 @@ pub fn sort_by<T>(list: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
         }
         return;
     }
-    let mut order = order(list.len(), &|a, b| compare(&list[a], &list[b]).is_lt());
+    let mut order = sorted_permutation(list.len(), &|a, b| compare(&list[a], &list[b]).is_lt());
     for start in 0..list.len() {
         // Apply the permutation in place, cycle by cycle. A finished position points at itself.
         let mut at = start;
@@ -43,7 +43,7 @@ pub fn sort_by<T>(list: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
 }
 
 /// The sorted order as a permutation: entry `i` is the index of the element that belongs at `i`. Bottom-up merge sort.
-fn order(length: usize, is_before: &dyn Fn(usize, usize) -> bool) -> Vec<usize> {
+fn sorted_permutation(length: usize, is_before: &dyn Fn(usize, usize) -> bool) -> Vec<usize> {
     let mut sorted: Vec<usize> = (0..length).collect();
     let mut run = 1;
     while run < length {

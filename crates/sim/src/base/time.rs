@@ -202,6 +202,7 @@ impl Drift {
         SimDuration((u128::from(length.0) * u128::from(PPM)).div_ceil(u128::from(self.rate())) as u64)
     }
 
+    /// The clock's speed in parts per million of true speed.
     fn rate(self) -> u64 {
         (PPM as i64 + i64::from(self.0)) as u64
     }

@@ -1,8 +1,9 @@
-//! Lists of words that files may use. Each list is written once, as a table: a variant, its word in files, and a sentence that
-//! says what it means. Parsing, the reference in `docs`, the schema for editors and the command line's help follow from it.
+//! Keyword enums for the file formats. Each is written once, as a table with a variant, its keyword in files and a
+//! sentence that describes it. The parser, the reference in `docs`, the JSON schema and the command-line help are all
+//! derived from that table.
 
-/// Declares an enum from a table of its variants. A comment above a row says more to those who read the code. The table is the enum's `ALL`,
-/// unless `as` gives it another name.
+/// Declares a keyword enum from a table of its variants. A doc comment above a row is added to that variant's rustdoc
+/// only. The table becomes the enum's `ALL`, unless `as` gives it another name.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! words {
@@ -18,10 +19,10 @@ macro_rules! words {
         }
 
         impl $name {
-            /// All variants in their order, each with its word in files and its meaning.
+            /// All variants in order, each with its keyword and its description.
             pub const $table: [(&str, Self, &str); [$($word),+].len()] = [$(($word, Self::$variant, $meaning)),+];
 
-            /// Its word in files.
+            /// The variant's keyword in files.
             #[must_use]
             pub const fn word(self) -> &'static str {
                 match self {
@@ -29,7 +30,7 @@ macro_rules! words {
                 }
             }
 
-            /// What it means, as a sentence.
+            /// A sentence that describes the variant.
             #[must_use]
             pub const fn meaning(self) -> &'static str {
                 match self {

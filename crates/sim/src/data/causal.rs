@@ -64,7 +64,7 @@ impl<M> CausalBuffer<M> {
     }
 
     /// Adds the dependencies to an operation of this replica, and counts it as delivered here.
-    pub fn stamp(&mut self, dot: Dot, operation: M) -> CausalOp<M> {
+    pub fn attach_deps(&mut self, dot: Dot, operation: M) -> CausalOp<M> {
         let after = self.seen.clone();
         self.seen.include(dot);
         CausalOp { dot, after, operation }
@@ -109,43 +109,47 @@ mod tests {
     use proptest::prelude::*;
 
     /// For each turn, which replica issues the next operation, and whether it receives all earlier ones first.
-    fn conversation(turns: &[(u8, bool)]) -> Vec<CausalOp<usize>> {
-        let mut people: Vec<CausalBuffer<usize>> = vec![CausalBuffer::new(); 3];
-        let mut said = Vec::new();
+    fn issue_ops(turns: &[(u8, bool)]) -> Vec<CausalOp<usize>> {
+        let mut replicas: Vec<CausalBuffer<usize>> = vec![CausalBuffer::new(); 3];
+        let mut issued = Vec::new();
         for (number, &(who, hears)) in turns.iter().enumerate() {
-            let person = &mut people[usize::from(who)];
+            let replica = &mut replicas[usize::from(who)];
             if hears {
-                said.iter().cloned().for_each(|earlier| drop(person.receive(earlier)));
+                issued.iter().cloned().for_each(|earlier| drop(replica.receive(earlier)));
             }
-            let dot = person.seen().next(NodeId(who + 1));
-            said.push(person.stamp(dot, number));
+            let dot = replica.seen().next(NodeId(who + 1));
+            issued.push(replica.attach_deps(dot, number));
         }
-        said
+        issued
     }
 
     /// Checks that a delivery rule delivers every operation once, and none before its dependencies.
     fn is_causal(
-        said: &[CausalOp<usize>],
+        issued: &[CausalOp<usize>],
         order: &[usize],
         mut deliver: impl FnMut(CausalOp<usize>) -> Vec<CausalOp<usize>>,
     ) -> Result<(), String> {
-        let mut heard: Vec<Dot> = Vec::new();
+        let mut delivered_dots: Vec<Dot> = Vec::new();
         for &at in order {
-            for next in deliver(said[at % said.len()].clone()) {
-                let earlier = said.iter().filter(|other| next.after.contains(other.dot));
-                if let Some(missing) = earlier.map(|other| other.dot).find(|dot| !heard.contains(dot)) {
+            for next in deliver(issued[at % issued.len()].clone()) {
+                let earlier = issued.iter().filter(|other| next.after.contains(other.dot));
+                if let Some(missing) = earlier.map(|other| other.dot).find(|dot| !delivered_dots.contains(dot)) {
                     return Err(format!("{} is heard before {missing}", next.dot));
                 }
-                if heard.contains(&next.dot) {
+                if delivered_dots.contains(&next.dot) {
                     return Err(format!("{} is heard twice", next.dot));
                 }
-                heard.push(next.dot);
+                delivered_dots.push(next.dot);
             }
         }
-        if heard.len() == said.len() { Ok(()) } else { Err(format!("{} of {} are heard", heard.len(), said.len())) }
+        if delivered_dots.len() == issued.len() {
+            Ok(())
+        } else {
+            Err(format!("{} of {} are heard", delivered_dots.len(), issued.len()))
+        }
     }
 
-    /// A conversation, and an order of delivery in which every operation arrives twice.
+    /// A sequence of operations, and a delivery order in which every operation arrives twice.
     fn case() -> impl Strategy<Value = (Vec<(u8, bool)>, Vec<usize>)> {
         prop::collection::vec((0_u8..3, prop::bool::ANY), 1..14).prop_flat_map(|turns| {
             let all: Vec<usize> = (0..turns.len() * 2).collect();
@@ -153,7 +157,7 @@ mod tests {
         })
     }
 
-    fn now(delivery: Delivery<usize>) -> Vec<CausalOp<usize>> {
+    fn delivered_ops(delivery: Delivery<usize>) -> Vec<CausalOp<usize>> {
         match delivery {
             Delivery::Now(delivered) => delivered,
             Delivery::Again | Delivery::Waits { .. } => Vec::new(),
@@ -161,10 +165,10 @@ mod tests {
     }
 
     #[test]
-    fn answers_are_heard_after_questions_and_once() {
+    fn operations_are_delivered_once_and_after_their_dependencies() {
         let property = |(turns, order): (Vec<(u8, bool)>, Vec<usize>)| {
             let mut buffer = CausalBuffer::new();
-            is_causal(&conversation(&turns), &order, |stamped| now(buffer.receive(stamped)))
+            is_causal(&issue_ops(&turns), &order, |stamped| delivered_ops(buffer.receive(stamped)))
         };
         holds(case(), property).expect("delivery is causal");
     }
@@ -172,31 +176,31 @@ mod tests {
     #[test]
     fn delivery_as_it_comes_is_not_causal() {
         let property = |(turns, order): (Vec<(u8, bool)>, Vec<usize>)| {
-            let mut heard = Vec::new();
+            let mut delivered_dots = Vec::new();
             let once = |stamped: CausalOp<usize>| {
-                let is_new = !heard.contains(&stamped.dot);
-                heard.push(stamped.dot);
+                let is_new = !delivered_dots.contains(&stamped.dot);
+                delivered_dots.push(stamped.dot);
                 is_new.then_some(stamped).into_iter().collect()
             };
-            is_causal(&conversation(&turns), &order, once)
+            is_causal(&issue_ops(&turns), &order, once)
         };
         let found = holds(case(), property).expect_err("an answer overtakes its question");
         assert!(found.contains("is heard before"), "{found}");
         let property = |(turns, order): (Vec<(u8, bool)>, Vec<usize>)| {
-            is_causal(&conversation(&turns), &order, |stamped| vec![stamped])
+            is_causal(&issue_ops(&turns), &order, |stamped| vec![stamped])
         };
         holds(case(), property).expect_err("what comes twice is heard twice");
     }
 
     #[test]
     fn it_says_what_is_missing() {
-        let said = conversation(&[(0, false), (1, true), (1, false)]);
+        let issued = issue_ops(&[(0, false), (1, true), (1, false)]);
         let mut buffer = CausalBuffer::new();
-        let missing = vec![said[0].dot, said[1].dot];
-        assert_eq!(buffer.receive(said[2].clone()), Delivery::Waits { missing });
-        assert_eq!(buffer.receive(said[2].clone()), Delivery::Again);
-        assert_eq!(buffer.receive(said[1].clone()), Delivery::Waits { missing: vec![said[0].dot] });
+        let missing = vec![issued[0].dot, issued[1].dot];
+        assert_eq!(buffer.receive(issued[2].clone()), Delivery::Waits { missing });
+        assert_eq!(buffer.receive(issued[2].clone()), Delivery::Again);
+        assert_eq!(buffer.receive(issued[1].clone()), Delivery::Waits { missing: vec![issued[0].dot] });
         assert_eq!(buffer.waiting().len(), 2);
-        assert_eq!(buffer.receive(said[0].clone()), Delivery::Now(said));
+        assert_eq!(buffer.receive(issued[0].clone()), Delivery::Now(issued));
     }
 }

@@ -28,7 +28,7 @@ impl<V> Dotted<V> {
     #[must_use]
     pub fn causality(&self, other: &Self) -> Causality {
         let is_same = self.dot == other.dot;
-        Causality::of(is_same || self.saw(other), is_same || other.saw(self))
+        Causality::from_seen(is_same || self.saw(other), is_same || other.saw(self))
     }
 
     /// The version's past and its own dot as one plain version vector, which is how its clock is drawn.
@@ -89,11 +89,11 @@ impl<V: Clone> Siblings<V> {
     /// versions here.
     pub fn put(&mut self, replica: NodeId, context: VersionVector, value: V) -> (Dot, Vec<MergeNote<V>>) {
         let dot = self.context().joined(&context).next(replica);
-        (dot, self.put_named(dot, context, value))
+        (dot, self.put_with_dot(dot, context, value))
     }
 
     /// Accepts a write under a dot that has never been used. Returns notes on what it did to the versions here.
-    pub fn put_named(&mut self, dot: Dot, past: VersionVector, value: V) -> Vec<MergeNote<V>> {
+    pub fn put_with_dot(&mut self, dot: Dot, past: VersionVector, value: V) -> Vec<MergeNote<V>> {
         self.merge(&Self { versions: vec![Dotted { dot, past, value }] })
     }
 
@@ -151,9 +151,9 @@ impl<V: Clone> Merge for Siblings<V> {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     type Key = Siblings<u8>;
 
@@ -174,9 +174,9 @@ pub(super) mod tests {
         key.merge(other);
     }
 
-    /// The writes that no other writer had read (D4: every write is a sibling, or was overwritten by one that had seen
-    /// it).
-    pub(in crate::data) fn unread(history: &History<'_>) -> Vec<u8> {
+    /// The writes that no other writer had read. Every write either remains a sibling or was overwritten by one that
+    /// had seen it.
+    pub(in crate::data) fn unread(history: &VisibleUpdates<'_>) -> Vec<u8> {
         let is_read = |number| history.visible().any(|(by, update)| !is_blind(update.what) && history.saw(by, number));
         history
             .visible()
@@ -186,33 +186,33 @@ pub(super) mod tests {
             .collect()
     }
 
-    fn means(key: &Key, history: &History<'_>) -> bool {
+    fn matches_spec(key: &Key, history: &VisibleUpdates<'_>) -> bool {
         let mut values: Vec<u8> = key.values().copied().collect();
         crate::base::sort(&mut values);
         values == unread(history)
     }
 
     #[test]
-    fn what_nobody_has_read_stays() {
-        Subject { start: Key::new(), update: write, merge, means }.check().expect("the laws hold");
+    fn writes_that_no_writer_had_read_survive() {
+        Subject { start: Key::new(), update: write, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_lose_writes() {
+    fn two_replicas_with_one_id_lose_writes() {
         let shared = |key: &mut Key, _: NodeId, number: usize, what: u8| write(key, NodeId(1), number, what);
-        let broken = Subject { start: Key::new(), update: shared, merge, means }.check();
+        let broken = Subject { start: Key::new(), update: shared, merge, matches_spec }.check();
         broken.expect_err("different writes have one name");
     }
 
     #[test]
-    fn the_later_name_is_not_the_later_version() {
+    fn comparing_vectors_lexically_loses_writes() {
         let careless = |key: &mut Key, other: &Key| {
             let (ours, theirs) = (key.context(), other.context());
             if theirs > ours {
                 *key = other.clone();
             }
         };
-        let broken = Subject { start: Key::new(), update: write, merge: careless, means }.check();
+        let broken = Subject { start: Key::new(), update: write, merge: careless, matches_spec }.check();
         broken.expect_err("a greater vector has not seen the smaller one's writes");
     }
 
@@ -232,7 +232,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn the_account_names_what_saw_what() {
+    fn merge_notes_say_which_write_replaced_which() {
         let mut here = Siblings::new();
         here.put(NodeId(1), VersionVector::new(), "a");
         let mut there = here.clone();

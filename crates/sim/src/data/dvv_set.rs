@@ -11,14 +11,14 @@ use crate::base::NodeId;
 
 /// The writes accepted by one replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-struct Column<V> {
+struct ReplicaWrites<V> {
     replica: NodeId,
     count: u64,
     /// The values of the last writes, newest first; all writes before them have been overwritten.
     values: Vec<V>,
 }
 
-impl<V> Column<V> {
+impl<V> ReplicaWrites<V> {
     /// The number of the newest write that has been overwritten.
     fn overwritten(&self) -> u64 {
         self.count.saturating_sub(self.values.len() as u64)
@@ -35,7 +35,7 @@ impl<V> Column<V> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct DvvSet<V> {
     /// Sorted by replica.
-    columns: Vec<Column<V>>,
+    columns: Vec<ReplicaWrites<V>>,
 }
 
 impl<V> Default for DvvSet<V> {
@@ -74,7 +74,7 @@ impl<V: Clone> DvvSet<V> {
     /// values here. ("update" in the paper: values that the client has seen are dropped, then the write gets its dot.)
     pub fn put(&mut self, replica: NodeId, context: &VersionVector, value: V) -> (Dot, Vec<MergeNote<V>>) {
         let before: Vec<(Dot, V)> = self.versions().map(|(dot, value)| (dot, value.clone())).collect();
-        context.iter().for_each(|seen| self.column(seen.actor).discard(seen.count));
+        context.iter().for_each(|seen| self.column_mut(seen.actor).discard(seen.count));
         let mut notes = Vec::new();
         let (gone, ours): (Vec<_>, Vec<_>) = before.iter().partition(|(dot, _)| context.contains(*dot));
         for (_, old) in gone {
@@ -86,23 +86,24 @@ impl<V: Clone> DvvSet<V> {
         } else if !ours.is_empty() {
             notes.push(MergeNote::KeptBoth { ours, theirs: vec![value.clone()] });
         }
-        let column = self.column(replica);
+        let column = self.column_mut(replica);
         column.count += 1;
         column.values.insert(0, value);
         (Dot { actor: replica, count: column.count }, notes)
     }
 
-    fn column(&mut self, replica: NodeId) -> &mut Column<V> {
+    /// The entry of a replica, which is created if it is missing.
+    fn column_mut(&mut self, replica: NodeId) -> &mut ReplicaWrites<V> {
         let place = self.columns.binary_search_by_key(&replica, |column| column.replica);
         let place = place.unwrap_or_else(|place| {
-            self.columns.insert(place, Column { replica, count: 0, values: Vec::new() });
+            self.columns.insert(place, ReplicaWrites { replica, count: 0, values: Vec::new() });
             place
         });
         &mut self.columns[place]
     }
 
     /// The values that the other side lacks: those overwritten there, and those not yet seen there.
-    fn told_apart<'a>(&'a self, other: &Self) -> (Vec<&'a V>, Vec<&'a V>) {
+    fn missing_from<'a>(&'a self, other: &Self) -> (Vec<&'a V>, Vec<&'a V>) {
         let seen = other.context();
         let held: Vec<Dot> = other.versions().map(|(dot, _)| dot).collect();
         let missing = self.versions().filter(|(dot, _)| !held.contains(dot));
@@ -119,11 +120,11 @@ impl<V: Clone> Merge for DvvSet<V> {
     fn merge(&mut self, other: &Self) -> Vec<MergeNote<V>> {
         let was_empty = self.columns.is_empty();
         let cloned = |values: Vec<&V>| values.into_iter().cloned().collect::<Vec<V>>();
-        let (replaced, ours) = self.told_apart(other);
-        let (outdated, theirs) = other.told_apart(self);
+        let (replaced, ours) = self.missing_from(other);
+        let (outdated, theirs) = other.missing_from(self);
         let (replaced, ours, outdated, theirs) = (cloned(replaced), cloned(ours), cloned(outdated), cloned(theirs));
         for column in &other.columns {
-            let own = self.column(column.replica);
+            let own = self.column_mut(column.replica);
             let overwritten = own.overwritten().max(column.overwritten());
             if column.count > own.count {
                 *own = column.clone();
@@ -145,9 +146,9 @@ impl<V: Clone> Merge for DvvSet<V> {
 #[cfg(test)]
 mod tests {
     use super::super::dotted::tests::{context, unread};
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::{Siblings, Wire};
+    use crate::data::{Siblings, WireSize};
 
     type Set = DvvSet<u8>;
 
@@ -160,27 +161,27 @@ mod tests {
         set.merge(other);
     }
 
-    fn means(set: &Set, history: &History<'_>) -> bool {
+    fn matches_spec(set: &Set, history: &VisibleUpdates<'_>) -> bool {
         let mut values: Vec<u8> = set.values().copied().collect();
         crate::base::sort(&mut values);
         values == unread(history)
     }
 
     #[test]
-    fn what_nobody_has_read_stays() {
-        Subject { start: Set::new(), update: write, merge, means }.check().expect("the laws hold");
+    fn writes_that_no_writer_had_read_survive() {
+        Subject { start: Set::new(), update: write, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_lose_writes() {
+    fn two_replicas_with_one_id_lose_writes() {
         let shared = |set: &mut Set, _: NodeId, number: usize, what: u8| write(set, NodeId(1), number, what);
-        let broken = Subject { start: Set::new(), update: shared, merge, means }.check();
+        let broken = Subject { start: Set::new(), update: shared, merge, matches_spec }.check();
         broken.expect_err("different writes have one name");
     }
 
     /// Runs both representations side by side, as one type whose merge merges both.
     #[test]
-    fn it_always_has_the_values_of_the_other_form() {
+    fn it_always_has_the_same_values_as_siblings() {
         type Both = (Set, Siblings<u8>);
         let update = |(set, siblings): &mut Both, at: NodeId, number: usize, what: u8| {
             write(set, at, number, what);
@@ -190,11 +191,11 @@ mod tests {
             set.merge(other_set);
             siblings.merge(other_siblings);
         };
-        let means = |(set, siblings): &Both, _: &History<'_>| {
+        let matches_spec = |(set, siblings): &Both, _: &VisibleUpdates<'_>| {
             let versions = siblings.versions().iter().map(|version| (version.dot, &version.value));
             set.versions().eq(versions) && set.context() == siblings.context()
         };
-        Subject { start: Both::default(), update, merge, means }.check().expect("they agree");
+        Subject { start: Both::default(), update, merge, matches_spec }.check().expect("they agree");
     }
 
     #[test]
@@ -212,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn the_account_is_that_of_the_other_form() {
+    fn merge_notes_match_those_of_siblings() {
         let mut here = DvvSet::new();
         here.put(NodeId(1), &VersionVector::new(), "a");
         let mut there = here.clone();

@@ -63,9 +63,9 @@ impl Merge for GCounter {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     fn count(counter: &mut GCounter, at: NodeId, _: usize, what: u8) {
         counter.increment(at, u64::from(what));
@@ -75,21 +75,21 @@ mod tests {
         counter.merge(other);
     }
 
-    /// C4: the sum of all increments that have been seen.
-    fn sum(counter: &GCounter, history: &History<'_>) -> bool {
+    /// The specification: the value is the sum of all increments that have been seen.
+    fn sum(counter: &GCounter, history: &VisibleUpdates<'_>) -> bool {
         counter.value() == history.visible().map(|(_, update)| u64::from(update.what)).sum::<u64>()
     }
 
     #[test]
     fn it_is_the_sum_of_all_increments() {
-        Subject { start: GCounter::new(), update: count, merge, means: sum }.check().expect("the laws hold");
+        Subject { start: GCounter::new(), update: count, merge, matches_spec: sum }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_lose_increments() {
+    fn two_replicas_with_one_id_lose_increments() {
         let shared =
             |counter: &mut GCounter, _: NodeId, number: usize, what: u8| count(counter, NodeId(1), number, what);
-        let broken = Subject { start: GCounter::new(), update: shared, merge, means: sum }.check();
+        let broken = Subject { start: GCounter::new(), update: shared, merge, matches_spec: sum }.check();
         broken.expect_err("W35: the greater share is taken, not the sum");
     }
 
@@ -98,12 +98,12 @@ mod tests {
         let add = |counter: &mut GCounter, other: &GCounter| {
             other.shares().for_each(|(replica, share)| counter.increment(replica, share));
         };
-        let broken = Subject { start: GCounter::new(), update: count, merge: add, means: sum }.check();
+        let broken = Subject { start: GCounter::new(), update: count, merge: add, matches_spec: sum }.check();
         broken.expect_err("what comes twice counts twice");
     }
 
     #[test]
-    fn the_account_says_whose_share_grew() {
+    fn merge_notes_say_whose_total_grew() {
         let (mut a, mut b) = (GCounter::new(), GCounter::new());
         a.increment(NodeId(1), 2);
         b.merge(&a);

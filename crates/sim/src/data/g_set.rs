@@ -66,10 +66,10 @@ impl<T: Clone + Ord> Merge for GSet<T> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
     use crate::base::NodeId;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     fn add(set: &mut GSet<u8>, _: NodeId, _: usize, what: u8) {
         set.add(what);
@@ -79,13 +79,13 @@ mod tests {
         set.merge(other);
     }
 
-    fn means(set: &GSet<u8>, history: &History<'_>) -> bool {
+    fn matches_spec(set: &GSet<u8>, history: &VisibleUpdates<'_>) -> bool {
         (0..12).all(|element| set.contains(&element) == history.visible().any(|(_, update)| update.what == element))
     }
 
     #[test]
     fn it_is_all_that_was_added() {
-        Subject { start: GSet::new(), update: add, merge, means }.check().expect("the laws hold");
+        Subject { start: GSet::new(), update: add, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
@@ -97,13 +97,13 @@ mod tests {
                 set.add(what);
             }
         };
-        let last_says = |set: &GSet<u8>, history: &History<'_>| {
+        let last_says = |set: &GSet<u8>, history: &VisibleUpdates<'_>| {
             (0..6).all(|element| {
                 let last = history.visible().filter(|(_, update)| update.what % 6 == element).last();
                 set.contains(&element) == last.is_some_and(|(_, update)| update.what < 6)
             })
         };
-        let broken = Subject { start: GSet::new(), update: remove, merge, means: last_says }.check();
+        let broken = Subject { start: GSet::new(), update: remove, merge, matches_spec: last_says }.check();
         broken.expect_err("union brings back what was taken out");
     }
 

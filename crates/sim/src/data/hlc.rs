@@ -61,10 +61,10 @@ impl HybridClock {
     pub fn tick(&mut self, wall: Wall) -> Hlc {
         let l = self.last.l.max(wall);
         let c = if l == self.last.l { Some(self.last.c) } else { None };
-        self.stamp(l, c)
+        self.advance(l, c)
     }
 
-    /// The timestamp of receiving a message that was stamped `sent`.
+    /// The timestamp of receiving a message whose timestamp is `sent`.
     ///
     /// # Errors
     /// When `sent` is too far ahead of the wall clock. The clock is then unchanged.
@@ -77,12 +77,12 @@ impl HybridClock {
         // The greater counter of those timestamps that have the new `l`.
         let own = (l == self.last.l).then_some(self.last.c);
         let their = (l == sent.l).then_some(sent.c);
-        Ok(self.stamp(l, own.max(their)))
+        Ok(self.advance(l, own.max(their)))
     }
 
     /// The timestamp after the greatest one with the same `l`. A counter that is full continues in the next
     /// microsecond.
-    fn stamp(&mut self, l: Wall, after: Option<u32>) -> Hlc {
+    fn advance(&mut self, l: Wall, after: Option<u32>) -> Hlc {
         self.last = match after {
             None => Hlc { l, c: 0 },
             Some(u32::MAX) => Hlc { l: Wall(l.0.saturating_add(1)), c: 0 },
@@ -103,7 +103,7 @@ impl HybridClock {
 mod tests {
     use super::super::laws::holds;
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
     use proptest::prelude::*;
 
     /// The greatest skew between two wall clocks in the generated runs.
@@ -118,8 +118,7 @@ mod tests {
         prop::collection::vec((0_i64..30, 0_usize..3, prop::option::of(0_usize..40)), 1..40)
     }
 
-    /// Applies a rule that stamps local events and received timestamps to a run, then checks what must hold of
-    /// timestamps.
+    /// Applies a timestamping rule to the events of a run, and checks the properties that its timestamps must have.
     fn is_sound(events: &[Event], mut stamp: impl FnMut(usize, Wall, Option<Hlc>) -> Hlc) -> Result<(), String> {
         // Timestamp, wall clock, the events that caused it (as a bit set), and the greatest wall clock among them.
         let mut all: Vec<(Hlc, Wall, u64, Wall)> = Vec::new();
@@ -192,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wild_clock_is_refused_and_drags_nobody() {
+    fn a_timestamp_too_far_ahead_is_rejected_and_changes_nothing() {
         let wild = Hlc { l: Wall(3_600_000_000), c: 0 };
         let mut clock = HybridClock::new(Some(SimDuration::from_millis(500)));
         let before = clock.tick(Wall(1_000));
@@ -206,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_begins_anew_when_the_clock_has_moved() {
+    fn the_counter_restarts_when_the_wall_clock_advances() {
         let mut clock = HybridClock::new(None);
         assert_eq!(clock.tick(Wall(10)), Hlc { l: Wall(10), c: 0 });
         assert_eq!(clock.tick(Wall(10)), Hlc { l: Wall(10), c: 1 });

@@ -1,7 +1,8 @@
-//! The laws that every type with a merge must satisfy, as one property (C1, C2), together with the meaning of the type:
-//! a function of the updates that a state has seen, and of which update had seen which (Burckhardt, Gotsman, Yang,
-//! Zawirski, "Replicated Data Types: Specification, Verification, Optimality", 2014). A variant with a broken rule is
-//! checked against the same property, and must fail it.
+//! A property test for every mergeable type: replicas that have seen the same updates have the same state, merge is a
+//! semilattice join, and the state matches the type's specification. The specification is a function of the updates
+//! that a state has seen, and of which update had seen which (Burckhardt, Gotsman, Yang, Zawirski, "Replicated Data
+//! Types: Specification, Verification, Optimality", 2014). A variant with a broken rule is checked against the same
+//! property, and must fail it.
 
 use std::fmt::Debug;
 
@@ -12,7 +13,7 @@ use crate::base::NodeId;
 
 /// One step of a trial with three replicas. A trial has few enough steps that its updates fit a 64-bit set.
 #[derive(Clone, Debug)]
-pub(super) enum Step {
+pub(super) enum TrialStep {
     /// A replica makes an update; the type defines what each number does.
     Update { at: u8, what: u8 },
     /// A replica merges the state that another had `ago` changes earlier, so that states arrive late, twice and out of
@@ -20,9 +21,12 @@ pub(super) enum Step {
     Merge { into: u8, from: u8, ago: usize },
 }
 
+/// An update made during a trial.
 #[derive(Clone, Debug)]
-pub(super) struct Update {
+pub(super) struct TrialUpdate {
+    /// The replica that made the update.
     pub(super) at: NodeId,
+    /// Selects the update; the type under test defines what each number does.
     pub(super) what: u8,
     /// The updates that its replica had seen before, as a bit set.
     sees: u64,
@@ -30,14 +34,14 @@ pub(super) struct Update {
 
 /// The updates that a state has seen.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct History<'a> {
-    all: &'a [Update],
+pub(super) struct VisibleUpdates<'a> {
+    all: &'a [TrialUpdate],
     seen: u64,
 }
 
-impl<'a> History<'a> {
+impl<'a> VisibleUpdates<'a> {
     /// The updates that the state has seen, with their numbers, which ascend with true time.
-    pub(super) fn visible(&self) -> impl Iterator<Item = (usize, &'a Update)> + use<'a> {
+    pub(super) fn visible(&self) -> impl Iterator<Item = (usize, &'a TrialUpdate)> + use<'a> {
         let seen = self.seen;
         self.all.iter().enumerate().filter(move |(number, _)| seen & (1 << number) != 0)
     }
@@ -56,8 +60,8 @@ pub(super) struct Subject<T, U, M, V> {
     /// Applies an update, given the replica, the number of the update across all replicas, and which update it is.
     pub(super) update: U,
     pub(super) merge: M,
-    /// Whether a state has the meaning that its history defines.
-    pub(super) means: V,
+    /// Whether a state matches the specification, given the updates that it has seen.
+    pub(super) matches_spec: V,
 }
 
 impl<T, U, M, V> Subject<T, U, M, V>
@@ -65,7 +69,7 @@ where
     T: Clone + PartialEq + Debug,
     U: Fn(&mut T, NodeId, usize, u8),
     M: Fn(&mut T, &T),
-    V: Fn(&T, &History<'_>) -> bool,
+    V: Fn(&T, &VisibleUpdates<'_>) -> bool,
 {
     /// Runs many trials, the same ones every time.
     pub(super) fn check(&self) -> Result<(), String> {
@@ -79,29 +83,29 @@ where
     }
 
     /// Runs the steps, then compares all states that any replica ever had.
-    fn trial(&self, steps: &[Step]) -> Result<(), String> {
+    fn trial(&self, steps: &[TrialStep]) -> Result<(), String> {
         let mut replicas = vec![vec![(self.start.clone(), 0_u64)]; 3];
         let mut updates = Vec::new();
         for step in steps {
             let (changed, next) = match *step {
-                Step::Update { at, what } => {
+                TrialStep::Update { at, what } => {
                     let (mut state, seen) = replicas[usize::from(at)].last().expect("it has a start").clone();
                     let node = NodeId(at + 1);
                     (self.update)(&mut state, node, updates.len(), what);
-                    updates.push(Update { at: node, what, sees: seen });
+                    updates.push(TrialUpdate { at: node, what, sees: seen });
                     let before = &replicas[usize::from(at)].last().expect("it has a start").0;
-                    same("an update only adds", &self.joined(before, &state), &state)?;
+                    expect_equal("an update only adds", &self.joined(before, &state), &state)?;
                     (at, (state, seen | 1 << (updates.len() - 1)))
                 }
-                Step::Merge { into, from, ago } => {
+                TrialStep::Merge { into, from, ago } => {
                     let past = &replicas[usize::from(from)];
                     let (theirs, their_seen) = &past[past.len().saturating_sub(1 + ago)];
                     let (ours, our_seen) = replicas[usize::from(into)].last().expect("it has a start");
                     (into, (self.joined(ours, theirs), our_seen | their_seen))
                 }
             };
-            let history = History { all: &updates, seen: next.1 };
-            if !(self.means)(&next.0, &history) {
+            let history = VisibleUpdates { all: &updates, seen: next.1 };
+            if !(self.matches_spec)(&next.0, &history) {
                 let seen: Vec<_> = history.visible().collect();
                 return Err(format!("it is not what its history says: {:?} after {seen:?}", next.0));
             }
@@ -112,34 +116,34 @@ where
 
     fn compare(&self, states: &[(T, u64)]) -> Result<(), String> {
         for (at, (a, seen)) in states.iter().enumerate() {
-            same("a merge with itself does nothing", &self.joined(a, a), a)?;
+            expect_equal("a merge with itself does nothing", &self.joined(a, a), a)?;
             for (b, also_seen) in &states[at..] {
                 let both = self.joined(a, b);
-                same("merges commute", &both, &self.joined(b, a))?;
-                same("a merge only adds", &self.joined(&both, a), &both)?;
+                expect_equal("merges commute", &both, &self.joined(b, a))?;
+                expect_equal("a merge only adds", &self.joined(&both, a), &both)?;
                 if seen == also_seen {
-                    same("the same updates make the same state", a, b)?;
+                    expect_equal("the same updates make the same state", a, b)?;
                 }
             }
         }
         for (at, (a, _)) in states.iter().enumerate() {
             let other = |stride: usize| &states[(at * stride + 3) % states.len()].0;
             let (b, c) = (other(7), other(5));
-            same("merges associate", &self.joined(&self.joined(a, b), c), &self.joined(a, &self.joined(b, c)))?;
+            expect_equal("merges associate", &self.joined(&self.joined(a, b), c), &self.joined(a, &self.joined(b, c)))?;
         }
         Ok(())
     }
 }
 
-fn same<T: PartialEq + Debug>(law: &str, left: &T, right: &T) -> Result<(), String> {
+fn expect_equal<T: PartialEq + Debug>(law: &str, left: &T, right: &T) -> Result<(), String> {
     if left == right { Ok(()) } else { Err(format!("{law}: {left:?} is not {right:?}")) }
 }
 
-fn step() -> impl Strategy<Value = Step> {
+fn step() -> impl Strategy<Value = TrialStep> {
     let replica = 0_u8..3;
     prop_oneof![
-        (replica.clone(), 0_u8..12).prop_map(|(at, what)| Step::Update { at, what }),
-        (replica.clone(), replica, 0_usize..4).prop_map(|(into, from, ago)| Step::Merge { into, from, ago }),
+        (replica.clone(), 0_u8..12).prop_map(|(at, what)| TrialStep::Update { at, what }),
+        (replica.clone(), replica, 0_usize..4).prop_map(|(into, from, ago)| TrialStep::Merge { into, from, ago }),
     ]
 }
 

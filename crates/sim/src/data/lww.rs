@@ -12,7 +12,7 @@ use crate::base::{NodeId, Wall};
 
 /// The timestamp of a write: the writer's clock, with the writer's id to break ties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Stamp {
+pub struct LwwTimestamp {
     pub wall: Wall,
     pub writer: NodeId,
 }
@@ -21,7 +21,7 @@ pub struct Stamp {
 /// The greater value then counts as the later, as in Cassandra, so that replicas still agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamped<V> {
-    pub stamp: Stamp,
+    pub stamp: LwwTimestamp,
     pub value: V,
 }
 
@@ -62,16 +62,16 @@ impl<V: Clone + Ord> LwwRegister<V> {
 
     /// Writes a value. If the value here has a later timestamp, the write has no effect, and only the returned note
     /// says so.
-    pub fn write(&mut self, stamp: Stamp, value: V) -> Option<MergeNote<V>> {
-        let came = Stamped { stamp, value };
+    pub fn write(&mut self, stamp: LwwTimestamp, value: V) -> Option<MergeNote<V>> {
+        let incoming = Stamped { stamp, value };
         let Some(here) = &mut self.newest else {
-            self.newest = Some(came.clone());
-            return Some(MergeNote::Took { value: came.value });
+            self.newest = Some(incoming.clone());
+            return Some(MergeNote::Took { value: incoming.value });
         };
-        let (dropped, has_come) = match came.cmp(here) {
+        let (dropped, has_come) = match incoming.cmp(here) {
             Ordering::Equal => return None,
-            Ordering::Less => (came, false),
-            Ordering::Greater => (std::mem::replace(here, came), true),
+            Ordering::Less => (incoming, false),
+            Ordering::Greater => (std::mem::replace(here, incoming), true),
         };
         let kept = here.clone();
         Some(if kept.stamp == dropped.stamp {
@@ -96,14 +96,14 @@ impl<V: Clone + Ord> Merge for LwwRegister<V> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     type Register = LwwRegister<u8>;
 
-    fn stamp(wall: i64, writer: u8) -> Stamp {
-        Stamp { wall: Wall(wall), writer: NodeId(writer) }
+    fn stamp(wall: i64, writer: u8) -> LwwTimestamp {
+        LwwTimestamp { wall: Wall(wall), writer: NodeId(writer) }
     }
 
     /// Draws from few timestamps, so that clocks agree and go backwards.
@@ -117,14 +117,14 @@ mod tests {
     }
 
     /// The visible write with the latest timestamp, and among equal timestamps the one with the greatest value.
-    fn latest(register: &Register, history: &History<'_>) -> bool {
+    fn latest(register: &Register, history: &VisibleUpdates<'_>) -> bool {
         let latest = history.visible().max_by_key(|(number, update)| (update.what % 4, update.at, *number));
         register.value().map(|value| usize::from(*value)) == latest.map(|(number, _)| number)
     }
 
     #[test]
     fn the_latest_stamp_wins_everywhere() {
-        Subject { start: Register::new(), update: write, merge, means: latest }.check().expect("the laws hold");
+        Subject { start: Register::new(), update: write, merge, matches_spec: latest }.check().expect("the laws hold");
     }
 
     #[test]
@@ -135,17 +135,17 @@ mod tests {
                 *register = other.clone();
             }
         };
-        let broken = Subject { start: Register::new(), update: write, merge: careless, means: latest }.check();
+        let broken = Subject { start: Register::new(), update: write, merge: careless, matches_spec: latest }.check();
         broken.expect_err("each keeps its own");
     }
 
     #[test]
     fn last_is_by_the_writers_clocks_and_not_by_who_saw_whom() {
-        let seen_wins = |register: &Register, history: &History<'_>| {
+        let seen_wins = |register: &Register, history: &VisibleUpdates<'_>| {
             let is_overwritten = |number| history.visible().any(|(by, _)| history.saw(by, number));
             register.value().is_none_or(|value| !is_overwritten(usize::from(*value)))
         };
-        let broken = Subject { start: Register::new(), update: write, merge, means: seen_wins }.check();
+        let broken = Subject { start: Register::new(), update: write, merge, matches_spec: seen_wins }.check();
         broken.expect_err("a write that saw another loses to it");
     }
 
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_in_a_register_loses_increments() {
+    fn a_counter_in_a_register_loses_increments() {
         let five = |wall, writer, value| {
             let mut register = LwwRegister::new();
             register.write(stamp(0, 1), 5);
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn an_equal_stamp_is_accounted_for() {
+    fn a_timestamp_tie_is_reported() {
         let mut register = LwwRegister::new();
         register.write(stamp(1, 1), "a");
         assert_eq!(register.write(stamp(1, 1), "a"), None, "the same write again");

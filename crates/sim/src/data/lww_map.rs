@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::lww::{LwwRegister, Stamp, Stamped};
+use super::lww::{LwwRegister, LwwTimestamp, Stamped};
 use super::merge::{Merge, MergeNote};
 use super::sorted::Sorted;
 use crate::base::Wall;
@@ -55,22 +55,22 @@ impl<K: Clone + Ord, V: Clone + Ord> LwwMap<K, V> {
         self.registers.iter().filter_map(|(key, register)| Some((key, register.value()?.as_ref()?)))
     }
 
-    pub fn set(&mut self, stamp: Stamp, key: K, value: V) -> Option<MergeNote<Slot<K, V>>> {
+    pub fn set(&mut self, stamp: LwwTimestamp, key: K, value: V) -> Option<MergeNote<Slot<K, V>>> {
         self.write(stamp, key, Some(value))
     }
 
     /// Removes a key, and leaves a tombstone.
-    pub fn remove(&mut self, stamp: Stamp, key: K) -> Option<MergeNote<Slot<K, V>>> {
+    pub fn remove(&mut self, stamp: LwwTimestamp, key: K) -> Option<MergeNote<Slot<K, V>>> {
         self.write(stamp, key, None)
     }
 
-    fn write(&mut self, stamp: Stamp, key: K, value: Option<V>) -> Option<MergeNote<Slot<K, V>>> {
+    fn write(&mut self, stamp: LwwTimestamp, key: K, value: Option<V>) -> Option<MergeNote<Slot<K, V>>> {
         let note = self.registers.entry(key.clone()).write(stamp, value)?;
         Some(note.map(|value| Slot { key: key.clone(), value }))
     }
 
     /// The removed keys, with the timestamps of their tombstones.
-    pub fn tombstones(&self) -> impl Iterator<Item = (&K, Stamp)> {
+    pub fn tombstones(&self) -> impl Iterator<Item = (&K, LwwTimestamp)> {
         let all = self.registers.iter().filter_map(|(key, register)| Some((key, register.newest()?)));
         all.filter(|(_, newest)| newest.value.is_none()).map(|(key, newest)| (key, newest.stamp))
     }
@@ -96,15 +96,15 @@ impl<K: Clone + Ord, V: Clone + Ord> Merge for LwwMap<K, V> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
-    use super::super::merge::Wire;
+    use super::super::laws::{Subject, VisibleUpdates};
+    use super::super::merge::WireSize;
     use super::*;
     use crate::base::NodeId;
 
     type Map = LwwMap<u8, u8>;
 
-    fn stamp(wall: i64, writer: u8) -> Stamp {
-        Stamp { wall: Wall(wall), writer: NodeId(writer) }
+    fn stamp(wall: i64, writer: u8) -> LwwTimestamp {
+        LwwTimestamp { wall: Wall(wall), writer: NodeId(writer) }
     }
 
     /// Writes and removes two keys, with clocks that run ahead or behind.
@@ -117,7 +117,7 @@ mod tests {
         map.merge(other);
     }
 
-    fn latest(map: &Map, history: &History<'_>) -> bool {
+    fn latest(map: &Map, history: &VisibleUpdates<'_>) -> bool {
         (0..2).all(|key| {
             let writes = history.visible().filter(|(_, update)| update.what % 2 == key);
             let last = writes.max_by_key(|(number, update)| (number + 5 * usize::from(update.at.0), update.at));
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn each_key_is_a_register() {
-        Subject { start: Map::new(), update: change, merge, means: latest }.check().expect("the laws hold");
+        Subject { start: Map::new(), update: change, merge, matches_spec: latest }.check().expect("the laws hold");
     }
 
     #[test]
@@ -151,7 +151,7 @@ mod tests {
             change(map, at, number, what);
             map.purge(Wall(i64::MAX));
         };
-        let broken = Subject { start: Map::new(), update: forgetful, merge, means: latest }.check();
+        let broken = Subject { start: Map::new(), update: forgetful, merge, matches_spec: latest }.check();
         broken.expect_err("W8: the key comes back");
     }
 

@@ -87,7 +87,7 @@ pub enum MergeNote<V> {
     AddWins { element: V },
     /// An incoming element was ignored: in this set a removal is permanent.
     StaysRemoved { element: V },
-    /// A replica's entry in the version vector grew.
+    /// The version vector's entry for replica `of` grew.
     Learnt {
         of: NodeId,
         /// How many of its updates had been seen before.
@@ -134,7 +134,7 @@ impl<V> MergeNote<V> {
 }
 
 /// A value that is sent in messages, where its encoded size counts.
-pub trait Wire: Serialize {
+pub trait WireSize: Serialize {
     /// The size in bytes in postcard's encoding.
     ///
     /// # Panics
@@ -145,4 +145,4 @@ pub trait Wire: Serialize {
     }
 }
 
-impl<T: Serialize> Wire for T {}
+impl<T: Serialize> WireSize for T {}

@@ -26,7 +26,7 @@ impl Branch {
     }
 
     /// The index in an array of all branches, level by level from the root.
-    fn place(self) -> usize {
+    fn array_index(self) -> usize {
         (1 << self.level) - 1 + self.index as usize
     }
 }
@@ -75,7 +75,7 @@ impl TryFrom<Row> for MerkleTree {
 
 impl From<MerkleTree> for Row {
     fn from(mut tree: MerkleTree) -> Self {
-        tree.settle();
+        tree.fill_hashes();
         Self { depth: tree.depth, hashes: tree.hashes }
     }
 }
@@ -83,29 +83,28 @@ impl From<MerkleTree> for Row {
 impl PartialEq for MerkleTree {
     /// Compares the leaves only: all other hashes follow from them, whether or not they have been computed.
     fn eq(&self, other: &Self) -> bool {
-        let first = Branch { level: self.depth, index: 0 }.place();
+        let first = Branch { level: self.depth, index: 0 }.array_index();
         self.depth == other.depth && self.hashes[first..] == other.hashes[first..]
     }
 }
 
 impl Eq for MerkleTree {}
 
-/// A key's place in every tree: its hash, of which the upper bits select the leaf. Callers keep it to avoid hashing the
-/// key again.
+/// A key's hash, whose upper bits select its leaf in every tree. Callers cache it to avoid hashing the key again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TreePlace(u64);
+pub struct KeyHash(u64);
 
-impl TreePlace {
+impl KeyHash {
     #[must_use]
     pub fn of_key(key: &[u8]) -> Self {
-        Self(xxh64(key, KEYS))
+        Self(xxh64(key, KEY_SEED))
     }
 }
 
 /// The effect of a key's new version on every tree that contains the key.
 #[derive(Clone, Copy, Debug)]
-pub struct Change {
-    place: TreePlace,
+pub struct LeafUpdate {
+    key_hash: KeyHash,
     /// The old entry XOR the new entry.
     flips: u64,
 }
@@ -122,14 +121,14 @@ impl TreeEntry {
     /// The entry of a key whose version has this digest.
     #[must_use]
     pub fn new(key: &[u8], digest: u64) -> Self {
-        Self(xxh64(key, xxh64(&digest.to_le_bytes(), ENTRIES)))
+        Self(xxh64(key, xxh64(&digest.to_le_bytes(), ENTRY_SEED)))
     }
 }
 
-impl Change {
+impl LeafUpdate {
     #[must_use]
-    pub fn new(place: TreePlace, old: TreeEntry, new: TreeEntry) -> Self {
-        Self { place, flips: old.0 ^ new.0 }
+    pub fn new(place: KeyHash, old: TreeEntry, new: TreeEntry) -> Self {
+        Self { key_hash: place, flips: old.0 ^ new.0 }
     }
 }
 
@@ -148,7 +147,7 @@ impl MerkleTree {
         for level in (0..depth).rev() {
             for index in 0..1 << level {
                 let branch = Branch { level, index };
-                hashes[branch.place()] = fork(branch.children().map(|child| hashes[child.place()]));
+                hashes[branch.array_index()] = parent_hash(branch.children().map(|child| hashes[child.array_index()]));
             }
         }
         Self { depth, hashes: Arc::new(hashes) }
@@ -161,10 +160,10 @@ impl MerkleTree {
 
     #[must_use]
     pub fn leaf_of(&self, key: &[u8]) -> u32 {
-        self.leaf_at(TreePlace::of_key(key))
+        self.leaf_at(KeyHash::of_key(key))
     }
 
-    fn leaf_at(&self, TreePlace(hash): TreePlace) -> u32 {
+    fn leaf_at(&self, KeyHash(hash): KeyHash) -> u32 {
         // The upper bits: a leaf is a range of hashed keys, like an arc of a ring. Two shifts, since one by all 64 bits
         // would overflow.
         (hash >> 32 >> (32 - u32::from(self.depth))) as u32
@@ -174,44 +173,47 @@ impl MerkleTree {
     #[must_use]
     pub fn hash(&self, branch: Branch) -> Option<u64> {
         let is_here = branch.level <= self.depth && u64::from(branch.index) < 1 << branch.level;
-        is_here.then(|| self.worked_out(branch))
+        is_here.then(|| self.compute_hash(branch))
     }
 
     #[must_use]
     pub fn root(&self) -> u64 {
-        self.worked_out(Branch::ROOT)
+        self.compute_hash(Branch::ROOT)
     }
 
-    fn worked_out(&self, branch: Branch) -> u64 {
-        match self.hashes[branch.place()] {
-            UNKNOWN if branch.level < self.depth => fork(branch.children().map(|child| self.worked_out(child))),
+    /// The hash of a branch, computed from its children if it isn't cached.
+    fn compute_hash(&self, branch: Branch) -> u64 {
+        match self.hashes[branch.array_index()] {
+            UNKNOWN if branch.level < self.depth => {
+                parent_hash(branch.children().map(|child| self.compute_hash(child)))
+            }
             hash => hash,
         }
     }
 
     /// Computes all missing hashes, so that later reads find them.
-    pub fn settle(&mut self) {
+    pub fn fill_hashes(&mut self) {
         if self.hashes[0] == UNKNOWN {
-            settle(Arc::make_mut(&mut self.hashes).as_mut_slice(), self.depth, Branch::ROOT);
+            fill_hashes(Arc::make_mut(&mut self.hashes).as_mut_slice(), self.depth, Branch::ROOT);
         }
     }
 
     /// Updates the tree when a key's version changes from one digest to another; `None` stands for an absent key.
     pub fn update(&mut self, key: &[u8], old: Option<u64>, new: Option<u64>) {
         let entry = |digest: Option<u64>| digest.map_or(TreeEntry::NONE, |digest| TreeEntry::new(key, digest));
-        self.apply(Change::new(TreePlace::of_key(key), entry(old), entry(new)));
+        self.apply(LeafUpdate::new(KeyHash::of_key(key), entry(old), entry(new)));
     }
 
     /// Updates the leaf of a changed key. The hashes above it are only invalidated, and computed when they are read:
     /// there are many changes between two comparisons.
-    pub fn apply(&mut self, change: Change) {
-        let (depth, mut index) = (self.depth, self.leaf_at(change.place));
+    pub fn apply(&mut self, change: LeafUpdate) {
+        let (depth, mut index) = (self.depth, self.leaf_at(change.key_hash));
         let hashes = Arc::make_mut(&mut self.hashes);
         // A leaf is the XOR of its entries, so entries can be added and removed in any order.
-        hashes[Branch { level: depth, index }.place()] ^= change.flips;
+        hashes[Branch { level: depth, index }.array_index()] ^= change.flips;
         for level in (0..depth).rev() {
             index /= 2;
-            let above = &mut hashes[Branch { level, index }.place()];
+            let above = &mut hashes[Branch { level, index }.array_index()];
             if *above == UNKNOWN {
                 // Then all hashes above it are unknown too.
                 break;
@@ -220,7 +222,7 @@ impl MerkleTree {
         }
     }
 
-    /// One side's answer in an exchange: which of the other side's branches differ here.
+    /// One side's reply in an exchange: which of the other side's branches differ here.
     #[must_use]
     pub fn differing(&self, theirs: &[(Branch, u64)]) -> Vec<Branch> {
         let differs = |(branch, hash): &&(Branch, u64)| self.hash(*branch) != Some(*hash);
@@ -256,30 +258,30 @@ impl MerkleTree {
 }
 
 /// Hash seeds, one for each kind of input, so that no hash can be mistaken for one of another kind.
-const KEYS: u64 = 1;
-const ENTRIES: u64 = 2;
-const FORKS: u64 = 3;
+const KEY_SEED: u64 = 1;
+const ENTRY_SEED: u64 = 2;
+const PARENT_SEED: u64 = 3;
 
 /// Marks a hash that has not been computed. A hash that happens to have this value is computed again at every read.
 const UNKNOWN: u64 = 0;
 
 /// The hash of a branch, from those of its two children.
-fn fork(children: [u64; 2]) -> u64 {
+fn parent_hash(children: [u64; 2]) -> u64 {
     let mut bytes = [0; 16];
     for (half, child) in bytes.chunks_mut(8).zip(children) {
         half.copy_from_slice(&child.to_le_bytes());
     }
-    xxh64(&bytes, FORKS)
+    xxh64(&bytes, PARENT_SEED)
 }
 
 /// Computes the missing hashes of a branch and of all branches below it.
-fn settle(hashes: &mut [u64], depth: u8, branch: Branch) -> u64 {
-    let hash = hashes[branch.place()];
+fn fill_hashes(hashes: &mut [u64], depth: u8, branch: Branch) -> u64 {
+    let hash = hashes[branch.array_index()];
     if hash != UNKNOWN || branch.level == depth {
         return hash;
     }
-    let hash = fork(branch.children().map(|child| settle(hashes, depth, child)));
-    hashes[branch.place()] = hash;
+    let hash = parent_hash(branch.children().map(|child| fill_hashes(hashes, depth, child)));
+    hashes[branch.array_index()] = hash;
     hash
 }
 

@@ -59,9 +59,9 @@ impl<V: Clone> Merge for MvRegister<V> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     type Register = MvRegister<u8>;
 
@@ -74,7 +74,7 @@ mod tests {
     }
 
     /// The writes that no other writer had seen.
-    fn means(register: &Register, history: &History<'_>) -> bool {
+    fn matches_spec(register: &Register, history: &VisibleUpdates<'_>) -> bool {
         let is_seen = |number| history.visible().any(|(by, _)| history.saw(by, number));
         let unseen = history.visible().map(|(number, _)| number as u8).filter(|&number| !is_seen(usize::from(number)));
         let mut values: Vec<u8> = register.values().copied().collect();
@@ -84,15 +84,15 @@ mod tests {
 
     #[test]
     fn it_keeps_what_no_writer_had_seen() {
-        Subject { start: Register::new(), update: write, merge, means }.check().expect("the laws hold");
+        Subject { start: Register::new(), update: write, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
-    fn with_one_name_for_two_replicas_a_write_is_lost() {
+    fn two_replicas_with_one_id_lose_a_write() {
         let shared = |register: &mut Register, _: NodeId, number: usize, _: u8| {
             register.write(NodeId(1), number as u8);
         };
-        let broken = Subject { start: Register::new(), update: shared, merge, means }.check();
+        let broken = Subject { start: Register::new(), update: shared, merge, matches_spec }.check();
         broken.expect_err("different writes have one name");
     }
 

@@ -73,17 +73,17 @@ impl<T: Clone + Ord> OptOrSet<T> {
 
     /// The additions of an element that are live after a merge: those that both sides have, and those that one side has
     /// and the other has not seen. Of each replica, only the last.
-    fn standing(&self, other: &Self, element: &T) -> Additions {
+    fn live_after_merge(&self, other: &Self, element: &T) -> Additions {
         let (ours, theirs) = (self.dots(element), other.dots(element));
         let kept_here =
             ours.clone().filter(|dot| !other.seen.contains(*dot) || theirs.clone().any(|their| their == *dot));
         let kept_there = theirs.clone().filter(|dot| !self.seen.contains(*dot));
-        let mut standing = Additions::default();
+        let mut live = Additions::default();
         for dot in kept_here.chain(kept_there) {
-            let last = standing.entry(dot.actor);
+            let last = live.entry(dot.actor);
             *last = dot.count.max(*last);
         }
-        standing
+        live
     }
 
     /// Whether the other set has removed an addition of an element that this set has, and no longer has the element at
@@ -101,17 +101,17 @@ impl<T: Clone + Ord> Merge for OptOrSet<T> {
         let mut merged = Sorted::default();
         let theirs = other.iter().filter(|element| !self.contains(element));
         for element in self.iter().chain(theirs) {
-            let standing = self.standing(other, element);
+            let live = self.live_after_merge(other, element);
             let is_disputed = self.is_removed_in(other, element) || other.is_removed_in(self, element);
-            let note = match (self.contains(element), standing.is_empty()) {
+            let note = match (self.contains(element), live.is_empty()) {
                 (_, false) if is_disputed => Some(MergeNote::AddWins { element: element.clone() }),
                 (false, false) => Some(MergeNote::Added { element: element.clone() }),
                 (true, true) => Some(MergeNote::Removed { element: element.clone() }),
                 (true, false) | (false, true) => None,
             };
             notes.extend(note);
-            if !standing.is_empty() {
-                merged.insert(element.clone(), standing);
+            if !live.is_empty() {
+                merged.insert(element.clone(), live);
             }
         }
         self.elements = merged;
@@ -122,10 +122,10 @@ impl<T: Clone + Ord> Merge for OptOrSet<T> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
-    use super::super::or_set::tests::{is_addition, is_there};
+    use super::super::laws::{Subject, VisibleUpdates};
+    use super::super::or_set::tests::{is_addition, should_contain};
     use super::*;
-    use crate::data::{OrSet, Wire};
+    use crate::data::{OrSet, WireSize};
 
     type Set = OptOrSet<u8>;
 
@@ -141,19 +141,19 @@ mod tests {
         set.merge(other);
     }
 
-    fn means(set: &Set, history: &History<'_>) -> bool {
-        (0..3).all(|element| set.contains(&element) == is_there(history, element))
+    fn matches_spec(set: &Set, history: &VisibleUpdates<'_>) -> bool {
+        (0..3).all(|element| set.contains(&element) == should_contain(history, element))
     }
 
     #[test]
     fn a_removal_covers_what_it_has_seen() {
-        Subject { start: Set::new(), update: change, merge, means }.check().expect("the laws hold");
+        Subject { start: Set::new(), update: change, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_lose_additions() {
+    fn two_replicas_with_one_id_lose_additions() {
         let shared = |set: &mut Set, _: NodeId, number: usize, what: u8| change(set, NodeId(1), number, what);
-        let broken = Subject { start: Set::new(), update: shared, merge, means }.check();
+        let broken = Subject { start: Set::new(), update: shared, merge, matches_spec }.check();
         broken.expect_err("W35: what the other has under that name seems to have been removed here");
     }
 
@@ -166,7 +166,7 @@ mod tests {
             });
             set.seen.join(&other.seen);
         };
-        let broken = Subject { start: Set::new(), update: change, merge: union, means }.check();
+        let broken = Subject { start: Set::new(), update: change, merge: union, matches_spec }.check();
         broken.expect_err("what was removed comes back");
     }
 
@@ -185,8 +185,8 @@ mod tests {
             set.merge(other);
             naive.merge(other_naive);
         };
-        let means = |(set, naive): &Both, _: &History<'_>| set.iter().eq(naive.iter());
-        Subject { start: Both::default(), update, merge, means }.check().expect("they agree");
+        let matches_spec = |(set, naive): &Both, _: &VisibleUpdates<'_>| set.iter().eq(naive.iter());
+        Subject { start: Both::default(), update, merge, matches_spec }.check().expect("they agree");
     }
 
     #[test]
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn one_name_on_two_replicas_drops_both_additions() {
+    fn one_id_on_two_replicas_drops_both_additions() {
         let (mut a, mut b) = (OptOrSet::new(), OptOrSet::new());
         a.add(NodeId(1), 1);
         b.add(NodeId(1), 2);

@@ -102,9 +102,9 @@ impl<T: Clone + Ord> Merge for OrSet<T> {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     type Set = OrSet<u8>;
 
@@ -125,8 +125,8 @@ pub(super) mod tests {
         set.merge(other);
     }
 
-    /// C6: an element is in the set if some addition of it was not seen by any removal of it.
-    pub(in crate::data) fn is_there(history: &History<'_>, element: u8) -> bool {
+    /// The specification: an element is in the set if some addition of it was not seen by any removal of it.
+    pub(in crate::data) fn should_contain(history: &VisibleUpdates<'_>, element: u8) -> bool {
         let of = |adds| {
             let is = move |what: u8| what % 3 == element && is_addition(what) == adds;
             history.visible().filter(move |(_, update)| is(update.what)).map(|(number, _)| number)
@@ -134,19 +134,19 @@ pub(super) mod tests {
         of(true).any(|addition| !of(false).any(|removal| history.saw(removal, addition)))
     }
 
-    fn means(set: &Set, history: &History<'_>) -> bool {
-        (0..3).all(|element| set.contains(&element) == is_there(history, element))
+    fn matches_spec(set: &Set, history: &VisibleUpdates<'_>) -> bool {
+        (0..3).all(|element| set.contains(&element) == should_contain(history, element))
     }
 
     #[test]
     fn a_removal_covers_what_it_has_seen() {
-        Subject { start: Set::new(), update: change, merge, means }.check().expect("the laws hold");
+        Subject { start: Set::new(), update: change, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_mix_up_their_additions() {
+    fn two_replicas_with_one_id_mix_up_their_additions() {
         let shared = |set: &mut Set, _: NodeId, number: usize, what: u8| change(set, NodeId(1), number, what);
-        let broken = Subject { start: Set::new(), update: shared, merge, means }.check();
+        let broken = Subject { start: Set::new(), update: shared, merge, matches_spec }.check();
         broken.expect_err("a removal covers an addition of the same name that it had not seen");
     }
 
@@ -156,7 +156,7 @@ pub(super) mod tests {
             change(set, at, number, what);
             set.elements.retain(|(_, additions)| is_live(additions));
         };
-        let broken = Subject { start: Set::new(), update: forgetful, merge, means }.check();
+        let broken = Subject { start: Set::new(), update: forgetful, merge, matches_spec }.check();
         broken.expect_err("what was removed comes back");
     }
 

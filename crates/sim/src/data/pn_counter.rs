@@ -57,9 +57,9 @@ impl Merge for PnCounter {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     /// Positive for half of the numbers, negative or zero for the others.
     fn amount(what: u8) -> i64 {
@@ -74,36 +74,36 @@ mod tests {
         counter.merge(other);
     }
 
-    /// C4.
-    fn sum(counter: &PnCounter, history: &History<'_>) -> bool {
+    /// The specification: the value is the sum of all increments and decrements that have been seen.
+    fn sum(counter: &PnCounter, history: &VisibleUpdates<'_>) -> bool {
         counter.value() == history.visible().map(|(_, update)| amount(update.what)).sum::<i64>()
     }
 
     #[test]
     fn it_is_what_was_added_less_what_was_taken() {
-        Subject { start: PnCounter::new(), update: count, merge, means: sum }.check().expect("the laws hold");
+        Subject { start: PnCounter::new(), update: count, merge, matches_spec: sum }.check().expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_lose_increments() {
+    fn two_replicas_with_one_id_lose_increments() {
         let shared =
             |counter: &mut PnCounter, _: NodeId, number: usize, what: u8| count(counter, NodeId(1), number, what);
-        Subject { start: PnCounter::new(), update: shared, merge, means: sum }
+        Subject { start: PnCounter::new(), update: shared, merge, matches_spec: sum }
             .check()
             .expect_err("shares are mixed up");
     }
 
     #[test]
-    fn one_share_for_both_ways_does_not_converge() {
+    fn one_total_for_both_directions_does_not_converge() {
         type Shares = Vec<i64>;
         let update = |shares: &mut Shares, at: NodeId, _: usize, what: u8| shares[at.slot()] += amount(what);
         let merge = |shares: &mut Shares, other: &Shares| {
             shares.iter_mut().zip(other).for_each(|(share, other)| *share = (*share).max(*other));
         };
-        let means = |shares: &Shares, history: &History<'_>| {
+        let matches_spec = |shares: &Shares, history: &VisibleUpdates<'_>| {
             shares.iter().sum::<i64>() == history.visible().map(|(_, update)| amount(update.what)).sum::<i64>()
         };
-        let broken = Subject { start: vec![0; 3], update, merge, means }.check();
+        let broken = Subject { start: vec![0; 3], update, merge, matches_spec }.check();
         broken.expect_err("the greater share forgets the decrement");
     }
 

@@ -16,8 +16,8 @@ use serde::{Deserialize, Serialize};
 
 use super::merge::{Merge, MergeNote};
 use crate::base::NodeId;
-use run::Run;
-use sequence::{Place, Sequence};
+use run::LetterRun;
+use sequence::{Cursor, Sequence};
 
 /// The id of a character: a Lamport timestamp, with the writer's id to break ties. Characters with the same predecessor
 /// are sorted by it, the greatest first.
@@ -38,7 +38,7 @@ impl LetterId {
 
 /// Characters with consecutive ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Range {
+pub struct LetterRange {
     pub first: LetterId,
     pub length: u64,
 }
@@ -99,7 +99,7 @@ impl Rga {
 
     /// The first `letters` visible characters.
     #[must_use]
-    pub fn start(&self, letters: usize) -> String {
+    pub fn prefix(&self, letters: usize) -> String {
         self.letters.runs().filter_map(|run| run.letters.as_ref()).flatten().take(letters).collect()
     }
 
@@ -126,45 +126,45 @@ impl Rga {
     /// The id of the visible character at an index: a stable reference while others edit.
     #[must_use]
     pub fn id_at(&self, at: u64) -> Option<LetterId> {
-        self.letters.shown_at(at).map(|place| self.letters.id(place))
+        self.letters.visible_at(at).map(|position| self.letters.id(position))
     }
 
     /// The index of a visible character. For a deleted one, the index of the next visible character.
     #[must_use]
-    pub fn place_of(&self, id: LetterId) -> Option<u64> {
-        self.letters.find(id).map(|place| self.letters.shown_before(place))
+    pub fn index_of(&self, id: LetterId) -> Option<u64> {
+        self.letters.find(id).map(|position| self.letters.visible_before(position))
     }
 
     /// Inserts text before the visible character at an index, or at the end, on behalf of this replica's own editor.
     /// Returns the id of the first character, and its predecessor. No ordering rule is needed: new ids are greater than
     /// all others, so the text directly follows its predecessor.
-    pub fn type_at(&mut self, actor: NodeId, at: u64, text: &str) -> (LetterId, Option<LetterId>) {
+    pub fn insert_at(&mut self, actor: NodeId, at: u64, text: &str) -> (LetterId, Option<LetterId>) {
         let first = self.next_id(actor);
-        let place = at.min(self.len()).checked_sub(1).and_then(|before| self.letters.shown_at(before));
-        let after = place.map(|place| self.letters.id(place));
+        let position = at.min(self.len()).checked_sub(1).and_then(|before| self.letters.visible_at(before));
+        let after = position.map(|position| self.letters.id(position));
         let letters: Vec<char> = text.chars().collect();
         if !letters.is_empty() {
             self.clock += letters.len() as u64;
-            self.letters.insert_after(place, Run::shown(first, letters));
+            self.letters.insert_after(position, LetterRun::new_visible(first, letters));
         }
         (first, after)
     }
 
     /// Deletes `length` visible characters from an index on, on behalf of this replica's own editor. Returns their ids.
-    pub fn strike_at(&mut self, at: u64, length: u64) -> Vec<Range> {
-        let mut ranges: Vec<Range> = Vec::new();
+    pub fn delete_at(&mut self, at: u64, length: u64) -> Vec<LetterRange> {
+        let mut ranges: Vec<LetterRange> = Vec::new();
         let mut left = length;
         while left > 0
-            && let Some(place) = self.letters.shown_at(at)
+            && let Some(position) = self.letters.visible_at(at)
         {
-            let run = self.letters.run(place);
-            let length = u64::from(run.length - place.offset).min(left);
-            let first = run.first.plus(u64::from(place.offset));
+            let run = self.letters.run(position);
+            let length = u64::from(run.length - position.offset).min(left);
+            let first = run.first.plus(u64::from(position.offset));
             match ranges.last_mut().filter(|last| last.first.plus(last.length) == first) {
                 Some(last) => last.length += length,
-                None => ranges.push(Range { first, length }),
+                None => ranges.push(LetterRange { first, length }),
             }
-            self.letters.strike(place, length as u32);
+            self.letters.delete(position, length as u32);
             left -= length;
         }
         ranges
@@ -192,7 +192,7 @@ impl Rga {
             }
             let new = usize::try_from(self.letters.unknown_from(id)).unwrap_or(usize::MAX).min(letters.len() - done);
             let shown = letters[done..done + new].to_vec();
-            let at = self.integrate(after, Run::shown(id, shown.clone()))?;
+            let at = self.integrate(after, LetterRun::new_visible(id, shown.clone()))?;
             patches.push(Patch { at, removed: 0, inserted: shown.into_iter().collect() });
             done += new;
             after = Some(first.plus(done as u64 - 1));
@@ -204,17 +204,17 @@ impl Rga {
     ///
     /// # Errors
     /// When a character is not here. Those before it are deleted even so.
-    pub fn delete(&mut self, range: Range) -> Result<Vec<Patch>, RgaError> {
+    pub fn delete(&mut self, range: LetterRange) -> Result<Vec<Patch>, RgaError> {
         let mut patches = Vec::new();
         let mut done = 0;
         while done < range.length {
             let id = range.first.plus(done);
-            let place = self.letters.find(id).ok_or(RgaError::Missing(id))?;
-            let run = self.letters.run(place);
-            let length = u64::from(run.length - place.offset).min(range.length - done);
+            let position = self.letters.find(id).ok_or(RgaError::Missing(id))?;
+            let run = self.letters.run(position);
+            let length = u64::from(run.length - position.offset).min(range.length - done);
             if run.letters.is_some() {
-                let at = self.letters.shown_before(place);
-                self.letters.strike(place, length as u32);
+                let at = self.letters.visible_before(position);
+                self.letters.delete(position, length as u32);
                 patches.push(Patch { at, removed: length, inserted: String::new() });
             }
             done += length;
@@ -224,24 +224,24 @@ impl Rga {
 
     /// How many characters from this id on are here already, up to the end of one run.
     fn known_from(&self, id: LetterId) -> u64 {
-        self.letters.find(id).map_or(0, |place| u64::from(self.letters.run(place).length - place.offset))
+        self.letters.find(id).map_or(0, |position| u64::from(self.letters.run(position).length - position.offset))
     }
 
     /// The ordering rule: a run goes after its predecessor, and after all characters that follow with greater ids.
     /// Those are the greater ones with the same predecessor, and everything that was typed after them. Returns the
     /// index at which the run is visible.
-    fn integrate(&mut self, after: Option<LetterId>, run: Run) -> Result<u64, RgaError> {
-        let mut place: Option<Place> = match after {
+    fn integrate(&mut self, after: Option<LetterId>, run: LetterRun) -> Result<u64, RgaError> {
+        let mut position: Option<Cursor> = match after {
             None => None,
             Some(id) => Some(self.letters.find(id).ok_or(RgaError::Missing(id))?),
         };
-        while let Some(next) = self.letters.letter_after(place).filter(|next| self.letters.id(*next) > run.first) {
+        while let Some(next) = self.letters.letter_after(position).filter(|next| self.letters.id(*next) > run.first) {
             // The rest of a run has even greater ids.
-            place = Some(self.letters.end_of_run(next));
+            position = Some(self.letters.end_of_run(next));
         }
         self.clock = self.clock.max(run.first.count + u64::from(run.length) - 1);
-        let at = place.map_or(0, |place| self.letters.shown_upto(place));
-        self.letters.insert_after(place, run);
+        let at = position.map_or(0, |position| self.letters.visible_through(position));
+        self.letters.insert_after(position, run);
         Ok(at)
     }
 }
@@ -252,27 +252,27 @@ impl Merge for Rga {
     /// Inserts the other's characters in their order, each after its predecessor, and takes over the deletions.
     fn merge(&mut self, other: &Self) -> Vec<MergeNote<char>> {
         let mut notes = Vec::new();
-        let mut struck = 0;
+        let mut deleted = 0;
         // Earlier runs, with ascending ids: the nearest smaller id is in one of them.
-        let mut smaller: Vec<Range> = Vec::new();
+        let mut smaller: Vec<LetterRange> = Vec::new();
         for run in other.letters.runs() {
             let mut after = canonical::nearest_smaller(&mut smaller, run.first);
-            smaller.push(Range { first: run.first, length: u64::from(run.length) });
+            smaller.push(LetterRange { first: run.first, length: u64::from(run.length) });
             let (mut done, mut typed) = (0, 0);
             while done < run.length {
                 let id = run.first.plus(u64::from(done));
                 let known = self.known_from(id);
                 let whole = if known > 0 { known } else { self.letters.unknown_from(id) };
                 let length = u32::try_from(whole).unwrap_or(u32::MAX).min(run.length - done);
-                let range = Range { first: id, length: u64::from(length) };
+                let range = LetterRange { first: id, length: u64::from(length) };
                 if known == 0 {
-                    let piece = run.piece(done, length);
+                    let piece = run.slice(done, length);
                     typed += piece.letters.as_ref().map_or(0, |letters| letters.len() as u64);
                     self.integrate(after, piece)
                         .expect("what it was typed after stands before it there, and came first");
                 } else if run.letters.is_none() {
                     let patches = self.delete(range).expect("its letters are here");
-                    struck += patches.iter().map(|patch| patch.removed).sum::<u64>();
+                    deleted += patches.iter().map(|patch| patch.removed).sum::<u64>();
                 }
                 done += length;
                 after = Some(run.first.plus(u64::from(done) - 1));
@@ -281,7 +281,7 @@ impl Merge for Rga {
                 canonical::add_typed(&mut notes, run.first.actor, typed);
             }
         }
-        notes.extend((struck > 0).then_some(MergeNote::Struck { letters: struck }));
+        notes.extend((deleted > 0).then_some(MergeNote::Struck { letters: deleted }));
         notes
     }
 }

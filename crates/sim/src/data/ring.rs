@@ -11,65 +11,65 @@ use crate::base::{NodeId, NodeSet, PPM};
 /// A position on the ring: 0 to 2^64 - 1, clockwise, wrapping around.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Position(pub u64);
+pub struct RingPosition(pub u64);
 
-impl Position {
+impl RingPosition {
     #[must_use]
     pub fn of_key(key: &[u8]) -> Self {
-        Self(xxh64(key, KEYS))
+        Self(xxh64(key, KEY_SEED))
     }
 
     /// The position of one of a replica's virtual nodes.
     #[must_use]
     pub fn of_node(node: NodeId, number: u16) -> Self {
         let [low, high] = number.to_le_bytes();
-        Self(xxh64(&[node.0, low, high], NODES))
+        Self(xxh64(&[node.0, low, high], NODE_SEED))
     }
 
     /// The position as a fraction of the whole ring, in parts per million, for drawing.
     #[must_use]
-    pub fn turn_ppm(self) -> u64 {
+    pub fn fraction_ppm(self) -> u64 {
         ((u128::from(self.0) * u128::from(PPM)) >> 64) as u64
     }
 }
 
 /// Hash seeds: a key and a replica with the same bytes get different positions.
-const KEYS: u64 = 4;
-const NODES: u64 = 5;
+const KEY_SEED: u64 = 4;
+const NODE_SEED: u64 = 5;
 
 /// The virtual nodes of all replicas.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Ring {
-    /// Sorted by position.
-    places: Vec<(Position, NodeId)>,
+    /// All virtual nodes, sorted by position.
+    places: Vec<(RingPosition, NodeId)>,
 }
 
 impl Ring {
-    /// A ring with `places_each` virtual nodes per replica: the more there are, the more even the shares of the
-    /// replicas.
+    /// A ring with `vnodes_per_node` virtual nodes per replica: the more there are, the more even the replicas' shares.
     #[must_use]
-    pub fn new(nodes: NodeSet, places_each: u16) -> Self {
-        let all =
-            nodes.iter().flat_map(|node| (0..places_each).map(move |number| (Position::of_node(node, number), node)));
-        let mut places: Vec<(Position, NodeId)> = all.collect();
+    pub fn new(nodes: NodeSet, vnodes_per_node: u16) -> Self {
+        let all = nodes
+            .iter()
+            .flat_map(|node| (0..vnodes_per_node).map(move |number| (RingPosition::of_node(node, number), node)));
+        let mut places: Vec<(RingPosition, NodeId)> = all.collect();
         crate::base::sort(&mut places);
         Self { places }
     }
 
     /// All virtual nodes, sorted by position.
     #[must_use]
-    pub fn places(&self) -> &[(Position, NodeId)] {
+    pub fn vnodes(&self) -> &[(RingPosition, NodeId)] {
         &self.places
     }
 
-    /// All replicas in the order in which a clockwise walk from a position meets them. The first N own the key
-    /// ("home"); the later ones stand in for them, in this order.
-    pub fn walk(&self, from: Position) -> impl Iterator<Item = NodeId> + '_ {
-        self.stops(from).map(|(_, node)| node)
+    /// All replicas in the order in which a clockwise walk from a position meets them. The first N are the key's
+    /// preference list; the later ones are its fallback nodes, in this order.
+    pub fn walk(&self, from: RingPosition) -> impl Iterator<Item = NodeId> + '_ {
+        self.walk_with_positions(from).map(|(_, node)| node)
     }
 
     /// Like [`Self::walk`], with the position at which the walk first meets each replica.
-    pub fn stops(&self, from: Position) -> impl Iterator<Item = (Position, NodeId)> + '_ {
+    pub fn walk_with_positions(&self, from: RingPosition) -> impl Iterator<Item = (RingPosition, NodeId)> + '_ {
         let start = self.start(from);
         let mut met = NodeSet::EMPTY;
         let around = self.places[start..].iter().chain(&self.places[..start]);
@@ -79,26 +79,26 @@ impl Ring {
     /// The index of the virtual node at which a walk from a position begins. All keys between two virtual nodes have
     /// the same walk.
     #[must_use]
-    pub fn start(&self, from: Position) -> usize {
+    pub fn start(&self, from: RingPosition) -> usize {
         let start = self.places.partition_point(|(position, _)| *position < from);
         if start == self.places.len() { 0 } else { start }
     }
 
     /// A key's preference list: the replicas that own it.
     #[must_use]
-    pub fn home(&self, key: &[u8], n: usize) -> Vec<NodeId> {
-        self.walk(Position::of_key(key)).take(n).collect()
+    pub fn preference_list(&self, key: &[u8], n: usize) -> Vec<NodeId> {
+        self.walk(RingPosition::of_key(key)).take(n).collect()
     }
 
-    /// The replicas that take a write under a sloppy quorum: the first N that are alive. Each stand-in comes with the
-    /// replica that it stands in for, which its hint names. If too few are alive, there are fewer than N.
+    /// The replicas that take a write under a sloppy quorum: the first N that are alive. Each fallback node comes with
+    /// the unavailable replica that its hint names. If too few are alive, there are fewer than N.
     #[must_use]
-    pub fn sloppy(&self, key: &[u8], n: usize, alive: NodeSet) -> Vec<(NodeId, Option<NodeId>)> {
-        let home = self.home(key, n);
-        let stand_ins = self.walk(Position::of_key(key)).skip(n).filter(|node| alive.contains(*node));
+    pub fn sloppy_quorum(&self, key: &[u8], n: usize, alive: NodeSet) -> Vec<(NodeId, Option<NodeId>)> {
+        let home = self.preference_list(key, n);
+        let fallbacks = self.walk(RingPosition::of_key(key)).skip(n).filter(|node| alive.contains(*node));
         let absent = home.iter().copied().filter(|node| !alive.contains(*node));
         let present = home.iter().copied().filter(|node| alive.contains(*node)).map(|node| (node, None));
-        present.chain(stand_ins.zip(absent).map(|(stand_in, absent)| (stand_in, Some(absent)))).collect()
+        present.chain(fallbacks.zip(absent).map(|(fallback, absent)| (fallback, Some(absent)))).collect()
     }
 
     /// How much of the ring a replica owns as the first on the walk, in parts per million, rounded down.
@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn a_newcomer_moves_only_what_becomes_its_own() {
-        let home = |nodes, number| Ring::new(nodes, 8).home(&key(number), 3);
+        let home = |nodes, number| Ring::new(nodes, 8).preference_list(&key(number), 3);
         holds(case(), |case| moves_little(case, home)).expect("the others follow each other as before");
     }
 
@@ -167,12 +167,12 @@ mod tests {
     fn a_list_names_each_replica_once() {
         let ring = Ring::new(NodeSet::first(5), 16);
         for number in 0..200 {
-            let walk: Vec<NodeId> = ring.walk(Position::of_key(&key(number))).collect();
+            let walk: Vec<NodeId> = ring.walk(RingPosition::of_key(&key(number))).collect();
             assert_eq!((walk.len(), walk.iter().copied().collect::<NodeSet>()), (5, NodeSet::first(5)));
-            assert_eq!(ring.home(&key(number), 3), walk[..3]);
+            assert_eq!(ring.preference_list(&key(number), 3), walk[..3]);
         }
-        assert_eq!(ring.home(b"x", 9).len(), 5, "there are no more");
-        assert!(Ring::default().home(b"x", 3).is_empty());
+        assert_eq!(ring.preference_list(b"x", 9).len(), 5, "there are no more");
+        assert!(Ring::default().preference_list(b"x", 3).is_empty());
     }
 
     #[test]
@@ -181,7 +181,7 @@ mod tests {
         let total: u64 = NodeSet::first(4).iter().map(|node| ring.share_ppm(node)).sum();
         assert!((PPM - 4..=PPM).contains(&total), "{total}");
         for node in NodeSet::first(4).iter() {
-            let first = (0..20_000).filter(|number| ring.home(&key(*number), 1) == [node]).count() as u64;
+            let first = (0..20_000).filter(|number| ring.preference_list(&key(*number), 1) == [node]).count() as u64;
             // Within six deviations of a binomial count of 20,000: at most 425, and so 21,250 in a million.
             assert!((first * 50).abs_diff(ring.share_ppm(node)) < 21_250, "{node}: {first}");
         }
@@ -195,11 +195,11 @@ mod tests {
     }
 
     #[test]
-    fn stand_ins_know_whom_they_stand_in_for() {
+    fn fallback_nodes_name_the_replica_they_replace() {
         let ring = Ring::new(NodeSet::first(5), 8);
-        let walk: Vec<NodeId> = ring.walk(Position::of_key(b"cart")).collect();
+        let walk: Vec<NodeId> = ring.walk(RingPosition::of_key(b"cart")).collect();
         let [a, b, c, d, e] = walk[..] else { panic!("there are five") };
-        let took = |alive: &[NodeId]| ring.sloppy(b"cart", 3, alive.iter().copied().collect());
+        let took = |alive: &[NodeId]| ring.sloppy_quorum(b"cart", 3, alive.iter().copied().collect());
         assert_eq!(took(&walk), [(a, None), (b, None), (c, None)]);
         assert_eq!(took(&[b, d, e]), [(b, None), (d, Some(a)), (e, Some(c))]);
         assert_eq!(took(&[c, e]), [(c, None), (e, Some(a))], "too few are alive");

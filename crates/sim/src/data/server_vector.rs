@@ -1,7 +1,7 @@
-//! Siblings with a plain version vector each and one entry per server, as in Dynamo (DeCandia et al., SOSP 2007,
-//! section 4.4): the flaw that dotted version vectors fix. Correct as long as each client has read what the server
-//! holds before it writes. Of two concurrent writes through one server, the later one's vector includes the earlier
-//! one, which is silently lost.
+//! Siblings with a plain version vector each and one entry per node ("server-side" version vectors), as in Dynamo
+//! (DeCandia et al., SOSP 2007, section 4.4). This has the flaw that dotted version vectors fix: it is correct only if
+//! each client reads what the node holds before it writes. Of two concurrent writes through one node, the later one's
+//! vector includes the earlier one, which is silently lost.
 
 use serde::{Deserialize, Serialize};
 
@@ -48,10 +48,10 @@ impl<V: Clone + Ord> ServerVectorSiblings<V> {
         self.versions.iter().fold(VersionVector::new(), |context, version| context.joined(&version.clock))
     }
 
-    /// Accepts a client's write with its causal context. The write's clock is the context plus the next count of this
-    /// server. That count includes every earlier write through this server, even those that the client has never read.
-    pub fn put(&mut self, server: NodeId, context: &VersionVector, value: V) -> Vec<MergeNote<V>> {
-        let dot = self.context().joined(context).next(server);
+    /// Accepts a client's write with its causal context. The write's clock is the context plus this node's next counter
+    /// value. That value covers every earlier write through this node, even those that the client has never read.
+    pub fn put(&mut self, node: NodeId, context: &VersionVector, value: V) -> Vec<MergeNote<V>> {
+        let dot = self.context().joined(context).next(node);
         let mut clock = context.clone();
         clock.include(dot);
         self.merge(&Self { versions: vec![Version { clock, value }] })
@@ -104,7 +104,7 @@ impl<V: Clone + Ord> Merge for ServerVectorSiblings<V> {
 #[cfg(test)]
 mod tests {
     use super::super::dotted::tests::{context, unread};
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
 
     type Key = ServerVectorSiblings<u8>;
@@ -113,7 +113,7 @@ mod tests {
         key.merge(other);
     }
 
-    fn means(key: &Key, history: &History<'_>) -> bool {
+    fn matches_spec(key: &Key, history: &VisibleUpdates<'_>) -> bool {
         let mut values: Vec<u8> = key.values().copied().collect();
         crate::base::sort(&mut values);
         values == unread(history)
@@ -124,7 +124,7 @@ mod tests {
         let informed = |key: &mut Key, at: NodeId, number: usize, _: u8| {
             key.put(at, &key.context(), number as u8);
         };
-        let means = |key: &Key, history: &History<'_>| {
+        let matches_spec = |key: &Key, history: &VisibleUpdates<'_>| {
             let is_read = |number| history.visible().any(|(by, _)| history.saw(by, number));
             let unread =
                 history.visible().map(|(number, _)| number as u8).filter(|&number| !is_read(usize::from(number)));
@@ -132,7 +132,7 @@ mod tests {
             crate::base::sort(&mut values);
             unread.eq(values)
         };
-        Subject { start: Key::new(), update: informed, merge, means }.check().expect("the laws hold");
+        Subject { start: Key::new(), update: informed, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
@@ -141,7 +141,7 @@ mod tests {
             let context = context(what, key.context());
             key.put(at, &context, number as u8);
         };
-        let broken = Subject { start: Key::new(), update, merge, means }.check().expect_err("writes are lost");
+        let broken = Subject { start: Key::new(), update, merge, matches_spec }.check().expect_err("writes are lost");
         assert!(broken.contains("history"), "it converges, but to the wrong values: {broken}");
     }
 

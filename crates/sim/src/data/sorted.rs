@@ -38,21 +38,21 @@ impl<K: Ord, V> Sorted<K, V> {
         self.entries.iter().map(|(key, value)| (key, value))
     }
 
-    fn place(&self, key: &K) -> Result<usize, usize> {
+    fn search(&self, key: &K) -> Result<usize, usize> {
         self.entries.binary_search_by(|(other, _)| other.cmp(key))
     }
 
     pub(super) fn get(&self, key: &K) -> Option<&V> {
-        self.place(key).ok().map(|at| &self.entries[at].1)
+        self.search(key).ok().map(|at| &self.entries[at].1)
     }
 
     pub(super) fn contains(&self, key: &K) -> bool {
-        self.place(key).is_ok()
+        self.search(key).is_ok()
     }
 
     /// Returns the previous value of the key.
     pub(super) fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.search(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.entries[at].1, value)),
             Err(at) => {
                 self.entries.insert(at, (key, value));
@@ -62,7 +62,7 @@ impl<K: Ord, V> Sorted<K, V> {
     }
 
     pub(super) fn remove(&mut self, key: &K) -> Option<V> {
-        self.place(key).ok().map(|at| self.entries.remove(at).1)
+        self.search(key).ok().map(|at| self.entries.remove(at).1)
     }
 
     /// Inserts the default value first if the key is missing.
@@ -70,7 +70,7 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         V: Default,
     {
-        let at = self.place(&key).unwrap_or_else(|at| {
+        let at = self.search(&key).unwrap_or_else(|at| {
             self.entries.insert(at, (key, V::default()));
             at
         });

@@ -12,9 +12,9 @@ use crate::base::{Monotonic, SimDuration};
 /// A million times log10(e): after a silence of one mean interval, phi is 0.434.
 const LOG10_E_MICRO: u128 = 434_294;
 
-/// The recent heartbeats of one sender.
+/// A phi-accrual failure detector for one sender, based on its recent heartbeats.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Suspicion {
+pub struct PhiAccrualDetector {
     /// The last intervals between heartbeats, oldest first.
     gaps: VecDeque<SimDuration>,
     /// How many intervals are kept.
@@ -25,7 +25,7 @@ pub struct Suspicion {
     expected: SimDuration,
 }
 
-impl Suspicion {
+impl PhiAccrualDetector {
     /// Starts without any heartbeat. Keeps the last `window` intervals, and assumes `expected` until one has been
     /// measured.
     #[must_use]
@@ -34,7 +34,7 @@ impl Suspicion {
     }
 
     /// Records a heartbeat.
-    pub fn heard(&mut self, now: Monotonic) {
+    pub fn record_heartbeat(&mut self, now: Monotonic) {
         if let Some(last) = self.last {
             self.gaps.push_back(now.since(last));
             while self.gaps.len() > usize::from(self.window) {
@@ -81,32 +81,36 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn after(gaps: &[u64]) -> (Suspicion, u64) {
-        let mut suspicion = Suspicion::new(5, SimDuration::from_millis(100));
+    fn after(gaps: &[u64]) -> (PhiAccrualDetector, u64) {
+        let mut detector = PhiAccrualDetector::new(5, SimDuration::from_millis(100));
         let mut now = 1_000_000;
-        suspicion.heard(Monotonic(now));
+        detector.record_heartbeat(Monotonic(now));
         for gap in gaps {
             now += gap;
-            suspicion.heard(Monotonic(now));
+            detector.record_heartbeat(Monotonic(now));
         }
-        (suspicion, now)
+        (detector, now)
     }
 
     /// Checks that phi follows the formula, grows during silence, and is reset by a heartbeat.
-    fn is_accrual(gaps: &[u64], silence: u64, phi: impl Fn(&Suspicion, Monotonic) -> u64) -> Result<(), String> {
-        let (mut suspicion, now) = after(gaps);
+    fn is_accrual(
+        gaps: &[u64],
+        silence: u64,
+        phi: impl Fn(&PhiAccrualDetector, Monotonic) -> u64,
+    ) -> Result<(), String> {
+        let (mut detector, now) = after(gaps);
         let kept = &gaps[gaps.len().saturating_sub(5)..];
         let mean = if kept.is_empty() { 100_000.0 } else { kept.iter().sum::<u64>() as f64 / kept.len() as f64 };
         let expected = silence as f64 / mean * std::f64::consts::LOG10_E * 1_000.0;
-        let found = phi(&suspicion, Monotonic(now + silence)) as f64;
+        let found = phi(&detector, Monotonic(now + silence)) as f64;
         if (found - expected).abs() > 1.0 + expected / 100.0 {
             return Err(format!("{found} is not {expected}"));
         }
-        if phi(&suspicion, Monotonic(now + silence + 1_000)) < phi(&suspicion, Monotonic(now + silence)) {
+        if phi(&detector, Monotonic(now + silence + 1_000)) < phi(&detector, Monotonic(now + silence)) {
             return Err("it falls in silence".to_owned());
         }
-        suspicion.heard(Monotonic(now + silence));
-        if phi(&suspicion, Monotonic(now + silence)) == 0 {
+        detector.record_heartbeat(Monotonic(now + silence));
+        if phi(&detector, Monotonic(now + silence)) == 0 {
             Ok(())
         } else {
             Err("a heartbeat does not clear it".to_owned())
@@ -119,24 +123,25 @@ mod tests {
 
     #[test]
     fn it_is_the_formula() {
-        holds(case(), |(gaps, silence)| is_accrual(&gaps, silence, Suspicion::phi_milli)).expect("it accrues");
+        holds(case(), |(gaps, silence)| is_accrual(&gaps, silence, PhiAccrualDetector::phi_milli)).expect("it accrues");
     }
 
     #[test]
     fn a_fixed_timeout_is_not() {
-        let fixed = |suspicion: &Suspicion, now: Monotonic| suspicion.last().map_or(0, |last| now.since(last).0 / 230);
+        let fixed =
+            |detector: &PhiAccrualDetector, now: Monotonic| detector.last().map_or(0, |last| now.since(last).0 / 230);
         let found = holds(case(), |(gaps, silence)| is_accrual(&gaps, silence, fixed));
         found.expect_err("it does not learn from the gaps");
     }
 
     #[test]
     fn the_threshold_is_reached_when_it_says() {
-        let (suspicion, now) = after(&[90_000, 110_000, 100_000]);
-        let silence = suspicion.silence_until(8_000);
+        let (detector, now) = after(&[90_000, 110_000, 100_000]);
+        let silence = detector.silence_until(8_000);
         assert_eq!(silence, SimDuration(1_842_071), "Cassandra's 8 is 18.4 mean gaps");
-        assert_eq!(suspicion.phi_milli(Monotonic(now + silence.0)), 8_000);
-        assert_eq!(suspicion.phi_milli(Monotonic(now + silence.0 - 1)), 7_999);
-        assert_eq!(Suspicion::new(5, SimDuration(1)).phi_milli(Monotonic(u64::MAX)), 0, "never heard");
+        assert_eq!(detector.phi_milli(Monotonic(now + silence.0)), 8_000);
+        assert_eq!(detector.phi_milli(Monotonic(now + silence.0 - 1)), 7_999);
+        assert_eq!(PhiAccrualDetector::new(5, SimDuration(1)).phi_milli(Monotonic(u64::MAX)), 0, "never heard");
         assert_eq!(after(&[]).0.mean_gap(), SimDuration(100_000), "as expected until there is a gap");
     }
 }

@@ -1,5 +1,5 @@
-//! A replica's copy of a collaborative text: local edits become changes to send, and remote changes are applied in
-//! causal order, each once. Owns what has been seen, and the log of changes from which a replica that was away catches
+//! One replica of a collaborative text: local edits become changes to send, and remote changes are applied in causal
+//! order, each once. Tracks what has been seen, and keeps the log of changes from which a disconnected replica catches
 //! up. The order of the characters is decided in `rga.rs`.
 
 use std::hash::{Hash, Hasher};
@@ -11,7 +11,7 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::causal::{CausalBuffer, CausalOp, Delivery};
 use super::merge::{Merge, MergeNote};
-use super::rga::{LetterId, Patch, Range, Rga, RgaError};
+use super::rga::{LetterId, LetterRange, Patch, Rga, RgaError};
 use super::version_vector::{Dot, VersionVector};
 use crate::base::{NodeId, SharedVec};
 
@@ -29,7 +29,7 @@ pub enum Edit {
         letters: String,
     },
     /// Characters are deleted.
-    Delete(Range),
+    Delete(LetterRange),
 }
 
 /// The edits that were made at once, with their causal dependencies, as they are sent.
@@ -54,7 +54,7 @@ pub struct Text {
     delivery: CausalBuffer<Vec<Edit>>,
     /// All changes that were made or delivered here, in that order, which respects causality.
     log: SharedVec<TextChange>,
-    /// Computed on demand, since most copies are never compared with a different one.
+    /// Computed on demand, since most replicas are never compared with a different one.
     digest: OnceLock<u64>,
 }
 
@@ -76,7 +76,7 @@ impl Text {
         &self.letters
     }
 
-    /// A digest that two copies share if they have the same characters from the same changes, in whatever order those
+    /// A digest that two replicas share if they have the same characters from the same changes, in whatever order those
     /// arrived.
     ///
     /// # Panics
@@ -109,16 +109,16 @@ impl Text {
     /// to send, or `None` if nothing has changed. A range that goes beyond the end is cut off.
     pub fn splice(&mut self, replica: NodeId, at: u64, remove: u64, insert: &str) -> Option<TextChange> {
         let at = at.min(self.letters.len());
-        let mut edits: Vec<Edit> = self.letters.strike_at(at, remove).into_iter().map(Edit::Delete).collect();
+        let mut edits: Vec<Edit> = self.letters.delete_at(at, remove).into_iter().map(Edit::Delete).collect();
         if !insert.is_empty() {
-            let (first, after) = self.letters.type_at(replica, at, insert);
+            let (first, after) = self.letters.insert_at(replica, at, insert);
             edits.push(Edit::Insert { first, after, letters: insert.to_owned() });
         }
         if edits.is_empty() {
             return None;
         }
         self.digest = OnceLock::new();
-        let change = self.delivery.stamp(self.delivery.seen().next(replica), edits);
+        let change = self.delivery.attach_deps(self.delivery.seen().next(replica), edits);
         self.log.push(change.clone());
         Some(change)
     }
@@ -200,7 +200,7 @@ fn add_notes(notes: &mut Vec<MergeNote<char>>, more: Vec<MergeNote<char>>) {
 impl Merge for Text {
     type Value = char;
 
-    /// Catches up from the other copy's log.
+    /// Catches up from the other replica's log.
     fn merge(&mut self, other: &Self) -> Vec<MergeNote<char>> {
         let seen = self.seen().clone();
         self.receive_all(other.since(&seen).cloned()).notes
@@ -208,7 +208,7 @@ impl Merge for Text {
 }
 
 impl PartialEq for Text {
-    /// Two copies are equal if they have the same characters from the same changes, in whatever order those arrived.
+    /// Two replicas are equal if they have the same characters from the same changes, in whatever order those arrived.
     /// The characters are compared by digest, since long texts are compared after every event of a run.
     fn eq(&self, other: &Self) -> bool {
         self.seen() == other.seen() && self.digest() == other.digest()
@@ -218,7 +218,7 @@ impl PartialEq for Text {
 impl Eq for Text {}
 
 impl Hash for Text {
-    /// Equal copies have seen the same changes.
+    /// Hashes only the version vector: equal replicas have seen the same changes.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.seen().hash(state);
     }

@@ -84,10 +84,10 @@ impl<T: Clone + Ord> Merge for TwoPhaseSet<T> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
     use crate::base::NodeId;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     type Set = TwoPhaseSet<u8>;
 
@@ -104,8 +104,8 @@ mod tests {
         set.merge(other);
     }
 
-    /// C5: an element is in the set if it was added, and no removal had seen an addition of it.
-    fn means(set: &Set, history: &History<'_>) -> bool {
+    /// The specification: an element is in the set if it was added, and no removal had seen an addition of it.
+    fn matches_spec(set: &Set, history: &VisibleUpdates<'_>) -> bool {
         (0..4).all(|element| {
             let of = || history.visible().filter(move |(_, update)| update.what % 4 == element);
             let is_removed = of().any(|(by, removal)| {
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn what_was_removed_stays_so() {
-        Subject { start: Set::new(), update: change, merge, means }.check().expect("the laws hold");
+        Subject { start: Set::new(), update: change, merge, matches_spec }.check().expect("the laws hold");
     }
 
     #[test]
@@ -129,7 +129,7 @@ mod tests {
                 change(set, at, number, what);
             }
         };
-        let broken = Subject { start: Set::new(), update: lenient, merge, means }.check();
+        let broken = Subject { start: Set::new(), update: lenient, merge, matches_spec }.check();
         broken.expect_err("C5: an element that was removed is there again");
     }
 

@@ -41,7 +41,7 @@ pub enum Causality {
 impl Causality {
     /// Derives the relation from whether each has seen the other.
     #[must_use]
-    pub fn of(saw_other: bool, seen_by_other: bool) -> Self {
+    pub fn from_seen(saw_other: bool, seen_by_other: bool) -> Self {
         match (saw_other, seen_by_other) {
             (true, true) => Self::Equal,
             (true, false) => Self::After,
@@ -121,7 +121,7 @@ impl VersionVector {
 
     #[must_use]
     pub fn causality(&self, other: &Self) -> Causality {
-        Causality::of(self.includes(other), other.includes(self))
+        Causality::from_seen(self.includes(other), other.includes(self))
     }
 
     /// The last update seen of each replica, sorted by replica.
@@ -174,12 +174,12 @@ impl fmt::Display for VersionVector {
 
 #[cfg(test)]
 mod tests {
-    use super::super::laws::{History, Subject};
+    use super::super::laws::{Subject, VisibleUpdates};
     use super::*;
-    use crate::data::Wire;
+    use crate::data::WireSize;
 
     /// Whether each entry is the number of the replica's updates in the history.
-    fn counted(vector: &VersionVector, history: &History<'_>) -> bool {
+    fn counted(vector: &VersionVector, history: &VisibleUpdates<'_>) -> bool {
         let seen = |actor: NodeId| history.visible().filter(|(_, update)| update.at == actor).count() as u64;
         (1..=3).all(|actor| vector.get(NodeId(actor)) == seen(NodeId(actor)))
     }
@@ -194,21 +194,25 @@ mod tests {
 
     #[test]
     fn it_counts_what_was_seen() {
-        Subject { start: VersionVector::new(), update, merge: join, means: counted }.check().expect("the laws hold");
+        Subject { start: VersionVector::new(), update, merge: join, matches_spec: counted }
+            .check()
+            .expect("the laws hold");
     }
 
     #[test]
-    fn two_replicas_with_one_name_do_not_count_what_was_seen() {
+    fn two_replicas_with_one_id_undercount_updates() {
         let shared = |vector: &mut VersionVector, _: NodeId, _, _| {
             vector.increment(NodeId(1));
         };
-        let means = |vector: &VersionVector, history: &History<'_>| {
+        let matches_spec = |vector: &VersionVector, history: &VisibleUpdates<'_>| {
             vector.iter().map(|dot| dot.count).sum::<u64>() == history.visible().count() as u64
         };
         let start = VersionVector::new();
-        let broken = Subject { start: start.clone(), update: shared, merge: join, means }.check();
+        let broken = Subject { start: start.clone(), update: shared, merge: join, matches_spec }.check();
         broken.expect_err("updates of the same name count once");
-        Subject { start, update, merge: join, means }.check().expect("with names of their own it is their number");
+        Subject { start, update, merge: join, matches_spec }
+            .check()
+            .expect("with names of their own it is their number");
     }
 
     #[test]
@@ -219,7 +223,7 @@ mod tests {
                 vector.include(Dot { count, ..dot });
             }
         };
-        let broken = Subject { start: VersionVector::new(), update, merge: sum, means: counted }.check();
+        let broken = Subject { start: VersionVector::new(), update, merge: sum, matches_spec: counted }.check();
         broken.expect_err("what comes twice must count once");
     }
 
@@ -239,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn the_account_says_of_whom_more_is_known() {
+    fn merge_notes_say_which_entries_grew() {
         let mut vector: VersionVector = [Dot { actor: NodeId(1), count: 3 }].into_iter().collect();
         let other = [Dot { actor: NodeId(1), count: 2 }, Dot { actor: NodeId(2), count: 4 }].into_iter().collect();
         assert_eq!(vector.merge(&other), [MergeNote::Learnt { of: NodeId(2), from: 0, to: 4 }]);

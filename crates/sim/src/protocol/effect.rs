@@ -34,27 +34,27 @@ pub enum Effect<P: Protocol> {
         /// The write that must be durable first.
         after: Option<PersistToken>,
     },
-    /// The node starts to wait for answers from other nodes.
+    /// The node starts waiting for responses from other nodes. Only used to explain timeouts to the user.
     Await {
         wait: WaitId,
         /// The client's attempt that is waiting, if there is one.
         request: Option<RequestId>,
-        /// The nodes that have not answered.
+        /// The nodes that have not responded.
         members: NodeSet,
-        /// How many of them must.
+        /// How many of them must respond.
         need: u8,
     },
-    /// A member has answered this wait and all earlier ones of its kind.
+    /// A member has responded to this wait and to all earlier ones of its kind.
     Answered {
         member: NodeId,
-        /// The latest wait that the answer covers.
+        /// The latest wait that the response covers.
         through: WaitId,
     },
-    /// A member has answered this wait only.
+    /// A member has responded to this wait only.
     AnsweredOne { member: NodeId, wait: WaitId },
     /// The wait is over, successful or not.
     Settle(WaitId),
-    /// A log entry for people.
+    /// Record a decision in the trace, to be explained to the user.
     Note(P::Note),
 }
 
@@ -104,26 +104,27 @@ impl<P: Protocol> Effects<P> {
         self.list.push(Effect::Reply { request, reply, after });
     }
 
-    /// Starts a wait for answers from other nodes.
+    /// Starts a wait for responses from other nodes.
     pub fn wait(&mut self, wait: WaitId, request: Option<RequestId>, members: NodeSet, need: u8) {
         self.list.push(Effect::Await { wait, request, members, need });
     }
 
-    /// Reports that a member has answered a wait and all earlier ones of its kind.
+    /// Reports that a member has responded to a wait and to all earlier ones of its kind.
     pub fn answered(&mut self, member: NodeId, through: WaitId) {
         self.list.push(Effect::Answered { member, through });
     }
 
-    /// Reports that a member has answered this wait only.
+    /// Reports that a member has responded to this wait only.
     pub fn answered_one(&mut self, member: NodeId, wait: WaitId) {
         self.list.push(Effect::AnsweredOne { member, wait });
     }
 
-    pub fn settle(&mut self, wait: WaitId) {
+    /// Reports that a wait is over, successful or not.
+    pub fn end_wait(&mut self, wait: WaitId) {
         self.list.push(Effect::Settle(wait));
     }
 
-    /// Adds a log entry for people.
+    /// Records a decision in the trace, to be explained to the user.
     pub fn note(&mut self, note: P::Note) {
         self.list.push(Effect::Note(note));
     }

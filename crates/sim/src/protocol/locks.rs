@@ -1,28 +1,32 @@
-//! The words of locks, which all lock services share: what clients ask, and the terms on which they get it.
+//! Types shared by all lock services: the operations that clients request, and the lease policy that applies.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Context, Reply, Value};
 use crate::base::{NodeId, OpId, SimDuration};
 
-/// What a client does with a lock, or with what the lock guards. A token of 0 stands for the last one that the client got.
+#[doc(hidden)]
+pub use crate::compat::protocol_locks::*;
+
+/// An operation on a lock, or on the file that the lock guards. A token of 0 stands for the last one that the client
+/// got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum LockAct {
-    /// Takes the lock if it is free. The answer is a token.
+pub enum LockOp {
+    /// Takes the lock if it is free. The reply carries a token.
     Acquire,
     /// Renews the lease, if the lock is still held with this token.
     KeepAlive(u64),
     /// Frees the lock, if it is still held with this token.
     Release(u64),
-    /// Replaces a file on the storage, showing this token.
+    /// Overwrites a file on the storage server, presenting this fencing token.
     Save(u64),
-    /// Releases what an acquisition may have got although its client does not count on it.
+    /// Releases a lock that a late or partial acquisition may have obtained, although the client doesn't rely on it.
     Withdraw(u64),
 }
 
-impl LockAct {
-    /// The token that it shows.
+impl LockOp {
+    /// The token that the operation presents.
     #[must_use]
     pub fn token(self) -> Option<u64> {
         match self {
@@ -31,9 +35,9 @@ impl LockAct {
         }
     }
 
-    /// The same with the client's own token, unless it names one.
+    /// Replaces the placeholder token 0 with the client's own token.
     #[must_use]
-    pub fn showing(self, own: u64) -> Self {
+    pub fn with_token(self, own: u64) -> Self {
         match self {
             Self::KeepAlive(0) => Self::KeepAlive(own),
             Self::Release(0) => Self::Release(own),
@@ -54,11 +58,11 @@ impl LockAct {
     }
 }
 
-/// Stands for the random value that a client of independent servers draws for an acquisition: three digits without an order, which 887
-/// operations in a row do not share.
+/// The stand-in for the random value that a Redlock client generates for an acquisition: three digits in no apparent
+/// order, distinct for any 887 consecutive operations.
 #[doc(hidden)]
-pub fn random_value(of: OpId) -> u64 {
-    100 + (u64::from(of.0) * 541 + 200) % 887
+pub fn random_value(op: OpId) -> u64 {
+    100 + (u64::from(op.0) * 541 + 200) % 887
 }
 
 /// A token as the value of a reply.
@@ -73,9 +77,10 @@ pub fn token_in(values: &[Value]) -> Option<u64> {
     if let [Value::Int(token)] = values { Some(token.cast_unsigned()) } else { None }
 }
 
-/// The answer of a lock service: the token if the lock is the client's. As with a compare-and-set, a no is an answer and no failure.
+/// A lock service's reply, with the token if the client holds the lock. As with a compare-and-set, a denial is a
+/// successful reply, not a failure.
 #[doc(hidden)]
-pub fn answer(token: Option<u64>) -> Reply {
+pub fn lock_reply(token: Option<u64>) -> Reply {
     Reply::Done {
         values: token.map(token_value).into_iter().collect(),
         context: Context::default(),
@@ -83,43 +88,45 @@ pub fn answer(token: Option<u64>) -> Reply {
     }
 }
 
-/// What clients know of a lock service.
+/// What clients know about a lock service: its lease duration, its clock assumptions and its storage server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LockTerms {
+pub struct LockPolicy {
     /// The time to live of a lease, on the service's clock.
     pub lease: SimDuration,
     /// How much faster than a client's clock the service's may run, in parts per million.
     pub drift_bound_ppm: u32,
-    /// Whether the servers know nothing of each other. A client then asks all of them and needs a majority, leases go by their wall
-    /// clocks, and a token is a random value.
+    /// Whether the nodes run independently of each other, as in Redlock. A client then asks all of them and needs a
+    /// majority, leases expire by their wall clocks, and a token is a random value.
     pub are_independent: bool,
     pub storage: StorageMode,
 }
 
-impl LockTerms {
-    /// How long a client may count on a lease, from when it asked for it.
+impl LockPolicy {
+    /// How long a client may rely on a lease, counted from when it sent the request: the lease minus the allowance for
+    /// clock drift.
     #[must_use]
-    pub fn trusted(&self) -> SimDuration {
+    pub fn safe_duration(&self) -> SimDuration {
         let length = u128::from(self.lease.0) * 1_000_000 / (1_000_000 + u128::from(self.drift_bound_ppm));
         SimDuration(length as u64)
     }
 
-    /// The storage among the nodes with which a run starts.
+    /// The storage server, if there is one: the last of the `nodes` that a run starts with.
     #[must_use]
-    pub fn storage_of(&self, nodes: u8) -> Option<NodeId> {
+    pub fn storage_node(&self, nodes: u8) -> Option<NodeId> {
         (self.storage != StorageMode::None && nodes > 1).then_some(NodeId(nodes))
     }
 }
 
-/// Whether the last node is a storage beside the lock service, and what it makes of tokens.
+/// Whether the last node is a storage server next to the lock service, and whether it checks fencing tokens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StorageMode {
+    /// There is no storage server.
     #[default]
     None,
-    /// It takes every save.
+    /// The storage server accepts every save.
     Trusts,
-    /// It refuses a save whose token is lower than one that it has seen (fencing).
+    /// The storage server rejects a save whose token is lower than one that it has seen (fencing).
     Checks,
 }
 
@@ -130,8 +137,8 @@ mod tests {
     #[test]
     fn a_client_stops_counting_on_a_lease_before_a_fast_service_ends_it() {
         let lease = SimDuration::from_secs(10);
-        let terms = LockTerms { lease, drift_bound_ppm: 10_000, are_independent: false, storage: StorageMode::None };
-        assert_eq!(terms.trusted(), SimDuration(9_900_990));
-        assert_eq!(LockTerms { drift_bound_ppm: 0, ..terms }.trusted(), lease);
+        let policy = LockPolicy { lease, drift_bound_ppm: 10_000, are_independent: false, storage: StorageMode::None };
+        assert_eq!(policy.safe_duration(), SimDuration(9_900_990));
+        assert_eq!(LockPolicy { drift_bound_ppm: 0, ..policy }.safe_duration(), lease);
     }
 }

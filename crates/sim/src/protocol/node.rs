@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::storage::Files;
-use super::{Effects, Key, LockTerms, Order, Request, Typing, Value};
+use super::{AdminCommand, Effects, Key, LockPolicy, Request, Typing, Value};
 use crate::base::{LocalTime, NodeId, NodeSet, PersistToken, TimerId};
 use crate::words;
 
@@ -28,7 +28,7 @@ pub enum Input<P: Protocol> {
     /// A disk write is durable, and so are all writes before it.
     Persisted(PersistToken),
     /// An operator's command.
-    Order(Order),
+    Order(AdminCommand),
     /// A user has edited a text at this node.
     Typed(Typing),
 }
@@ -46,7 +46,7 @@ pub trait Protocol: Clone + Debug + 'static {
     type Change: Clone + Debug;
     /// A message between nodes.
     type Message: Clone + Debug + PartialEq + Serialize + DeserializeOwned;
-    /// A log entry for people: a decision, and the reason for it.
+    /// A decision and the reason for it, recorded in the trace to be explained to the user.
     type Note: Clone + Debug + PartialEq + Serialize + DeserializeOwned;
 
     /// A process that has not started yet.
@@ -58,8 +58,8 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Writes initial data to the disk of one of the first members, before any process starts.
     fn preload(durable: &mut Self::Durable, members: NodeSet, data: &[(Key, Value)]);
 
-    /// Marks the empty disk that a node gets in place of one that was erased: as a new file system has an id that none had
-    /// before, it knows how many disks the node has lost.
+    /// Initializes the empty disk that replaces a wiped one. Like a new file system with a fresh id, it can record how
+    /// many disks the node has lost.
     fn renew(_durable: &mut Self::Durable, _lost_disks: u8) {}
 
     /// Applies one write to the content of the disk.
@@ -68,7 +68,7 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The node's state in terms that all protocols share.
     fn observe(&self) -> Observation;
 
-    /// The values that this node would return for a key if it answered now, without asking other nodes.
+    /// The values that this node would return for a key if it replied now, without asking other nodes.
     fn values(&self, key: &Key) -> Vec<Value>;
 
     /// How many hints this node stores: writes that it keeps for replicas that it could not reach. Zero without hinted
@@ -82,22 +82,23 @@ pub trait Protocol: Clone + Debug + 'static {
         self.values(key).contains(value)
     }
 
-    /// Whether the causal context of a reply covers all that its client has seen, and not only the key of the request.
+    /// Whether the protocol tracks causal dependencies across keys: the causal context of a reply then covers
+    /// everything that its client has seen, not just the key of the request.
     fn keeps_pasts(_: &Self::Config) -> bool {
         false
     }
 
-    /// The node that gets an operator's order if the order names none. Without one, that is whoever leads.
-    fn takes_order(_: Order) -> Option<NodeId> {
+    /// The node that receives an admin command that names no node. `None` means the current leader.
+    fn takes_order(_: AdminCommand) -> Option<NodeId> {
         None
     }
 
-    /// The terms on which it hands out locks, if it does.
-    fn locks(_: &Self::Config) -> Option<LockTerms> {
+    /// The lock policy, if the protocol provides locks.
+    fn locks(_: &Self::Config) -> Option<LockPolicy> {
         None
     }
 
-    /// The files on a disk, where a storage beside a lock service checks tokens.
+    /// The files on a disk, if it belongs to the storage server that a lock guards.
     fn files(_: &Self::Durable) -> Option<&Files> {
         None
     }

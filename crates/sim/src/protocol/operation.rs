@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::LockAct;
+use super::LockOp;
 use crate::base::{ClientId, NodeId, RequestId};
 use crate::words;
 
@@ -16,7 +16,7 @@ use crate::words;
 pub struct Key {
     /// The first eight bytes of the name as a number that sorts like them. Maps compare keys all the time, and this
     /// number nearly always decides without a look at the name.
-    head: u64,
+    prefix: u64,
     name: Arc<str>,
 }
 
@@ -35,7 +35,7 @@ impl Key {
 
 impl PartialEq for Key {
     fn eq(&self, other: &Self) -> bool {
-        self.rank() == other.rank() && (self.name.len() <= HEAD || self.name == other.name)
+        self.rank() == other.rank() && (self.name.len() <= PREFIX_LEN || self.name == other.name)
     }
 }
 
@@ -52,7 +52,7 @@ impl PartialOrd for Key {
 
     /// Searches use only this comparison. If the other name is short, the ranks decide, however long this one is.
     fn lt(&self, other: &Self) -> bool {
-        if other.name.len() <= HEAD { self.rank() < other.rank() } else { self.cmp(other).is_lt() }
+        if other.name.len() <= PREFIX_LEN { self.rank() < other.rank() } else { self.cmp(other).is_lt() }
     }
 }
 
@@ -61,7 +61,7 @@ impl Key {
     /// comes first. Only for two names that are both longer than eight bytes and begin alike does the rank not tell the
     /// order.
     fn rank(&self) -> u128 {
-        u128::from(self.head) << 64 | self.name.len().min(HEAD + 1) as u128
+        u128::from(self.prefix) << 64 | self.name.len().min(PREFIX_LEN + 1) as u128
     }
 }
 
@@ -69,19 +69,19 @@ impl Ord for Key {
     /// The order of the names. Short names are compared without a branch, which a search would mispredict.
     fn cmp(&self, other: &Self) -> Ordering {
         let by_rank = self.rank().cmp(&other.rank());
-        if by_rank.is_eq() & (self.name.len() > HEAD) { self.name.cmp(&other.name) } else { by_rank }
+        if by_rank.is_eq() & (self.name.len() > PREFIX_LEN) { self.name.cmp(&other.name) } else { by_rank }
     }
 }
 
-/// How many bytes of the name `head` holds.
-const HEAD: usize = 8;
+/// How many bytes of the name `prefix` holds.
+const PREFIX_LEN: usize = 8;
 
 impl From<Arc<str>> for Key {
     fn from(name: Arc<str>) -> Self {
-        let mut head = [0; HEAD];
+        let mut head = [0; PREFIX_LEN];
         let length = name.len().min(head.len());
         head[..length].copy_from_slice(&name.as_bytes()[..length]);
-        Self { head: u64::from_be_bytes(head), name }
+        Self { prefix: u64::from_be_bytes(head), name }
     }
 }
 
@@ -217,12 +217,13 @@ pub enum Update {
     Exclude(Element),
     /// Reads at a consistency level of its own, if the system offers one for each operation.
     ReadAt(Level),
-    /// Asks a lock service, or the storage beside it. Locks and files have names of their own, apart from keys.
-    Lock(LockAct),
+    /// An operation on a lock service, or on its storage server. Locks and files have their own namespace, separate
+    /// from keys.
+    Lock(LockOp),
 }
 
 words! {
-    /// What a read asks for.
+    /// The consistency level that a read requests.
     Level {
         Strong = "strong", "For everything that was confirmed before.";
         Fast = "fast", "For one server, which may be behind.";
@@ -242,16 +243,16 @@ impl Update {
         matches!(self, Self::Read | Self::ReadAt(_))
     }
 
-    /// What it does with a lock or a file, if it is about one.
+    /// The lock or file operation, if this is one.
     #[must_use]
-    pub fn lock(&self) -> Option<LockAct> {
+    pub fn lock(&self) -> Option<LockOp> {
         if let Self::Lock(act) = self { Some(*act) } else { None }
     }
 
-    /// Whether it goes to the storage beside a lock service.
+    /// Whether this is a save to the storage server that a lock guards.
     #[must_use]
     pub fn is_save(&self) -> bool {
-        matches!(self, Self::Lock(LockAct::Save(_)))
+        matches!(self, Self::Lock(LockOp::Save(_)))
     }
 
     /// The value that replaces the old one, if the operation names it.
@@ -301,11 +302,11 @@ impl fmt::Display for Operation {
             Update::Delete => write!(f, "delete {key}"),
             Update::Include(value) => write!(f, "add {value} to {key}"),
             Update::Exclude(value) => write!(f, "remove {value} from {key}"),
-            Update::Lock(LockAct::Acquire) => write!(f, "acquire {key}"),
-            Update::Lock(LockAct::KeepAlive(_)) => write!(f, "renew {key}"),
-            Update::Lock(LockAct::Release(_) | LockAct::Withdraw(_)) => write!(f, "release {key}"),
-            Update::Lock(LockAct::Save(0)) => write!(f, "save {key}"),
-            Update::Lock(LockAct::Save(token)) => write!(f, "save {key} with token {token}"),
+            Update::Lock(LockOp::Acquire) => write!(f, "acquire {key}"),
+            Update::Lock(LockOp::KeepAlive(_)) => write!(f, "renew {key}"),
+            Update::Lock(LockOp::Release(_) | LockOp::Withdraw(_)) => write!(f, "release {key}"),
+            Update::Lock(LockOp::Save(0)) => write!(f, "save {key}"),
+            Update::Lock(LockOp::Save(token)) => write!(f, "save {key} with token {token}"),
         }
     }
 }
@@ -315,8 +316,8 @@ impl fmt::Display for Operation {
 #[serde(transparent)]
 pub struct Context(pub Option<Arc<[u8]>>);
 
-/// Identifies a client's operation permanently, so that a retry can be told from a new operation (Ongaro, "Consensus:
-/// Bridging Theory and Practice", 2014, section 6.3).
+/// Identifies a client's operation permanently, so that a retry can be distinguished from a new operation (Ongaro,
+/// "Consensus: Bridging Theory and Practice", 2014, section 6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SessionStamp {
     pub client: ClientId,
@@ -388,9 +389,9 @@ pub enum Refusal {
     Unavailable,
     /// Connection refused: the node was down before the request was sent.
     Down,
-    /// The storage has seen a higher token for the file.
+    /// The storage server has already seen a higher fencing token for the file.
     OldToken {
-        /// The highest.
+        /// The highest token that it has seen.
         seen: u64,
     },
 }

@@ -6,21 +6,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::NodeId;
 
+/// An operator's command to a cluster: a leadership transfer or a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Order {
+pub enum AdminCommand {
     /// Transfer leadership to another node.
     Transfer { to: NodeId },
-    /// Add a server: it receives the data first, and gets a vote once it has caught up.
+    /// Add a node: it receives the data first, and gets a vote once it has caught up.
     AddServer(NodeId),
-    /// Add a server that receives the data but has no vote.
+    /// Add a node that receives the data but has no vote.
     AddLearner(NodeId),
-    /// Remove a server from the cluster.
+    /// Remove a node from the cluster.
     RemoveServer(NodeId),
 }
 
-impl Order {
-    /// The node that the order is about.
+impl AdminCommand {
+    /// The node that the command is about.
     #[must_use]
     pub fn node(self) -> NodeId {
         match self {
@@ -30,7 +31,7 @@ impl Order {
     }
 }
 
-impl fmt::Display for Order {
+impl fmt::Display for AdminCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Transfer { to } => write!(f, "hand leadership to {to}"),

@@ -9,43 +9,49 @@ use std::fmt;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// What a cluster does for both halves of PACELC.
+#[doc(hidden)]
+pub use crate::compat::protocol_pacelc::*;
+
+/// A PACELC class: what a cluster chooses during a partition, and what it chooses otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Class {
-    pub when_cut: WhenCut,
+    /// Availability or consistency during a partition.
+    pub when_cut: OnPartition,
+    /// Latency or consistency while there is no partition.
     pub otherwise: Otherwise,
 }
 
-/// What the cluster does while some of its nodes cannot reach the others.
+/// The "PAC" half of PACELC: what the cluster does during a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum WhenCut {
-    /// It refuses what it could not keep, or does not answer (C).
+pub enum OnPartition {
+    /// It stays consistent (C): it rejects requests that it can't serve safely, or lets them time out.
     Refuse,
-    /// It confirms writes that may conflict with others, or be lost when the network is mended (A).
+    /// It stays available (A): it acknowledges writes that may conflict with others, or be lost when the partition
+    /// heals.
     Answer,
 }
 
-/// What clients get while the network is whole.
+/// The "ELC" half of PACELC: what the cluster does while there is no partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Otherwise {
-    /// Everything that clients are told is as if there were one copy, and somebody waits for that (C): the history is linearizable.
+    /// It stays consistent (C): operations wait for coordination, so the history is linearizable.
     Wait,
-    /// It answers sooner, and answers may be stale or contradict each other (L).
+    /// It favors low latency (L): responses come sooner, but may be stale or contradict each other.
     BeFast,
 }
 
 impl Class {
     pub const ALL: [Self; 4] = [
-        Self::new(WhenCut::Refuse, Otherwise::Wait),
-        Self::new(WhenCut::Refuse, Otherwise::BeFast),
-        Self::new(WhenCut::Answer, Otherwise::Wait),
-        Self::new(WhenCut::Answer, Otherwise::BeFast),
+        Self::new(OnPartition::Refuse, Otherwise::Wait),
+        Self::new(OnPartition::Refuse, Otherwise::BeFast),
+        Self::new(OnPartition::Answer, Otherwise::Wait),
+        Self::new(OnPartition::Answer, Otherwise::BeFast),
     ];
 
     #[must_use]
-    pub const fn new(when_cut: WhenCut, otherwise: Otherwise) -> Self {
+    pub const fn new(when_cut: OnPartition, otherwise: Otherwise) -> Self {
         Self { when_cut, otherwise }
     }
 
@@ -53,15 +59,15 @@ impl Class {
     #[must_use]
     pub fn name(self) -> &'static str {
         match (self.when_cut, self.otherwise) {
-            (WhenCut::Refuse, Otherwise::Wait) => "PC/EC",
-            (WhenCut::Refuse, Otherwise::BeFast) => "PC/EL",
-            (WhenCut::Answer, Otherwise::Wait) => "PA/EC",
-            (WhenCut::Answer, Otherwise::BeFast) => "PA/EL",
+            (OnPartition::Refuse, Otherwise::Wait) => "PC/EC",
+            (OnPartition::Refuse, Otherwise::BeFast) => "PC/EL",
+            (OnPartition::Answer, Otherwise::Wait) => "PA/EC",
+            (OnPartition::Answer, Otherwise::BeFast) => "PA/EL",
         }
     }
 }
 
-impl WhenCut {
+impl OnPartition {
     /// Its verb: "refuse", "answer".
     #[must_use]
     pub fn word(self) -> &'static str {
@@ -127,12 +133,13 @@ impl Class {
     /// What it does, in words: "refuses during a cut, else waits for the copies".
     #[must_use]
     pub fn words(self) -> String {
-        let when_cut = if self.when_cut == WhenCut::Refuse { "refuses during a cut" } else { "answers during a cut" };
+        let when_cut =
+            if self.when_cut == OnPartition::Refuse { "refuses during a cut" } else { "answers during a cut" };
         let otherwise = if self.otherwise == Otherwise::Wait { "waits for the copies" } else { "is fast" };
         format!("{when_cut}, else {otherwise}")
     }
 
-    /// The name of a run beside another that has a different class: "PC/EC: refuses during a cut, else waits for the copies".
+    /// The title of a run in a comparison of two classes: "PC/EC: refuses during a cut, else waits for the copies".
     #[must_use]
     pub fn as_twin(self) -> String {
         format!("{self}: {}", self.words())
@@ -158,7 +165,7 @@ impl Serialize for Class {
     }
 }
 
-/// How many nodes a minority has at most. Of two nodes, it is one: neither of them is a majority.
+/// The size of the largest minority. For two nodes it is one, because neither is a majority.
 #[must_use]
 pub fn minority(nodes: u8) -> u8 {
     if nodes == 2 { 1 } else { nodes.saturating_sub(1) / 2 }

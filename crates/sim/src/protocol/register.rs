@@ -1,23 +1,24 @@
-//! How an update changes a register that is a single copy, shared by all protocols that put updates into one order.
+//! How an update changes a single register. Shared by all protocols that apply updates in one total order.
 
 use std::collections::BTreeSet;
 
 use super::{Element, Key, Refusal, Reply, Update, Value};
 use crate::base::SharedMap;
 
-/// The content of a register after an update.
+/// How an update changes the content of a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Next {
+pub enum RegisterChange {
     /// Unchanged.
     Same,
+    /// Set to this value.
     Now(Value),
     /// Deleted.
     Gone,
 }
 
-impl Next {
+impl RegisterChange {
     /// Stores the new content under a key.
-    pub fn put(self, values: &mut SharedMap<Key, Value>, key: &Key) {
+    pub fn apply_to(self, values: &mut SharedMap<Key, Value>, key: &Key) {
         match self {
             Self::Same => {}
             Self::Now(value) => {
@@ -33,30 +34,30 @@ impl Next {
 impl Update {
     /// Applies the update to a register. Returns the new content, and the reply to the client.
     #[must_use]
-    pub fn applied(&self, current: Option<&Value>) -> (Next, Reply) {
+    pub fn apply(&self, current: Option<&Value>) -> (RegisterChange, Reply) {
         let put_if_right = |value: Result<Value, Refusal>| match value {
-            Ok(value) => (Next::Now(value), Reply::done()),
-            Err(refusal) => (Next::Same, Reply::Refused(refusal)),
+            Ok(value) => (RegisterChange::Now(value), Reply::done()),
+            Err(refusal) => (RegisterChange::Same, Reply::Refused(refusal)),
         };
         match self {
-            Self::Read | Self::ReadAt(_) => (Next::Same, Reply::read(current.cloned())),
-            Self::Write(value) => (Next::Now(value.clone()), Reply::done()),
+            Self::Read | Self::ReadAt(_) => (RegisterChange::Same, Reply::read(current.cloned())),
+            Self::Write(value) => (RegisterChange::Now(value.clone()), Reply::done()),
             Self::CompareAndSet { expect, value } if current == expect.as_ref() => {
-                (Next::Now(value.clone()), Reply::done())
+                (RegisterChange::Now(value.clone()), Reply::done())
             }
-            Self::CompareAndSet { .. } => (Next::Same, not_swapped(current)),
+            Self::CompareAndSet { .. } => (RegisterChange::Same, mismatch_reply(current)),
             Self::Append(element) => put_if_right(Value::appended(current, element)),
             Self::Add(amount) => put_if_right(added(current, *amount)),
-            Self::Delete => (Next::Gone, Reply::done()),
+            Self::Delete => (RegisterChange::Gone, Reply::done()),
             Self::Include(member) => put_if_right(with_members(current, |set| set.insert(member.clone()))),
             Self::Exclude(member) => put_if_right(with_members(current, |set| set.remove(member))),
-            Self::Lock(_) => (Next::Same, Reply::Refused(Refusal::Unsupported)),
+            Self::Lock(_) => (RegisterChange::Same, Reply::Refused(Refusal::Unsupported)),
         }
     }
 }
 
 /// A mismatch is a successful reply, which returns the current value.
-fn not_swapped(current: Option<&Value>) -> Reply {
+fn mismatch_reply(current: Option<&Value>) -> Reply {
     Reply::Done { values: current.cloned().into_iter().collect(), context: Default::default(), swapped: false }
 }
 

@@ -3,8 +3,11 @@
 
 use std::fmt::Debug;
 
-use super::{Class, Key, LockTerms, Role};
+use super::{Class, Key, LockPolicy, Role};
 use crate::base::{SimDuration, TimeSpan};
+
+#[doc(hidden)]
+pub use crate::compat::protocol_settings::*;
 
 /// The configuration of a protocol, with the tables that describe it.
 pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
@@ -12,6 +15,7 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     const NAME: &'static str;
     /// What the protocol is, in a sentence for the documentation.
     const ABOUT: &'static str;
+    /// All settings, grouped into sections.
     const SECTIONS: &'static [Section<Self>];
     /// The rules that can be switched off, each as a switch that is on while the rule is off.
     const RULES: &'static [Setting<Self>];
@@ -23,26 +27,26 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     /// Whether a read can choose its own consistency level instead of the configured one.
     const HAS_LEVELS: bool = false;
 
-    /// Whether servers can be added and removed during a run.
+    /// Whether nodes can be added and removed during a run.
     const CHANGES_MEMBERS: bool = false;
 
     /// Values that would make a run stall or make no sense: the key of the setting, and what is wrong with it.
     fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)>;
 
     /// The worst possible consequence of switching a rule off.
-    fn cost(rule: &str) -> Cost;
+    fn cost(rule: &str) -> Consequence;
 
     /// Whether its nodes elect leaders.
     fn has_elections(&self) -> bool {
         Self::ROLES.contains(&Role::Candidate)
     }
 
-    /// The class of PACELC of a cluster with this many nodes, several of them. `None` if a rule is switched off: then nothing is
-    /// certain.
+    /// The PACELC class of a cluster with this many nodes (at least two). `None` if a rule is switched off, since
+    /// nothing is guaranteed then.
     fn class(&self, nodes: u8) -> Option<Class>;
 
-    /// The terms on which it hands out locks, if it does.
-    fn locks(&self) -> Option<LockTerms> {
+    /// The lock policy, if the protocol provides locks.
+    fn locks(&self) -> Option<LockPolicy> {
         None
     }
 
@@ -52,9 +56,9 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     }
 }
 
-/// The consequence of a broken rule for the users of the cluster.
+/// What can go wrong for a cluster's users if a safety rule is switched off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cost {
+pub enum Consequence {
     /// Acknowledged writes are lost.
     Writes,
     /// A request is applied twice.
@@ -67,14 +71,14 @@ pub enum Cost {
     Deletions,
     /// Replicas never converge.
     Apart,
-    /// Two clients work under one lock.
+    /// Two clients hold the same lock at once.
     Locks,
 }
 
-impl Cost {
+impl Consequence {
     /// What such a cluster may do, as part of a sentence: "lose writes that it acknowledged".
     #[must_use]
-    pub fn words(self) -> &'static str {
+    pub fn phrase(self) -> &'static str {
         match self {
             Self::Writes => "lose writes that it acknowledged",
             Self::Twice => "carry out one request twice",
@@ -94,48 +98,50 @@ pub struct Section<C: 'static> {
     pub settings: &'static [Setting<C>],
 }
 
+/// The description of one setting: its names, its explanation and its type.
 #[derive(Debug)]
 pub struct Setting<C: 'static> {
     /// The name in files; empty for a setting that only the page has.
     pub key: &'static str,
     /// The name on the page; empty for a setting that only files have.
     pub name: &'static str,
-    /// What the page says, with `{}` where the value and its unit are entered: twice for a span. A switch says what holds while it is on.
+    /// The text on the page, with `{}` where the value and its unit are entered (twice for a span). For a switch, it
+    /// describes what holds while the switch is on.
     pub phrase: &'static str,
-    /// What it means.
+    /// A sentence that explains the setting.
     pub sentence: &'static str,
-    pub value: Value<C>,
+    pub value: SettingType<C>,
 }
 
 /// The type of a setting with its limits, and access to its field.
 #[derive(Debug)]
-pub enum Value<C: 'static> {
+pub enum SettingType<C: 'static> {
     /// On or off.
     Switch(Field<C, bool>),
     /// A number; `None` while the setting is not in use.
-    Number(Number, Field<C, Option<u64>>),
+    Number(NumberLimits, Field<C, Option<u64>>),
     /// A range of durations.
-    Span(Number, Field<C, TimeSpan>),
-    /// One of several words, stored as its index.
-    Choice(&'static [Word], Field<C, usize>),
+    Span(NumberLimits, Field<C, TimeSpan>),
+    /// One of several options, stored as its index.
+    Choice(&'static [ChoiceOption], Field<C, usize>),
     /// A table or a list, which files write in a format of its own.
     Table,
 }
 
 /// One option of a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Word {
-    /// In files.
+pub struct ChoiceOption {
+    /// The option's keyword in files.
     pub key: &'static str,
-    /// On the page.
+    /// The option's label on the page.
     pub name: &'static str,
-    /// What it means.
+    /// A sentence that explains the option.
     pub sentence: &'static str,
 }
 
-/// The limits of a number.
+/// The unit and the limits of a numeric setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Number {
+pub struct NumberLimits {
     pub unit: Unit,
     pub min: u64,
     pub max: u64,
@@ -154,12 +160,12 @@ pub enum Unit {
     PerCent,
 }
 
-impl Number {
+impl NumberLimits {
     /// The duration of something that repeats: a shorter one would flood the run with events.
     pub const TIMER: Self = Self { unit: Unit::Milliseconds, min: 1_000, max: SimDuration::from_secs(3_600).0 };
     /// How long something is retained. The limit is ten years, since real systems keep tombstones for days, however
     /// short a run is.
-    pub const KEPT: Self = Self { unit: Unit::Seconds, min: 0, max: SimDuration::from_secs(10 * 365 * 86_400).0 };
+    pub const RETENTION: Self = Self { unit: Unit::Seconds, min: 0, max: SimDuration::from_secs(10 * 365 * 86_400).0 };
 
     /// A count of something, with its limits.
     #[must_use]
@@ -169,12 +175,12 @@ impl Number {
 
     /// A fraction of up to `max_ppm` parts per million.
     #[must_use]
-    pub const fn share(max_ppm: u64) -> Self {
+    pub const fn fraction(max_ppm: u64) -> Self {
         Self { unit: Unit::PerCent, min: 0, max: max_ppm }
     }
 }
 
-/// Reads and writes a value in a configuration.
+/// A getter and a setter for one field of a configuration.
 #[derive(Debug)]
 pub struct Field<C: 'static, T: 'static> {
     pub get: fn(&C) -> T,
@@ -189,7 +195,7 @@ impl<C, T> Clone for Field<C, T> {
 
 impl<C, T> Copy for Field<C, T> {}
 
-/// A field that is used as it is.
+/// Builds the accessors of a field that needs no conversion.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! field {
@@ -198,7 +204,7 @@ macro_rules! field {
     };
 }
 
-/// An integer field.
+/// Builds the accessors of an integer field.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! number {
@@ -210,7 +216,7 @@ macro_rules! number {
     };
 }
 
-/// A duration field.
+/// Builds the accessors of a duration field.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! length {
@@ -222,7 +228,7 @@ macro_rules! length {
     };
 }
 
-/// An optional duration field.
+/// Builds the accessors of an optional duration field.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! maybe_length {
@@ -234,7 +240,7 @@ macro_rules! maybe_length {
     };
 }
 
-/// An enum field. The variants are listed in the order of the words that stand for them.
+/// Builds the accessors of an enum field. The variants are listed in the order of the setting's options.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! chosen {

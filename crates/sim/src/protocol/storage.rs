@@ -1,5 +1,6 @@
-//! The storage that a lock guards. It never talks to the lock service, so it cannot know who holds the lock. All that it can do is
-//! to refuse a token that is lower than one that it has seen (M. Burrows, "The Chubby lock service", 2006, section 2.4).
+//! The storage server that a lock guards. It never talks to the lock service, so it can't know who holds the lock. All
+//! it can do is reject a fencing token that is lower than one it has seen (M. Burrows, "The Chubby lock service", 2006,
+//! section 2.4).
 
 use serde::{Deserialize, Serialize};
 
@@ -7,24 +8,27 @@ use super::locks::token_value;
 use super::{Key, Refusal, Reply, Value};
 use crate::base::{RequestId, SharedMap};
 
-/// What a file holds: the last save that was taken.
+/// The content of a file: the last save that was accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
     pub token: u64,
+    /// The request that made the save.
     pub by: RequestId,
 }
 
-/// The files on a storage's disk.
+/// The files on a storage server's disk.
 pub type Files = SharedMap<Key, Saved>;
 
-/// What a storage has decided.
+/// A storage server's decision on a save.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StorageNote {
+    /// The save was accepted.
     Took {
         save: Saved,
         /// What the file held before.
         over: Option<Saved>,
     },
+    /// The save was rejected because its fencing token is stale.
     Refused {
         save: Saved,
         /// The highest token that it has seen for the file.
@@ -33,7 +37,7 @@ pub enum StorageNote {
 }
 
 impl StorageNote {
-    /// The answer to the client. It is sent once all that was taken is on disk.
+    /// The reply to the client. It is sent once every accepted save is on disk.
     #[must_use]
     pub fn reply(self) -> Reply {
         match self {
@@ -43,29 +47,29 @@ impl StorageNote {
     }
 }
 
-/// The running process of a storage.
+/// The running process of a storage server.
 #[derive(Clone, Debug, Default)]
 pub struct Storage {
     files: Files,
-    /// The highest token of each file; none if it does not check.
+    /// The highest token seen for each file; `None` if the server doesn't check tokens.
     fences: Option<SharedMap<Key, u64>>,
 }
 
 impl Storage {
-    /// A storage that starts with the files on its disk.
+    /// A storage server that starts with the files on its disk.
     #[must_use]
     pub fn new(files: Files, checks: bool) -> Self {
         let fences = checks.then(|| files.iter().map(|(file, saved)| (file.clone(), saved.token)).collect());
         Self { files, fences }
     }
 
-    /// Forgets the tokens that it has seen, which a storage must never do.
+    /// Forgets the tokens that it has seen, which a correct storage server must never do.
     #[doc(hidden)]
     pub fn forget_tokens(&mut self) {
         self.fences = self.fences.take().map(|_| SharedMap::default());
     }
 
-    /// Takes a save, or refuses it. The same token may save again and again.
+    /// Accepts or rejects a save. The same token may be used for any number of saves.
     pub fn save(&mut self, file: &Key, save: Saved) -> StorageNote {
         if let Some(seen) = self.fence(file).filter(|seen| *seen > save.token) {
             return StorageNote::Refused { save, seen };
@@ -76,7 +80,7 @@ impl Storage {
         StorageNote::Took { save, over: self.files.insert(file.clone(), save) }
     }
 
-    /// The lowest token that it takes for a file, if it checks and has seen one.
+    /// The lowest token that it accepts for a file, if it checks tokens and has seen one.
     #[must_use]
     pub fn fence(&self, file: &Key) -> Option<u64> {
         self.fences.as_ref()?.get(file).copied()

@@ -13,7 +13,7 @@ macro_rules! switches {
                 name: $name,
                 phrase: $name,
                 sentence: Break::$rule.effect(),
-                value: $crate::protocol::settings::Value::Switch($crate::protocol::settings::Field {
+                value: $crate::protocol::settings::SettingType::Switch($crate::protocol::settings::Field {
                     get: |it| it.break_it.contains(Break::$rule),
                     set: |it, is_off| it.break_it = it.break_it.switched(Break::$rule, is_off),
                 }),

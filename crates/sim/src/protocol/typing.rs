@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Key;
 
-/// Replaces some of the visible characters. Characters, called letters in the code, are Unicode code points.
+/// A user's edit of a collaborative text, which replaces some of the visible characters. Characters, called letters in
+/// the code, are Unicode code points.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Typing {

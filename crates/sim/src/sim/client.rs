@@ -6,13 +6,13 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::config::{ClientConfig, Contact, Jitter};
-use super::holder::{Locking, OwnClock, Tenure};
+use super::holder::{ClientClock, HeldLease, LockState};
 use super::queue::Event;
 use super::waits::Drops;
-use super::workload::{Generator, Line, Step};
+use super::workload::{PoolProgress, ScriptStep, WorkloadGenerator};
 use crate::base::{
-    ClientId, Endpoint, NodeId, NodeSet, OpId, Place, Purpose, RecordId, RequestId, SharedMap, SimDuration, SimTime,
-    Stream, range,
+    ClientId, Endpoint, NodeId, NodeSet, OpId, Purpose, RecordId, RequestId, SharedMap, SimDuration, SimTime, Stream,
+    StreamId, range,
 };
 use crate::protocol::{Context, Key, Operation, Refusal, Reply, SessionStamp, Value};
 
@@ -42,7 +42,7 @@ pub enum Outcome {
         /// False only for a compare-and-set that found another value.
         swapped: bool,
     },
-    /// Every attempt was definitely not applied. This is the refusal of the last one.
+    /// Every attempt was definitely not applied. Carries the reason why the last one was rejected.
     Failed(Refusal),
     /// Some attempt may have been applied, or may still be applied.
     Unknown,
@@ -52,43 +52,50 @@ pub enum Outcome {
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     pub(super) config: Arc<ClientConfig>,
-    pub(super) generator: Option<Generator>,
+    pub(super) generator: Option<WorkloadGenerator>,
     /// Counts starts of the workload: an event of an earlier start is stale.
-    pub(super) run: u32,
+    pub(super) workload_generation: u32,
     pub(super) is_running: bool,
     /// How many operations the workload has invoked.
     pub(super) invoked: u32,
-    pub(super) line: Line,
+    /// The progress of its client pool, if it has one.
+    pub(super) pool: PoolProgress,
+    /// The node that it contacts next.
     contact: NodeId,
-    /// Where reads go, if they go to another node than writes.
+    /// Where reads go, if they go to a different node than writes.
     reads_at: NodeId,
-    /// The node to which the last read was redirected. Once that read is answered, reads go to `reads_at` again.
+    /// The node to which the last read was redirected. Once an operation succeeds, reads go to `reads_at` again.
     redirected: Option<NodeId>,
-    /// The nodes that have failed the client since the last answer.
-    shunned: NodeSet,
+    /// The nodes at which an attempt has failed since the last success.
+    failed_nodes: NodeSet,
+    /// How many contacts it has chosen: the index of the next draw.
     attempts: u64,
     contact_draws: Stream,
+    /// How many backoffs it has drawn: the index of the next draw.
     backoffs: u64,
     backoff_draws: Stream,
+    /// The sequence number of the last operation in its session.
     sequence: u32,
+    /// The causal context of the last reply for each key.
     pub(super) contexts: SharedMap<Key, Context>,
-    pub(super) past: Told,
-    pub(super) seen: SharedMap<Key, Option<Value>>,
+    pub(super) causal_deps: ReceivedContexts,
+    /// The value that it last read or wrote for each key, which its next compare-and-set expects.
+    pub(super) last_seen: SharedMap<Key, Option<Value>>,
     pub(super) tally: Tally,
-    pub(super) last: Option<Outcome>,
-    /// How the last operation of its errand ended.
-    pub(super) own: Option<Outcome>,
+    pub(super) last_outcome: Option<Outcome>,
+    /// How the last operation of its script ended.
+    pub(super) last_script_outcome: Option<Outcome>,
     pub(super) last_read: Option<Vec<Value>>,
-    pub(super) clock: OwnClock,
-    pub(super) locking: Locking,
-    /// What it has missed so far, while it sleeps.
-    pub(super) missed: Option<Vec<Missed>>,
+    pub(super) clock: ClientClock,
+    pub(super) lock_state: LockState,
+    /// While the client is asleep, what it must process when it wakes; `None` while it is awake.
+    pub(super) deferred: Option<Vec<Deferred>>,
 }
 
-/// What waits for a client to wake.
+/// A message, event or invocation that is held back until a sleeping client wakes.
 #[derive(Clone, Debug)]
-pub(super) enum Missed {
-    /// A reply, or without one, a broken connection.
+pub(super) enum Deferred {
+    /// A reply, or a connection reset if `reply` is `None`.
     Message {
         from: Endpoint,
         message: RecordId,
@@ -103,14 +110,14 @@ pub(super) enum Missed {
     },
 }
 
-/// The answers to an attempt that went to all servers.
+/// The responses to an attempt that was sent to all nodes, as in Redlock.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Poll {
-    pub(super) yes: NodeSet,
-    pub(super) no: NodeSet,
-    /// Those that are down, or answer nothing yet.
+pub(super) struct QuorumResponses {
+    pub(super) granted: NodeSet,
+    pub(super) denied: NodeSet,
+    /// The nodes that rejected the request, for example because they are down, or whose connection was reset.
     pub(super) failed: NodeSet,
-    /// The token of those that said yes.
+    /// The token that the granting nodes returned.
     pub(super) token: Option<u64>,
 }
 
@@ -118,21 +125,22 @@ pub(super) struct Poll {
 /// the client cannot merge them: if several requests were pending at once, it sends back the contexts of all their
 /// replies.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Told {
+pub(super) struct ReceivedContexts {
+    /// How many contexts it has received, which numbers them.
     count: u32,
     contexts: Vec<(u32, Context)>,
 }
 
-impl Told {
+impl ReceivedContexts {
     /// All contexts, to send with a request, and the number of the last reply that they include.
-    pub(super) fn carried(&self) -> (u32, Context) {
+    pub(super) fn for_request(&self) -> (u32, Context) {
         let all: Vec<&Context> = self.contexts.iter().map(|(_, context)| context).collect();
         let bytes = if all.is_empty() { None } else { postcard::to_allocvec(&all).ok() };
         (self.count, Context(bytes.map(Into::into)))
     }
 
     /// Adds the context of a reply. It covers everything that its request carried, and replaces that.
-    pub(super) fn answered(&mut self, carried: u32, context: Context) {
+    pub(super) fn record_reply(&mut self, carried: u32, context: Context) {
         self.contexts.retain(|(number, _)| *number > carried);
         self.count += 1;
         self.contexts.push((self.count, context));
@@ -162,22 +170,28 @@ pub struct OpenOperation {
     pub attempt: u16,
     /// The node that the latest attempt was sent to.
     pub contact: NodeId,
+    /// The node that every attempt must go to, if the invocation named one.
     pub(super) pinned: Option<NodeId>,
     pub(super) session: Option<SessionStamp>,
-    /// Which replies' contexts the first attempt carried, as returned by `Told::carried`.
-    pub(super) carried: Option<u32>,
+    /// The number of the last reply whose context the first attempt carried, as returned by
+    /// `ReceivedContexts::for_request`.
+    pub(super) contexts_sent: Option<u32>,
+    /// Whether the latest attempt is still waiting for its reply.
     pub(super) is_waiting: bool,
     /// The attempts whose outcome is unknown.
-    pub(super) unknown: Vec<u16>,
+    pub(super) unknown_attempts: Vec<u16>,
     pub(super) last_refusal: Option<Refusal>,
+    /// The trace record of the invocation.
     pub(super) record: RecordId,
     pub(super) is_from_workload: bool,
-    /// Whose step it is, if it is one of a crowd.
-    pub(super) step: Option<Step>,
+    /// The virtual user's step, if the operation belongs to a client pool.
+    pub(super) step: Option<ScriptStep>,
+    /// The dropped messages of this operation since the latest attempt began.
     pub(super) drops: Drops,
     /// When it was invoked, on the client's own clock.
-    pub(super) asked_at: SimTime,
-    pub(super) poll: Option<Poll>,
+    pub(super) invoked_at_local: SimTime,
+    /// The responses so far, if each attempt goes to all nodes.
+    pub(super) quorum: Option<QuorumResponses>,
 }
 
 impl OpenOperation {
@@ -199,60 +213,60 @@ pub struct ClientView<'a> {
     pub last: Option<&'a Outcome>,
     /// What the last successful read returned.
     pub last_read: Option<&'a [Value]>,
-    /// The lock that it believes that it holds.
-    pub tenure: Option<&'a Tenure>,
-    pub clock: OwnClock,
+    /// The lease on the lock that the client believes it holds.
+    pub tenure: Option<&'a HeldLease>,
+    pub clock: ClientClock,
     pub is_asleep: bool,
 }
 
 impl Client {
     pub(super) fn new(seed: u32, id: ClientId, clients: u8, nodes: u8, config: &ClientConfig) -> Self {
-        let stream = |purpose| Stream::new(seed, purpose, Place(256 + u32::from(id.0), 0));
+        let stream = |purpose| Stream::new(seed, purpose, StreamId(256 + u32::from(id.0), 0));
         let contact = match config.contact {
             Contact::Pinned(node) | Contact::Near(node) | Contact::ReadsNear(node) => node,
             Contact::Sticky | Contact::Any => NodeId(id.0 % nodes.max(1) + 1),
         };
-        let generator = config.workload.clone().map(|workload| Generator::new(seed, id, clients, workload));
+        let generator = config.workload.clone().map(|workload| WorkloadGenerator::new(seed, id, clients, workload));
         Self {
             config: Arc::new(config.clone()),
             generator,
-            run: 0,
+            workload_generation: 0,
             is_running: false,
             invoked: 0,
-            line: Line::default(),
+            pool: PoolProgress::default(),
             contact,
             reads_at: contact,
             redirected: None,
-            shunned: NodeSet::EMPTY,
+            failed_nodes: NodeSet::EMPTY,
             attempts: 0,
             contact_draws: stream(Purpose::Contact),
             backoffs: 0,
             backoff_draws: stream(Purpose::Backoff),
             sequence: 0,
             contexts: SharedMap::default(),
-            past: Told::default(),
-            seen: SharedMap::default(),
+            causal_deps: ReceivedContexts::default(),
+            last_seen: SharedMap::default(),
             tally: Tally::default(),
-            last: None,
-            own: None,
+            last_outcome: None,
+            last_script_outcome: None,
             last_read: None,
-            clock: OwnClock::default(),
-            locking: Locking::default(),
-            missed: None,
+            clock: ClientClock::default(),
+            lock_state: LockState::default(),
+            deferred: None,
         }
     }
 
     pub(super) fn view(&self) -> ClientView<'_> {
         ClientView {
             config: &self.config,
-            contact: if self.parts_reads() { self.reads_at } else { self.contact },
+            contact: if self.routes_reads_separately() { self.reads_at } else { self.contact },
             is_running: self.is_running,
             tally: self.tally,
-            last: self.last.as_ref(),
+            last: self.last_outcome.as_ref(),
             last_read: self.last_read.as_deref(),
-            tenure: self.locking.tenure.as_ref(),
+            tenure: self.lock_state.lease.as_ref(),
             clock: self.clock,
-            is_asleep: self.missed.is_some(),
+            is_asleep: self.deferred.is_some(),
         }
     }
 
@@ -268,38 +282,38 @@ impl Client {
     }
 
     /// Chooses another node after a failed attempt: the one that the hint names, or the next node. With
-    /// [`Contact::Near`] and no hint, it is the nearest node that has not failed the client since the last answer. A
-    /// client that is pinned, or that draws its nodes, is not affected.
-    pub(super) fn move_on(&mut self, failed: NodeId, hint: Option<NodeId>, nodes: u8, is_read: bool) {
-        let is_apart = is_read && self.parts_reads();
-        if is_apart {
+    /// [`Contact::Near`] and no hint, it is the nearest node that hasn't failed since the last success. A client that
+    /// is pinned, or that picks its nodes at random, is not affected.
+    pub(super) fn fail_over(&mut self, failed: NodeId, hint: Option<NodeId>, nodes: u8, is_read: bool) {
+        let is_separate_read = is_read && self.routes_reads_separately();
+        if is_separate_read {
             self.redirected = hint;
         }
         let next = match (self.config.contact, hint) {
             (Contact::Pinned(_) | Contact::Any, _) => return,
-            (_, Some(_)) if is_apart => return,
+            (_, Some(_)) if is_separate_read => return,
             (_, Some(leader)) => leader,
             (Contact::Sticky, None) => NodeId(failed.0 % nodes + 1),
             (Contact::Near(first) | Contact::ReadsNear(first), None) => {
-                self.shunned.insert(failed);
-                let next = around(first, nodes).find(|node| !self.shunned.contains(*node));
+                self.failed_nodes.insert(failed);
+                let next = nodes_by_distance(first, nodes).find(|node| !self.failed_nodes.contains(*node));
                 next.unwrap_or_else(|| {
-                    self.shunned = NodeSet::EMPTY;
+                    self.failed_nodes = NodeSet::EMPTY;
                     first
                 })
             }
         };
-        *if is_apart { &mut self.reads_at } else { &mut self.contact } = next;
+        *if is_separate_read { &mut self.reads_at } else { &mut self.contact } = next;
     }
 
-    /// Whether its reads may go to another node than its writes.
-    fn parts_reads(&self) -> bool {
+    /// Whether its reads may go to a different node than its writes.
+    fn routes_reads_separately(&self) -> bool {
         matches!(self.config.contact, Contact::ReadsNear(_))
     }
 
-    /// A node has answered: the others may be back as well.
-    pub(super) fn is_answered(&mut self) {
-        self.shunned = NodeSet::EMPTY;
+    /// Called after a successful reply: forgets which nodes failed, since they may be back, and ends a read redirect.
+    pub(super) fn on_success(&mut self) {
+        self.failed_nodes = NodeSet::EMPTY;
         self.redirected = None;
     }
 
@@ -326,7 +340,7 @@ impl Client {
 }
 
 /// All nodes, starting with `first` and then by distance: the next one, the one before it, the next but one.
-fn around(first: NodeId, nodes: u8) -> impl Iterator<Item = NodeId> {
+fn nodes_by_distance(first: NodeId, nodes: u8) -> impl Iterator<Item = NodeId> {
     let place = move |step: u8| {
         let by = step.div_ceil(2) % nodes;
         let forward = if step % 2 == 1 { by } else { nodes - by };
@@ -340,23 +354,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_go_to_the_nearest_copy_and_writes_to_whoever_takes_them() {
+    fn reads_go_to_the_nearest_replica_and_writes_follow_redirects() {
         let config = ClientConfig { contact: Contact::ReadsNear(NodeId(3)), ..ClientConfig::default() };
         let mut client = Client::new(1, ClientId(0), 1, 5, &config);
         assert_eq!(client.choose_contact(5, false), NodeId(3));
-        client.move_on(NodeId(3), Some(NodeId(1)), 5, false);
+        client.fail_over(NodeId(3), Some(NodeId(1)), 5, false);
         assert_eq!([true, false].map(|is_read| client.choose_contact(5, is_read)), [NodeId(3), NodeId(1)]);
-        client.move_on(NodeId(3), Some(NodeId(1)), 5, true);
+        client.fail_over(NodeId(3), Some(NodeId(1)), 5, true);
         assert_eq!(client.choose_contact(5, true), NodeId(1), "this read was redirected");
-        client.is_answered();
+        client.on_success();
         assert_eq!(client.choose_contact(5, true), NodeId(3), "the next one tries the nearest again");
-        client.move_on(NodeId(3), None, 5, true);
+        client.fail_over(NodeId(3), None, 5, true);
         assert_eq!(client.choose_contact(5, true), NodeId(4), "the nearest does not answer");
     }
 
     #[test]
     fn the_nearest_come_first() {
-        let all = |first, nodes| around(NodeId(first), nodes).map(|node| node.0).collect::<Vec<u8>>();
+        let all = |first, nodes| nodes_by_distance(NodeId(first), nodes).map(|node| node.0).collect::<Vec<u8>>();
         assert_eq!(all(4, 5), [4, 5, 3, 1, 2]);
         assert_eq!(all(1, 4), [1, 2, 4, 3]);
         assert_eq!(all(1, 1), [1]);

@@ -7,7 +7,8 @@ use crate::base::{Drift, LocalTime, Monotonic, SimDuration, SimTime, Wall};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     drift: Drift,
-    /// When the clocks last changed how they run, and what they read then.
+    /// The true time at which the clocks last changed their rate, stopped or started. `monotonic` and `wall` are their
+    /// readings at that time.
     since: SimTime,
     monotonic: Monotonic,
     wall: Wall,
@@ -30,16 +31,16 @@ impl Clock {
 
     /// The first true time at which the running monotonic clock reaches a reading.
     #[must_use]
-    pub fn when(&self, reading: Monotonic) -> SimTime {
+    pub fn true_time_of(&self, reading: Monotonic) -> SimTime {
         self.since + self.drift.until_local(reading.since(self.monotonic))
     }
 
     pub(super) fn set_drift(&mut self, now: SimTime, drift: Drift) {
-        self.settle(now);
+        self.rebase(now);
         self.drift = drift;
     }
 
-    /// Steps the wall clock without settling the clocks: the monotonic clock keeps its fraction of a microsecond, so
+    /// Steps the wall clock without rebasing the clocks: the monotonic clock keeps its fraction of a microsecond, so
     /// that no deadline moves.
     pub(super) fn step_wall(&mut self, by_us: i64) {
         self.wall.0 = self.wall.0.saturating_add(by_us);
@@ -47,16 +48,17 @@ impl Clock {
 
     /// Stops the monotonic clock, which measures uptime and stands still while the node is down.
     pub(super) fn stop(&mut self, now: SimTime) {
-        self.settle(now);
+        self.rebase(now);
         self.stopped = true;
     }
 
     pub(super) fn start(&mut self, now: SimTime) {
-        self.settle(now);
+        self.rebase(now);
         self.stopped = false;
     }
 
-    fn settle(&mut self, now: SimTime) {
+    /// Makes the current readings the base from which later ones are computed.
+    fn rebase(&mut self, now: SimTime) {
         let LocalTime { monotonic, wall } = self.read(now);
         (self.monotonic, self.wall, self.since) = (monotonic, wall, now);
     }
@@ -93,7 +95,7 @@ mod tests {
         let mut clock = Clock::default();
         clock.set_drift(at(50), Drift(150_000));
         let deadline = Monotonic(200_000);
-        let when = clock.when(deadline);
+        let when = clock.true_time_of(deadline);
         assert!(clock.read(when).monotonic >= deadline);
         assert!(clock.read(SimTime(when.0 - 1)).monotonic < deadline);
     }

@@ -8,35 +8,35 @@ use serde::{Deserialize, Serialize};
 use super::site::Site;
 use super::world::Halt;
 use crate::base::{ClientId, Distribution, Drift, Endpoint, NodeId, SimDuration};
-use crate::protocol::{Operation, Order, Typing};
+use crate::protocol::{AdminCommand, Operation, Typing};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Command {
     /// Cuts a link: messages in flight on it are dropped, later ones are dropped on the way, and no endpoint is
     /// notified.
-    Cut(Wire),
-    /// Repairs a link, and stops its flapping.
-    Heal(Wire),
+    Cut(LinkSpec),
+    /// Heals a link, and stops its flapping.
+    Heal(LinkSpec),
     /// Sets every link between the listed endpoints: cut between groups, up within a group. Other links stay as they
     /// are.
     Partition {
         /// The sides of the partition.
         groups: Vec<Vec<Endpoint>>,
     },
-    /// Repairs all links, and stops all flapping.
+    /// Heals all links, and stops all flapping.
     HealAll,
     /// Cuts all links of one endpoint.
     Isolate(Endpoint),
     /// Changes some settings of a link.
     SetLink {
-        wire: Wire,
+        wire: LinkSpec,
         /// What changes.
         patch: LinkPatch,
     },
     /// Makes a link go down and up repeatedly, until it is healed.
     Flap {
-        wire: Wire,
+        wire: LinkSpec,
         /// How long it stays up each time.
         up: Distribution,
         /// How long it stays down each time.
@@ -104,12 +104,12 @@ pub enum Command {
     Order {
         /// `None` means the current leader, if there is one.
         node: Option<NodeId>,
-        order: Order,
+        order: AdminCommand,
     },
-    /// Cuts several links at once, such as those that a cut across the stage crosses.
-    CutMany(Vec<Wire>),
-    /// Repairs several links at once, and stops their flapping: reconnecting a node is one command, and one undo.
-    HealMany(Vec<Wire>),
+    /// Cuts several links at once, such as all that a line drawn across the stage crosses.
+    CutMany(Vec<LinkSpec>),
+    /// Heals several links at once, and stops their flapping, so that reconnecting a node is one command and one undo.
+    HealMany(Vec<LinkSpec>),
     /// A user edits a text at a node.
     Type {
         /// The node whose text box is used.
@@ -123,20 +123,21 @@ pub enum Command {
         /// The one-way delays of its links to others, in both directions. Other links stay as they are.
         delays: Vec<(Endpoint, Distribution)>,
     },
-    /// Puts a client to sleep: it does nothing and notices nothing, and messages to it wait.
+    /// Pauses a client: it does nothing and notices nothing, and messages to it are queued.
     Sleep {
         client: ClientId,
-        /// Whether its clock stands still, as under a laptop's lid. In a collection of garbage it runs on.
+        /// Whether its clock stops too, as when a laptop is suspended. During a garbage collection pause it keeps
+        /// running.
         stops_clock: bool,
     },
-    /// Lets a client that sleeps go on where it was.
+    /// Resumes a paused client where it left off.
     Wake(ClientId),
 }
 
-/// A link, or one direction of it.
+/// Identifies a link by its endpoints, in one direction or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Wire {
+pub struct LinkSpec {
     pub from: Endpoint,
     pub to: Endpoint,
     pub direction: Direction,
@@ -151,7 +152,7 @@ pub enum Direction {
     OneWay,
 }
 
-impl Wire {
+impl LinkSpec {
     #[must_use]
     pub fn both(from: impl Into<Endpoint>, to: impl Into<Endpoint>) -> Self {
         Self { from: from.into(), to: to.into(), direction: Direction::Both }
@@ -169,7 +170,7 @@ impl Wire {
     }
 }
 
-impl fmt::Display for Wire {
+impl fmt::Display for LinkSpec {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let arrow = match self.direction {
             Direction::Both => "-",
@@ -221,14 +222,14 @@ pub enum CommandError {
 
 impl Command {
     #[must_use]
-    pub fn is_cut(&self) -> bool {
+    pub fn cuts_links(&self) -> bool {
         matches!(self, Self::Cut(_) | Self::CutMany(_) | Self::Partition { .. } | Self::Isolate(_))
     }
 
-    /// Whether the command is a request to one store. All other commands affect servers, links, clocks and clients,
-    /// which several stores can share.
+    /// Whether the command is a request to one store. All other commands affect nodes, links, clocks and clients, which
+    /// several stores can share.
     #[must_use]
-    pub fn is_asked(&self) -> bool {
+    pub fn is_store_request(&self) -> bool {
         matches!(self, Self::Invoke { .. } | Self::Type { .. } | Self::Order { .. })
     }
 
@@ -238,62 +239,66 @@ impl Command {
     /// # Errors
     /// The first problem that is found.
     pub fn check(&self, nodes: u8, clients: u8) -> Result<(), CommandError> {
-        let names = Names { nodes, clients };
+        let ids = ValidIds { nodes, clients };
         match self {
-            Self::Cut(wire) | Self::Heal(wire) => names.wire(*wire),
-            Self::CutMany(wires) | Self::HealMany(wires) => wires.iter().try_for_each(|&wire| names.wire(wire)),
-            Self::Flap { wire, up, down } => {
-                names.wire(*wire)?;
-                drawable(up)?;
-                drawable(down)
+            Self::Cut(link) | Self::Heal(link) => ids.check_link(*link),
+            Self::CutMany(links) | Self::HealMany(links) => links.iter().try_for_each(|&link| ids.check_link(link)),
+            Self::Flap { wire: link, up, down } => {
+                ids.check_link(*link)?;
+                check_distribution(up)?;
+                check_distribution(down)
             }
-            Self::SetLink { wire, patch } => {
-                names.wire(*wire)?;
+            Self::SetLink { wire: link, patch } => {
+                ids.check_link(*link)?;
                 patch.check()
             }
-            Self::Partition { groups } => groups.iter().flatten().try_for_each(|&endpoint| names.endpoint(endpoint)),
-            Self::Isolate(endpoint) => names.endpoint(*endpoint),
+            Self::Partition { groups } => {
+                groups.iter().flatten().try_for_each(|&endpoint| ids.check_endpoint(endpoint))
+            }
+            Self::Isolate(endpoint) => ids.check_endpoint(*endpoint),
             Self::Crash { node, .. }
             | Self::Restart(node)
             | Self::Wipe(node)
             | Self::Pause(node)
             | Self::Resume(node)
-            | Self::SetLying { node, .. } => names.node(*node),
+            | Self::SetLying { node, .. } => ids.check_node(*node),
             Self::SetService { node, service: takes } | Self::SetSync { node, sync: takes } => {
-                names.node(*node)?;
-                drawable(takes)
+                ids.check_node(*node)?;
+                check_distribution(takes)
             }
             Self::StepWall { node, by_us } => {
-                names.node(*node)?;
+                ids.check_node(*node)?;
                 if by_us.unsigned_abs() > DAY_US { Err(CommandError::Step(*by_us)) } else { Ok(()) }
             }
             Self::SetDrift { node, drift } => {
-                names.node(*node)?;
+                ids.check_node(*node)?;
                 if drift.0.unsigned_abs() > Drift::MAX_PPM.unsigned_abs() {
                     return Err(CommandError::Drift(drift.0));
                 }
                 Ok(())
             }
             Self::Invoke { client, contact, .. } => {
-                names.client(*client)?;
-                contact.map_or(Ok(()), |node| names.node(node))
+                ids.check_client(*client)?;
+                contact.map_or(Ok(()), |node| ids.check_node(node))
             }
-            Self::SetWorkload { client, .. } | Self::Sleep { client, .. } | Self::Wake(client) => names.client(*client),
+            Self::SetWorkload { client, .. } | Self::Sleep { client, .. } | Self::Wake(client) => {
+                ids.check_client(*client)
+            }
             Self::Order { node, order } => {
-                names.node(order.node())?;
-                node.map_or(Ok(()), |node| names.node(node))
+                ids.check_node(order.node())?;
+                node.map_or(Ok(()), |node| ids.check_node(node))
             }
             Self::Type { node, typing } => {
-                names.node(*node)?;
+                ids.check_node(*node)?;
                 let letters = typing.insert.chars().count();
                 if letters > Typing::LETTERS_MAX { Err(CommandError::Letters(letters)) } else { Ok(()) }
             }
             Self::Move { who, to, delays } => {
-                names.endpoint(*who)?;
+                ids.check_endpoint(*who)?;
                 to.problem().map_or(Ok(()), |problem| Err(CommandError::Site(problem)))?;
                 delays.iter().try_for_each(|(other, delay)| {
-                    names.wire(Wire::both(*who, *other))?;
-                    drawable(delay)
+                    ids.check_link(LinkSpec::both(*who, *other))?;
+                    check_distribution(delay)
                 })
             }
             Self::HealAll | Self::AddNode => Ok(()),
@@ -303,7 +308,7 @@ impl Command {
 
 const DAY_US: u64 = 86_400_000_000;
 
-fn drawable(distribution: &Distribution) -> Result<(), CommandError> {
+fn check_distribution(distribution: &Distribution) -> Result<(), CommandError> {
     distribution.problem().map_or(Ok(()), |problem| Err(CommandError::Distribution(problem)))
 }
 
@@ -317,38 +322,38 @@ impl LinkPatch {
         if let Some(ppm) = chances.filter(|&ppm| ppm > 1_000_000).max() {
             return Err(CommandError::Chance(ppm));
         }
-        self.delay.as_ref().map_or(Ok(()), drawable)
+        self.delay.as_ref().map_or(Ok(()), check_distribution)
     }
 }
 
 /// The ids that a command may use.
-struct Names {
+struct ValidIds {
     nodes: u8,
     clients: u8,
 }
 
-impl Names {
-    fn node(&self, node: NodeId) -> Result<(), CommandError> {
+impl ValidIds {
+    fn check_node(&self, node: NodeId) -> Result<(), CommandError> {
         if (1..=self.nodes).contains(&node.0) { Ok(()) } else { Err(CommandError::NoNode(node)) }
     }
 
-    fn client(&self, client: ClientId) -> Result<(), CommandError> {
+    fn check_client(&self, client: ClientId) -> Result<(), CommandError> {
         if client.0 < self.clients { Ok(()) } else { Err(CommandError::NoClient(client)) }
     }
 
-    fn endpoint(&self, endpoint: Endpoint) -> Result<(), CommandError> {
+    fn check_endpoint(&self, endpoint: Endpoint) -> Result<(), CommandError> {
         match endpoint {
-            Endpoint::Node(node) => self.node(node),
-            Endpoint::Client(client) => self.client(client),
+            Endpoint::Node(node) => self.check_node(node),
+            Endpoint::Client(client) => self.check_client(client),
         }
     }
 
-    fn wire(&self, wire: Wire) -> Result<(), CommandError> {
-        self.endpoint(wire.from)?;
-        self.endpoint(wire.to)?;
-        let has_node = wire.from.node().is_some() || wire.to.node().is_some();
-        if wire.from == wire.to || !has_node {
-            return Err(CommandError::NoLink(wire.from, wire.to));
+    fn check_link(&self, link: LinkSpec) -> Result<(), CommandError> {
+        self.check_endpoint(link.from)?;
+        self.check_endpoint(link.to)?;
+        let has_node = link.from.node().is_some() || link.to.node().is_some();
+        if link.from == link.to || !has_node {
+            return Err(CommandError::NoLink(link.from, link.to));
         }
         Ok(())
     }

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::command::LinkPatch;
-use super::holder::Holder;
+use super::holder::LockHolder;
 use super::workload::Workload;
-use super::{Command, Wire};
+use super::{Command, LinkSpec};
 use crate::base::{Distribution, Endpoint, NodeId, SimDuration, SimTime};
 use crate::protocol::{Key, Value};
 
@@ -25,7 +25,7 @@ pub struct WorldConfig {
     /// Commands that are scheduled in advance. They run before all other events of the same time, in this order.
     pub schedule: Vec<(SimTime, Command)>,
     pub limits: Limits,
-    /// The regions that nodes and clients are in. Shown, and nothing else: their delays are in `network`.
+    /// The regions that nodes and clients are in. For display only: their delays are in `network`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub regions: Vec<(Endpoint, String)>,
 }
@@ -57,7 +57,7 @@ impl NetworkConfig {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LinkRule {
-    pub wire: Wire,
+    pub wire: LinkSpec,
     pub patch: LinkPatch,
 }
 
@@ -118,13 +118,14 @@ pub struct ClientConfig {
     pub timeout: SimDuration,
     /// When failed attempts are retried.
     pub retry: Retry,
-    /// Whether it keeps a session, which identifies its operations, so that a retry can be told from a new one.
+    /// Whether it keeps a session, which identifies its operations, so that a retry can be distinguished from a new
+    /// one.
     pub session: bool,
     /// The operations that it invokes by itself; `None` leaves them to commands.
     pub workload: Option<Workload>,
-    /// What it does by itself under a lock.
+    /// The program that it runs to acquire a lock and work under it, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub holder: Option<Holder>,
+    pub holder: Option<LockHolder>,
 }
 
 impl Default for ClientConfig {
@@ -145,24 +146,24 @@ impl Default for ClientConfig {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Contact {
-    /// Stays with a node that answers, follows hints to the leader, and moves on to the next node after a failure.
+    /// Stays with a node that responds, follows hints to the leader, and moves on to the next node after a failure.
     #[default]
     Sticky,
     /// Only ever this node, whatever the hints say.
     Pinned(NodeId),
     /// A random node for each attempt.
     Any,
-    /// Starts with this node, and stays with one that answers. After a failure, it contacts the nearest node that has
-    /// not failed it since the last answer.
+    /// Starts with this node, and stays with one that responds. After a failure, it contacts the nearest node that
+    /// hasn't failed since the last success.
     Near(NodeId),
-    /// Reads from this node, or from the nearest that answers, and writes wherever the last write was accepted.
+    /// Reads from this node, or from the nearest that responds, and writes wherever the last write was accepted.
     ReadsNear(NodeId),
 }
 
 impl Contact {
     /// The only node that the client ever contacts, if it is pinned to one.
     #[must_use]
-    pub fn bound(&self) -> Option<NodeId> {
+    pub fn pinned_node(&self) -> Option<NodeId> {
         match self {
             Self::Pinned(node) => Some(*node),
             Self::Sticky | Self::Near(_) | Self::Any | Self::ReadsNear(_) => None,

@@ -10,22 +10,23 @@ use crate::protocol::{Key, Protocol, Value};
 pub struct Disk<P: Protocol> {
     durable: P::Durable,
     /// How often it was erased.
-    erased: u8,
+    wipe_count: u8,
     /// Pending writes, oldest first. They become durable in this order.
-    pub(super) writes: VecDeque<Write<P::Change>>,
+    pub(super) writes: VecDeque<DiskWrite<P::Change>>,
     /// Writes that a lying disk has reported as durable, oldest first, each with the time at which it really becomes
     /// durable.
     cache: VecDeque<(SimTime, P::Change)>,
     flush_after: Option<SimDuration>,
     pub(super) sync: Distribution,
     /// How many writes have been issued: the index of the next draw.
-    pub(super) asked: u64,
+    pub(super) writes_issued: u64,
+    /// When the last pending write completes. Later writes can't complete before it.
     pub(super) last_done_at: SimTime,
 }
 
 /// A pending write.
 #[derive(Clone, Debug)]
-pub(super) struct Write<C> {
+pub(super) struct DiskWrite<C> {
     pub(super) token: PersistToken,
     pub(super) record: RecordId,
     change: C,
@@ -35,12 +36,12 @@ impl<P: Protocol> Disk<P> {
     pub(super) fn new(sync: Distribution) -> Self {
         Self {
             durable: P::Durable::default(),
-            erased: 0,
+            wipe_count: 0,
             writes: VecDeque::new(),
             cache: VecDeque::new(),
             flush_after: None,
             sync,
-            asked: 0,
+            writes_issued: 0,
             last_done_at: SimTime::ZERO,
         }
     }
@@ -74,13 +75,13 @@ impl<P: Protocol> Disk<P> {
     }
 
     pub(super) fn begin(&mut self, token: PersistToken, record: RecordId, change: P::Change) {
-        self.writes.push_back(Write { token, record, change });
+        self.writes.push_back(DiskWrite { token, record, change });
     }
 
     /// Reports the oldest pending write as durable. For a lying disk, returns when it really becomes durable: in the
     /// order of the writes, even if the disk now holds writes for a shorter time than before.
     pub(super) fn finish_oldest(&mut self, now: SimTime) -> (PersistToken, RecordId, Option<SimTime>) {
-        let Write { token, record, change } = self.writes.pop_front().expect("a sync ends a write under way");
+        let DiskWrite { token, record, change } = self.writes.pop_front().expect("a sync ends a write under way");
         let flushes_at = self.flush_after.map(|length| {
             let after_the_last = self.cache.back().map_or(SimTime::ZERO, |(time, _)| *time);
             (now + length).max(after_the_last)
@@ -124,7 +125,7 @@ impl<P: Protocol> Disk<P> {
     pub(super) fn wipe(&mut self) {
         self.crash(0);
         self.durable = P::Durable::default();
-        self.erased = self.erased.saturating_add(1);
-        P::renew(&mut self.durable, self.erased);
+        self.wipe_count = self.wipe_count.saturating_add(1);
+        P::renew(&mut self.durable, self.wipe_count);
     }
 }

@@ -3,10 +3,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::command::{Command, LinkPatch, Wire};
+use super::command::{Command, LinkPatch, LinkSpec};
 use crate::base::{
-    Distribution, Drift, Endpoint, NodeId, Place, Purpose, SimDuration, SimTime, Stream, range, sort_by_key,
+    Distribution, Drift, Endpoint, NodeId, Purpose, SimDuration, SimTime, Stream, StreamId, range, sort_by_key,
 };
+
+#[doc(hidden)]
+pub use crate::compat::sim_fault_plan::*;
 
 /// How a random plan is drawn.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,7 +127,7 @@ enum FaultKind {
 
 /// The cluster without faults: its size, and the settings that a plan restores.
 #[derive(Clone, Debug)]
-pub struct Normal {
+pub struct Baseline {
     pub nodes: u8,
     /// The settings of a link between nodes.
     pub link: super::LinkSettings,
@@ -138,19 +141,19 @@ const FAULTS_MAX: u64 = 10_000;
 impl FaultPlan {
     /// The plan's commands, sorted by time.
     #[must_use]
-    pub fn commands(&self, seed: u32, normal: &Normal) -> Vec<(SimTime, Command)> {
-        let mut draws = Draws::new(seed);
+    pub fn commands(&self, seed: u32, baseline: &Baseline) -> Vec<(SimTime, Command)> {
+        let mut draws = FaultStreams::new(seed);
         let mut commands = Vec::new();
         let mut at = self.start;
         for n in 0..FAULTS_MAX {
             at += self.every.sample(draws.time.at(n));
-            if at >= self.stop || self.kinds.total() == 0 || normal.nodes == 0 {
+            if at >= self.stop || self.kinds.total() == 0 || baseline.nodes == 0 {
                 break;
             }
             let ends = (at + self.lasts.sample(draws.length.at(n))).min(self.stop);
-            if let Some((strike, mend)) = self.fault(n, &mut draws, normal) {
-                commands.push((at, strike));
-                commands.push((ends, mend));
+            if let Some((inject, heal)) = self.fault(n, &mut draws, baseline) {
+                commands.push((at, inject));
+                commands.push((ends, heal));
             }
         }
         // A stable sort: at equal times, a fault comes before its own end.
@@ -170,39 +173,39 @@ impl FaultPlan {
     }
 
     /// The n-th fault, and the command that ends it; `None` for a fault of links if there is only one node.
-    fn fault(&self, n: u64, draws: &mut Draws, normal: &Normal) -> Option<(Command, Command)> {
+    fn fault(&self, n: u64, draws: &mut FaultStreams, baseline: &Baseline) -> Option<(Command, Command)> {
         let kind = self.choose(draws.kind.at(n));
-        let place = draws.place.at(n);
-        let strength = draws.strength.at(n);
-        let node = NodeId(range(place, 1, u64::from(normal.nodes)) as u8);
-        let wire = pick_wire(place, normal.nodes);
+        let place = draws.target.at(n);
+        let strength = draws.severity.at(n);
+        let node = NodeId(range(place, 1, u64::from(baseline.nodes)) as u8);
+        let link = pick_link(place, baseline.nodes);
         Some(match kind {
-            FaultKind::Cut => (Command::Cut(wire?), Command::Heal(wire?)),
+            FaultKind::Cut => (Command::Cut(link?), Command::Heal(link?)),
             FaultKind::OneWay => {
-                let wire = Wire::one_way(wire?.from, wire?.to);
-                (Command::Cut(wire), Command::Heal(wire))
+                let link = LinkSpec::one_way(link?.from, link?.to);
+                (Command::Cut(link), Command::Heal(link))
             }
-            FaultKind::Partition => (pick_partition(place, normal.nodes)?, Command::HealAll),
+            FaultKind::Partition => (pick_partition(place, baseline.nodes)?, Command::HealAll),
             FaultKind::Isolate => (Command::Isolate(node.into()), Command::HealAll),
             FaultKind::Loss => {
                 let loss_ppm = Some(range(strength, 10_000, 500_000) as u32);
-                patched(wire?, LinkPatch { loss_ppm, ..LinkPatch::default() }, normal)
+                link_fault(link?, LinkPatch { loss_ppm, ..LinkPatch::default() }, baseline)
             }
             FaultKind::Duplicate => {
                 let duplicate_ppm = Some(range(strength, 10_000, 500_000) as u32);
-                patched(wire?, LinkPatch { duplicate_ppm, ..LinkPatch::default() }, normal)
+                link_fault(link?, LinkPatch { duplicate_ppm, ..LinkPatch::default() }, baseline)
             }
             FaultKind::Delay => {
                 let max = SimDuration(range(strength, 1_000, 100_000));
                 let delay = Some(Distribution::Uniform { min: SimDuration(500), max });
-                patched(wire?, LinkPatch { delay, reorder: Some(true), ..LinkPatch::default() }, normal)
+                link_fault(link?, LinkPatch { delay, reorder: Some(true), ..LinkPatch::default() }, baseline)
             }
             FaultKind::Flap => {
                 let length = Distribution::Exponential {
                     min: SimDuration(1_000),
                     mean: SimDuration(range(strength, 5_000, 500_000)),
                 };
-                (Command::Flap { wire: wire?, up: length, down: length }, Command::Heal(wire?))
+                (Command::Flap { wire: link?, up: length, down: length }, Command::Heal(link?))
             }
             FaultKind::Crash => {
                 (Command::Crash { node, keep_some: strength.is_multiple_of(2) }, Command::Restart(node))
@@ -210,12 +213,12 @@ impl FaultPlan {
             FaultKind::Pause => (Command::Pause(node), Command::Resume(node)),
             FaultKind::Slow => {
                 let service = Distribution::Constant(SimDuration(range(strength, 100, 20_000)));
-                let normal = Distribution::Constant(SimDuration::ZERO);
-                (Command::SetService { node, service }, Command::SetService { node, service: normal })
+                let baseline = Distribution::Constant(SimDuration::ZERO);
+                (Command::SetService { node, service }, Command::SetService { node, service: baseline })
             }
             FaultKind::SlowDisk => {
                 let sync = Distribution::Constant(SimDuration(range(strength, 1_000, 50_000)));
-                (Command::SetSync { node, sync }, Command::SetSync { node, sync: normal.sync })
+                (Command::SetSync { node, sync }, Command::SetSync { node, sync: baseline.sync })
             }
             FaultKind::Drift => {
                 let drift = Drift(range(strength, 0, 20_000) as i32 - 10_000);
@@ -234,18 +237,19 @@ impl FaultPlan {
     }
 }
 
-fn patched(wire: Wire, patch: LinkPatch, normal: &Normal) -> (Command, Command) {
-    let mended = LinkPatch {
-        delay: Some(normal.link.delay),
-        loss_ppm: Some(normal.link.loss_ppm),
-        duplicate_ppm: Some(normal.link.duplicate_ppm),
-        reorder: Some(normal.link.reorder),
+/// The command that applies a patch to a link, and the one that restores the baseline.
+fn link_fault(link: LinkSpec, patch: LinkPatch, baseline: &Baseline) -> (Command, Command) {
+    let restored = LinkPatch {
+        delay: Some(baseline.link.delay),
+        loss_ppm: Some(baseline.link.loss_ppm),
+        duplicate_ppm: Some(baseline.link.duplicate_ppm),
+        reorder: Some(baseline.link.reorder),
     };
-    (Command::SetLink { wire, patch }, Command::SetLink { wire, patch: mended })
+    (Command::SetLink { wire: link, patch }, Command::SetLink { wire: link, patch: restored })
 }
 
 /// A link between two different nodes; all pairs are equally likely.
-fn pick_wire(draw: u64, nodes: u8) -> Option<Wire> {
+fn pick_link(draw: u64, nodes: u8) -> Option<LinkSpec> {
     let nodes = u64::from(nodes);
     if nodes < 2 {
         return None;
@@ -253,7 +257,7 @@ fn pick_wire(draw: u64, nodes: u8) -> Option<Wire> {
     let pair = range(draw, 0, nodes * (nodes - 1) - 1);
     let (from, other) = (pair / (nodes - 1), pair % (nodes - 1));
     let to = if other < from { other } else { other + 1 };
-    Some(Wire::both(NodeId(from as u8 + 1), NodeId(to as u8 + 1)))
+    Some(LinkSpec::both(NodeId(from as u8 + 1), NodeId(to as u8 + 1)))
 }
 
 /// Two groups that hold all nodes, neither of them empty; all splits are equally likely.
@@ -268,23 +272,23 @@ fn pick_partition(draw: u64, nodes: u8) -> Option<Command> {
     Some(Command::Partition { groups: vec![side(1), side(0)] })
 }
 
-struct Draws {
+struct FaultStreams {
     time: Stream,
     length: Stream,
     kind: Stream,
-    place: Stream,
-    strength: Stream,
+    target: Stream,
+    severity: Stream,
 }
 
-impl Draws {
+impl FaultStreams {
     fn new(seed: u32) -> Self {
-        let stream = |purpose| Stream::new(seed, purpose, Place(0, 0));
+        let stream = |purpose| Stream::new(seed, purpose, StreamId(0, 0));
         Self {
             time: stream(Purpose::FaultTime),
             length: stream(Purpose::FaultLength),
             kind: stream(Purpose::FaultKind),
-            place: stream(Purpose::FaultPlace),
-            strength: stream(Purpose::FaultStrength),
+            target: stream(Purpose::FaultPlace),
+            severity: stream(Purpose::FaultStrength),
         }
     }
 }
@@ -295,8 +299,8 @@ mod tests {
 
     fn plan(kinds: FaultKinds) -> Vec<(SimTime, Command)> {
         let plan = FaultPlan { kinds, ..FaultPlan::default() };
-        let normal = Normal { nodes: 5, link: Default::default(), sync: Distribution::default() };
-        plan.commands(1, &normal)
+        let baseline = Baseline { nodes: 5, link: Default::default(), sync: Distribution::default() };
+        plan.commands(1, &baseline)
     }
 
     #[test]
@@ -319,14 +323,14 @@ mod tests {
     }
 
     #[test]
-    fn a_wire_has_two_ends_and_a_partition_two_sides() {
+    fn a_link_has_two_ends_and_a_partition_two_sides() {
         for draw in (0..1_000).map(|n| n * (u64::MAX / 1_000)) {
-            let wire = pick_wire(draw, 3).expect("three nodes have links");
-            assert_ne!(wire.from, wire.to);
+            let link = pick_link(draw, 3).expect("three nodes have links");
+            assert_ne!(link.from, link.to);
             let Some(Command::Partition { groups }) = pick_partition(draw, 3) else { panic!("three nodes part") };
             assert!(groups.iter().all(|group| !group.is_empty()));
             assert_eq!(groups.concat().len(), 3);
         }
-        assert!(pick_wire(0, 1).is_none() && pick_partition(0, 1).is_none());
+        assert!(pick_link(0, 1).is_none() && pick_partition(0, 1).is_none());
     }
 }

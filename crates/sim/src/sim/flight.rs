@@ -1,4 +1,4 @@
-//! Messages in flight, each with the fate that was drawn when it was sent.
+//! Messages in flight, each with the delivery outcome that was drawn when it was sent.
 
 use super::record::{DropReason, Payload};
 use crate::base::{Endpoint, RecordId, SimTime, sort_by_key};
@@ -14,15 +14,16 @@ pub struct Flight<M> {
     /// When it arrives, unless it is dropped.
     pub arrives_at: SimTime,
     /// Whether it arrives, as far as is known by now.
-    pub fate: Fate,
+    pub fate: DeliveryOutcome,
     /// Whether the receiver's process was down when the message was sent: nothing was listening, so the sender's
     /// connection is refused.
     pub refused: bool,
     pub payload: Payload<M>,
 }
 
+/// Whether a message in flight will be delivered or dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum DeliveryOutcome {
     Arrives,
     /// It is dropped on the way.
     Dies {
@@ -36,22 +37,23 @@ impl<M> Flight<M> {
     #[must_use]
     pub fn ends_at(&self) -> SimTime {
         match self.fate {
-            Fate::Arrives => self.arrives_at,
-            Fate::Dies { at, .. } => at,
+            DeliveryOutcome::Arrives => self.arrives_at,
+            DeliveryOutcome::Dies { at, .. } => at,
         }
     }
 }
 
-/// All messages in flight. Slots are reused: the ticket tells an event for an earlier message from one for the current
-/// message.
+/// All messages in flight. Slots are reused, so each has a ticket (a generation count) that distinguishes events for
+/// the current message from those for an earlier one.
 #[derive(Clone, Debug)]
 pub(super) struct Flights<M> {
-    slots: Vec<Slot<M>>,
+    slots: Vec<FlightSlot<M>>,
     free: Vec<u32>,
 }
 
 #[derive(Clone, Debug)]
-struct Slot<M> {
+struct FlightSlot<M> {
+    /// A generation count, incremented each time the slot is reused.
     ticket: u32,
     flight: Option<Flight<M>>,
 }
@@ -75,7 +77,7 @@ impl<M> Flights<M> {
             slot.flight = Some(flight);
             return (at, slot.ticket);
         }
-        self.slots.push(Slot { ticket: 0, flight: Some(flight) });
+        self.slots.push(FlightSlot { ticket: 0, flight: Some(flight) });
         (self.slots.len() as u32 - 1, 0)
     }
 
@@ -90,7 +92,7 @@ impl<M> Flights<M> {
     }
 
     /// Removes and returns all messages on one directed link, in the order in which they were sent.
-    pub(super) fn take_on(&mut self, from: Endpoint, to: Endpoint) -> Vec<Flight<M>> {
+    pub(super) fn take_all_on_link(&mut self, from: Endpoint, to: Endpoint) -> Vec<Flight<M>> {
         let mut taken = Vec::new();
         for (at, slot) in self.slots.iter_mut().enumerate() {
             if slot.flight.as_ref().is_some_and(|flight| flight.from == from && flight.to == to) {

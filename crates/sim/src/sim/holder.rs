@@ -1,36 +1,38 @@
-//! A client that holds locks: the program that it runs, what it believes, and its own clock, which a closed lid stops.
+//! A client that holds locks: the program that it runs, the lease that it believes it holds, and its own clock, which
+//! stops while its machine is suspended.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::{SimDuration, SimTime};
 use crate::protocol::Key;
 
-/// The program of a client that works under a lock: it takes the lock, keeps it alive, works and saves, and releases it.
+/// The program of a client that works under a lock: it acquires the lock, renews the lease, works and saves, and
+/// releases the lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Holder {
+pub struct LockHolder {
     pub lock: Key,
-    /// The file that it saves on the storage after each piece of work.
+    /// The file that it saves to the storage server after each unit of work.
     pub file: Option<Key>,
-    /// When it first asks for the lock.
+    /// When it first tries to acquire the lock.
     pub start: SimTime,
-    /// How long it waits before it asks again, when it did not get the lock or has lost it.
+    /// How long it waits before it tries again, after failing to acquire the lock or losing it.
     pub tries_every: SimDuration,
     /// How often it renews its lease; `None` if never.
     pub renews_every: Option<SimDuration>,
-    /// How long a piece of work takes.
+    /// How long one unit of work takes.
     pub works: SimDuration,
-    /// After how many pieces it releases the lock; `None` if never.
+    /// After how many units of work it releases the lock; `None` if never.
     pub pieces: Option<u32>,
-    /// How long after a release it asks again; `None` if never.
+    /// How long after a release it tries to acquire the lock again; `None` if never.
     pub rests: Option<SimDuration>,
-    /// Whether it looks at its clock right before it saves.
+    /// Whether it checks its own clock for lease expiry right before it saves.
     pub looks_first: bool,
-    /// How long it counts on a lease, if that is less than the service allows.
+    /// How long it relies on a lease, if that is less than the service allows.
     pub gives_up_after: Option<SimDuration>,
 }
 
-impl Default for Holder {
+impl Default for LockHolder {
     fn default() -> Self {
         Self {
             lock: "lock".into(),
@@ -47,9 +49,9 @@ impl Default for Holder {
     }
 }
 
-/// A client's belief that it holds a lock.
+/// A lease on a lock that a client believes it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tenure {
+pub struct HeldLease {
     pub lock: Key,
     pub token: u64,
     /// When its lease ends, on its own clock.
@@ -58,77 +60,82 @@ pub struct Tenure {
 
 /// A client's clock: true time, less the time that its machine was suspended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct OwnClock {
-    missed: SimDuration,
-    stands_since: Option<SimTime>,
+pub struct ClientClock {
+    suspended_for: SimDuration,
+    stopped_since: Option<SimTime>,
 }
 
-impl OwnClock {
+impl ClientClock {
     /// What it reads at a true time.
     #[must_use]
     pub fn read(self, now: SimTime) -> SimTime {
-        SimTime(self.stands_since.unwrap_or(now).0 - self.missed.0)
+        SimTime(self.stopped_since.unwrap_or(now).0 - self.suspended_for.0)
     }
 
     #[must_use]
-    pub fn stands(self) -> bool {
-        self.stands_since.is_some()
+    pub fn is_stopped(self) -> bool {
+        self.stopped_since.is_some()
     }
 
     /// The true time at which it reaches a reading, while it runs.
-    pub(super) fn when(self, reading: SimTime) -> SimTime {
-        reading + self.missed
+    pub(super) fn true_time_of(self, reading: SimTime) -> SimTime {
+        reading + self.suspended_for
     }
 
     pub(super) fn stop(&mut self, now: SimTime) {
-        self.stands_since.get_or_insert(now);
+        self.stopped_since.get_or_insert(now);
     }
 
     pub(super) fn start(&mut self, now: SimTime) {
-        if let Some(since) = self.stands_since.take() {
-            self.missed = self.missed + now.since(since);
+        if let Some(since) = self.stopped_since.take() {
+            self.suspended_for = self.suspended_for + now.since(since);
         }
     }
 }
 
-/// What a client does next about its lock.
+/// A client's lock timers: what it does next about its lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Chore {
-    /// It sees that its lease is over.
-    Look,
-    Try,
+pub(super) enum LockTimer {
+    /// Notice that the lease has expired.
+    LeaseExpiry,
+    Acquire,
     Renew,
-    FinishPiece,
+    FinishWork,
 }
 
-/// What a client knows and plans about locks. All times are on its own clock.
+/// A client's lease and its pending lock timers. All times are on its own clock.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Locking {
-    pub(super) tenure: Option<Tenure>,
+pub(super) struct LockState {
+    pub(super) lease: Option<HeldLease>,
     /// The last token that it got.
     pub(super) token: u64,
+    /// Whether the client's lock holder program is running.
     pub(super) is_running: bool,
-    pub(super) next_try: Option<SimTime>,
+    pub(super) next_acquire: Option<SimTime>,
     pub(super) next_renewal: Option<SimTime>,
-    pub(super) piece_ends: Option<SimTime>,
-    pub(super) pieces: u32,
-    /// Counts plans: an event of an earlier one is stale.
-    pub(super) arming: u32,
+    pub(super) work_ends: Option<SimTime>,
+    /// How many units of work it has finished under the current lease.
+    pub(super) units_done: u32,
+    /// Incremented whenever the timers are rescheduled: an event of an earlier generation is stale.
+    pub(super) generation: u32,
 }
 
-impl Locking {
-    /// The chore that is due first. Who waits for a save does not look at the clock.
-    pub(super) fn next(&self, is_saving: bool) -> Option<(SimTime, Chore)> {
-        let planned =
-            [(self.next_try, Chore::Try), (self.next_renewal, Chore::Renew), (self.piece_ends, Chore::FinishPiece)];
-        let look = (self.tenure.as_ref().map(|it| it.until).filter(|_| !is_saving), Chore::Look);
-        let all = planned.into_iter().filter(|_| self.is_running).chain([look]);
-        all.filter_map(|(due, chore)| Some((due?, chore))).min()
+impl LockState {
+    /// The timer that is due first. A client that is waiting for a save doesn't check for lease expiry.
+    pub(super) fn next_timer(&self, is_saving: bool) -> Option<(SimTime, LockTimer)> {
+        let planned = [
+            (self.next_acquire, LockTimer::Acquire),
+            (self.next_renewal, LockTimer::Renew),
+            (self.work_ends, LockTimer::FinishWork),
+        ];
+        let expiry = (self.lease.as_ref().map(|it| it.until).filter(|_| !is_saving), LockTimer::LeaseExpiry);
+        let all = planned.into_iter().filter(|_| self.is_running).chain([expiry]);
+        all.filter_map(|(due, timer)| Some((due?, timer))).min()
     }
 
-    /// It no longer believes that it holds a lock, and asks again at a time.
-    pub(super) fn let_go(&mut self, next_try: Option<SimTime>) {
-        (self.tenure, self.next_renewal, self.piece_ends, self.next_try) = (None, None, None, next_try);
+    /// Drops the lease and its timers, and sets when to try to acquire the lock again.
+    pub(super) fn drop_lease(&mut self, next_acquire: Option<SimTime>) {
+        (self.lease, self.next_renewal, self.work_ends, self.next_acquire) = (None, None, None, next_acquire);
     }
 }
 
@@ -137,11 +144,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_misses_the_time_for_which_it_stood() {
-        let (mut clock, at) = (OwnClock::default(), SimTime::from_secs);
+    fn a_clock_skips_the_time_for_which_it_was_stopped() {
+        let (mut clock, at) = (ClientClock::default(), SimTime::from_secs);
         clock.stop(at(3));
         assert_eq!(clock.read(at(10)), at(3));
         clock.start(at(15));
-        assert_eq!((clock.read(at(16)), clock.when(at(5))), (at(4), at(17)));
+        assert_eq!((clock.read(at(16)), clock.true_time_of(at(5))), (at(4), at(17)));
     }
 }

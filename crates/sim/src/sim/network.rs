@@ -1,11 +1,11 @@
 //! Links: one for each direction between any two endpoints that can communicate. Owns whether a link is up, and draws
-//! the fate of each message; the world owns the messages.
+//! each message's delay, loss and duplication; the world owns the messages.
 
 use std::sync::Arc;
 
 use super::config::{LinkSettings, NetworkConfig};
 use super::record::DropReason;
-use crate::base::{ClientId, Distribution, Endpoint, NodeId, Place, Purpose, SimDuration, SimTime, Stream, chance};
+use crate::base::{ClientId, Distribution, Endpoint, NodeId, Purpose, SimDuration, SimTime, Stream, StreamId, chance};
 
 #[derive(Clone, Debug)]
 pub(super) struct Network {
@@ -24,17 +24,18 @@ pub struct Link {
     cut: bool,
     flap: Option<Flap>,
     /// Counts how often flapping has started or ended: an event of an earlier flapping is stale.
-    arming: u32,
+    generation: u32,
     /// How many messages have been sent: the index of the next message's draws.
     sent: u64,
     /// How many periods of a flapping link have been drawn.
     flips: u64,
+    /// The latest arrival time so far. Without reordering, later messages can't arrive before it.
     last_arrival: SimTime,
     delay: Stream,
     loss: Stream,
     duplicate: Stream,
     duplicate_delay: Stream,
-    flips_drawn: Stream,
+    flip_draws: Stream,
 }
 
 #[derive(Clone, Debug)]
@@ -55,13 +56,13 @@ pub enum LinkHealth {
     Down,
 }
 
-/// The fate of a message on a link.
+/// What happens to one message on a link: when it arrives, and whether it is dropped or duplicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Passage {
+pub(super) struct Transmission {
     /// When it arrives, or would have arrived.
     pub(super) arrives_at: SimTime,
     /// When and why it is dropped, if it is.
-    pub(super) dies: Option<(SimTime, DropReason)>,
+    pub(super) dropped: Option<(SimTime, DropReason)>,
     /// When the duplicate arrives, if there is one.
     pub(super) copy_arrives_at: Option<SimTime>,
 }
@@ -89,7 +90,7 @@ impl Network {
 
     fn make_link(&self, from: usize, to: usize) -> Link {
         let (from, to) = (self.endpoint(from), self.endpoint(to));
-        Link::new(self.seed, Place(number(from), number(to)), self.config.link(from, to))
+        Link::new(self.seed, StreamId(endpoint_id(from), endpoint_id(to)), self.config.link(from, to))
     }
 
     fn endpoint(&self, at: usize) -> Endpoint {
@@ -99,7 +100,7 @@ impl Network {
         }
     }
 
-    fn at(&self, endpoint: Endpoint) -> usize {
+    fn index_of(&self, endpoint: Endpoint) -> usize {
         match endpoint {
             Endpoint::Client(client) => client.slot(),
             Endpoint::Node(node) => self.clients + node.slot(),
@@ -107,17 +108,17 @@ impl Network {
     }
 
     pub(super) fn link(&self, from: Endpoint, to: Endpoint) -> &Link {
-        let (row, column) = self.place(from, to);
+        let (row, column) = self.row_and_column(from, to);
         &self.links[row][column]
     }
 
     pub(super) fn link_mut(&mut self, from: Endpoint, to: Endpoint) -> &mut Link {
-        let (row, column) = self.place(from, to);
+        let (row, column) = self.row_and_column(from, to);
         &mut self.links[row][column]
     }
 
-    fn place(&self, from: Endpoint, to: Endpoint) -> (usize, usize) {
-        (self.at(from), self.at(to) - self.first_receiver(from))
+    fn row_and_column(&self, from: Endpoint, to: Endpoint) -> (usize, usize) {
+        (self.index_of(from), self.index_of(to) - self.first_receiver(from))
     }
 
     /// The index of the first endpoint that this one has a link to.
@@ -126,16 +127,16 @@ impl Network {
     }
 
     /// A directed link as one number, for events.
-    pub(super) fn number(&self, from: Endpoint, to: Endpoint) -> u32 {
-        number(from) << 16 | number(to)
+    pub(super) fn link_id(&self, from: Endpoint, to: Endpoint) -> u32 {
+        endpoint_id(from) << 16 | endpoint_id(to)
     }
 
-    pub(super) fn ends(&self, link: u32) -> (Endpoint, Endpoint) {
-        (from_number(link >> 16), from_number(link & 0xFFFF))
+    pub(super) fn endpoints(&self, link: u32) -> (Endpoint, Endpoint) {
+        (endpoint_from_id(link >> 16), endpoint_from_id(link & 0xFFFF))
     }
 
     /// Every endpoint that this one has a link to.
-    pub(super) fn others(&self, endpoint: Endpoint) -> Vec<Endpoint> {
+    pub(super) fn peers(&self, endpoint: Endpoint) -> Vec<Endpoint> {
         let all = (0..self.links.len()).map(|at| self.endpoint(at));
         all.filter(|&other| other != endpoint && (other.node().is_some() || endpoint.node().is_some())).collect()
     }
@@ -153,14 +154,14 @@ impl Network {
 }
 
 /// The number of an endpoint in the keys of its draws. It does not depend on how many clients and nodes there are.
-pub(super) fn number(endpoint: Endpoint) -> u32 {
+pub(super) fn endpoint_id(endpoint: Endpoint) -> u32 {
     match endpoint {
         Endpoint::Node(node) => u32::from(node.0),
         Endpoint::Client(client) => 256 + u32::from(client.0),
     }
 }
 
-fn from_number(number: u32) -> Endpoint {
+fn endpoint_from_id(number: u32) -> Endpoint {
     match number {
         0..256 => Endpoint::Node(NodeId(number as u8)),
         _ => Endpoint::Client(ClientId((number - 256) as u8)),
@@ -168,13 +169,13 @@ fn from_number(number: u32) -> Endpoint {
 }
 
 impl Link {
-    fn new(seed: u32, place: Place, settings: LinkSettings) -> Self {
+    fn new(seed: u32, place: StreamId, settings: LinkSettings) -> Self {
         let stream = |purpose| Stream::new(seed, purpose, place);
         Self {
             settings,
             cut: false,
             flap: None,
-            arming: 0,
+            generation: 0,
             sent: 0,
             flips: 0,
             last_arrival: SimTime::ZERO,
@@ -182,7 +183,7 @@ impl Link {
             loss: stream(Purpose::Loss),
             duplicate: stream(Purpose::Duplicate),
             duplicate_delay: stream(Purpose::DuplicateDelay),
-            flips_drawn: stream(Purpose::Flap),
+            flip_draws: stream(Purpose::Flap),
         }
     }
 
@@ -214,23 +215,23 @@ impl Link {
         self.cut = cut;
     }
 
-    /// Starts flapping, with the link up at first. Returns the arming, and when the link first goes down.
+    /// Starts flapping, with the link up at first. Returns the new generation, and when the link first goes down.
     pub(super) fn start_flapping(&mut self, now: SimTime, up: Distribution, down: Distribution) -> (u32, SimTime) {
         self.flap = Some(Flap { up, down, is_up: true });
-        self.arming += 1;
-        (self.arming, now + self.draw_flip(up))
+        self.generation += 1;
+        (self.generation, now + self.draw_flip(up))
     }
 
     pub(super) fn stop_flapping(&mut self) {
         if self.flap.take().is_some() {
-            self.arming += 1;
+            self.generation += 1;
         }
     }
 
     /// Takes a flapping link up or down. Returns whether it is up, and when it changes again; `None` if the event is
     /// stale.
-    pub(super) fn flip(&mut self, now: SimTime, arming: u32) -> Option<(bool, SimTime)> {
-        if !self.is_armed(arming) {
+    pub(super) fn flip(&mut self, now: SimTime, generation: u32) -> Option<(bool, SimTime)> {
+        if !self.is_current_flap(generation) {
             return None;
         }
         let flap = self.flap.as_mut()?;
@@ -239,41 +240,42 @@ impl Link {
         Some((is_up, now + self.draw_flip(lasts)))
     }
 
-    pub(super) fn is_armed(&self, arming: u32) -> bool {
-        self.arming == arming && self.flap.is_some()
+    /// Whether the link is still flapping in this generation, so that the generation's events aren't stale.
+    pub(super) fn is_current_flap(&self, generation: u32) -> bool {
+        self.generation == generation && self.flap.is_some()
     }
 
-    /// A period lasts at least a microsecond, or time would stand still.
+    /// Draws how long a flapping link stays up or down: at least a microsecond, so that time advances.
     fn draw_flip(&mut self, lasts: Distribution) -> SimDuration {
         self.flips += 1;
-        SimDuration(lasts.sample(self.flips_drawn.at(self.flips)).0.max(1))
+        SimDuration(lasts.sample(self.flip_draws.at(self.flips)).0.max(1))
     }
 
-    /// Decides the fate of the next message. The index of each of its draws is the message's number on this link,
-    /// whether or not the other draws are made. A message that will not arrive is lost half-way: nobody at either end can know at once,
-    /// and an observer sees it on its way until then.
-    pub(super) fn enter(&mut self, now: SimTime, may_double: bool) -> Passage {
+    /// Decides the outcome of the next message. The index of each of its draws is the message's number on this link,
+    /// whether or not the other draws are made. A message that won't arrive is dropped halfway: neither end can know at
+    /// once, and an observer sees it in flight until then.
+    pub(super) fn transmit(&mut self, now: SimTime, may_duplicate: bool) -> Transmission {
         let n = self.sent;
         self.sent += 1;
         let takes = self.draw_delay(n);
-        let arrives_at = self.in_order(now + takes);
+        let arrives_at = self.ordered_arrival(now + takes);
         let halfway = SimTime(now.0 + arrives_at.since(now).0 / 2);
         if self.health() != LinkHealth::Up {
-            return Passage { arrives_at, dies: Some((halfway, DropReason::Cut)), copy_arrives_at: None };
+            return Transmission { arrives_at, dropped: Some((halfway, DropReason::Cut)), copy_arrives_at: None };
         }
         if self.settings.loss_ppm > 0 && chance(self.loss.at(n), self.settings.loss_ppm) {
-            return Passage { arrives_at, dies: Some((halfway, DropReason::Lost)), copy_arrives_at: None };
+            return Transmission { arrives_at, dropped: Some((halfway, DropReason::Lost)), copy_arrives_at: None };
         }
-        self.keep_order(arrives_at);
-        let duplicate_ppm = if may_double { self.settings.duplicate_ppm } else { 0 };
-        let is_doubled = duplicate_ppm > 0 && chance(self.duplicate.at(n), duplicate_ppm);
-        let copy_arrives_at = is_doubled.then(|| {
+        self.record_arrival(arrives_at);
+        let duplicate_ppm = if may_duplicate { self.settings.duplicate_ppm } else { 0 };
+        let is_duplicated = duplicate_ppm > 0 && chance(self.duplicate.at(n), duplicate_ppm);
+        let copy_arrives_at = is_duplicated.then(|| {
             let takes = self.settings.delay.sample(self.duplicate_delay.at(n));
-            let copy = self.in_order(now + takes);
-            self.keep_order(copy);
+            let copy = self.ordered_arrival(now + takes);
+            self.record_arrival(copy);
             copy
         });
-        Passage { arrives_at, dies: None, copy_arrives_at }
+        Transmission { arrives_at, dropped: None, copy_arrives_at }
     }
 
     fn draw_delay(&mut self, n: u64) -> SimDuration {
@@ -281,11 +283,12 @@ impl Link {
         delay.constant().unwrap_or_else(|| delay.sample(self.delay.at(n)))
     }
 
-    fn in_order(&self, arrival: SimTime) -> SimTime {
+    /// Delays an arrival so that it doesn't overtake earlier messages, unless the link may reorder.
+    fn ordered_arrival(&self, arrival: SimTime) -> SimTime {
         if self.settings.reorder { arrival } else { arrival.max(self.last_arrival) }
     }
 
-    fn keep_order(&mut self, arrival: SimTime) {
+    fn record_arrival(&mut self, arrival: SimTime) {
         self.last_arrival = self.last_arrival.max(arrival);
     }
 }

@@ -5,12 +5,12 @@ use std::collections::VecDeque;
 use super::clock::Clock;
 use super::disk::Disk;
 use super::record::Payload;
-use super::waits::Waits;
+use super::waits::PendingWaits;
 use crate::base::{
-    Distribution, Endpoint, LocalTime, Monotonic, NodeId, PersistToken, Place, Purpose, RecordId, SimDuration, SimTime,
-    Stream, TimerId,
+    Distribution, Endpoint, LocalTime, Monotonic, NodeId, PersistToken, Purpose, RecordId, SimDuration, SimTime,
+    Stream, StreamId, TimerId,
 };
-use crate::protocol::{Order, Protocol, Typing};
+use crate::protocol::{AdminCommand, Protocol, Typing};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeStatus {
@@ -35,17 +35,20 @@ pub struct NodeSlot<P: Protocol> {
     pub(super) timers: Vec<Timer>,
     /// Messages and replies that wait for a write to become durable.
     pub(super) gated: VecDeque<(PersistToken, Gated<P>)>,
+    /// The latest write that the process knows to be durable.
     pub(super) durable_through: PersistToken,
     /// Inputs that are queued because the process is paused or busy.
-    pub(super) inbox: VecDeque<Waiting<P>>,
+    pub(super) inbox: VecDeque<QueuedInput<P>>,
     /// The ticket of the event at which the next queued input is processed, if one is scheduled.
     pub(super) draining: Option<u64>,
-    pub(super) service: Distribution,
-    pub(super) served: u64,
+    pub(super) service_time: Distribution,
+    /// How many service times have been drawn: the index of the next draw.
+    pub(super) service_count: u64,
     pub(super) service_draws: Stream,
+    /// How many crashes have kept some unsynced writes: the index of the next draw.
     pub(super) crashes: u64,
     pub(super) crash_draws: Stream,
-    pub(super) waits: Waits,
+    pub(super) waits: PendingWaits,
 }
 
 /// A message or a reply that waits for a write, with its receiver.
@@ -53,29 +56,17 @@ pub(super) type Gated<P> = (Endpoint, Payload<<P as Protocol>::Message>);
 
 /// An input in the inbox.
 #[derive(Clone, Debug)]
-pub(super) enum Waiting<P: Protocol> {
+pub(super) enum QueuedInput<P: Protocol> {
     /// A message that has arrived.
-    Message {
-        from: Endpoint,
-        message: RecordId,
-        payload: Payload<P::Message>,
-    },
+    Message { from: Endpoint, message: RecordId, payload: Payload<P::Message> },
     /// A timer that has expired.
     Timer(TimerId),
     /// An operator's command.
-    Order {
-        order: Order,
-        record: RecordId,
-    },
-    Typed {
-        typing: Typing,
-        record: RecordId,
-    },
+    Order { order: AdminCommand, record: RecordId },
+    /// A user's edit of a text.
+    Typed { typing: Typing, record: RecordId },
     /// A write that has become durable.
-    Persisted {
-        token: PersistToken,
-        record: RecordId,
-    },
+    Persisted { token: PersistToken, record: RecordId },
 }
 
 /// A timer. It has at most one live event in the queue, which is moved only when it comes up too early.
@@ -83,9 +74,10 @@ pub(super) enum Waiting<P: Protocol> {
 pub(super) struct Timer {
     pub(super) id: TimerId,
     pub(super) deadline: Option<Deadline>,
-    /// When the queued event is due. An event of another arming is stale.
+    /// When the queued event is due.
     pub(super) queued: Option<SimTime>,
-    pub(super) arming: u32,
+    /// Incremented whenever an event is queued for the timer: an event of an earlier generation is stale.
+    pub(super) generation: u32,
     /// How often the timer has been set: the index of the next draw.
     pub(super) sets: u64,
     pub(super) draws: Stream,
@@ -96,13 +88,14 @@ pub(super) struct Timer {
 pub(super) struct Deadline {
     pub(super) local: Monotonic,
     pub(super) at: SimTime,
+    /// The queue's sequence number, which orders this expiry among simultaneous events.
     pub(super) sequence: u64,
     pub(super) set_at: SimTime,
 }
 
 impl<P: Protocol> NodeSlot<P> {
     pub(super) fn new(seed: u32, id: NodeId, disk: Disk<P>) -> Self {
-        let stream = |purpose| Stream::new(seed, purpose, Place(u32::from(id.0), 0));
+        let stream = |purpose| Stream::new(seed, purpose, StreamId(u32::from(id.0), 0));
         Self {
             status: NodeStatus::Down,
             process: None,
@@ -115,12 +108,12 @@ impl<P: Protocol> NodeSlot<P> {
             durable_through: PersistToken(0),
             inbox: VecDeque::new(),
             draining: None,
-            service: Distribution::Constant(SimDuration::ZERO),
-            served: 0,
+            service_time: Distribution::Constant(SimDuration::ZERO),
+            service_count: 0,
             service_draws: stream(Purpose::Service),
             crashes: 0,
             crash_draws: stream(Purpose::CrashKeeps),
-            waits: Waits::default(),
+            waits: PendingWaits::default(),
         }
     }
 
@@ -149,7 +142,7 @@ impl<P: Protocol> NodeSlot<P> {
     /// How long the node takes to process one input.
     #[must_use]
     pub fn service(&self) -> &Distribution {
-        &self.service
+        &self.service_time
     }
 
     /// How often the process has been started.
@@ -173,24 +166,25 @@ impl<P: Protocol> NodeSlot<P> {
 
     pub(super) fn timer_mut(&mut self, seed: u32, node: NodeId, id: TimerId) -> &mut Timer {
         let at = self.timers.iter().position(|timer| timer.id == id).unwrap_or_else(|| {
-            let draws = Stream::new(seed, Purpose::Timer, Place(u32::from(node.0), u32::from(id.0)));
-            self.timers.push(Timer { id, deadline: None, queued: None, arming: 0, sets: 0, draws });
+            let draws = Stream::new(seed, Purpose::Timer, StreamId(u32::from(node.0), u32::from(id.0)));
+            self.timers.push(Timer { id, deadline: None, queued: None, generation: 0, sets: 0, draws });
             self.timers.len() - 1
         });
         &mut self.timers[at]
     }
 
     /// Whether an input that arrives now must be queued.
-    pub(super) fn must_wait(&self) -> bool {
+    pub(super) fn must_queue(&self) -> bool {
         self.status == NodeStatus::Paused || self.draining.is_some() || !self.is_instant()
     }
 
+    /// Whether the node takes no time to process an input.
     pub(super) fn is_instant(&self) -> bool {
-        self.service.constant().is_some_and(|service| service.is_zero())
+        self.service_time.constant().is_some_and(|service| service.is_zero())
     }
 
     /// Drops everything that a crash loses, apart from the disk. Returns the queued inputs.
-    pub(super) fn lose_process(&mut self, now: SimTime) -> VecDeque<Waiting<P>> {
+    pub(super) fn lose_process(&mut self, now: SimTime) -> VecDeque<QueuedInput<P>> {
         self.status = NodeStatus::Down;
         self.process = None;
         self.clock.stop(now);
@@ -199,12 +193,12 @@ impl<P: Protocol> NodeSlot<P> {
         }
         self.gated.clear();
         self.draining = None;
-        self.waits = Waits::default();
+        self.waits = PendingWaits::default();
         std::mem::take(&mut self.inbox)
     }
 }
 
-impl<P: Protocol> Waiting<P> {
+impl<P: Protocol> QueuedInput<P> {
     pub(super) fn is_timer(&self, id: TimerId) -> bool {
         matches!(self, Self::Timer(timer) if *timer == id)
     }

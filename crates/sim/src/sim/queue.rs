@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 use std::collections::{BinaryHeap, VecDeque};
 
-use super::workload::Step;
+use super::workload::ScriptStep;
 use crate::base::{ClientId, NodeId, OpId, RecordId, SimTime, TimerId};
 
 /// A scheduled event. It is small and `Copy`: the data that it refers to stays with its owner.
@@ -12,74 +12,74 @@ use crate::base::{ClientId, NodeId, OpId, RecordId, SimTime, TimerId};
 pub(super) enum Event {
     /// A message arrives or is dropped on the way. Stale if the slot has been reused under another ticket.
     Flight { slot: u32, ticket: u32 },
-    /// A timer may have expired. Stale if the timer has another arming by now.
-    Timer { node: NodeId, timer: TimerId, arming: u32 },
+    /// A timer may have expired. Stale if the timer has a newer generation by now.
+    Timer { node: NodeId, timer: TimerId, generation: u32 },
     /// The oldest pending write of a disk is done.
     Synced { node: NodeId, incarnation: u32 },
     /// The oldest write in a lying disk's cache becomes durable.
     Flushed { node: NodeId, incarnation: u32 },
     /// A node is ready to process the next queued input.
-    Free { node: NodeId, ticket: u64 },
+    NodeReady { node: NodeId, ticket: u64 },
     /// A client's workload invokes its next operation.
-    Invoke { client: ClientId, run: u32 },
-    /// A person of a client's crowd goes on with the errand.
-    Step { client: ClientId, step: Step, cause: RecordId },
+    Invoke { client: ClientId, generation: u32 },
+    /// A virtual user of a client pool runs its next step.
+    UserStep { client: ClientId, step: ScriptStep, cause: RecordId },
     /// The timeout of an attempt has expired.
     Timeout { op: OpId, attempt: u16 },
     /// The backoff before a retry is over.
     Retry { op: OpId, attempt: u16 },
-    /// A client has something to do about its lock. Stale if it has planned anew since.
-    Chore { client: ClientId, arming: u32 },
+    /// A client's lock timer is due. Stale if the client has rescheduled its timers since.
+    LockTimer { client: ClientId, generation: u32 },
     /// The next scheduled command is due.
     Scheduled { index: u32 },
     /// A flapping link goes up or down.
-    Flap { link: u32, arming: u32 },
+    Flap { link: u32, generation: u32 },
 }
 
 /// An event and when it is due. Sequence numbers are unique, so the events themselves are never compared.
 #[derive(Clone, Copy, Debug)]
-struct Pending {
+struct QueuedEvent {
     time: SimTime,
     sequence: u64,
     event: Event,
 }
 
-impl Pending {
+impl QueuedEvent {
     /// Time and sequence as one number, which is compared without a branch: branches in a heap are hard to predict.
-    fn order(&self) -> u128 {
+    fn sort_key(&self) -> u128 {
         u128::from(self.time.0) << 64 | u128::from(self.sequence)
     }
 }
 
-impl PartialEq for Pending {
+impl PartialEq for QueuedEvent {
     fn eq(&self, other: &Self) -> bool {
-        self.order() == other.order()
+        self.sort_key() == other.sort_key()
     }
 }
 
-impl Eq for Pending {}
+impl Eq for QueuedEvent {}
 
-impl PartialOrd for Pending {
+impl PartialOrd for QueuedEvent {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl Ord for Pending {
+impl Ord for QueuedEvent {
     /// Reversed: `BinaryHeap` keeps its greatest element on top, and the earliest event must be there.
     fn cmp(&self, other: &Self) -> Ordering {
-        other.order().cmp(&self.order())
+        other.sort_key().cmp(&self.sort_key())
     }
 }
 
-/// Pending events. The earliest is at the front of `row` or on top of `heap`.
+/// Pending events. The earliest is at the front of `fifo` or on top of `heap`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    heap: BinaryHeap<Pending>,
+    heap: BinaryHeap<QueuedEvent>,
     /// A first-in, first-out queue of events that were due after all others in it when they were added. Most are client
     /// timeouts, which are far in the future and usually stale by then. In the heap they would slow down access to the
     /// few events that are due soon.
-    row: VecDeque<Pending>,
+    fifo: VecDeque<QueuedEvent>,
     next_sequence: u64,
 }
 
@@ -92,35 +92,35 @@ impl Queue {
 
     pub(super) fn push(&mut self, time: SimTime, event: Event) {
         let sequence = self.sequence();
-        self.push_as(time, sequence, event);
+        self.push_with_sequence(time, sequence, event);
     }
 
     /// Adds an event under a sequence number that was taken before.
-    pub(super) fn push_as(&mut self, time: SimTime, sequence: u64, event: Event) {
-        let pending = Pending { time, sequence, event };
-        if self.row.back().is_none_or(|last| last.order() < pending.order()) {
-            self.row.push_back(pending);
+    pub(super) fn push_with_sequence(&mut self, time: SimTime, sequence: u64, event: Event) {
+        let pending = QueuedEvent { time, sequence, event };
+        if self.fifo.back().is_none_or(|last| last.sort_key() < pending.sort_key()) {
+            self.fifo.push_back(pending);
         } else {
             self.heap.push(pending);
         }
     }
 
     pub(super) fn peek(&self) -> Option<(SimTime, u64, Event)> {
-        let next = if self.is_row_next() { self.row.front() } else { self.heap.peek() };
+        let next = if self.is_fifo_next() { self.fifo.front() } else { self.heap.peek() };
         next.map(|next| (next.time, next.sequence, next.event))
     }
 
     pub(super) fn pop(&mut self) {
-        if self.is_row_next() {
-            self.row.pop_front();
+        if self.is_fifo_next() {
+            self.fifo.pop_front();
         } else {
             self.heap.pop();
         }
     }
 
-    fn is_row_next(&self) -> bool {
-        match (self.row.front(), self.heap.peek()) {
-            (Some(first), Some(top)) => first.order() < top.order(),
+    fn is_fifo_next(&self) -> bool {
+        match (self.fifo.front(), self.heap.peek()) {
+            (Some(first), Some(top)) => first.sort_key() < top.sort_key(),
             (first, _) => first.is_some(),
         }
     }

@@ -1,4 +1,5 @@
-//! Trace records: everything that happens, typed, each with its cause. Wording, geometry and pace are elsewhere.
+//! Trace records: everything that happens, typed, each with its cause. How they are worded, drawn and paced is up to
+//! the views.
 
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +30,7 @@ pub enum Payload<M> {
     Request(Box<Request>),
     /// A node's reply to an attempt.
     Reply {
-        /// The attempt that is answered.
+        /// The attempt that this replies to.
         request: RequestId,
         reply: Reply,
     },
@@ -51,6 +52,7 @@ words! {
     }
 }
 
+/// What a trace record says happened.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind<B, N> {
     /// A command was applied.
@@ -91,7 +93,7 @@ pub enum Kind<B, N> {
     Held {
         /// The sender.
         from: Endpoint,
-        /// The node that has queued it, or the client that sleeps.
+        /// The node that queued it, or the client that is asleep.
         to: Endpoint,
     },
     /// A message is processed; the cause identifies it.
@@ -124,17 +126,17 @@ pub enum Kind<B, N> {
         /// The client's attempt that is waiting, if there is one.
         request: Option<RequestId>,
         members: NodeSet,
-        /// How many of them must answer.
+        /// How many of them must respond.
         need: u8,
     },
     /// A wait is over; the cause is the record of its start.
     Settled { node: NodeId, wait: WaitId },
-    /// Explains a timeout: which nodes have not answered, and which messages between them and the waiting party were
+    /// Explains a timeout: which nodes have not responded, and which messages between them and the waiting party were
     /// dropped.
     WaitingFor {
         /// The client or node that waits.
         party: Endpoint,
-        /// The nodes that have not answered.
+        /// The nodes that have not responded.
         members: NodeSet,
         /// The records of the latest dropped messages, oldest first.
         drops: Vec<RecordId>,
@@ -173,13 +175,13 @@ pub enum Kind<B, N> {
     },
     /// The run reached a limit and was halted.
     Halted(Halt),
-    /// A client has seen on its own clock that the lease of its lock is over.
+    /// A client noticed, by its own clock, that its lease on a lock has expired.
     LeaseOver { client: ClientId },
 }
 
 /// Where something happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Place {
+pub enum Location {
     /// Nowhere in particular.
     World,
     /// At a node or client.
@@ -191,9 +193,9 @@ pub enum Place {
 }
 
 impl<B, N> Kind<B, N> {
-    pub fn place(&self) -> Place {
+    pub fn location(&self) -> Location {
         match self {
-            Self::Command(_) | Self::Halted(_) => Place::World,
+            Self::Command(_) | Self::Halted(_) => Location::World,
             Self::Started { node, .. }
             | Self::Stopped { node, .. }
             | Self::TimerFired { node, .. }
@@ -201,16 +203,16 @@ impl<B, N> Kind<B, N> {
             | Self::Persisted { node, .. }
             | Self::Note { node, .. }
             | Self::Awaits { node, .. }
-            | Self::Settled { node, .. } => Place::At((*node).into()),
+            | Self::Settled { node, .. } => Location::At((*node).into()),
             Self::Sent { from, to, .. }
             | Self::Duplicated { from, to }
             | Self::Dropped { from, to, .. }
-            | Self::Flapped { from, to, .. } => Place::Link(*from, *to),
-            Self::Held { to, .. } | Self::Delivered { to, .. } => Place::At(*to),
-            Self::WaitingFor { party, .. } => Place::At(*party),
-            Self::Invoked { client, .. } | Self::LeaseOver { client } => Place::At((*client).into()),
-            Self::Attempted { request, .. } | Self::AttemptEnded { request, .. } => Place::Operation(request.op),
-            Self::Ended { op, .. } => Place::Operation(*op),
+            | Self::Flapped { from, to, .. } => Location::Link(*from, *to),
+            Self::Held { to, .. } | Self::Delivered { to, .. } => Location::At(*to),
+            Self::WaitingFor { party, .. } => Location::At(*party),
+            Self::Invoked { client, .. } | Self::LeaseOver { client } => Location::At((*client).into()),
+            Self::Attempted { request, .. } | Self::AttemptEnded { request, .. } => Location::Operation(request.op),
+            Self::Ended { op, .. } => Location::Operation(*op),
         }
     }
 }

@@ -1,24 +1,24 @@
-//! Places on the earth. The world keeps where nodes and clients were moved to and does nothing else with it: how far one place is from
-//! another is known to whoever makes the command.
+//! Geographic locations. The world only remembers where nodes and clients were moved to; the code that issues the
+//! command computes the distances.
 
 use serde::{Deserialize, Serialize};
 
-/// A place on the earth, with its name for people.
+/// A geographic location, with a display name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Site {
     pub name: String,
-    /// Latitude in hundredths of a degree; minus is south.
+    /// Latitude in hundredths of a degree; negative is south.
     pub north: i32,
-    /// Longitude in hundredths of a degree; minus is west.
+    /// Longitude in hundredths of a degree; negative is west.
     pub east: i32,
 }
 
 impl Site {
-    /// The most letters of a name.
+    /// The maximum length of a name, in characters.
     pub const NAME_MAX: usize = 40;
 
-    /// What is wrong with it, if anything is.
+    /// Why the site is invalid; `None` if it is valid.
     #[must_use]
     pub fn problem(&self) -> Option<&'static str> {
         if self.name.is_empty() || self.name.chars().count() > Self::NAME_MAX {

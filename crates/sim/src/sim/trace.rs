@@ -45,8 +45,10 @@ pub struct Trace<P: Protocol> {
     /// The record of each operation's invocation, in the order of the operations.
     invoked: SharedVec<RecordId>,
     /// The record of the last operation that was invoked or text that was edited.
-    last_deed: Option<RecordId>,
+    last_user_action: Option<RecordId>,
+    /// The chunk that new records are appended to.
     open: Chunk,
+    /// The moment of the last record.
     last: Moment,
     len: u64,
     bytes: u64,
@@ -68,7 +70,7 @@ impl<P: Protocol> Default for Trace<P> {
     fn default() -> Self {
         let (sealed, invoked, open) = (SharedVec::default(), SharedVec::default(), Chunk::default());
         let last = Moment::default();
-        Self { sealed, invoked, last_deed: None, open, last, len: 0, bytes: 0, hash: 0, protocol: PhantomData }
+        Self { sealed, invoked, last_user_action: None, open, last, len: 0, bytes: 0, hash: 0, protocol: PhantomData }
     }
 }
 
@@ -107,10 +109,11 @@ impl<P: Protocol> Trace<P> {
             debug_assert_eq!(op.0 as usize, self.invoked.len(), "operations are numbered from 1 as they are invoked");
         }
         if matches!(kind, Kind::Invoked { .. } | Kind::Command(Command::Type { .. })) {
-            self.last_deed = Some(id);
+            self.last_user_action = Some(id);
         }
         let start = self.open.bytes.len();
-        let head: Head = (moment.time.since(self.last.time).0, moment.events - self.last.events, distance(id, cause));
+        let head: RecordHeader =
+            (moment.time.since(self.last.time).0, moment.events - self.last.events, distance(id, cause));
         encode(head, kind, &mut self.open.bytes);
         self.hash = xxh64(&self.open.bytes[start..], self.hash);
         self.bytes += (self.open.bytes.len() - start) as u64;
@@ -136,7 +139,7 @@ impl<P: Protocol> Trace<P> {
         self.iter_from(id).next()
     }
 
-    /// The record of an operation's invocation, which has its client and what it asks.
+    /// The record of an operation's invocation, which has its client and its request.
     #[must_use]
     pub fn invocation(&self, op: OpId) -> Option<TraceRecord<P>> {
         let at = usize::try_from(op.0).ok()?.checked_sub(1)?;
@@ -145,8 +148,8 @@ impl<P: Protocol> Trace<P> {
 
     /// The record of the last operation that was invoked or text that was edited.
     #[must_use]
-    pub fn last_deed(&self) -> Option<TraceRecord<P>> {
-        self.get(self.last_deed?)
+    pub fn last_user_action(&self) -> Option<TraceRecord<P>> {
+        self.get(self.last_user_action?)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = TraceRecord<P>> {
@@ -161,20 +164,20 @@ impl<P: Protocol> Trace<P> {
 
     /// Returns the record at the cursor, and moves the cursor behind it; `None` at the end of the trace. Unlike
     /// [`Trace::iter_from`], which starts at the beginning of a chunk, this decodes nothing twice.
-    pub fn read_on(&self, place: &mut TraceCursor) -> Option<TraceRecord<P>> {
-        let mut chunk = self.chunk(place.chunk)?;
-        if place.records == chunk.records && place.chunk < self.sealed.len() {
-            *place = TraceCursor { chunk: place.chunk + 1, records: 0, bytes: 0, moment: place.moment };
-            chunk = self.chunk(place.chunk)?;
+    pub fn read_next(&self, cursor: &mut TraceCursor) -> Option<TraceRecord<P>> {
+        let mut chunk = self.chunk(cursor.chunk)?;
+        if cursor.records == chunk.records && cursor.chunk < self.sealed.len() {
+            *cursor = TraceCursor { chunk: cursor.chunk + 1, records: 0, bytes: 0, moment: cursor.moment };
+            chunk = self.chunk(cursor.chunk)?;
         }
-        if place.records == chunk.records {
+        if cursor.records == chunk.records {
             return None;
         }
-        let id = RecordId(chunk.first + place.records);
-        let (record, rest) = decode_record::<P>(id, place.moment, &chunk.bytes[place.bytes..]);
-        place.bytes = chunk.bytes.len() - rest.len();
-        place.records += 1;
-        place.moment = record.moment;
+        let id = RecordId(chunk.first + cursor.records);
+        let (record, rest) = decode_record::<P>(id, cursor.moment, &chunk.bytes[cursor.bytes..]);
+        cursor.bytes = chunk.bytes.len() - rest.len();
+        cursor.records += 1;
+        cursor.moment = record.moment;
         Some(record)
     }
 
@@ -231,9 +234,9 @@ fn decode_record<P: Protocol>(id: RecordId, before: Moment, bytes: &[u8]) -> (Tr
 }
 
 /// The header of a record: time and events since the last record, and the distance to the cause.
-type Head = (u64, u64, u64);
+type RecordHeader = (u64, u64, u64);
 
-fn decode<K: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<((Head, K), &[u8])> {
+fn decode<K: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<((RecordHeader, K), &[u8])> {
     postcard::take_from_bytes(bytes)
 }
 
@@ -246,7 +249,7 @@ fn cause_at(id: RecordId, distance: u64) -> Option<RecordId> {
     (distance > 0).then(|| RecordId(id.0 - distance))
 }
 
-fn encode<K: Serialize>((time, events, back): Head, kind: &K, bytes: &mut Vec<u8>) {
+fn encode<K: Serialize>((time, events, back): RecordHeader, kind: &K, bytes: &mut Vec<u8>) {
     let mut packer = Packer::<false>(bytes);
     for number in [time, events, back] {
         packer.number(number);

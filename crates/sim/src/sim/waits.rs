@@ -1,21 +1,21 @@
-//! Which node is waiting for answers from which others, so that a timeout can be traced to the messages that were
+//! Which node is waiting for responses from which others, so that a timeout can be traced to the messages that were
 //! dropped. For observers; nodes do not read it.
 //!
-//! A leader without a majority has all its entries pending. Answers and drops are therefore stored once per sender, and
-//! not for each wait; what they mean for one wait is computed on demand.
+//! A leader without a majority has all its entries pending. Responses and drops are therefore stored once per sender,
+//! not per wait; what they mean for one wait is computed on demand.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::base::{NodeId, NodeSet, RecordId, RequestId, SharedMap, WaitId, sort_by_key};
 
 /// How many dropped messages are remembered between two parties: the latest ones, since those were decisive.
-const DROPS: usize = 8;
+const MAX_DROPS: usize = 8;
 
-/// The pending waits of one node.
+/// The responses that one node is waiting for from other nodes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Waits {
+pub(super) struct PendingWaits {
     open: SharedMap<WaitId, Wait>,
-    others: BTreeMap<NodeId, Other>,
+    peers: BTreeMap<NodeId, PeerStatus>,
 }
 
 /// A pending wait.
@@ -26,10 +26,10 @@ struct Wait {
     members: NodeSet,
 }
 
-/// Answers and drops between the waiting node and one other node.
+/// Responses and dropped messages between the waiting node and one peer.
 #[derive(Clone, Debug, Default)]
-struct Other {
-    /// For each kind of wait, the latest one that the other node has answered.
+struct PeerStatus {
+    /// For each kind of wait, the latest one that the peer has responded to.
     answered: BTreeMap<u8, u64>,
     drops: Drops,
 }
@@ -40,7 +40,7 @@ pub(super) struct Drops(VecDeque<RecordId>);
 
 impl Drops {
     pub(super) fn add(&mut self, drop: RecordId) {
-        if self.0.len() == DROPS {
+        if self.0.len() == MAX_DROPS {
             self.0.pop_front();
         }
         self.0.push_back(drop);
@@ -55,22 +55,24 @@ impl Drops {
     }
 }
 
-impl Waits {
+impl PendingWaits {
     pub(super) fn begin(&mut self, id: WaitId, request: Option<RequestId>, record: RecordId, members: NodeSet) {
         self.open.insert(id, Wait { request, record, members });
-        // A number can be reused, as a log index is after a truncation: earlier answers were for another wait.
-        for other in self.others.values_mut() {
+        // A number can be reused, as a log index is after a truncation: earlier responses were for a different wait.
+        for other in self.peers.values_mut() {
             if let Some(answered) = other.answered.get_mut(&id.kind) {
                 *answered = (*answered).min(id.number.saturating_sub(1));
             }
         }
     }
 
+    /// Records that a member has responded to a wait and to all earlier ones of its kind.
     pub(super) fn answered(&mut self, member: NodeId, through: WaitId) {
-        let answered = self.others.entry(member).or_default().answered.entry(through.kind).or_default();
+        let answered = self.peers.entry(member).or_default().answered.entry(through.kind).or_default();
         *answered = (*answered).max(through.number);
     }
 
+    /// Records that a member has responded to this wait only.
     pub(super) fn answered_one(&mut self, member: NodeId, id: WaitId) {
         if let Some(wait) = self.open.get_mut(&id) {
             wait.members.remove(member);
@@ -82,30 +84,30 @@ impl Waits {
         self.open.remove(&id).map(|wait| wait.record)
     }
 
-    pub(super) fn dropped(&mut self, other: NodeId, drop: RecordId) {
+    pub(super) fn record_drop(&mut self, other: NodeId, drop: RecordId) {
         if !self.open.is_empty() {
-            self.others.entry(other).or_default().drops.add(drop);
+            self.peers.entry(other).or_default().drops.add(drop);
         }
     }
 
-    /// For an attempt that a node is waiting for: the nodes that have not answered, and the latest messages between
-    /// them that have been dropped since the wait began.
+    /// For an attempt that a node is waiting on: the nodes that have not responded, and the latest messages to or from
+    /// them that were dropped since the wait began.
     pub(super) fn for_request(&self, request: RequestId) -> Option<(NodeSet, Vec<RecordId>)> {
         let (id, wait) = self.open.iter().find(|(_, wait)| wait.request == Some(request))?;
         let members: NodeSet = wait.members.iter().filter(|member| !self.has_answered(*member, *id)).collect();
         let mut drops: Vec<RecordId> = members
             .iter()
-            .filter_map(|member| self.others.get(&member))
+            .filter_map(|member| self.peers.get(&member))
             .flat_map(|other| other.drops.to_vec())
             .filter(|drop| *drop > wait.record)
             .collect();
         sort_by_key(&mut drops, |drop| *drop);
-        drops.drain(..drops.len().saturating_sub(DROPS));
+        drops.drain(..drops.len().saturating_sub(MAX_DROPS));
         Some((members, drops))
     }
 
     fn has_answered(&self, member: NodeId, id: WaitId) -> bool {
-        let answered = self.others.get(&member).and_then(|other| other.answered.get(&id.kind));
+        let answered = self.peers.get(&member).and_then(|other| other.answered.get(&id.kind));
         answered.is_some_and(|answered| *answered >= id.number)
     }
 }

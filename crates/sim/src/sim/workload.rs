@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{ClientId, Distribution, Place, Purpose, SimDuration, SimTime, Stream, range};
+use crate::base::{ClientId, Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
 use crate::protocol::{Element, Key, Operation, Update, Value};
 use crate::sim::Outcome;
 
@@ -26,97 +26,102 @@ pub struct Workload {
     pub keys: u32,
     /// What is written.
     pub values: ValueKind,
-    /// What it does in place of drawn operations: once, one after the other.
+    /// A script: operations that the client runs once, in order, instead of random ones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub errand: Vec<Deed>,
-    /// The people who each run the errand, if there are several.
+    pub errand: Vec<UserAction>,
+    /// The client pool, if several virtual users each run the script.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub crowd: Option<Crowd>,
+    pub crowd: Option<ClientPool>,
 }
 
-/// People who each run one errand. In its keys, `#` stands for one of `keys` numbers in turn; in its texts, for the person's own.
+/// A pool of virtual users behind one client, who each run its script once. In the script's keys, `#` stands for one of
+/// `keys` numbers, assigned round-robin; in its text values, for the user's own number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Crowd {
+pub struct ClientPool {
+    /// The number of virtual users.
     pub people: u32,
-    /// They come at even distances within this time.
+    /// The users arrive at even intervals within this time.
     pub within: SimDuration,
-    /// How many are served at once, while the others wait in a line; `None` if all are.
+    /// How many users are served concurrently while the others queue; `None` if there is no limit.
     pub at_once: Option<u32>,
+    /// How many different numbers `#` can stand for in a key.
     pub keys: u32,
 }
 
-impl Crowd {
-    pub const PEOPLE_MAX: u32 = 10_000;
+impl ClientPool {
+    pub const USERS_MAX: u32 = 10_000;
     const ONE: Self = Self { people: 1, within: SimDuration::ZERO, at_once: None, keys: 1 };
 
-    /// How long after the first a person comes, counted from 0.
+    /// How long after the first user this one (counted from 0) arrives.
     #[must_use]
-    pub fn comes_after(self, person: u32) -> SimDuration {
-        SimDuration((u128::from(self.within.0) * u128::from(person) / u128::from(self.people.max(1))) as u64)
+    pub fn arrival_offset(self, user: u32) -> SimDuration {
+        SimDuration((u128::from(self.within.0) * u128::from(user) / u128::from(self.people.max(1))) as u64)
     }
 }
 
-/// Where a person of a crowd is in the errand.
+/// A virtual user's position in the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Step {
-    pub(super) person: u32,
-    pub(super) deed: u8,
-    /// Whether that deed is being taken back.
+pub(super) struct ScriptStep {
+    pub(super) user: u32,
+    /// The index of the action in the script.
+    pub(super) action: u8,
+    /// Whether that action is being compensated (undone).
     pub(super) is_undo: bool,
 }
 
-/// How many people of a crowd have come, have been let in, and have left again.
+/// How many virtual users of a client pool have arrived, been admitted and finished.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Line {
-    pub(super) came: u32,
-    pub(super) let_in: u32,
-    pub(super) left: u32,
+pub(super) struct PoolProgress {
+    pub(super) arrived: u32,
+    pub(super) admitted: u32,
+    pub(super) finished: u32,
 }
 
-/// One operation of an errand. It is only done if the one before it succeeded.
+/// One operation of a script. It only runs if the previous one succeeded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Deed {
-    /// How long after the operation before it.
+pub struct UserAction {
+    /// The delay after the previous operation.
     pub after: SimDuration,
-    /// What the operation before it must have read; otherwise the errand ends.
+    /// What the previous operation must have read; otherwise the script ends.
     pub when: Option<Value>,
     pub operation: Operation,
-    /// What takes it back if the errand ends with a no. An end without a clear answer takes nothing back.
+    /// The compensating operation, which runs if the script later aborts on a rejection or a failed condition. An
+    /// unknown outcome compensates nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub undo: Option<Operation>,
 }
 
-impl Deed {
-    /// Whether it is done after an operation that ended like this.
+impl UserAction {
+    /// Whether this action runs after an operation with the given outcome.
     #[must_use]
-    pub fn follows(&self, before: &Outcome) -> bool {
+    pub fn runs_after(&self, before: &Outcome) -> bool {
         let has_read = |values: &[Value]| self.when.as_ref().is_none_or(|value| *values == [value.clone()]);
         matches!(before, Outcome::Ok { values, swapped: true } if has_read(values))
     }
 }
 
 impl Workload {
-    /// Its crowd. Somebody who may have to take steps back is a crowd of one.
+    /// The workload's client pool. A single user whose script has compensating operations counts as a pool of one.
     #[must_use]
-    pub fn as_crowd(&self) -> Option<Crowd> {
-        let undoes = || self.errand.iter().any(|deed| deed.undo.is_some()).then_some(Crowd::ONE);
+    pub fn as_pool(&self) -> Option<ClientPool> {
+        let undoes = || self.errand.iter().any(|action| action.undo.is_some()).then_some(ClientPool::ONE);
         self.crowd.filter(|_| !self.errand.is_empty()).or_else(undoes)
     }
 
-    /// What a person of the crowd asks in a step.
-    pub(super) fn operation_of(&self, step: Step) -> Option<Operation> {
-        let deed = self.errand.get(usize::from(step.deed))?;
-        let Operation { key, update } = if step.is_undo { deed.undo.as_ref()? } else { &deed.operation };
-        let Some(crowd) = self.crowd else { return Some(Operation { key: key.clone(), update: update.clone() }) };
+    /// The operation that a virtual user invokes in a step.
+    pub(super) fn operation_of(&self, step: ScriptStep) -> Option<Operation> {
+        let action = self.errand.get(usize::from(step.action))?;
+        let Operation { key, update } = if step.is_undo { action.undo.as_ref()? } else { &action.operation };
+        let Some(pool) = self.crowd else { return Some(Operation { key: key.clone(), update: update.clone() }) };
         let numbered = |text: &str, number: u32| Arc::<str>::from(text.replace('#', &(number + 1).to_string()));
         let value = |value: &Value| match value {
-            Value::Text(text) => Value::Text(numbered(text, step.person)),
+            Value::Text(text) => Value::Text(numbered(text, step.user)),
             other => other.clone(),
         };
         let element = |element: &Element| match element {
-            Element::Text(text) => Element::Text(numbered(text, step.person)),
+            Element::Text(text) => Element::Text(numbered(text, step.user)),
             other => other.clone(),
         };
         let update = match update {
@@ -129,25 +134,25 @@ impl Workload {
             Update::Exclude(it) => Update::Exclude(element(it)),
             other => other.clone(),
         };
-        Some(Operation { key: numbered(key.name(), step.person % crowd.keys.max(1)).into(), update })
+        Some(Operation { key: numbered(key.name(), step.user % pool.keys.max(1)).into(), update })
     }
 
-    /// The step after one that ended like this; `None` if the person leaves.
-    pub(super) fn step_after(&self, step: Step, outcome: &Outcome) -> Option<Step> {
+    /// The step that follows one with the given outcome; `None` if the virtual user is finished.
+    pub(super) fn step_after(&self, step: ScriptStep, outcome: &Outcome) -> Option<ScriptStep> {
         let has_succeeded = matches!(outcome, Outcome::Ok { swapped: true, .. });
-        let undo_below = |deed: u8| {
-            let last = self.errand.iter().take(deed.into()).rposition(|deed| deed.undo.is_some())?;
-            Some(Step { deed: last as u8, is_undo: true, ..step })
+        let undo_below = |action: u8| {
+            let last = self.errand.iter().take(action.into()).rposition(|action| action.undo.is_some())?;
+            Some(ScriptStep { action: last as u8, is_undo: true, ..step })
         };
         if *outcome == Outcome::Unknown || step.is_undo && !has_succeeded {
             return None;
         }
         if step.is_undo || !has_succeeded {
-            return undo_below(step.deed);
+            return undo_below(step.action);
         }
-        let next = step.deed.checked_add(1)?;
-        if self.errand.get(usize::from(next))?.follows(outcome) {
-            Some(Step { deed: next, ..step })
+        let next = step.action.checked_add(1)?;
+        if self.errand.get(usize::from(next))?.runs_after(outcome) {
+            Some(ScriptStep { action: next, ..step })
         } else {
             undo_below(next)
         }
@@ -220,41 +225,41 @@ pub enum ValueKind {
 
 /// The state of a workload.
 #[derive(Clone, Debug)]
-pub(super) struct Generator {
+pub(super) struct WorkloadGenerator {
     pub(super) workload: Workload,
     client: ClientId,
     clients: u8,
     /// The first of its keys, created in advance so that all uses of a name share its memory.
-    names: Arc<[Key]>,
+    keys: Arc<[Key]>,
     operation: Stream,
     key: Stream,
     arrival: Stream,
 }
 
 /// How many keys are created in advance.
-const NAMES: u32 = 1_000;
+const PREALLOCATED_KEYS: u32 = 1_000;
 
-impl Generator {
+impl WorkloadGenerator {
     pub(super) fn new(seed: u32, client: ClientId, clients: u8, workload: Workload) -> Self {
-        let stream = |purpose| Stream::new(seed, purpose, Place(256 + u32::from(client.0), 0));
+        let stream = |purpose| Stream::new(seed, purpose, StreamId(256 + u32::from(client.0), 0));
         let (operation, key) = (stream(Purpose::Operation), stream(Purpose::Key));
-        let names = (0..workload.keys.min(NAMES)).map(|number| name(number.into())).collect();
-        Self { workload, client, clients, names, operation, key, arrival: stream(Purpose::Arrival) }
+        let names = (0..workload.keys.min(PREALLOCATED_KEYS)).map(|number| key_name(number.into())).collect();
+        Self { workload, client, clients, keys: names, operation, key, arrival: stream(Purpose::Arrival) }
     }
 
     /// Whether the workload has an n-th operation (from 0) at this time. `last` is how the one before it ended.
-    pub(super) fn goes_on(&self, n: u32, now: SimTime, last: Option<&Outcome>) -> bool {
+    pub(super) fn has_next(&self, n: u32, now: SimTime, last: Option<&Outcome>) -> bool {
         if !self.workload.errand.is_empty() {
-            let Some(deed) = self.workload.errand.get(n as usize) else { return false };
-            return n == 0 || last.is_some_and(|last| deed.follows(last));
+            let Some(action) = self.workload.errand.get(n as usize) else { return false };
+            return n == 0 || last.is_some_and(|last| action.runs_after(last));
         }
         self.workload.operations.is_none_or(|limit| n < limit) && self.workload.stop.is_none_or(|stop| now < stop)
     }
 
     /// How long to wait before the n-th operation.
     pub(super) fn pause_before(&mut self, n: u32) -> SimDuration {
-        if let Some(deed) = self.workload.errand.get(n as usize) {
-            return deed.after;
+        if let Some(action) = self.workload.errand.get(n as usize) {
+            return action.after;
         }
         let (Pace::Closed { think: pause } | Pace::Open { interval: pause }) = self.workload.pace;
         pause.constant().unwrap_or_else(|| pause.sample(self.arrival.at(u64::from(n))))
@@ -262,22 +267,22 @@ impl Generator {
 
     /// The key of the n-th operation.
     pub(super) fn key(&mut self, n: u32) -> Key {
-        if let Some(deed) = self.workload.errand.get(n as usize) {
-            return deed.operation.key.clone();
+        if let Some(action) = self.workload.errand.get(n as usize) {
+            return action.operation.key.clone();
         }
         match self.workload.keys {
             0 | 1 => "x".into(),
             keys => {
                 let number = range(self.key.at(u64::from(n)), 0, u64::from(keys) - 1);
-                self.names.get(number as usize).cloned().unwrap_or_else(|| name(number))
+                self.keys.get(number as usize).cloned().unwrap_or_else(|| key_name(number))
             }
         }
     }
 
     /// The n-th operation, given the value that this client last saw for the key.
     pub(super) fn operation(&mut self, n: u32, key: Key, last_seen: Option<Value>) -> Operation {
-        if let Some(deed) = self.workload.errand.get(n as usize) {
-            return deed.operation.clone();
+        if let Some(action) = self.workload.errand.get(n as usize) {
+            return action.operation.clone();
         }
         let Mix { read, write, cas, append, add: _ } = self.workload.mix;
         let total = self.workload.mix.total();
@@ -301,6 +306,7 @@ impl Generator {
         Operation { key, update }
     }
 
+    /// The unique value that the n-th operation writes.
     fn value(&self, n: u32) -> Value {
         match self.element(n) {
             Element::Int(number) => Value::Int(number),
@@ -309,6 +315,7 @@ impl Generator {
         }
     }
 
+    /// The unique element that the n-th operation appends.
     fn element(&self, n: u32) -> Element {
         let number = i64::from(n) * i64::from(self.clients) + i64::from(self.client.0) + 1;
         match self.workload.values {
@@ -323,6 +330,6 @@ impl Generator {
     }
 }
 
-fn name(number: u64) -> Key {
+fn key_name(number: u64) -> Key {
     format!("k{number}").as_str().into()
 }

@@ -1,15 +1,15 @@
 //! The world: owns true time, randomness, network, disks, clocks and clients, and processes one event at a time. Each
 //! concern has a file of its own: `delivery`, `timers`, `inputs` (a node processes an input), `interventions`
-//! (commands), `operations` (clients), `holding` and `sleep` (clients under locks).
+//! (commands), `operations` (clients), `lock_clients` and `sleep` (clients that hold locks).
 
-mod crowd;
+mod client_pool;
 mod delivery;
-mod holding;
 mod inputs;
 mod interventions;
-mod noted;
+mod lock_clients;
+mod memo;
 mod operations;
-mod polls;
+mod quorum_requests;
 mod retries;
 mod sleep;
 mod timers;
@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use self::noted::{Noted, Summed};
+use self::memo::{IncrementalSum, MemoizedU32};
 use super::client::{Client, ClientView, OpenOperation};
 use super::command::{Command, CommandError};
 use super::config::WorldConfig;
@@ -44,39 +44,40 @@ pub struct World<P: Protocol> {
     now: Moment,
     queue: Queue,
     nodes: Vec<NodeSlot<P>>,
+    /// The initial members: all nodes that the run began with, except a storage server.
     members: NodeSet,
     network: Network,
     flights: Flights<P::Message>,
     clients: Vec<Client>,
-    /// Boxed, since the map moves its values.
+    /// The pending operations. Boxed, since the map moves its values.
     open: BTreeMap<OpId, Box<OpenOperation>>,
     next_op: u32,
     trace: Trace<P>,
     counters: Counters,
     halted: Option<Halt>,
-    at_this_instant: u32,
+    events_at_this_instant: u32,
     /// Where nodes and clients were moved to, the latest last.
     sites: Vec<(Endpoint, Site)>,
-    buffer: Buffer<P>,
-    noted: Noted,
-    verdict: Noted,
-    summed: Summed,
+    buffer: EffectsBuffer<P>,
+    history_memo: MemoizedU32,
+    verdict_memo: MemoizedU32,
+    trace_sum: IncrementalSum,
 }
 
-/// The most events at one instant. No run that makes sense has more.
-const EVENTS_AT_ONCE: u32 = 100_000;
+/// The most events at one instant. A run that exceeds this is stuck in a loop that takes no time.
+const MAX_EVENTS_PER_INSTANT: u32 = 100_000;
 
 /// The effects buffer. It is kept between events to reuse its memory, and is always empty between them.
 #[derive(Debug)]
-struct Buffer<P: Protocol>(Effects<P>);
+struct EffectsBuffer<P: Protocol>(Effects<P>);
 
-impl<P: Protocol> Default for Buffer<P> {
+impl<P: Protocol> Default for EffectsBuffer<P> {
     fn default() -> Self {
         Self(Effects::default())
     }
 }
 
-impl<P: Protocol> Clone for Buffer<P> {
+impl<P: Protocol> Clone for EffectsBuffer<P> {
     fn clone(&self) -> Self {
         Self::default()
     }
@@ -132,7 +133,7 @@ impl<P: Protocol> World<P> {
     pub fn new(config: &WorldConfig, protocol: &P::Config, seed: u32) -> Self {
         let clients = config.clients.len() as u8;
         let make_client = |(at, client)| Client::new(seed, ClientId(at as u8), clients, config.nodes, client);
-        let storage = P::locks(protocol).and_then(|terms| terms.storage_of(config.nodes));
+        let storage = P::locks(protocol).and_then(|policy| policy.storage_node(config.nodes));
         let mut world = Self {
             seed,
             config: Arc::new(config.clone()),
@@ -149,12 +150,12 @@ impl<P: Protocol> World<P> {
             trace: Trace::default(),
             counters: Counters::default(),
             halted: None,
-            at_this_instant: 0,
+            events_at_this_instant: 0,
             sites: Vec::new(),
-            buffer: Buffer::default(),
-            noted: Noted::default(),
-            verdict: Noted::default(),
-            summed: Summed::default(),
+            buffer: EffectsBuffer::default(),
+            history_memo: MemoizedU32::default(),
+            verdict_memo: MemoizedU32::default(),
+            trace_sum: IncrementalSum::default(),
         };
         for node in NodeSet::first(config.nodes).iter() {
             let mut disk = Disk::new(config.disk.sync);
@@ -175,25 +176,26 @@ impl<P: Protocol> World<P> {
         world
     }
 
-    /// A number that depends on the clients' operations alone. `work_out` is called only if one has begun or ended since the last
-    /// time; every caller must work out the same number.
+    /// Memoizes a number that depends only on the clients' operations. `compute` is called only if an operation has
+    /// begun or ended since the last call. There is one cache slot, so every caller must compute the same number.
     #[doc(hidden)]
-    pub fn noted(&self, work_out: impl FnOnce() -> u32) -> u32 {
+    pub fn memoized(&self, compute: impl FnOnce() -> u32) -> u32 {
         let Counters { invoked, ok, failed, unknown, .. } = self.counters;
-        self.noted.get(invoked + ok + failed + unknown, work_out)
+        self.history_memo.get(invoked + ok + failed + unknown, compute)
     }
 
-    /// The same for the verdict of a checker, by its number.
+    /// Like [`Self::memoized`], for the verdict of the checker with the given number.
     #[doc(hidden)]
-    pub fn noted_verdict(&self, checker: u8, work_out: impl FnOnce() -> u32) -> u32 {
+    pub fn memoized_verdict(&self, checker: u8, compute: impl FnOnce() -> u32) -> u32 {
         let Counters { invoked, ok, failed, unknown, .. } = self.counters;
-        self.verdict.get((invoked + ok + failed + unknown) << 8 | u64::from(checker), work_out)
+        self.verdict_memo.get((invoked + ok + failed + unknown) << 8 | u64::from(checker), compute)
     }
 
-    /// A sum over the trace. `add_up` adds up the records from one on; every caller must add up the same.
+    /// An incremental sum over the trace. `add_up` sums the records from the given one on. There is one cache slot, so
+    /// every caller must sum the same thing.
     #[doc(hidden)]
-    pub fn summed(&self, add_up: impl FnOnce(RecordId) -> u64) -> u64 {
-        self.summed.get(self.trace.len(), |first| add_up(RecordId(first)))
+    pub fn memoized_sum(&self, add_up: impl FnOnce(RecordId) -> u64) -> u64 {
+        self.trace_sum.get(self.trace.len(), |first| add_up(RecordId(first)))
     }
 
     #[must_use]
@@ -226,16 +228,16 @@ impl<P: Protocol> World<P> {
         &self.counters
     }
 
-    /// The servers with which the run began: all its nodes but a storage beside them.
+    /// The members that the run began with: all its nodes except a storage server.
     #[must_use]
-    pub fn first_members(&self) -> NodeSet {
+    pub fn initial_members(&self) -> NodeSet {
         self.members
     }
 
-    /// The storage beside a lock service.
+    /// The storage server that a lock service guards, if there is one.
     #[must_use]
     pub fn storage(&self) -> Option<NodeId> {
-        P::locks(&self.protocol)?.storage_of(self.config.nodes)
+        P::locks(&self.protocol)?.storage_node(self.config.nodes)
     }
 
     /// Why the run was halted, if it was.
@@ -282,18 +284,18 @@ impl<P: Protocol> World<P> {
 
     /// When the next event is due; `None` if there is none, or if the run is halted.
     pub fn next_event_at(&mut self) -> Option<SimTime> {
-        let (time, _) = self.next_current()?;
+        let (time, _) = self.peek_live_event()?;
         self.halted.is_none().then_some(time)
     }
 
     /// Processes the next event if it is due by `until`. Returns whether it did.
     pub fn step_until(&mut self, until: SimTime) -> bool {
-        let Some((time, event)) = self.next_current() else { return false };
+        let Some((time, event)) = self.peek_live_event() else { return false };
         if time > until || self.halted.is_some() {
             return false;
         }
         self.queue.pop();
-        self.at_this_instant = if time > self.now.time { 0 } else { self.at_this_instant + 1 };
+        self.events_at_this_instant = if time > self.now.time { 0 } else { self.events_at_this_instant + 1 };
         self.now = Moment { time, events: self.now.events + 1 };
         self.dispatch(event);
         self.check_limits();
@@ -325,43 +327,44 @@ impl<P: Protocol> World<P> {
             return Err(CommandError::Halted(halt));
         }
         command.check(self.node_count(), self.clients.len() as u8)?;
-        self.intervene(command);
+        self.execute_command(command);
         self.check_limits();
         Ok(())
     }
 
     fn dispatch(&mut self, event: Event) {
         match event {
-            _ if self.is_slept_through(event) => {}
-            Event::Chore { client, .. } => self.on_chore_due(client),
+            _ if self.defer_if_asleep(event) => {}
+            Event::LockTimer { client, .. } => self.on_lock_timer(client),
             Event::Flight { slot, .. } => self.end_flight(slot),
             Event::Timer { node, timer, .. } => self.on_timer_due(node, timer),
             Event::Synced { node, .. } => self.on_synced(node),
             Event::Flushed { node, .. } => self.nodes[node.slot()].disk.flush_due(self.now.time),
-            Event::Free { node, .. } => self.on_free(node),
+            Event::NodeReady { node, .. } => self.on_node_ready(node),
             Event::Invoke { client, .. } => self.on_invoke_due(client),
-            Event::Step { client, step, cause } => self.take_step(client, step, Some(cause)),
+            Event::UserStep { client, step, cause } => self.take_step(client, step, Some(cause)),
             Event::Timeout { op, .. } => self.on_timeout(op),
             Event::Retry { op, .. } => self.on_retry_due(op),
             Event::Scheduled { index } => self.on_scheduled(index),
-            Event::Flap { link, arming } => self.on_flap(link, arming),
+            Event::Flap { link, generation } => self.on_flap(link, generation),
         }
     }
 
     /// The next event. Removes stale events before it, which do not count as events of the run.
-    fn next_current(&mut self) -> Option<(SimTime, Event)> {
+    fn peek_live_event(&mut self) -> Option<(SimTime, Event)> {
         loop {
             let (time, sequence, event) = self.queue.peek()?;
             if self.is_current(time, sequence, event) {
                 return Some((time, event));
             }
             self.queue.pop();
-            if let Event::Timer { node, timer, arming } = event {
-                self.requeue_timer(node, timer, arming);
+            if let Event::Timer { node, timer, generation } = event {
+                self.requeue_timer(node, timer, generation);
             }
         }
     }
 
+    /// Whether a queued event is still live, rather than stale.
     fn is_current(&self, time: SimTime, sequence: u64, event: Event) -> bool {
         let lives = |node: NodeId, incarnation: u32| {
             let slot = &self.nodes[node.slot()];
@@ -369,22 +372,22 @@ impl<P: Protocol> World<P> {
         };
         match event {
             Event::Flight { slot, ticket } => self.flights.is_current(slot, ticket),
-            Event::Timer { node, timer, arming } => self.is_timer_due(node, timer, arming, (time, sequence)),
+            Event::Timer { node, timer, generation } => self.is_timer_due(node, timer, generation, (time, sequence)),
             Event::Synced { node, incarnation } | Event::Flushed { node, incarnation } => lives(node, incarnation),
-            Event::Free { node, ticket } => self.nodes[node.slot()].draining == Some(ticket),
-            Event::Invoke { client, run } => {
+            Event::NodeReady { node, ticket } => self.nodes[node.slot()].draining == Some(ticket),
+            Event::Invoke { client, generation: run } => {
                 let client = &self.clients[client.slot()];
-                client.is_running && client.run == run
+                client.is_running && client.workload_generation == run
             }
             Event::Timeout { op, attempt } => {
                 self.open.get(&op).is_some_and(|open| open.attempt == attempt && open.is_waiting)
             }
             Event::Retry { op, attempt } => self.open.get(&op).is_some_and(|open| open.attempt + 1 == attempt),
-            Event::Chore { client, arming } => self.clients[client.slot()].locking.arming == arming,
-            Event::Scheduled { .. } | Event::Step { .. } => true,
-            Event::Flap { link, arming } => {
-                let (from, to) = self.network.ends(link);
-                self.network.link(from, to).is_armed(arming)
+            Event::LockTimer { client, generation } => self.clients[client.slot()].lock_state.generation == generation,
+            Event::Scheduled { .. } | Event::UserStep { .. } => true,
+            Event::Flap { link, generation } => {
+                let (from, to) = self.network.endpoints(link);
+                self.network.link(from, to).is_current_flap(generation)
             }
         }
     }
@@ -396,7 +399,7 @@ impl<P: Protocol> World<P> {
             (self.open.len() as u64 > u64::from(limits.open_operations), Halt::OpenOperations),
             (self.trace.bytes() > limits.trace_bytes, Halt::TraceBytes),
             (self.now.events >= limits.events, Halt::Events),
-            (self.at_this_instant > EVENTS_AT_ONCE, Halt::Standstill),
+            (self.events_at_this_instant > MAX_EVENTS_PER_INSTANT, Halt::Standstill),
         ];
         if let Some(&(_, halt)) = reached.iter().find(|(is_reached, _)| *is_reached) {
             self.halt(halt);
@@ -414,7 +417,7 @@ impl<P: Protocol> World<P> {
         self.trace.push(self.now, cause, kind)
     }
 
-    /// Among how many nodes clients look for a server.
+    /// How many nodes a client chooses its contact from: all but a storage server that is the last node.
     fn contact_count(&self) -> u8 {
         self.node_count() - u8::from(self.storage() == Some(NodeId(self.node_count())))
     }

@@ -1,17 +1,17 @@
-//! Random traces that the crate `crdts` was run on: sets, registers, counters, last-writer-wins registers, version vectors.
-//! After each step the replica that was touched must have the value that it had there. In the end all are merged into one,
-//! in many orders and with doubles.
+//! Random traces recorded from the `crdts` crate: sets, registers, counters, last-writer-wins registers and version
+//! vectors. After each step, the affected replica must have the recorded value. Finally all replicas are merged, in
+//! many orders and with duplicates.
 
 use netsplit_sim::base::{NodeId, Wall};
 use netsplit_sim::data::{
-    Causality, Dot, DvvSet, GCounter, LwwMap, LwwRegister, Merge, MvRegister, OptOrSet, OrSet, PnCounter, Stamp,
+    Causality, Dot, DvvSet, GCounter, LwwMap, LwwRegister, LwwTimestamp, Merge, MvRegister, OptOrSet, OrSet, PnCounter,
     VersionVector,
 };
 use serde_json::{Value, json};
 
-use super::{Draws, cases, number};
+use super::{Lcg, cases, number};
 
-/// Goes through a trace with one type.
+/// Replays a trace on one CRDT type.
 fn replay<T: Clone + Merge>(
     case: &Value,
     start: &T,
@@ -33,7 +33,7 @@ fn replay<T: Clone + Merge>(
         };
         assert_eq!(read(&replicas[touched]), step["read"], "{id}, step {at}: {step}");
     }
-    let mut draws = Draws(7);
+    let mut draws = Lcg(7);
     for _ in 0..10 {
         let mut order: Vec<usize> = (0..replicas.len()).chain(0..replicas.len()).collect();
         (1..order.len()).for_each(|at| order.swap(at, draws.below(at + 1)));
@@ -108,8 +108,8 @@ fn counters_have_the_same_sums() {
 fn last_writers_are_the_same() {
     let mut lost = 0;
     for case in cases("crdts-generated/lww.dev.jsonl") {
-        let first = Stamp { wall: Wall(0), writer: NodeId(0) };
-        let stamp = |at, step: &Value| Stamp { wall: Wall(step["ts"].as_i64().expect("a stamp")), writer: at };
+        let first = LwwTimestamp { wall: Wall(0), writer: NodeId(0) };
+        let stamp = |at, step: &Value| LwwTimestamp { wall: Wall(step["ts"].as_i64().expect("a stamp")), writer: at };
         let mut start = LwwRegister::new();
         start.write(first, 0);
         let write = |register: &mut LwwRegister<u64>, at, step: &Value| {
@@ -144,7 +144,7 @@ pub(crate) fn relation(a: &Value, b: &Value) -> &'static str {
 }
 
 #[test]
-fn vectors_stand_to_each_other_as_they_did() {
+fn version_vectors_compare_and_merge_as_recorded() {
     for case in cases("crdts-generated/vclock.dev.jsonl") {
         let (id, a, b) = (&case["id"], &case["a"], &case["b"]);
         assert_eq!(relation(a, b), case["relation_a_to_b"], "{id}");

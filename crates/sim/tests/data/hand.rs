@@ -1,5 +1,5 @@
-//! Cases written by hand: of rust-crdt's tests, of the dotted version vector sets of Riak's authors, and of Dynamo's figure 3.
-//! Each case of a file is either acted out or named as unknown, which fails.
+//! Hand-written cases from rust-crdt's tests, from the dotted version vector sets of Riak's authors, and from figure 3
+//! of the Dynamo paper. A case that this file does not implement fails the test.
 
 use std::collections::BTreeMap;
 
@@ -58,7 +58,7 @@ fn multi_value(expect: &Value) {
     assert_eq!(json!(r1.values().collect::<Vec<_>>()), expect["r1_unordered"]);
 }
 
-/// A key of a map, as an element that an update adds.
+/// Models a map key as a set element that an update adds.
 fn add_bias() {
     let mut here = OrSet::new();
     here.add(A, "key");
@@ -80,7 +80,7 @@ fn concurrent_inserts() {
 }
 
 #[test]
-fn scenes_of_rust_crdt() {
+fn hand_written_cases_of_rust_crdt() {
     for case in cases("rust-crdt/hand_vectors.dev.jsonl") {
         let expect = &case["expect"];
         match case["id"].as_str().expect("a case has a name") {
@@ -100,7 +100,7 @@ fn scenes_of_rust_crdt() {
     }
 }
 
-/// Servers go by small letters.
+/// The cases name nodes with lowercase letters.
 fn server(name: &str) -> NodeId {
     NodeId(name.as_bytes()[0] - b'a' + 1)
 }
@@ -110,7 +110,7 @@ fn vector(counts: &Value) -> VersionVector {
     counts.map(|(name, count)| Dot { actor: server(name), count: number(count) }).collect()
 }
 
-/// A set of one server's writes, the last of which stand: each earlier one was read by the writer of the next.
+/// A set in which only each node's last write survives, because every write had read the one before.
 fn set(vv: &Value, values: &Value) -> DvvSet<String> {
     let mut set = DvvSet::new();
     for dot in vector(vv).iter() {
@@ -123,7 +123,7 @@ fn set(vv: &Value, values: &Value) -> DvvSet<String> {
     set
 }
 
-fn is(set: &DvvSet<String>, expect: &Value, id: &Value) {
+fn assert_set_matches(set: &DvvSet<String>, expect: &Value, id: &Value) {
     let mut values: Vec<&String> = set.values().collect();
     values.sort_unstable();
     assert_eq!((json!(values), set.context()), (expect["values"].clone(), vector(&expect["vv"])), "{id}");
@@ -150,22 +150,22 @@ fn dotted_version_vector_sets() {
             Some("update") => {
                 let mut updated = set(&case["start"]["vv"], &case["start"]["values"]);
                 put(&mut updated, &case["put"]);
-                is(&updated, expect, id);
+                assert_set_matches(&updated, expect, id);
             }
             Some("sync") => {
                 let side = |name: &str| set(&case[name]["vv"], &case[name]["values"]);
                 let (mut left, mut right) = (side("left"), side("right"));
                 left.merge(&right);
                 right.merge(&left);
-                is(&left, expect, id);
-                is(&right, expect, id);
+                assert_set_matches(&left, expect, id);
+                assert_set_matches(&right, expect, id);
             }
             _ => panic!("{id} is not acted out"),
         }
     }
 }
 
-/// Dynamo's figure 3 with its own plain vectors, and with dotted ones: while every writer has read, they agree.
+/// Dynamo's figure 3 with plain and with dotted version vectors. They agree as long as every writer reads first.
 #[test]
 fn figure_three_of_dynamo() {
     let path = oracle("dvvset/dynamo_fig3.json");
@@ -187,7 +187,7 @@ fn figure_three_of_dynamo() {
     let mut dotted: BTreeMap<&str, Siblings<&str>> = BTreeMap::new();
     for step in figure["steps"].as_array().expect("there are steps") {
         let id = step["id"].as_str().expect("a step has a name");
-        // What the server of this step holds: the versions that the context names.
+        // The versions that this step's node holds, which are those in the context.
         let named: Vec<&str> = match id {
             "read" => step["returns"].as_array().expect("versions").iter().filter_map(Value::as_str).collect(),
             _ => step["context"].as_str().map(|names| names.split('+').collect()).unwrap_or_default(),

@@ -1,10 +1,11 @@
-//! Documents that Automerge was driven through: the same names, in any order that respects what had been seen, give its text.
+//! Documents recorded from Automerge: applying the same operations with the same ids, in any causal order, gives the
+//! same text.
 
 use netsplit_sim::base::NodeId;
-use netsplit_sim::data::{CausalOp, Dot, Edit, LetterId, Merge, Range, Text, TextChange, VersionVector};
+use netsplit_sim::data::{CausalOp, Dot, Edit, LetterId, LetterRange, Merge, Text, TextChange, VersionVector};
 use serde_json::Value;
 
-use super::{Draws, cases, number};
+use super::{Lcg, cases, number};
 
 fn actor(name: &Value) -> NodeId {
     NodeId(name.as_str().expect("an actor has a name").as_bytes()[0] - b'A' + 1)
@@ -20,7 +21,7 @@ fn edit(op: &Value) -> Edit {
             let after = Some(&op["after"]).filter(|after| !after.is_null()).map(letter);
             Edit::Insert { first: letter(&op["id"]), after, letters: letters.to_owned() }
         }
-        None => Edit::Delete(Range { first: letter(&op["del"]), length: 1 }),
+        None => Edit::Delete(LetterRange { first: letter(&op["del"]), length: 1 }),
     }
 }
 
@@ -50,8 +51,8 @@ fn apply<'c>(changes: impl Iterator<Item = &'c TextChange>) -> Text {
     text
 }
 
-/// An order in which every change comes after those that its author had seen.
-fn respectful<'c>(changes: &'c [TextChange], draws: &mut Draws) -> Vec<&'c TextChange> {
+/// A random order of the changes that respects causality.
+fn random_causal_order<'c>(changes: &'c [TextChange], draws: &mut Lcg) -> Vec<&'c TextChange> {
     let mut left: Vec<&TextChange> = changes.iter().collect();
     let mut order: Vec<&TextChange> = Vec::new();
     let mut seen = VersionVector::new();
@@ -74,9 +75,9 @@ fn documents_of_automerge() {
         let text = apply(changes.iter());
         assert_eq!(text.text(), document["final"], "{id}: in the order of the file");
         ops += changes.iter().map(|change| change.operation.len()).sum::<usize>();
-        let mut draws = Draws(11);
+        let mut draws = Lcg(11);
         for _ in 0..20 {
-            let other = apply(respectful(&changes, &mut draws).into_iter());
+            let other = apply(random_causal_order(&changes, &mut draws).into_iter());
             assert!(other == text, "{id}: {:?} and not {:?}", other.text(), text.text());
         }
         for _ in 0..5 {

@@ -1,8 +1,8 @@
-//! Editing traces of real documents end with the text with which they ended.
+//! Replaying the editing traces of real documents gives their recorded final text.
 
 use std::path::PathBuf;
 
-use netsplit_sim::data::{Merge, Text, Wire};
+use netsplit_sim::data::{Merge, Text, WireSize};
 use netsplit_test_support::oracle;
 
 use netsplit_test_support::text_traces::Trace;
@@ -25,12 +25,12 @@ fn one_editor_ends_with_the_text() {
         assert!(text.text() == trace.end_content, "{name}: another text");
         let (all, deleted) = text.letters().counts();
         assert_eq!(all - deleted, trace.end_content.chars().count() as u64, "{name}");
-        // Who gets it all backwards has to let almost all of it wait, so only a part of the changes comes so.
+        // Delivering everything in reverse would buffer almost every change, so only the last 500 are reversed.
         let mut other = Text::new();
         let (early, late) = changes.split_at(changes.len() - 500);
         early.iter().chain(late.iter().rev()).for_each(|change| drop(other.receive(change.clone())));
         assert!(other == text, "{name}: another text where it was received");
-        let bytes: u64 = changes.iter().map(Wire::wire_size).sum();
+        let bytes: u64 = changes.iter().map(WireSize::wire_size).sum();
         let size = text.letters().wire_size();
         println!("{name}: {} edits, {all} letters typed, {bytes} bytes sent, {size} bytes as a whole", trace.edits());
     }

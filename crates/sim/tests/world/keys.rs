@@ -1,9 +1,10 @@
-//! Keys compare by numbers where those tell it. Whichever way they are compared, they are as their names are.
+//! Keys are compared by a numeric prefix where that decides the order. The result must always match comparing their
+//! names.
 
 use netsplit_sim::protocol::Key;
 use proptest::prelude::*;
 
-/// Names that begin alike, end where the number ends, or hold the byte that fills it up.
+/// Names that share a prefix, end where the numeric prefix ends, or contain its padding byte.
 fn name() -> impl Strategy<Value = String> {
     "[\\x00ab]{0,3}(\\x00{5}|aaaaa|é{2})?[\\x00ab]{0,3}"
 }

@@ -1,17 +1,17 @@
-//! The kernel is neutral: a second protocol, which has no leader, no log and no terms, runs through every fault with no
-//! change to it.
+//! The kernel is independent of the protocol: a second one, without leaders, logs or terms, runs through every fault
+//! with no kernel changes.
 
 use netsplit_sim::base::{SimDuration, TimeSpan};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{Command, Kind, Outcome, World, WorldConfig};
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{ALICE, ms, op, setting};
+use netsplit_test_support::lab::{ALICE, ms, op, world_config};
 use netsplit_test_support::{Gossip, Rounds};
 
 const ROUNDS: Rounds = Rounds(Some(TimeSpan { min: SimDuration::from_millis(20), max: SimDuration::from_millis(60) }));
 
 fn setting_with_writes(nodes: u8, seed: u32) -> WorldConfig {
-    let mut config = with_faults(&setting(nodes), &plan(ms(4_000)), seed);
+    let mut config = with_faults(&world_config(nodes), &plan(ms(4_000)), seed);
     for at in 0..100 {
         let write = Command::Invoke { client: ALICE, operation: op("x", at), contact: None };
         config.schedule.push((ms(at.unsigned_abs() * 40), write));
@@ -49,8 +49,8 @@ fn what_was_acknowledged_is_never_lost() {
 }
 
 #[test]
-fn an_observer_sees_equals() {
-    let mut world: World<Gossip> = World::new(&setting(3), &ROUNDS, 1);
+fn every_node_is_observed_as_a_leaderless_replica() {
+    let mut world: World<Gossip> = World::new(&world_config(3), &ROUNDS, 1);
     world.advance(ms(500));
     for (id, node) in world.nodes() {
         let process = node.process().expect("it runs");

@@ -1,12 +1,12 @@
-//! What clients do by themselves: closed and open loop, begin and end, mix and keys.
+//! Client workloads: closed and open loop, start and stop, operation mix and keys.
 
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
 use netsplit_sim::protocol::{Update, Value};
-use netsplit_sim::sim::{Command, Contact, Kind, LinkPatch, Mix, Pace, ValueKind, Wire, Workload, WorldConfig};
-use netsplit_test_support::lab::{ALICE, Lab, N1, always, ms, setting};
+use netsplit_sim::sim::{Command, Contact, Kind, LinkPatch, LinkSpec, Mix, Pace, ValueKind, Workload, WorldConfig};
+use netsplit_test_support::lab::{ALICE, N1, TestSim, constant_ms, ms, world_config};
 
 fn working(pace: Pace, shape: impl FnOnce(&mut Workload)) -> WorldConfig {
-    let mut config = setting(1);
+    let mut config = world_config(1);
     let mut workload = Workload { pace, mix: Mix { read: 0, write: 1, ..Mix::default() }, ..Workload::default() };
     shape(&mut workload);
     config.clients[0].workload = Some(workload);
@@ -14,100 +14,101 @@ fn working(pace: Pace, shape: impl FnOnce(&mut Workload)) -> WorldConfig {
     config
 }
 
-fn invoked(lab: &Lab) -> Vec<SimTime> {
-    let records = lab.records().into_iter();
+fn invoked(sim: &TestSim) -> Vec<SimTime> {
+    let records = sim.records().into_iter();
     records.filter(|record| matches!(record.kind, Kind::Invoked { .. })).map(|record| record.moment.time).collect()
 }
 
-fn updates(lab: &Lab) -> Vec<Update> {
+fn updates(sim: &TestSim) -> Vec<Update> {
     let asked = |kind| if let Kind::Invoked { operation, .. } = kind { Some(operation.update) } else { None };
-    lab.records().into_iter().filter_map(|record| asked(record.kind)).collect()
+    sim.records().into_iter().filter_map(|record| asked(record.kind)).collect()
 }
 
-const CLOSED: Pace = Pace::Closed { think: always(10) };
-const OPEN: Pace = Pace::Open { interval: always(10) };
+const CLOSED: Pace = Pace::Closed { think: constant_ms(10) };
+const OPEN: Pace = Pace::Open { interval: constant_ms(10) };
 
 #[test]
 fn a_closed_loop_thinks_after_each_answer() {
-    let mut lab = Lab::new(&working(CLOSED, |_| {}));
-    lab.until(ms(50));
+    let mut sim = TestSim::new(&working(CLOSED, |_| {}));
+    sim.until(ms(50));
     // 10 ms of thought, then 1 ms there, 2 ms on the disk, 1 ms back.
-    assert_eq!(invoked(&lab), [ms(10), ms(24), ms(38)]);
+    assert_eq!(invoked(&sim), [ms(10), ms(24), ms(38)]);
 }
 
 #[test]
-fn a_closed_loop_waits_for_an_answer_as_long_as_its_patience() {
-    let mut lab = Lab::new(&working(CLOSED, |_| {}));
-    lab.apply(Command::Cut(Wire::both(ALICE, N1))).until(ms(250));
-    assert_eq!(invoked(&lab), [ms(10), ms(120), ms(230)]);
+fn a_closed_loop_waits_for_a_reply_until_its_timeout() {
+    let mut sim = TestSim::new(&working(CLOSED, |_| {}));
+    sim.apply(Command::Cut(LinkSpec::both(ALICE, N1))).until(ms(250));
+    assert_eq!(invoked(&sim), [ms(10), ms(120), ms(230)]);
 }
 
 #[test]
 fn an_open_loop_does_not_wait() {
-    let mut lab = Lab::new(&working(OPEN, |_| {}));
-    lab.apply(Command::Cut(Wire::both(ALICE, N1))).until(ms(55));
-    assert_eq!(invoked(&lab), [ms(10), ms(20), ms(30), ms(40), ms(50)]);
-    assert_eq!(lab.world.open_operations().count(), 5);
+    let mut sim = TestSim::new(&working(OPEN, |_| {}));
+    sim.apply(Command::Cut(LinkSpec::both(ALICE, N1))).until(ms(55));
+    assert_eq!(invoked(&sim), [ms(10), ms(20), ms(30), ms(40), ms(50)]);
+    assert_eq!(sim.world.open_operations().count(), 5);
 }
 
 #[test]
 fn a_workload_begins_and_ends_when_it_is_said_to() {
-    let mut lab = Lab::new(&working(OPEN, |workload| {
+    let mut sim = TestSim::new(&working(OPEN, |workload| {
         workload.start = ms(25);
         workload.stop = Some(ms(60));
     }));
-    lab.until(ms(200));
-    assert_eq!(invoked(&lab), [ms(25), ms(35), ms(45), ms(55)]);
-    assert!(lab.world.clients().all(|(_, alice)| !alice.is_running));
-    let mut lab = Lab::new(&working(CLOSED, |workload| workload.operations = Some(2)));
-    lab.until(ms(200));
-    assert_eq!(invoked(&lab).len(), 2);
+    sim.until(ms(200));
+    assert_eq!(invoked(&sim), [ms(25), ms(35), ms(45), ms(55)]);
+    assert!(sim.world.clients().all(|(_, alice)| !alice.is_running));
+    let mut sim = TestSim::new(&working(CLOSED, |workload| workload.operations = Some(2)));
+    sim.until(ms(200));
+    assert_eq!(invoked(&sim).len(), 2);
 }
 
 #[test]
 fn a_workload_that_is_stopped_ends_with_the_open_operation() {
-    let mut lab = Lab::new(&working(CLOSED, |_| {}));
-    lab.until(ms(11)).apply(Command::SetWorkload { client: ALICE, on: false }).until(ms(200));
-    assert_eq!((invoked(&lab), lab.outcomes().len()), (vec![ms(10)], 1));
+    let mut sim = TestSim::new(&working(CLOSED, |_| {}));
+    sim.until(ms(11)).apply(Command::SetWorkload { client: ALICE, on: false }).until(ms(200));
+    assert_eq!((invoked(&sim), sim.outcomes().len()), (vec![ms(10)], 1));
 }
 
 #[test]
 fn a_closed_loop_stopped_and_started_is_still_one_loop() {
-    let mut lab = Lab::new(&working(CLOSED, |_| {}));
-    let slow = LinkPatch { delay: Some(always(30)), ..LinkPatch::default() };
-    lab.apply(Command::SetLink { wire: Wire::both(ALICE, N1), patch: slow }).until(ms(12));
-    lab.apply(Command::SetWorkload { client: ALICE, on: false })
+    let mut sim = TestSim::new(&working(CLOSED, |_| {}));
+    let slow = LinkPatch { delay: Some(constant_ms(30)), ..LinkPatch::default() };
+    sim.apply(Command::SetLink { wire: LinkSpec::both(ALICE, N1), patch: slow }).until(ms(12));
+    sim.apply(Command::SetWorkload { client: ALICE, on: false })
         .apply(Command::SetWorkload { client: ALICE, on: true });
     let mut most = 0;
-    while lab.world.step_until(ms(1_000)) {
-        most = most.max(lab.world.open_operations().count());
+    while sim.world.step_until(ms(1_000)) {
+        most = most.max(sim.world.open_operations().count());
     }
     assert_eq!(most, 1, "never two operations at once");
     // 62 ms for each, and 10 of thought: at 10, 82, 154, ...
-    assert_eq!(invoked(&lab).len(), 14);
+    assert_eq!(invoked(&sim).len(), 14);
 }
 
 #[test]
-fn starting_what_runs_changes_nothing() {
+fn starting_a_running_workload_changes_nothing() {
     let run = |start: bool| {
-        let mut lab = Lab::new(&working(CLOSED, |_| {}));
+        let mut sim = TestSim::new(&working(CLOSED, |_| {}));
         if start {
-            lab.until(ms(12)).apply(Command::SetWorkload { client: ALICE, on: true });
+            sim.until(ms(12)).apply(Command::SetWorkload { client: ALICE, on: true });
         }
-        lab.until(ms(500));
-        invoked(&lab)
+        sim.until(ms(500));
+        invoked(&sim)
     };
     assert_eq!(run(true), run(false));
 }
 
 #[test]
 fn operations_are_drawn_by_weight_and_each_value_is_written_once() {
-    let mut lab = Lab::new(&working(Pace::Open { interval: Distribution::Constant(SimDuration(100)) }, |workload| {
-        workload.mix = Mix { read: 2, write: 1, cas: 0, append: 0, add: 1 };
-        workload.operations = Some(4_000);
-    }));
-    lab.until(ms(1_000));
-    let all = updates(&lab);
+    let mut sim =
+        TestSim::new(&working(Pace::Open { interval: Distribution::Constant(SimDuration(100)) }, |workload| {
+            workload.mix = Mix { read: 2, write: 1, cas: 0, append: 0, add: 1 };
+            workload.operations = Some(4_000);
+        }));
+    sim.until(ms(1_000));
+    let all = updates(&sim);
     let share = |is_it: fn(&Update) -> bool| all.iter().filter(|update| is_it(update)).count();
     // Binomial, 4 sigma: 2,000 +- 127 and 1,000 +- 110.
     assert!((1_873..=2_127).contains(&share(|update| matches!(update, Update::Read))));
@@ -129,9 +130,9 @@ fn operations_are_drawn_by_weight_and_each_value_is_written_once() {
 fn two_clients_never_write_the_same_value() {
     let mut config = working(OPEN, |workload| workload.values = ValueKind::Bytes(64));
     config.clients.push(config.clients[0].clone());
-    let mut lab = Lab::new(&config);
-    lab.until(ms(500));
-    let mut values: Vec<Value> = updates(&lab)
+    let mut sim = TestSim::new(&config);
+    sim.until(ms(500));
+    let mut values: Vec<Value> = updates(&sim)
         .into_iter()
         .filter_map(|update| match update {
             Update::Write(value) => Some(value),

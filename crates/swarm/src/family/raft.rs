@@ -2,6 +2,7 @@
 //! shown, saved, replayed by `netsplit run`, and reduced.
 
 mod clients;
+mod convergence;
 mod coverage;
 mod faults;
 mod heal;
@@ -9,7 +10,6 @@ mod locks;
 mod members;
 mod retire;
 mod settings;
-mod together;
 mod verdict;
 mod wipes;
 
@@ -19,21 +19,21 @@ pub use verdict::{Assumptions, assumptions};
 use netsplit_check::History;
 use netsplit_protocols::raft::node::{Breaks, FollowerReads, RaftConfig, ReadPath};
 use netsplit_session::lesson::{
-    Claim, Fact, Literal, OutcomeWord, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
+    Claim, ClaimedOutcome, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
 };
 use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::base::{ClientId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{Command, Limits, NetworkConfig, WorldConfig};
 
-use self::faults::Target;
+use self::faults::FaultTargets;
 use self::heal::heal;
-use self::members::Members;
-use crate::draws::{Draws, Topic};
-use crate::{Class, Like, ReplicaCoverage, Swarmed, Trial};
+use self::members::MembershipPlan;
+use crate::draws::{DrawTopic, Draws};
+use crate::{ConfigTemplate, FaultClass, Fuzzable, ReplicaCoverage, Trial};
 
-impl Swarmed for RaftConfig {
-    const PLAINER: &'static [fn(&mut Self)] = &[
+impl Fuzzable for RaftConfig {
+    const SIMPLIFICATIONS: &'static [fn(&mut Self)] = &[
         |raft| raft.snapshot_after = Self::default().snapshot_after,
         |raft| raft.max_entries_per_append = Self::default().max_entries_per_append,
         |raft| raft.follower_reads = FollowerReads::Refuse,
@@ -46,31 +46,35 @@ impl Swarmed for RaftConfig {
         |raft| raft.own_disk_first = false,
     ];
 
-    fn draw(class: Class, seed: u32, like: Like<'_, Self>) -> Scenario {
-        if locks::are_wanted(&like) { locks::draw(class, seed, like) } else { draw_with(class, seed, like) }
+    fn draw(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Self>) -> Scenario {
+        if locks::is_lock_swarm(&template) {
+            locks::draw(class, seed, template)
+        } else {
+            draw_with(class, seed, template)
+        }
     }
 
-    fn pace(&self) -> SimDuration {
+    fn time_scale(&self) -> SimDuration {
         self.election_timeout.max
     }
 
     fn judge(scenario: &Scenario) -> Trial {
-        if has_holders(scenario) { crate::locks::judge(scenario) } else { judge(scenario) }
+        if has_lock_clients(scenario) { crate::locks::judge(scenario) } else { judge(scenario) }
     }
 
-    fn granted(scenario: &Scenario) -> u32 {
+    fn assumption_bits(scenario: &Scenario) -> u32 {
         let Assumptions { disks, clocks } = assumptions(scenario);
-        u32::from(disks) | u32::from(clocks) << 1 | u32::from(wipes::are_bearable(scenario)) << 2
+        u32::from(disks) | u32::from(clocks) << 1 | u32::from(wipes::are_all_safe(scenario)) << 2
     }
 }
 
-fn has_holders(scenario: &Scenario) -> bool {
+fn has_lock_clients(scenario: &Scenario) -> bool {
     scenario.world.clients.iter().any(|client| client.holder.is_some())
 }
 
 /// Draws the scenario of a seed, runs it and judges the run.
 #[must_use]
-pub fn run_seed(class: Class, seed: u32, breaks: Breaks) -> Trial {
+pub fn run_seed(class: FaultClass, seed: u32, breaks: Breaks) -> Trial {
     judge(&draw(class, seed, breaks))
 }
 
@@ -78,23 +82,23 @@ pub fn run_seed(class: Class, seed: u32, breaks: Breaks) -> Trial {
 /// is repeated in full only if a claim does not hold by then.
 fn judge(scenario: &Scenario) -> Trial {
     let run = |until| run_scenario(scenario, scenario.seed, until, |_| true);
-    let mut report = run(soon_enough(scenario));
+    let mut report = run(short_run_end(scenario));
     if report.claims.iter().any(|claim| !claim.holds) && report.end.time < scenario.until && report.halted.is_none() {
         report = run(scenario.until);
     }
-    sum_up(scenario, &report)
+    build_trial(scenario, &report)
 }
 
-/// The end of the shortened run, by which most runs satisfy their claim.
-fn soon_enough(scenario: &Scenario) -> SimTime {
+/// The end of the shortened run, by which most runs satisfy their progress claim.
+fn short_run_end(scenario: &Scenario) -> SimTime {
     let claimed = scenario.claims.first().and_then(|claim| Some((claim.from, claim.until?)));
     claimed.map_or(scenario.until, |(from, until)| SimTime(from.0 + until.since(from).0 / 6).min(scenario.until))
 }
 
-fn sum_up(scenario: &Scenario, report: &RunReport) -> Trial {
+fn build_trial(scenario: &Scenario, report: &RunReport) -> Trial {
     let mut coverage = Coverage::default();
     let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
-    let history = History::of(world.trace().iter().inspect(|record| coverage.see(record)));
+    let history = History::from_trace(world.trace().iter().inspect(|record| coverage.count_record(record)));
     let failures = verdict::judge(scenario, report, &history, &mut coverage);
     Trial {
         seed: scenario.seed,
@@ -112,7 +116,7 @@ fn sum_up(scenario: &Scenario, report: &RunReport) -> Trial {
 /// How long after healing a new write must be acknowledged, in maximum election timeouts.
 pub const PATIENCE: u64 = 30;
 
-fn patience(raft: &RaftConfig) -> SimDuration {
+fn recovery_time(raft: &RaftConfig) -> SimDuration {
     SimDuration(PATIENCE * raft.election_timeout.max.0)
 }
 
@@ -121,26 +125,26 @@ const EVENTS_MAX: u64 = 3_000_000;
 
 /// The scenario of a class and a seed, with some rules of the protocol switched off.
 #[must_use]
-pub fn draw(class: Class, seed: u32, breaks: Breaks) -> Scenario {
-    draw_with(class, seed, Like::Rules(&RaftConfig { break_it: breaks, ..RaftConfig::default() }))
+pub fn draw(class: FaultClass, seed: u32, breaks: Breaks) -> Scenario {
+    draw_with(class, seed, ConfigTemplate::BrokenRules(&RaftConfig { break_it: breaks, ..RaftConfig::default() }))
 }
 
-fn draw_with(class: Class, seed: u32, like: Like<'_, RaftConfig>) -> Scenario {
-    let mut draws = Draws::new(class, seed, Topic::Settings);
-    let least = if class == Class::Wipe { 3 } else { 1 };
-    let nodes = like.nodes(settings::nodes(&mut draws).max(least));
-    let mut raft = settings::raft(&mut draws, like.rules().break_it);
-    settings::follower_reads(class, seed, &mut raft);
-    settings::own_disk(class, seed, &mut raft);
-    let raft = like.settings(raft);
-    let (link, disk) = (settings::link(&mut draws, &raft), crate::draws::disk(&mut draws));
+fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, RaftConfig>) -> Scenario {
+    let mut draws = Draws::new(class, seed, DrawTopic::Settings);
+    let least = if class == FaultClass::Wipe { 3 } else { 1 };
+    let nodes = template.node_count(settings::draw_node_count(&mut draws).max(least));
+    let mut raft = settings::draw_config(&mut draws, template.config().break_it);
+    settings::maybe_require_leader_for_reads(class, seed, &mut raft);
+    settings::draw_own_disk_first(class, seed, &mut raft);
+    let raft = template.resolve(raft);
+    let (link, disk) = (settings::draw_link(&mut draws, &raft), crate::draws::draw_disk(&mut draws));
     let start = draws.time(SimTime::ZERO, SimTime::from_millis(800));
     let heal_at = SimTime(start.0 + draws.range(1_500_000, 5_000_000));
-    let mut clients = clients::clients(&mut Draws::new(class, seed, Topic::Clients), nodes, &raft, heal_at);
-    let members = Members::draw(&mut Draws::new(class, seed, Topic::Members), class, nodes, start, heal_at);
+    let mut clients = clients::draw_clients(&mut Draws::new(class, seed, DrawTopic::Clients), nodes, &raft, heal_at);
+    let members = MembershipPlan::draw(&mut Draws::new(class, seed, DrawTopic::Members), class, nodes, start, heal_at);
     let with_workloads = clients.len() as u8;
-    clients.push(clients::probe());
-    let target = Target {
+    clients.push(clients::probe_client());
+    let target = FaultTargets {
         members: &members,
         raft: &raft,
         link: &link,
@@ -149,17 +153,17 @@ fn draw_with(class: Class, seed: u32, like: Like<'_, RaftConfig>) -> Scenario {
         start,
         heal_at,
     };
-    let mut mood = Draws::new(class, seed, Topic::Mood);
-    let faults = faults::faults(class, &mut mood, &mut Draws::new(class, seed, Topic::Faults), &target);
-    let struck: Vec<&Command> = faults.iter().map(|(_, command)| command).collect();
-    let healed = heal(&members, with_workloads + 1, (&link, disk.sync), &struck);
+    let mut profile = Draws::new(class, seed, DrawTopic::FaultProfile);
+    let faults = faults::draw_faults(class, &mut profile, &mut Draws::new(class, seed, DrawTopic::Faults), &target);
+    let fault_commands: Vec<&Command> = faults.iter().map(|(_, command)| command).collect();
+    let healed = heal(&members, with_workloads + 1, (&link, disk.sync), &fault_commands);
     let probe = ClientId(with_workloads);
-    let again = if mood.percent(60) { orders_again(&members, &raft, heal_at) } else { Vec::new() };
+    let repeated = if profile.percent(60) { repeat_orders(&members, &raft, heal_at) } else { Vec::new() };
     let mut schedule = faults;
     schedule.extend(members.commands);
     schedule.extend(healed.into_iter().map(|command| (heal_at, command)));
-    schedule.push((heal_at, ask(probe)));
-    schedule.extend(again);
+    schedule.push((heal_at, probe_write(probe)));
+    schedule.extend(repeated);
     netsplit_sim::base::sort_by_key(&mut schedule, |(time, _)| *time);
     let world = WorldConfig {
         nodes,
@@ -170,24 +174,24 @@ fn draw_with(class: Class, seed: u32, like: Like<'_, RaftConfig>) -> Scenario {
         limits: Limits { events: EVENTS_MAX, ..Limits::default() },
         ..WorldConfig::default()
     };
-    let mut scenario = assemble(class, seed, raft, world, (heal_at, probe));
-    retire::shut_down_who_left(&mut scenario, members.retirements);
-    if class == Class::Wipe {
-        wipes::spare_what_is_needed(&mut scenario);
+    let mut scenario = build_scenario(class, seed, raft, world, (heal_at, probe));
+    retire::shut_down_removed_nodes(&mut scenario, members.retirements);
+    if class == FaultClass::Wipe {
+        wipes::downgrade_unsafe_wipes(&mut scenario);
     }
     scenario
 }
 
-fn ask(client: ClientId) -> Command {
+fn probe_write(client: ClientId) -> Command {
     let operation = Operation { key: "probe".into(), update: Update::Write(Value::Int(1)) };
     Command::Invoke { client, operation, contact: None }
 }
 
-/// The operator repeats the last order about each server after healing, in case it was refused before.
-fn orders_again(members: &Members, raft: &RaftConfig, heal_at: SimTime) -> Vec<(SimTime, Command)> {
+/// The operator repeats the last order about each node after healing, in case it was rejected before.
+fn repeat_orders(members: &MembershipPlan, raft: &RaftConfig, heal_at: SimTime) -> Vec<(SimTime, Command)> {
     let gap = raft.election_timeout.max.0;
     let mut all = Vec::new();
-    for (n, &order) in members.unfinished.iter().enumerate() {
+    for (n, &order) in members.last_orders.iter().enumerate() {
         for time in 1..=2 {
             let at = SimTime(heal_at.0 + time * gap + n as u64 * gap / 4);
             all.push((at, Command::Order { node: None, order }));
@@ -196,20 +200,20 @@ fn orders_again(members: &Members, raft: &RaftConfig, heal_at: SimTime) -> Vec<(
     all
 }
 
-fn assemble(
-    class: Class,
+fn build_scenario(
+    class: FaultClass,
     seed: u32,
     raft: RaftConfig,
     world: WorldConfig,
     (heal_at, probe): (SimTime, ClientId),
 ) -> Scenario {
-    let end = heal_at + patience(&raft);
+    let end = heal_at + recovery_time(&raft);
     let progress = Claim {
         name: format!("once all is mended, a new write is acknowledged within {PATIENCE} maximum election timeouts"),
         quantifier: Quantifier::Sometimes,
         predicate: Predicate::All(vec![Literal {
             holds: true,
-            fact: Fact::LastOutcome { client: probe, is: OutcomeWord::Ok },
+            fact: Fact::LastOutcome { client: probe, is: ClaimedOutcome::Ok },
         }]),
         from: heal_at,
         until: Some(end),
@@ -235,8 +239,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_drawn_can_run_and_is_drawn_alike_again() {
-        for class in Class::ALL {
+    fn generated_scenarios_are_valid_and_deterministic() {
+        for class in FaultClass::ALL {
             for seed in 0..200 {
                 let scenario = draw(class, seed, Breaks::NONE);
                 assert_eq!(scenario.problems(), [], "{class} {seed}");

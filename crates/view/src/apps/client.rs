@@ -7,33 +7,34 @@ use netsplit_sim::base::ClientId;
 use netsplit_sim::protocol::{Element, Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, Outcome};
 
-use crate::chronicle::{Chronicle, OperationBar};
-use crate::describe::{Names, rounded};
+use crate::describe::{Names, round_to_ms};
 use crate::stage::SeenBy;
+use crate::trace_index::{OperationSpan, TraceIndex};
 
 /// A user action in an app.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AppDeed {
+pub enum AppAction {
     /// Reads the key again.
     Refresh,
     /// Adds an item to the cart.
-    Put(String),
+    AddItem(String),
     /// Removes an item from the cart.
-    Remove(Element),
+    RemoveItem(Element),
+    /// Adds one to the like counter.
     Like,
     /// Overwrites the page, or posts to the feed.
-    Say(String),
+    Post(String),
 }
 
 /// The result of the client's last successful read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Shown {
+pub enum AppContent {
     /// No successful read yet.
     NotRead,
     /// One version, as elements: the items of a cart or a feed, else a single element. Empty if the key has no value.
-    One(Vec<Element>),
+    Single(Vec<Element>),
     /// Concurrent versions (siblings).
-    Several(Vec<String>),
+    Siblings(Vec<String>),
 }
 
 /// The status of the client's last operation on the key.
@@ -41,69 +42,73 @@ pub enum Shown {
 pub enum AppStatus {
     /// No operation yet.
     Idle,
-    /// Pending: no outcome yet.
-    Waits(String),
-    /// The client was told that it succeeded.
-    Done(String),
-    /// The client was told that nothing was done: a definite failure.
-    Refused(String),
-    /// The client got no answer, so the operation may have been applied or not.
+    /// No outcome yet. Holds the status text.
+    Pending(String),
+    /// The operation succeeded. Holds the status text.
+    Acknowledged(String),
+    /// The operation definitely failed and had no effect. Holds the status text.
+    Rejected(String),
+    /// The client got no response, so the operation may or may not have been applied. Holds the status text.
     Unknown(String),
 }
 
+/// One client's app for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct App {
+pub struct ClientApp {
     pub client: ClientId,
+    /// The client's display name.
     pub name: String,
     pub kind: AppKind,
     pub key: Key,
-    pub shown: Shown,
+    /// The result of the client's last successful read.
+    pub content: AppContent,
     pub status: AppStatus,
 }
 
-impl App {
+impl ClientApp {
     /// The database operation for a user action.
     #[must_use]
-    pub fn operation(&self, deed: AppDeed) -> Operation {
-        let update = match (deed, self.kind) {
-            (AppDeed::Refresh, _) => Update::Read,
-            (AppDeed::Put(thing), _) => Update::Include(Element::Text(thing.into())),
-            (AppDeed::Remove(thing), _) => Update::Exclude(thing),
-            (AppDeed::Like, _) => Update::Add(1),
-            (AppDeed::Say(words), AppKind::Feed) => Update::Append(Element::Text(words.into())),
-            (AppDeed::Say(words), AppKind::Cart | AppKind::Page | AppKind::Likes) => {
+    pub fn operation(&self, action: AppAction) -> Operation {
+        let update = match (action, self.kind) {
+            (AppAction::Refresh, _) => Update::Read,
+            (AppAction::AddItem(thing), _) => Update::Include(Element::Text(thing.into())),
+            (AppAction::RemoveItem(thing), _) => Update::Exclude(thing),
+            (AppAction::Like, _) => Update::Add(1),
+            (AppAction::Post(words), AppKind::Feed) => Update::Append(Element::Text(words.into())),
+            (AppAction::Post(words), AppKind::Cart | AppKind::Page | AppKind::Likes) => {
                 Update::Write(Value::Text(words.into()))
             }
         };
         Operation { key: self.key.clone(), update }
     }
 
-    /// The first of the shop's goods that is not in the cart.
+    /// The first product that isn't in the cart yet.
     #[must_use]
-    pub fn offer(&self) -> Option<&'static str> {
-        let Shown::One(items) = &self.shown else { return GOODS.first().copied() };
+    pub fn suggested_item(&self) -> Option<&'static str> {
+        let AppContent::Single(items) = &self.content else { return PRODUCTS.first().copied() };
         let is_there = |thing: &&str| items.iter().any(|item| matches!(item, Element::Text(text) if **text == **thing));
-        GOODS.iter().find(|thing| !is_there(thing)).copied()
+        PRODUCTS.iter().find(|thing| !is_there(thing)).copied()
     }
 }
 
-const GOODS: [&str; 6] = ["lamp", "cup", "book", "pen", "chair", "clock"];
+/// The products that can be added to a cart.
+const PRODUCTS: [&str; 6] = ["lamp", "cup", "book", "pen", "chair", "clock"];
 
-/// The client apps that `seen_by` can know of, as they were before trace record `seen`. Which client uses which key follows
-/// from the operations that the scenario schedules and from those already invoked.
+/// The client apps visible to `seen_by`, as of the first `seen` trace records. Which client uses which key is derived
+/// from the scenario's scheduled operations and those already invoked.
 #[must_use]
-pub fn client_apps(scenario: &Scenario, chronicle: &Chronicle, seen: u64, seen_by: SeenBy) -> Vec<App> {
+pub fn client_apps(scenario: &Scenario, trace_index: &TraceIndex, seen: u64, seen_by: SeenBy) -> Vec<ClientApp> {
     if !has_apps(scenario) {
         return Vec::new();
     }
-    let before = chronicle.operations().partition_point(|bar| bar.record.0 < seen);
-    let done = &chronicle.operations()[..before];
+    let before = trace_index.operations().partition_point(|op_span| op_span.record.0 < seen);
+    let done = &trace_index.operations()[..before];
     let mut uses: Vec<(ClientId, Key)> = Vec::new();
     let asked = scenario.world.schedule.iter().filter_map(|(_, command)| match command {
         Command::Invoke { client, operation, .. } => Some((*client, &operation.key)),
         _ => None,
     });
-    for (client, key) in asked.chain(done.iter().map(|bar| (bar.client, &bar.operation.key))) {
+    for (client, key) in asked.chain(done.iter().map(|op_span| (op_span.client, &op_span.operation.key))) {
         if is_app(scenario, key) && !uses.iter().any(|(other, known)| (*other, known) == (client, key)) {
             uses.push((client, key.clone()));
         }
@@ -116,11 +121,11 @@ pub fn client_apps(scenario: &Scenario, chronicle: &Chronicle, seen: u64, seen_b
     netsplit_sim::base::sort(&mut uses);
     let app = |(client, key): (ClientId, Key)| {
         let kind = AppKind::of(&key)?;
-        let mine: Vec<&OperationBar> =
-            done.iter().filter(|bar| bar.client == client && bar.operation.key == key).collect();
+        let own_ops: Vec<&OperationSpan> =
+            done.iter().filter(|op_span| op_span.client == client && op_span.operation.key == key).collect();
         let name = Names::new(&scenario.world).client(client);
-        let (shown, status) = (shown(&mine, seen), status(&mine, seen));
-        Some(App { client, name, kind, key, shown, status })
+        let (shown, status) = (last_read_content(&own_ops, seen), last_status(&own_ops, seen));
+        Some(ClientApp { client, name, kind, key, content: shown, status })
     };
     uses.into_iter().filter_map(app).collect()
 }
@@ -141,20 +146,24 @@ fn is_app(scenario: &Scenario, key: &Key) -> bool {
 }
 
 /// The result of the last read that succeeded before record `seen`.
-fn shown(mine: &[&OperationBar], seen: u64) -> Shown {
-    let answer = |bar: &&&OperationBar| {
-        let is_read = bar.operation.update.is_read();
-        is_read && matches!(&bar.ended, Some((stamp, Outcome::Ok { .. })) if stamp.record.0 < seen)
+fn last_read_content(own_ops: &[&OperationSpan], seen: u64) -> AppContent {
+    let answer = |op_span: &&&OperationSpan| {
+        let is_read = op_span.operation.update.is_read();
+        is_read && matches!(&op_span.ended, Some((point, Outcome::Ok { .. })) if point.record.0 < seen)
     };
-    let last = mine.iter().filter(answer).max_by_key(|bar| bar.ended.as_ref().map(|(stamp, _)| stamp.record));
-    let Some((_, Outcome::Ok { values, .. })) = last.and_then(|bar| bar.ended.as_ref()) else { return Shown::NotRead };
+    let last =
+        own_ops.iter().filter(answer).max_by_key(|op_span| op_span.ended.as_ref().map(|(point, _)| point.record));
+    let Some((_, Outcome::Ok { values, .. })) = last.and_then(|op_span| op_span.ended.as_ref()) else {
+        return AppContent::NotRead;
+    };
     match values.as_slice() {
-        [] => Shown::One(Vec::new()),
-        [only] => Shown::One(elements(only)),
-        several => Shown::Several(several.iter().map(plain).collect()),
+        [] => AppContent::Single(Vec::new()),
+        [only] => AppContent::Single(elements(only)),
+        several => AppContent::Siblings(several.iter().map(plain_text).collect()),
     }
 }
 
+/// A value as a list of elements. A scalar becomes a list of one.
 fn elements(value: &Value) -> Vec<Element> {
     match value {
         Value::List(list) => list.to_vec(),
@@ -165,27 +174,28 @@ fn elements(value: &Value) -> Vec<Element> {
 }
 
 /// A value as plain text, without quotes.
-fn plain(value: &Value) -> String {
+fn plain_text(value: &Value) -> String {
     let words: Vec<String> =
         elements(value).iter().map(|element| element.to_string().trim_matches('"').to_owned()).collect();
     if words.is_empty() { "nothing".to_owned() } else { words.join(", ") }
 }
 
 /// The status of the last operation before record `seen`.
-fn status(mine: &[&OperationBar], seen: u64) -> AppStatus {
-    let Some(last) = mine.last() else { return AppStatus::Idle };
-    let what = deed(&last.operation.update);
-    match last.ended.as_ref().filter(|(stamp, _)| stamp.record.0 < seen) {
-        None => AppStatus::Waits(format!("{what}: no answer yet")),
-        Some((stamp, Outcome::Ok { .. })) => {
-            AppStatus::Done(format!("{what}: ok in {}", rounded(stamp.at.since(last.invoked_at))))
+fn last_status(own_ops: &[&OperationSpan], seen: u64) -> AppStatus {
+    let Some(last) = own_ops.last() else { return AppStatus::Idle };
+    let what = describe_update(&last.operation.update);
+    match last.ended.as_ref().filter(|(point, _)| point.record.0 < seen) {
+        None => AppStatus::Pending(format!("{what}: no answer yet")),
+        Some((point, Outcome::Ok { .. })) => {
+            AppStatus::Acknowledged(format!("{what}: ok in {}", round_to_ms(point.at.since(last.invoked_at))))
         }
-        Some((_, Outcome::Failed(_))) => AppStatus::Refused(format!("{what}: refused, nothing was done")),
+        Some((_, Outcome::Failed(_))) => AppStatus::Rejected(format!("{what}: refused, nothing was done")),
         Some((_, Outcome::Unknown)) => AppStatus::Unknown(format!("{what}: no answer, so it may be done or not")),
     }
 }
 
-fn deed(update: &Update) -> String {
+/// An update in the past tense, for the status line: "added cup", "liked".
+fn describe_update(update: &Update) -> String {
     let said = |element: &Element| element.to_string().trim_matches('"').to_owned();
     match update {
         Update::Read | Update::ReadAt(_) => "looked".to_owned(),
@@ -195,8 +205,8 @@ fn deed(update: &Update) -> String {
         Update::Add(amount) if *amount == 1 => "liked".to_owned(),
         Update::Add(amount) => format!("added {amount}"),
         Update::Append(words) => format!("posted {}", said(words)),
-        Update::Write(value) => format!("wrote {}", plain(value)),
-        Update::CompareAndSet { value, .. } => format!("swapped to {}", plain(value)),
+        Update::Write(value) => format!("wrote {}", plain_text(value)),
+        Update::CompareAndSet { value, .. } => format!("swapped to {}", plain_text(value)),
         Update::Delete => "deleted it".to_owned(),
     }
 }

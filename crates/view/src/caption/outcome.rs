@@ -1,142 +1,161 @@
-//! Captions on the outcome of a client's operation, with the reason: which replicas had stored the write by then,
-//! or why too few could.
+//! Captions for the outcome of a client's operation, with its cause: which replicas had stored the write by then, or
+//! why too few could.
 
 use netsplit_sim::base::{ClientId, NodeSet, OpId, RequestId, SimDuration};
 use netsplit_sim::protocol::Refusal;
 use netsplit_sim::sim::{AttemptEnd, Outcome};
 
 use super::Rank;
-use super::replicas::{named, written};
-use super::wording::{Teller, fitting};
-use crate::chronicle::{Attempt, Beat, BeatKind, OperationBar, ReplicaBeat, Stamp, TallyOf};
-use crate::describe::{list, rounded, shown};
+use super::replicas::{describe_write, quote_key};
+use super::wording::{CaptionWriter, first_fitting};
+use crate::describe::{format_values, list, round_to_ms};
+use crate::trace_index::{Attempt, KeyEvent, KeyEventKind, OperationSpan, QuorumTally, ReplicaEvent, TracePoint};
 
-type Told = Option<(Rank, String)>;
+/// The rank and text of a caption, or `None` if the event gets no caption.
+type OutcomeCaption = Option<(Rank, String)>;
 
-impl Teller<'_> {
-    pub(super) fn ended(
+impl CaptionWriter<'_> {
+    pub(super) fn outcome_caption(
         &self,
         (op, client): (OpId, ClientId),
         outcome: &Outcome,
         timed_out: bool,
-        when: Stamp,
-    ) -> Told {
-        let bar = self.chronicle.operation(op)?;
+        when: TracePoint,
+    ) -> OutcomeCaption {
+        let op_span = self.trace_index.operation(op)?;
         let name = self.names.client(client);
-        if let Some(told) = bar.operation.update.lock().and_then(|act| self.lock_ended(act, &name, outcome)) {
-            return told;
+        if let Some(caption) = op_span.operation.update.lock().and_then(|act| self.lock_outcome(act, &name, outcome)) {
+            return caption;
         }
-        let key = &bar.operation.key;
-        let took = bar.ended.as_ref().map_or(SimDuration::ZERO, |(end, _)| end.at.since(bar.invoked_at));
+        let key = &op_span.operation.key;
+        let took = op_span.ended.as_ref().map_or(SimDuration::ZERO, |(end, _)| end.at.since(op_span.invoked_at));
         let (rank, forms) = match outcome {
-            Outcome::Ok { values, .. } if bar.operation.update.is_read() => {
+            Outcome::Ok { values, .. } if op_span.operation.update.is_read() => {
                 let forms = vec![
-                    format!("{name} reads {key} = {}, after {}.", shown(values), rounded(took)),
-                    format!("{name} reads {}, after {}.", named(key), rounded(took)),
+                    format!("{name} reads {key} = {}, after {}.", format_values(values), round_to_ms(took)),
+                    format!("{name} reads {}, after {}.", quote_key(key), round_to_ms(took)),
                 ];
                 (Rank::Commit, forms)
             }
             Outcome::Ok { swapped: false, values } => {
                 let forms = vec![
-                    format!("{name} is told that {} is {}, so nothing was changed.", named(key), shown(values)),
+                    format!(
+                        "{name} is told that {} is {}, so nothing was changed.",
+                        quote_key(key),
+                        format_values(values)
+                    ),
                     format!("{name} is told that nothing was changed."),
                 ];
                 (Rank::Commit, forms)
             }
-            Outcome::Ok { .. } => self.confirmed(bar, &name, when),
+            Outcome::Ok { .. } => self.success_wordings(op_span, &name, when),
             Outcome::Failed(refusal) => {
-                let why = refused(bar, *refusal);
+                let why = rejection_reason(op_span, *refusal);
                 let forms = vec![
                     format!("{name} is refused: {why}. Nothing was changed."),
                     format!("{name} is refused: {why}."),
                 ];
-                (Rank::Outcome, forms)
+                (Rank::BadOutcome, forms)
             }
-            Outcome::Unknown => (Rank::Outcome, self.unknown(bar, &name, timed_out, when)),
+            Outcome::Unknown => (Rank::BadOutcome, self.unknown_outcome_wordings(op_span, &name, timed_out, when)),
         };
-        Some((rank, fitting(&forms)))
+        Some((rank, first_fitting(&forms)))
     }
 
-    /// Whether a beat is a commit or an answer that came as it should. That is never news.
-    pub(super) fn is_plain_success(&self, beat: &Beat) -> bool {
-        match &beat.what {
-            BeatKind::Committed { .. } => true,
-            BeatKind::Ended { op, outcome: Outcome::Ok { .. }, .. } => {
-                let bar = self.chronicle.operation(*op);
-                if bar.is_some_and(|bar| bar.operation.update.lock().is_some()) {
+    /// Whether a key event is a commit or a normal successful response. These are never notable.
+    pub(super) fn is_plain_success(&self, event: &KeyEvent) -> bool {
+        match &event.kind {
+            KeyEventKind::Committed { .. } => true,
+            KeyEventKind::OperationEnded { op, outcome: Outcome::Ok { .. }, .. } => {
+                let op_span = self.trace_index.operation(*op);
+                if op_span.is_some_and(|op_span| op_span.operation.update.lock().is_some()) {
                     return false;
                 }
-                let decided = bar.and_then(|bar| self.decided(bar, beat.when));
-                !matches!(decided, Some(BeatKind::Replica(ReplicaBeat::Enough { rival: Some(_), .. })))
+                let decided = op_span.and_then(|op_span| self.last_decision(op_span, event.when));
+                !matches!(decided, Some(KeyEventKind::Replica(ReplicaEvent::WriteQuorum { rival: Some(_), .. })))
             }
             _ => false,
         }
     }
 
-    /// The last decision about an operation before its client learned the outcome.
-    fn decided(&self, bar: &OperationBar, when: Stamp) -> Option<&BeatKind> {
-        let beats = self.chronicle.beats();
-        let end = beats.partition_point(|beat| beat.when.record < when.record);
-        let since = beats[..end].iter().rev().take_while(|beat| beat.when.at >= bar.invoked_at);
-        let is_about = |request: &RequestId| request.op == bar.op;
-        since.map(|beat| &beat.what).find(|what| match what {
-            BeatKind::Committed { request, .. } | BeatKind::ShortOfAcks { request, .. } => {
+    /// The last quorum decision (reached or missed) about an operation before its client learned the outcome.
+    fn last_decision(&self, op_span: &OperationSpan, when: TracePoint) -> Option<&KeyEventKind> {
+        let events = self.trace_index.key_events();
+        let end = events.partition_point(|event| event.when.record < when.record);
+        let since = events[..end].iter().rev().take_while(|event| event.when.at >= op_span.invoked_at);
+        let is_about = |request: &RequestId| request.op == op_span.op;
+        since.map(|event| &event.kind).find(|what| match what {
+            KeyEventKind::Committed { request, .. } | KeyEventKind::TooFewAcks { request, .. } => {
                 request.as_ref().is_some_and(is_about)
             }
-            BeatKind::Replica(ReplicaBeat::Enough { request, .. } | ReplicaBeat::GaveUp { request, .. }) => {
+            KeyEventKind::Replica(ReplicaEvent::WriteQuorum { request, .. } | ReplicaEvent::GaveUp { request, .. }) => {
                 is_about(request)
             }
             _ => false,
         })
     }
 
-    fn confirmed(&self, bar: &OperationBar, name: &str, when: Stamp) -> (Rank, Vec<String>) {
-        let (key, what) = (named(&bar.operation.key), written(&bar.operation.key, bar));
-        match self.decided(bar, when) {
-            Some(BeatKind::Committed { tally: Some(TallyOf { have, of, need }), .. }) if have >= need => {
-                // On disk, and not applied yet: the copies on the stage still show what was before.
+    /// The rank and alternative wordings, longest first, for an acknowledged write.
+    fn success_wordings(&self, op_span: &OperationSpan, name: &str, when: TracePoint) -> (Rank, Vec<String>) {
+        let (key, what) = (quote_key(&op_span.operation.key), describe_write(&op_span.operation.key, op_span));
+        match self.last_decision(op_span, when) {
+            Some(KeyEventKind::Committed { tally: Some(QuorumTally { have, of, need }), .. }) if have >= need => {
+                // The entry is on disk but not applied yet, so the replicas on the stage still show the previous value.
                 let who = if *of == 1 { "the only disk has".to_owned() } else { format!("{have} of {of} disks have") };
                 let forms = vec![format!("{name} is told ok: {who} {what}."), format!("{name} is told ok: {who} it.")];
                 (Rank::Commit, forms)
             }
-            Some(BeatKind::Replica(ReplicaBeat::Enough { rival: Some(_), .. })) => {
+            Some(KeyEventKind::Replica(ReplicaEvent::WriteQuorum { rival: Some(_), .. })) => {
                 let forms = vec![
                     format!("{name} is told ok, too: both sides of the cut have written {key}."),
                     format!("{name} is told ok, too, on the other side of the cut."),
                 ];
                 (Rank::Quorum, forms)
             }
-            Some(BeatKind::Replica(ReplicaBeat::Enough { acked, home, .. })) => {
-                (Rank::Commit, acknowledged(name, &what, *acked, *home))
+            Some(KeyEventKind::Replica(ReplicaEvent::WriteQuorum { acked, home, .. })) => {
+                (Rank::Commit, write_quorum_wordings(name, &what, *acked, *home))
             }
-            _ if bar.committed.is_none_or(|at| at.record > when.record) && !self.chronicle.reigns().is_empty() => {
+            _ if op_span.committed.is_none_or(|at| at.record > when.record)
+                && !self.trace_index.leadership_spans().is_empty() =>
+            {
                 let forms = vec![
                     format!("{name} is told ok before a majority has {what}."),
                     format!("{name} is told ok before a majority has it."),
                 ];
                 (Rank::Commit, forms)
             }
-            _ => (Rank::Commit, vec![format!("{name} is told ok: {}.", bar.operation), format!("{name} is told ok.")]),
+            _ => (
+                Rank::Commit,
+                vec![format!("{name} is told ok: {}.", op_span.operation), format!("{name} is told ok.")],
+            ),
         }
     }
 
-    fn unknown(&self, bar: &OperationBar, name: &str, timed_out: bool, when: Stamp) -> Vec<String> {
-        let contact = bar.attempts.last().map_or_else(|| "nobody".to_owned(), |last| last.to.to_string());
-        let ended = bar.attempts.last().and_then(|last| last.ended).map(|(_, end)| end);
-        let why = match (self.decided(bar, when), ended) {
-            (Some(BeatKind::Committed { .. }), _) if !bar.operation.update.is_read() => {
+    fn unknown_outcome_wordings(
+        &self,
+        op_span: &OperationSpan,
+        name: &str,
+        timed_out: bool,
+        when: TracePoint,
+    ) -> Vec<String> {
+        let contact = op_span.attempts.last().map_or_else(|| "nobody".to_owned(), |last| last.to.to_string());
+        let ended = op_span.attempts.last().and_then(|last| last.ended).map(|(_, end)| end);
+        let why = match (self.last_decision(op_span, when), ended) {
+            (Some(KeyEventKind::Committed { .. }), _) if !op_span.operation.update.is_read() => {
                 "the write is committed, but the reply did not arrive".to_owned()
             }
-            (Some(BeatKind::ShortOfAcks { tally, .. }), _) => {
-                let TallyOf { have, need, .. } = tally;
-                let what = if bar.operation.update.is_read() { "answered" } else { "have the write" };
+            (Some(KeyEventKind::TooFewAcks { tally, .. }), _) => {
+                let QuorumTally { have, need, .. } = tally;
+                let what = if op_span.operation.update.is_read() { "answered" } else { "have the write" };
                 format!("{have} of the {need} servers needed {what}")
             }
-            (Some(BeatKind::Replica(ReplicaBeat::GaveUp { need, replied, .. })), _) => answered(replied.len(), *need),
+            (Some(KeyEventKind::Replica(ReplicaEvent::GaveUp { need, replied, .. })), _) => {
+                reply_count_text(replied.len(), *need)
+            }
             _ if timed_out => {
-                let patience = self.names.patience(bar.client);
+                let patience = self.names.timeout(op_span.client);
                 let has_refused = |attempt: &&Attempt| matches!(attempt.ended, Some((_, AttemptEnd::Refused(_))));
-                let refused = bar.attempts.iter().rev().find(has_refused).map(|attempt| attempt.to);
+                let refused = op_span.attempts.iter().rev().find(has_refused).map(|attempt| attempt.to);
                 return vec![match refused {
                     Some(node) => format!("{node} refused {name}, and {contact} did not answer within {patience}."),
                     None => format!("{name} got no answer from {contact} within {patience}."),
@@ -149,17 +168,18 @@ impl Teller<'_> {
         vec![format!("{name} got no clear answer: {why}.")]
     }
 
-    /// A write is committed after its client ended it with an unknown outcome.
-    pub(super) fn after_all(&self, request: RequestId, when: Stamp) -> Option<String> {
-        let bar = self.chronicle.operation(request.op)?;
-        let (end, outcome) = bar.ended.as_ref()?;
-        let is_late = end.record < when.record && *outcome == Outcome::Unknown && !bar.operation.update.is_read();
-        let name = self.names.client(bar.client);
+    /// The caption for a write that commits after its client gave up with an unknown outcome.
+    pub(super) fn late_commit_text(&self, request: RequestId, when: TracePoint) -> Option<String> {
+        let op_span = self.trace_index.operation(request.op)?;
+        let (end, outcome) = op_span.ended.as_ref()?;
+        let is_late = end.record < when.record && *outcome == Outcome::Unknown && !op_span.operation.update.is_read();
+        let name = self.names.client(op_span.client);
         is_late.then(|| format!("{name}'s write is committed after all, but {name} has stopped waiting."))
     }
 }
 
-fn acknowledged(name: &str, what: &str, acked: NodeSet, home: NodeSet) -> Vec<String> {
+/// Alternative wordings, longest first, for a leaderless write that reached its quorum.
+fn write_quorum_wordings(name: &str, what: &str, acked: NodeSet, home: NodeSet) -> Vec<String> {
     let who = list(acked.iter());
     let have = if acked.len() == 1 { "has" } else { "have" };
     let stand_ins = acked.difference(home);
@@ -180,13 +200,13 @@ fn acknowledged(name: &str, what: &str, acked: NodeSet, home: NodeSet) -> Vec<St
     ]
 }
 
-/// How many servers answered, of those that a request needed.
-pub(super) fn answered(have: usize, need: u8) -> String {
+/// Says how many of the required nodes replied.
+pub(super) fn reply_count_text(have: usize, need: u8) -> String {
     if need == 1 { "no server answered".to_owned() } else { format!("{have} of the {need} servers needed answered") }
 }
 
-fn refused(bar: &OperationBar, refusal: Refusal) -> String {
-    let contact = bar.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
+fn rejection_reason(op_span: &OperationSpan, refusal: Refusal) -> String {
+    let contact = op_span.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
     match refusal {
         Refusal::NotLeader { hint: Some(leader) } => format!("{contact} follows {leader}"),
         Refusal::NotLeader { hint: None } => format!("{contact} knows no leader"),

@@ -1,62 +1,65 @@
-//! Recurring background activity: servers stand for election where they cannot reach a majority, replicas compare Merkle
-//! trees. It is captioned when it begins. After that only its consequences are, or the activity once more when nothing else
-//! has been captioned for a while, so that votes do not crowd out what a user waits for.
+//! Throttles captions for recurring background activity, such as elections in a minority partition or Merkle tree
+//! comparisons. The activity is captioned when it begins, and repeated only when nothing else has been captioned for a
+//! while, so that it does not crowd out what the user is waiting for.
 
-use super::{About, Caption, Rank};
+use super::{Caption, CaptionSubject, Rank};
 use crate::pace::ScreenTime;
 
 /// A kind of background activity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Routine {
-    /// Servers stand for election, or give up their candidacy.
+    /// Nodes start or abandon a candidacy.
     Candidacy,
     /// Candidates do not get a majority of the votes.
-    Votes,
+    TooFewVotes,
     /// Replicas find that their Merkle trees differ.
-    Trees,
-    /// Replicas suspect those beyond a cut of being down, one after the other.
+    TreesDiffer,
+    /// Replicas suspect the nodes across a partition of being down, one after another.
     Suspicion,
-    /// They trust them again.
+    /// Replicas consider suspected nodes alive again.
     Trust,
 }
 
-/// After this long without any other caption, nothing else seems to go on.
-const CALM: u64 = 9_000_000;
+/// After this much screen time without any other caption, background activity may be captioned again.
+const QUIET_PERIOD_US: u64 = 9_000_000;
 /// The same kind of activity is captioned at most this often.
-const AGAIN: u64 = 10_000_000;
+const REPEAT_INTERVAL_US: u64 = 10_000_000;
 
-/// What was captioned of it, and when.
+/// Remembers which background activity was captioned and when, to limit repetition.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Routines {
-    told: Vec<(Routine, ScreenTime)>,
+pub(super) struct RoutineThrottle {
+    /// Each background activity that was captioned, and when.
+    shown: Vec<(Routine, ScreenTime)>,
     /// When anything else was last captioned.
-    other: Option<ScreenTime>,
+    last_other_at: Option<ScreenTime>,
 }
 
-impl Routines {
-    /// An intervention or a change of leader resets the history: from now on the activity has another cause.
-    pub(super) fn hear(&mut self, caption: &Caption) {
-        if caption.about == About::Deed || caption.rank == Rank::Leader {
-            self.told.clear();
+impl RoutineThrottle {
+    /// Resets the history after an intervention or a leader change, since further activity has a new cause.
+    pub(super) fn on_offered(&mut self, caption: &Caption) {
+        if caption.subject == CaptionSubject::Intervention || caption.rank == Rank::Leader {
+            self.shown.clear();
         }
     }
 
-    /// Whether a caption is worth showing now. Only captions of background activity may not be.
-    pub(super) fn is_news(&self, caption: &Caption, now: ScreenTime) -> bool {
-        let About::Routine(routine) = caption.about else { return true };
-        let Some((_, last)) = self.told.iter().rev().find(|(told, _)| *told == routine) else { return true };
-        let is_calm = self.other.is_none_or(|other| now.0 >= other.0 + CALM);
+    /// Whether a caption may be shown now. Only background activity is ever throttled.
+    pub(super) fn allows(&self, caption: &Caption, now: ScreenTime) -> bool {
+        let CaptionSubject::Routine(routine) = caption.subject else { return true };
+        let Some((_, last)) = self.shown.iter().rev().find(|(kind, _)| *kind == routine) else { return true };
+        let is_calm = self.last_other_at.is_none_or(|other| now.0 >= other.0 + QUIET_PERIOD_US);
         // Differing trees are captioned once. After that, only the repairs that follow are.
-        routine != Routine::Trees && is_calm && now.0 >= last.0 + AGAIN
+        routine != Routine::TreesDiffer && is_calm && now.0 >= last.0 + REPEAT_INTERVAL_US
     }
 
     /// Records that a caption is shown.
-    pub(super) fn tell(&mut self, caption: &Caption, now: ScreenTime) {
-        match caption.about {
-            About::Routine(routine) => self.told.push((routine, now)),
-            About::Deed | About::Outcome(_) | About::Awaited(_) | About::Attempt(_) | About::Course => {
-                self.other = Some(now)
-            }
+    pub(super) fn on_shown(&mut self, caption: &Caption, now: ScreenTime) {
+        match caption.subject {
+            CaptionSubject::Routine(routine) => self.shown.push((routine, now)),
+            CaptionSubject::Intervention
+            | CaptionSubject::Outcome(_)
+            | CaptionSubject::Progress(_)
+            | CaptionSubject::Attempt(_)
+            | CaptionSubject::Other => self.last_other_at = Some(now),
         }
     }
 }
@@ -66,30 +69,30 @@ mod tests {
     use super::*;
     use netsplit_sim::base::{OpId, SimTime};
 
-    fn caption(rank: Rank, about: About) -> Caption {
-        Caption { rank, at: SimTime::ZERO, record: None, about, text: String::new() }
+    fn caption(rank: Rank, about: CaptionSubject) -> Caption {
+        Caption { rank, at: SimTime::ZERO, record: None, subject: about, text: String::new() }
     }
 
     #[test]
-    fn votes_in_vain_are_told_once_while_people_have_something_to_hear() {
-        let mut routines = Routines::default();
-        let votes = caption(Rank::Routine, About::Routine(Routine::Votes));
-        assert!(routines.is_news(&votes, ScreenTime(0)));
-        routines.tell(&votes, ScreenTime(0));
-        routines.tell(&caption(Rank::Commit, About::Outcome(OpId(1))), ScreenTime(5_000_000));
-        assert!(!routines.is_news(&votes, ScreenTime(13_000_000)), "a client was answered a moment ago");
-        assert!(routines.is_news(&votes, ScreenTime(14_000_000)), "nothing else goes on");
-        routines.hear(&caption(Rank::Rest, About::Deed));
-        assert!(routines.is_news(&votes, ScreenTime(6_000_000)), "somebody has cut or mended something");
+    fn failed_elections_are_not_repeated_while_other_captions_appear() {
+        let mut routines = RoutineThrottle::default();
+        let votes = caption(Rank::Routine, CaptionSubject::Routine(Routine::TooFewVotes));
+        assert!(routines.allows(&votes, ScreenTime(0)));
+        routines.on_shown(&votes, ScreenTime(0));
+        routines.on_shown(&caption(Rank::Commit, CaptionSubject::Outcome(OpId(1))), ScreenTime(5_000_000));
+        assert!(!routines.allows(&votes, ScreenTime(13_000_000)), "a client was answered a moment ago");
+        assert!(routines.allows(&votes, ScreenTime(14_000_000)), "nothing else goes on");
+        routines.on_offered(&caption(Rank::Minor, CaptionSubject::Intervention));
+        assert!(routines.allows(&votes, ScreenTime(6_000_000)), "somebody has cut or mended something");
     }
 
     #[test]
-    fn trees_that_differ_are_told_once() {
-        let mut routines = Routines::default();
-        let trees = caption(Rank::Routine, About::Routine(Routine::Trees));
-        routines.tell(&trees, ScreenTime(0));
-        assert!(!routines.is_news(&trees, ScreenTime(600_000_000)));
-        routines.hear(&caption(Rank::Quorum, About::Deed));
-        assert!(routines.is_news(&trees, ScreenTime(600_000_000)));
+    fn differing_trees_are_captioned_once() {
+        let mut routines = RoutineThrottle::default();
+        let trees = caption(Rank::Routine, CaptionSubject::Routine(Routine::TreesDiffer));
+        routines.on_shown(&trees, ScreenTime(0));
+        assert!(!routines.allows(&trees, ScreenTime(600_000_000)));
+        routines.on_offered(&caption(Rank::Quorum, CaptionSubject::Intervention));
+        assert!(routines.allows(&trees, ScreenTime(600_000_000)));
     }
 }

@@ -1,152 +1,173 @@
-//! The text of captions. Each says what happened and why, in the words of `describe`. If a form has too many words, a
-//! shorter one is used.
+//! The text of captions. Each says what happened and why, using the phrases from `describe`. If a wording is too long,
+//! a shorter alternative is used.
 
 use netsplit_check::InvariantBroken;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
-use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, Wire};
+use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};
 
-use super::replicas::written;
-use super::{About, Caption, Rank, WORDS_MAX};
-use crate::chronicle::{Beat, BeatKind, Chronicle, Loss, OperationBar, Stamp, Standing, TallyOf, WhyDown};
-use crate::describe::{Names, command, list, order_refusal, rounded};
+use super::replicas::describe_write;
+use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
+use crate::describe::{Names, admin_rejection_reason, describe_command, list, round_to_ms};
 use crate::sides::Side;
+use crate::trace_index::{
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, StepDownCause, TraceIndex, TracePoint,
+};
 
-/// Writes captions for the beats of one run.
-pub(super) struct Teller<'a> {
-    pub(super) chronicle: &'a Chronicle,
+/// Writes the captions for the key events of one run.
+pub(super) struct CaptionWriter<'a> {
+    pub(super) trace_index: &'a TraceIndex,
     pub(super) names: &'a Names<'a>,
 }
 
-/// The rank and the text of a caption.
-type Told = Option<(Rank, String)>;
+/// The rank and text of a caption, or `None` if the event gets no caption.
+type RankedText = Option<(Rank, String)>;
 
 /// The caption of a violated invariant.
-pub(super) fn invariant(broken: &InvariantBroken) -> Caption {
+pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
     let forms = [
         format!("Rule {} is broken: {}.", broken.invariant.id(), broken.seen),
-        format!("{}.", sentence_start(&broken.seen)),
+        format!("{}.", capitalize(&broken.seen)),
         format!("A rule is broken: {}, {}.", broken.invariant.id(), broken.invariant.name()),
     ];
-    Caption { rank: Rank::Invariant, at: broken.at.time, record: None, about: About::Course, text: fitting(&forms) }
+    Caption {
+        rank: Rank::Invariant,
+        at: broken.at.time,
+        record: None,
+        subject: CaptionSubject::Other,
+        text: first_fitting(&forms),
+    }
 }
 
-fn halted(halt: Halt) -> String {
-    fitting(&[format!("The run has stopped: {halt}."), "The run has stopped at a limit.".into()])
+fn halted_text(halt: Halt) -> String {
+    first_fitting(&[format!("The run has stopped: {halt}."), "The run has stopped at a limit.".into()])
 }
 
-/// The first form within the word limit. If none is, the last one, truncated.
-pub(super) fn fitting(forms: &[String]) -> String {
+/// The first wording within the word limit. If none fits, the last one, truncated.
+pub(super) fn first_fitting(forms: &[String]) -> String {
     let is_short = |form: &&String| form.split_whitespace().count() <= WORDS_MAX;
     let chosen = forms.iter().find(is_short).or(forms.last()).cloned().unwrap_or_default();
     let words: Vec<&str> = chosen.split_whitespace().collect();
     if words.len() <= WORDS_MAX { chosen } else { format!("{} ...", words[..WORDS_MAX - 1].join(" ")) }
 }
 
-impl Teller<'_> {
-    pub(super) fn tell(&self, beat: &Beat) -> Told {
-        let when = beat.when;
-        match &beat.what {
-            BeatKind::Command(it) => self.command(it, when),
-            BeatKind::Flapped { from, to, is_up } => self.flapped((*from, *to), *is_up),
-            // The candidacy that follows at once covers it.
-            BeatKind::TimedOut { .. } => None,
-            BeatKind::Stands { node, term, standing, is_asked } => {
-                self.stands(*node, *term, (*standing, *is_asked), when)
+impl CaptionWriter<'_> {
+    pub(super) fn event_caption(&self, event: &KeyEvent) -> RankedText {
+        let when = event.when;
+        match &event.kind {
+            KeyEventKind::Command(it) => self.command_caption(it, when),
+            KeyEventKind::LinkFlapped { from, to, is_up } => self.flap_caption((*from, *to), *is_up),
+            // The candidacy that immediately follows has its own caption.
+            KeyEventKind::ElectionTimeout { .. } => None,
+            KeyEventKind::Campaigns { node, term, role, is_transfer } => {
+                self.campaign_caption(*node, *term, (*role, *is_transfer), when)
             }
-            BeatKind::Leads { node, term, votes, voters, rival } => Some(if self.has_primary() {
-                takes_over((*node, *term), *votes, *rival)
+            KeyEventKind::Elected { node, term, votes, voters, rival } => Some(if self.is_primary_backup() {
+                new_primary_caption((*node, *term), *votes, *rival)
             } else {
-                leads((*node, *term), *votes, *voters, *rival)
+                new_leader_caption((*node, *term), *votes, *voters, *rival)
             }),
-            BeatKind::StepsDown { node, was, term, why, .. } => {
-                Some(steps_down(self.chronicle.era(), *node, *was, *term, *why))
+            KeyEventKind::StepsDown { node, was, term, why, .. } => {
+                Some(step_down_caption(self.trace_index.term_name(), *node, *was, *term, *why))
             }
-            BeatKind::Clock { node, what } => Some((Rank::Quorum, fitting(&[what.words(*node, self.names)?]))),
-            BeatKind::CaughtUp { node, learner } => {
-                Some((Rank::Rest, format!("{learner} has caught up. {node} gives it a vote.")))
+            KeyEventKind::Clock { node, what } => {
+                Some((Rank::Quorum, first_fitting(&[what.caption(*node, self.names)?])))
             }
-            BeatKind::OrderRefused { node, order, why } => Some((
-                Rank::Outcome,
-                fitting(&[
-                    format!("{node} does not {order}: {}.", order_refusal(*why)),
+            KeyEventKind::LearnerPromoted { node, learner } => {
+                Some((Rank::Minor, format!("{learner} has caught up. {node} gives it a vote.")))
+            }
+            KeyEventKind::AdminRequestRejected { node, order, why } => Some((
+                Rank::BadOutcome,
+                first_fitting(&[
+                    format!("{node} does not {order}: {}.", admin_rejection_reason(*why)),
                     format!("{node} does not {order}."),
                 ]),
             )),
-            BeatKind::ShortOfVotes { node, term, is_pre, tally } => {
-                Some((Rank::Routine, short_of_votes(self.chronicle.era(), *node, *term, *is_pre, *tally)))
+            KeyEventKind::TooFewVotes { node, term, is_pre, tally } => {
+                Some((Rank::Routine, too_few_votes_text(self.trace_index.term_name(), *node, *term, *is_pre, *tally)))
             }
-            BeatKind::ShortOfAcks { node, index, request, tally } => {
-                let TallyOf { have, of, need } = tally;
-                let what = self.of_client(*request).unwrap_or_else(|| format!("{node}'s entry {index}"));
+            KeyEventKind::TooFewAcks { node, index, request, tally } => {
+                let QuorumTally { have, of, need } = tally;
+                let what = self.describe_request(*request).unwrap_or_else(|| format!("{node}'s entry {index}"));
                 let text = match request.is_some_and(|request| self.is_read(request.op)) {
                     true => format!("{what} has {have} of {of} answers and needs {need}."),
                     false => format!("{what} is on {have} of {of} servers and needs {need}."),
                 };
                 Some((Rank::Quorum, text))
             }
-            BeatKind::Committed { node, first, last, request, tally } => {
-                let after_all = request.filter(|_| first == last).and_then(|request| self.after_all(request, when));
-                let plain = || self.committed(*node, (*first, *last), *request, *tally);
-                // A leader's own entry is no client's write.
-                let rank = if request.is_none() && first == last { Rank::Rest } else { Rank::Commit };
+            KeyEventKind::Committed { node, first, last, request, tally } => {
+                let after_all =
+                    request.filter(|_| first == last).and_then(|request| self.late_commit_text(request, when));
+                let plain = || self.commit_text(*node, (*first, *last), *request, *tally);
+                // An entry that the leader appended on its own is not a client's write.
+                let rank = if request.is_none() && first == last { Rank::Minor } else { Rank::Commit };
                 Some((rank, after_all.unwrap_or_else(plain)))
             }
-            BeatKind::Refused { request, node, refusal } => self.refused(*request, *node, *refusal, when),
-            BeatKind::Unanswered { request, node, end } => self.unanswered(*request, *node, *end, when),
-            BeatKind::Unheard { request, node, is_answer } => self.unheard(*request, *node, *is_answer),
-            BeatKind::Ended { op, client, outcome, timed_out } => self.ended((*op, *client), outcome, *timed_out, when),
-            BeatKind::QuorumLost { best, of } => {
+            KeyEventKind::AttemptRejected { request, node, refusal } => {
+                self.rejection_caption(*request, *node, *refusal, when)
+            }
+            KeyEventKind::AttemptUnanswered { request, node, end } => {
+                self.no_response_caption(*request, *node, *end, when)
+            }
+            KeyEventKind::ClientMessageDropped { request, node, is_response } => {
+                self.dropped_message_caption(*request, *node, *is_response)
+            }
+            KeyEventKind::OperationEnded { op, client, outcome, timed_out } => {
+                self.outcome_caption((*op, *client), outcome, *timed_out, when)
+            }
+            KeyEventKind::QuorumLost { best, of } => {
                 let need = of / 2 + 1;
                 Some((Rank::Quorum, format!("Nobody reaches a majority any more: {best} of {of} at best, not {need}.")))
             }
-            BeatKind::QuorumRegained { best, of } => {
+            KeyEventKind::QuorumRegained { best, of } => {
                 Some((Rank::Quorum, format!("A majority can talk again: {best} of {of}.")))
             }
-            BeatKind::Lost(at) => self.chronicle.losses().get(*at).map(|loss| self.lost(loss)),
-            BeatKind::Replica(it) => self.replica(it),
-            BeatKind::Lock(it) => self.lock(*it, when),
-            BeatKind::Halted(halt) => Some((Rank::Rest, halted(*halt))),
+            KeyEventKind::EntriesLost(at) => {
+                self.trace_index.losses().get(*at).map(|loss| self.lost_entries_caption(loss))
+            }
+            KeyEventKind::Replica(it) => self.replica_caption(it),
+            KeyEventKind::Lock(it) => self.lock_caption(*it, when),
+            KeyEventKind::Halted(halt) => Some((Rank::Minor, halted_text(*halt))),
         }
     }
 
-    fn command(&self, it: &Command, when: Stamp) -> Told {
+    fn command_caption(&self, it: &Command, when: TracePoint) -> RankedText {
         if matches!(it, Command::Invoke { .. } | Command::SetWorkload { .. } | Command::Type { .. }) {
             return None;
         }
-        if matches!(it, Command::SetLink { .. }) && self.comes_with_cut(when) {
+        if matches!(it, Command::SetLink { .. }) && self.coincides_with_cut(when) {
             return None;
         }
-        if it.is_cut() {
-            // Of several cuts at one moment, the last says what they come to.
-            if self.is_cut_again(when) {
+        if it.cuts_links() {
+            // When several links are cut at the same moment, only the last gets a caption, which describes the result.
+            if self.another_cut_follows(when) {
                 return None;
             }
-            if let Some(text) = self.deaf(it, when).or_else(|| self.cut_off(when)) {
+            if let Some(text) = self.one_way_cut_text(it, when).or_else(|| self.minority_text(when)) {
                 return Some((Rank::Quorum, text));
             }
         }
         if let Command::SetLink { wire, patch } = it
-            && let Some(text) = self.delayed(*wire, patch)
+            && let Some(text) = self.link_delay_text(*wire, patch)
         {
-            return Some((Rank::Rest, text));
+            return Some((Rank::Minor, text));
         }
         if matches!(it, Command::HealAll) {
-            let sides = self.chronicle.sides_at(when.record);
+            let sides = self.trace_index.sides_at(when.record);
             let reach = sides.iter().map(|side| side.reach).max().unwrap_or(0);
-            let of = sides.first().map_or(0, |side| side.of);
+            let of = sides.first().map_or(0, |side| side.total_voters);
             if of == 0 {
-                return Some((Rank::Rest, "All links are healed.".to_owned()));
+                return Some((Rank::Minor, "All links are healed.".to_owned()));
             }
-            return Some((Rank::Rest, format!("All links are healed: {reach} of {of} can talk to each other.")));
+            return Some((Rank::Minor, format!("All links are healed: {reach} of {of} can talk to each other.")));
         }
-        let said = sentence(&command(it, self.names));
+        let said = to_sentence(&describe_command(it, self.names));
         let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
-        Some((Rank::Rest, fitting(&[said, short])))
+        Some((Rank::Minor, first_fitting(&[said, short])))
     }
 
-    /// How long a wire takes, if nothing else about it changes that one could see.
-    fn delayed(&self, wire: Wire, patch: &LinkPatch) -> Option<String> {
+    /// The caption for a change in a link's delay, unless its loss or duplication rate changes too.
+    fn link_delay_text(&self, wire: LinkSpec, patch: &LinkPatch) -> Option<String> {
         let delay = patch.delay.as_ref().filter(|_| patch.loss_ppm.is_none() && patch.duplicate_ppm.is_none())?;
         let takes = delay.constant().map_or_else(|| format!("about {}", delay.median()), |length| length.to_string());
         let (from, to) = (self.names.endpoint(wire.from), self.names.endpoint(wire.to));
@@ -156,25 +177,26 @@ impl Teller<'_> {
         })
     }
 
-    /// Whether a cut comes at the same moment, which matters more than how fast a wire is.
-    fn comes_with_cut(&self, when: Stamp) -> bool {
-        let beats = self.chronicle.beats();
-        let together = &beats[beats.partition_point(|beat| beat.when.at < when.at)..];
-        let is_cut = |beat: &Beat| matches!(&beat.what, BeatKind::Command(command) if command.is_cut());
-        together.iter().take_while(|beat| beat.when.at == when.at).any(is_cut)
+    /// Whether a link is cut at the same moment, which matters more than a change in delay.
+    fn coincides_with_cut(&self, when: TracePoint) -> bool {
+        let events = self.trace_index.key_events();
+        let together = &events[events.partition_point(|event| event.when.at < when.at)..];
+        let is_cut = |event: &KeyEvent| matches!(&event.kind, KeyEventKind::Command(command) if command.cuts_links());
+        together.iter().take_while(|event| event.when.at == when.at).any(is_cut)
     }
 
-    fn is_cut_again(&self, when: Stamp) -> bool {
-        let beats = self.chronicle.beats();
-        let later = &beats[beats.partition_point(|beat| beat.when.record <= when.record)..];
-        let mut same = later.iter().take_while(|beat| beat.when.at == when.at);
-        same.any(|beat| matches!(&beat.what, BeatKind::Command(it) if it.is_cut()))
+    /// Whether a later record cuts more links at the same simulated time.
+    fn another_cut_follows(&self, when: TracePoint) -> bool {
+        let events = self.trace_index.key_events();
+        let later = &events[events.partition_point(|event| event.when.record <= when.record)..];
+        let mut same = later.iter().take_while(|event| event.when.at == when.at);
+        same.any(|event| matches!(&event.kind, KeyEventKind::Command(it) if it.cuts_links()))
     }
 
-    /// Whom somebody no longer hears, though they hear it.
-    fn deaf(&self, it: &Command, when: Stamp) -> Option<String> {
-        let Command::Cut(Wire { to, direction: Direction::OneWay, .. }) = it else { return None };
-        let cut = self.chronicle.cut_at(when.record);
+    /// The caption for a one-way cut: the endpoints that the receiver no longer hears, although they still hear it.
+    fn one_way_cut_text(&self, it: &Command, when: TracePoint) -> Option<String> {
+        let Command::Cut(LinkSpec { to, direction: Direction::OneWay, .. }) = it else { return None };
+        let cut = self.trace_index.cut_links_at(when.record);
         let unheard = cut.iter().filter(|(from, end)| end == to && !cut.contains(&(*end, *from)));
         let unheard: Vec<String> = unheard.map(|(from, _)| self.names.endpoint(*from)).collect();
         let hear = if unheard.len() == 1 { "which still hears" } else { "who still hear" };
@@ -182,82 +204,94 @@ impl Teller<'_> {
         (!unheard.is_empty()).then(|| format!("{to} no longer hears {}, {hear} {to}.", list(unheard.into_iter())))
     }
 
-    /// A running side without a majority, while another side has one.
-    fn cut_off(&self, when: Stamp) -> Option<String> {
-        let sides = self.chronicle.sides_at(when.record);
-        if !sides.iter().any(Side::is_quorum) {
+    /// The caption for running nodes on the minority side of a partition, if another side has a majority.
+    fn minority_text(&self, when: TracePoint) -> Option<String> {
+        let sides = self.trace_index.sides_at(when.record);
+        if !sides.iter().any(Side::has_quorum) {
             return None;
         }
-        let small = sides.iter().find(|side| !side.is_quorum() && side.size() > 0)?;
-        let (size, of) = (small.size(), small.of);
+        let small = sides.iter().find(|side| !side.has_quorum() && side.size() > 0)?;
+        let (size, of) = (small.size(), small.total_voters);
         let are = if size == 1 { "is" } else { "are" };
         let forms = [
-            format!("{} {are} cut off: {size} of {of} is not a majority.", list(small.able.iter())),
+            format!("{} {are} cut off: {size} of {of} is not a majority.", list(small.running_voters.iter())),
             format!("{size} servers are cut off: {size} of {of} is not a majority."),
         ];
-        Some(fitting(&forms))
+        Some(first_fitting(&forms))
     }
 
-    fn stands(&self, node: NodeId, term: u64, (standing, is_asked): (Standing, bool), when: Stamp) -> Told {
-        let before = self.chronicle.reigns().iter().rev().find(|it| it.node == node && it.from.record < when.record);
-        let before = before.filter(|reign| reign.until == Some(when)).map(|reign| (reign.standing, reign.term));
-        let text = match (standing, before) {
-            _ if self.has_primary() && is_asked => {
+    fn campaign_caption(
+        &self,
+        node: NodeId,
+        term: u64,
+        (role, is_transfer): (LeadershipRole, bool),
+        when: TracePoint,
+    ) -> RankedText {
+        let before =
+            self.trace_index.leadership_spans().iter().rev().find(|it| it.node == node && it.from.record < when.record);
+        let before =
+            before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
+        let text = match (role, before) {
+            _ if self.is_primary_backup() && is_transfer => {
                 format!("{node} asks to be primary in epoch {term}, as the primary wishes.")
             }
-            _ if self.has_primary() => format!("{node} hears no primary and asks for epoch {term}."),
-            _ if is_asked => format!("{node} starts an election in term {term}, as the leader asked."),
-            (Standing::PreCandidate, Some(_)) => format!("{node} asks again whether it would win term {term}."),
-            (Standing::PreCandidate, None) => format!("{node} hears no leader and asks whether it would win a vote."),
-            (_, Some((Standing::Candidate, old))) => {
+            _ if self.is_primary_backup() => format!("{node} hears no primary and asks for epoch {term}."),
+            _ if is_transfer => format!("{node} starts an election in term {term}, as the leader asked."),
+            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asks again whether it would win term {term}."),
+            (LeadershipRole::PreCandidate, None) => {
+                format!("{node} hears no leader and asks whether it would win a vote.")
+            }
+            (_, Some((LeadershipRole::Candidate, old))) => {
                 format!("{node} did not win term {old} and tries again in term {term}.")
             }
-            (_, Some((Standing::PreCandidate, _))) => {
+            (_, Some((LeadershipRole::PreCandidate, _))) => {
                 format!("{node} would win, so it starts an election in term {term}.")
             }
-            (_, Some((Standing::Leader, _)) | None) => {
+            (_, Some((LeadershipRole::Leader, _)) | None) => {
                 format!("{node} hears no leader and starts an election in term {term}.")
             }
         };
-        Some((if is_asked { Rank::Rest } else { Rank::Routine }, text))
+        Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))
     }
 
-    fn flapped(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> Told {
+    fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> RankedText {
         let (from, to) = (self.names.endpoint(from), self.names.endpoint(to));
         let way = if is_up { "up" } else { "down" };
-        Some((Rank::Rest, format!("The flapping link from {from} to {to} goes {way}.")))
+        Some((Rank::Minor, format!("The flapping link from {from} to {to} goes {way}.")))
     }
 
-    fn committed(
+    fn commit_text(
         &self,
         node: NodeId,
         (first, last): (u64, u64),
         request: Option<RequestId>,
-        tally: Option<TallyOf>,
+        tally: Option<QuorumTally>,
     ) -> String {
-        let whose = self.of_client(request).filter(|_| first == last);
+        let whose = self.describe_request(request).filter(|_| first == last);
         let what = match whose {
             Some(whose) => whose,
             None if first == last && request.is_none() => format!("{node}'s own entry {first}"),
-            None => entries(first, last),
+            None => entry_range_text(first, last),
         };
         let is_one = first == last;
         match tally.filter(|tally| tally.have >= tally.need) {
-            Some(TallyOf { have, of, .. }) if is_one => {
-                format!("{} is on {have} of {of} disks: it is committed.", sentence_start(&what))
+            Some(QuorumTally { have, of, .. }) if is_one => {
+                format!("{} is on {have} of {of} disks: it is committed.", capitalize(&what))
             }
-            Some(TallyOf { have, of, .. }) => {
-                format!("{} are committed: the last is on {have} of {of} disks.", sentence_start(&what))
+            Some(QuorumTally { have, of, .. }) => {
+                format!("{} are committed: the last is on {have} of {of} disks.", capitalize(&what))
             }
             None => format!(
                 "{node} learns that {} is committed.",
-                self.of_client(request).filter(|_| first == last).unwrap_or_else(|| entries(first, last))
+                self.describe_request(request)
+                    .filter(|_| first == last)
+                    .unwrap_or_else(|| entry_range_text(first, last))
             ),
         }
     }
 
-    fn refused(&self, request: RequestId, node: NodeId, refusal: Refusal, when: Stamp) -> Told {
-        if self.is_over_at(request.op, when) {
+    fn rejection_caption(&self, request: RequestId, node: NodeId, refusal: Refusal, when: TracePoint) -> RankedText {
+        if self.ends_at(request.op, when) {
             return None;
         }
         let client = self.names.client(request.client);
@@ -267,17 +301,17 @@ impl Teller<'_> {
             }
             Refusal::NotLeader { hint: None } => format!("{node} refuses {client}: it knows no leader."),
             Refusal::Down => format!("{node} is down: it refuses {client}."),
-            // The storage's own refusal has a caption.
+            // The storage's rejection has its own caption.
             Refusal::OldToken { .. } => return None,
             Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable => {
                 format!("{node} refuses {client}: {refusal}.")
             }
         };
-        Some((Rank::Rest, text))
+        Some((Rank::Minor, text))
     }
 
-    fn unanswered(&self, request: RequestId, node: NodeId, end: AttemptEnd, when: Stamp) -> Told {
-        if self.is_over_at(request.op, when) {
+    fn no_response_caption(&self, request: RequestId, node: NodeId, end: AttemptEnd, when: TracePoint) -> RankedText {
+        if self.ends_at(request.op, when) {
             return None;
         }
         let client = self.names.client(request.client);
@@ -286,17 +320,17 @@ impl Teller<'_> {
             AttemptEnd::GaveUp => format!("{node} heard from too few replicas, and tells {client} so."),
             AttemptEnd::Answered | AttemptEnd::Refused(_) | AttemptEnd::TimedOut => format!(
                 "{client} got no answer from {node} within {}, and tries again.",
-                self.names.patience(request.client)
+                self.names.timeout(request.client)
             ),
         };
         Some((Rank::Quorum, text))
     }
 
-    /// A client waits, for a reason that only the observer can see.
-    fn unheard(&self, request: RequestId, node: NodeId, is_answer: bool) -> Told {
+    /// The caption for a client whose request or response was dropped on a cut link, which only the observer can see.
+    fn dropped_message_caption(&self, request: RequestId, node: NodeId, is_response: bool) -> RankedText {
         let client = self.names.client(request.client);
-        let what = noun(self.chronicle.operation(request.op)?);
-        let text = match is_answer {
+        let what = operation_noun(self.trace_index.operation(request.op)?);
+        let text = match is_response {
             true => format!("{client} waits: {node} has answered, but the answer was lost at the cut."),
             false => format!("{client} waits: the {what} was lost at the cut, on its way to {node}."),
         };
@@ -304,30 +338,30 @@ impl Teller<'_> {
     }
 
     /// Whether the operation ends at the same moment: the caption of its outcome says more.
-    fn is_over_at(&self, op: OpId, when: Stamp) -> bool {
-        let ended = self.chronicle.operation(op).and_then(|bar| bar.ended.as_ref());
+    fn ends_at(&self, op: OpId, when: TracePoint) -> bool {
+        let ended = self.trace_index.operation(op).and_then(|op_span| op_span.ended.as_ref());
         ended.is_some_and(|(end, _)| end.at == when.at)
     }
 
-    fn lost(&self, loss: &Loss) -> (Rank, String) {
+    fn lost_entries_caption(&self, loss: &LogLoss) -> (Rank, String) {
         let node = loss.node;
-        if let Some(lost) = loss.cells.iter().find(|lost| lost.is_broken_promise())
-            && let Some(bar) = lost.cell.request.and_then(|request| self.chronicle.operation(request.op))
+        if let Some(lost) = loss.entries.iter().find(|lost| lost.is_lost_acked_write())
+            && let Some(op_span) = lost.entry.request.and_then(|request| self.trace_index.operation(request.op))
         {
-            let client = self.names.client(bar.client);
+            let client = self.names.client(op_span.client);
             let forms = [
-                format!("{client} was told ok, but {} is lost.", written(&bar.operation.key, bar)),
-                format!("{client} was told ok, but the {} is lost.", noun(bar)),
+                format!("{client} was told ok, but {} is lost.", describe_write(&op_span.operation.key, op_span)),
+                format!("{client} was told ok, but the {} is lost.", operation_noun(op_span)),
             ];
-            return (Rank::LostWrite, fitting(&forms));
+            return (Rank::LostWrite, first_fitting(&forms));
         }
-        let what = match loss.cells.len() {
+        let what = match loss.entries.len() {
             1 => "1 entry".to_owned(),
             several => format!("{several} entries"),
         };
-        let is_promised = loss.cells.iter().any(|lost| lost.was_acknowledged);
-        let leader = if self.has_primary() { "primary" } else { "leader" };
-        let text = if is_promised {
+        let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
+        let leader = if self.is_primary_backup() { "primary" } else { "leader" };
+        let text = if was_acknowledged {
             format!("{node} replaces {what} with the {leader}'s.")
         } else {
             format!("{node} replaces {what} with the {leader}'s. Nobody had been told ok.")
@@ -336,22 +370,27 @@ impl Teller<'_> {
     }
 
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.
-    fn has_primary(&self) -> bool {
-        self.chronicle.era() == "epoch"
+    fn is_primary_backup(&self) -> bool {
+        self.trace_index.term_name() == "epoch"
     }
 
     fn is_read(&self, op: OpId) -> bool {
-        self.chronicle.operation(op).is_some_and(|bar| bar.operation.update.is_read())
+        self.trace_index.operation(op).is_some_and(|op_span| op_span.operation.update.is_read())
     }
 
-    /// "Alice's write".
-    pub(super) fn of_client(&self, request: Option<RequestId>) -> Option<String> {
-        let bar = self.chronicle.operation(request?.op)?;
-        Some(format!("{}'s {}", self.names.client(bar.client), noun(bar)))
+    /// Names a request by its client and kind: "Alice's write".
+    pub(super) fn describe_request(&self, request: Option<RequestId>) -> Option<String> {
+        let op_span = self.trace_index.operation(request?.op)?;
+        Some(format!("{}'s {}", self.names.client(op_span.client), operation_noun(op_span)))
     }
 }
 
-fn leads((node, term): (NodeId, u64), votes: NodeSet, voters: u8, rival: Option<(NodeId, u64)>) -> (Rank, String) {
+fn new_leader_caption(
+    (node, term): (NodeId, u64),
+    votes: NodeSet,
+    voters: u8,
+    rival: Option<(NodeId, u64)>,
+) -> (Rank, String) {
     let others = votes.without(node);
     let forms = match rival {
         _ if votes.is_empty() => vec![format!("{node} leads term {term}, and nobody has voted for it.")],
@@ -365,11 +404,11 @@ fn leads((node, term): (NodeId, u64), votes: NodeSet, voters: u8, rival: Option<
             format!("{node} leads term {term}: {} of {voters} voted for it.", votes.len()),
         ],
     };
-    (Rank::Leader, fitting(&forms))
+    (Rank::Leader, first_fitting(&forms))
 }
 
 /// The caption of a new primary.
-fn takes_over((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeId, u64)>) -> (Rank, String) {
+fn new_primary_caption((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeId, u64)>) -> (Rank, String) {
     let others = votes.without(node);
     let text = match rival {
         Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} was not told."),
@@ -379,22 +418,26 @@ fn takes_over((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeI
     (Rank::Leader, text)
 }
 
-fn steps_down(era: &str, node: NodeId, was: Standing, term: u64, why: WhyDown) -> (Rank, String) {
-    let led = was == Standing::Leader;
+fn step_down_caption(era: &str, node: NodeId, was: LeadershipRole, term: u64, why: StepDownCause) -> (Rank, String) {
+    let led = was == LeadershipRole::Leader;
     let does = if led { "steps down" } else { "stops standing for election" };
     let text = match why {
-        WhyDown::NewerTerm(Some(from)) if led => format!("{node} hears of {era} {term} from {from} and steps down."),
-        WhyDown::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
-        WhyDown::HeardLeader(leader) if era == "epoch" => format!("{node} {does}: {leader} is the primary."),
-        WhyDown::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
-        WhyDown::LostQuorum(length) => format!("{node} {does}: no majority has answered it for {}.", rounded(length)),
-        WhyDown::Removed => format!("{node} {does}: it has no vote any more."),
+        StepDownCause::NewerTerm(Some(from)) if led => {
+            format!("{node} hears of {era} {term} from {from} and steps down.")
+        }
+        StepDownCause::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
+        StepDownCause::HeardLeader(leader) if era == "epoch" => format!("{node} {does}: {leader} is the primary."),
+        StepDownCause::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
+        StepDownCause::LostQuorum(length) => {
+            format!("{node} {does}: no majority has answered it for {}.", round_to_ms(length))
+        }
+        StepDownCause::Removed => format!("{node} {does}: it has no vote any more."),
     };
     (if led { Rank::Leader } else { Rank::Routine }, text)
 }
 
-fn short_of_votes(era: &str, node: NodeId, term: u64, is_pre: bool, tally: TallyOf) -> String {
-    let TallyOf { have, of, need } = tally;
+fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: QuorumTally) -> String {
+    let QuorumTally { have, of, need } = tally;
     if is_pre {
         format!("{node} would get {have} of {of} votes for {era} {term}, and needs {need}.")
     } else {
@@ -402,8 +445,8 @@ fn short_of_votes(era: &str, node: NodeId, term: u64, is_pre: bool, tally: Tally
     }
 }
 
-pub(super) fn noun(bar: &OperationBar) -> &'static str {
-    match bar.operation.update {
+pub(super) fn operation_noun(op_span: &OperationSpan) -> &'static str {
+    match op_span.operation.update {
         Update::Read | Update::ReadAt(_) => "read",
         Update::CompareAndSet { .. } => "compare-and-set",
         Update::Write(_)
@@ -416,17 +459,17 @@ pub(super) fn noun(bar: &OperationBar) -> &'static str {
     }
 }
 
-fn entries(first: u64, last: u64) -> String {
+fn entry_range_text(first: u64, last: u64) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 /// Turns a line of `describe` into a sentence.
-fn sentence(line: &str) -> String {
-    format!("{}.", sentence_start(line))
+fn to_sentence(line: &str) -> String {
+    format!("{}.", capitalize(line))
 }
 
-/// Capitalizes the first letter, except of node ids and numbered clients such as `n1` and `c2`, which stay lower case.
-pub(super) fn sentence_start(line: &str) -> String {
+/// Capitalizes the first letter, except in ids such as `n1` and `c2`, which stay lower case.
+pub(super) fn capitalize(line: &str) -> String {
     let mut letters = line.chars();
     let (first, second) = (letters.next(), letters.next());
     match first {

@@ -1,26 +1,28 @@
-//! Words for interventions.
+//! Descriptions of interventions.
 
 use netsplit_sim::base::{Distribution, Drift, Endpoint, NodeId, SimDuration};
-use netsplit_sim::protocol::{Order, Typing};
-use netsplit_sim::sim::{Command, Direction, LinkPatch, Wire};
+use netsplit_sim::protocol::{AdminCommand, Typing};
+use netsplit_sim::sim::{Command, Direction, LinkPatch, LinkSpec};
 
-use super::names_and_numbers::{Names, lengths, list, per_cent};
+use super::names_and_numbers::{Names, format_distribution, format_percent, list};
 
-/// One intervention as a line.
+/// Describes an intervention in one line.
 #[must_use]
-pub fn command(command: &Command, names: &Names<'_>) -> String {
+pub fn describe_command(command: &Command, names: &Names<'_>) -> String {
     match command {
-        Command::Cut(it) => format!("{} is cut", wire(*it, names)),
-        Command::CutMany(wires) => format!("these links are cut: {}", all_ends(wires, names)),
-        Command::HealMany(wires) => format!("these links are healed: {}", all_ends(wires, names)),
-        Command::Heal(it) => format!("{} is healed", wire(*it, names)),
-        Command::Partition { groups } => partition(groups, names),
+        Command::Cut(it) => format!("{} is cut", describe_link(*it, names)),
+        Command::CutMany(wires) => format!("these links are cut: {}", list_links(wires, names)),
+        Command::HealMany(wires) => format!("these links are healed: {}", list_links(wires, names)),
+        Command::Heal(it) => format!("{} is healed", describe_link(*it, names)),
+        Command::Partition { groups } => describe_partition(groups, names),
         Command::HealAll => "all links are healed".to_owned(),
         Command::Isolate(endpoint) => format!("{} is cut off from everybody", names.endpoint(*endpoint)),
-        Command::SetLink { wire: it, patch } => format!("{} changes: {}", wire(*it, names), changes(patch)),
+        Command::SetLink { wire: it, patch } => {
+            format!("{} changes: {}", describe_link(*it, names), describe_link_patch(patch))
+        }
         Command::Flap { wire: it, up, down } => {
-            let (up, down) = (lengths(up), lengths(down));
-            format!("{} starts flapping: up {up}, down {down}", wire(*it, names))
+            let (up, down) = (format_distribution(up), format_distribution(down));
+            format!("{} starts flapping: up {up}, down {down}", describe_link(*it, names))
         }
         Command::Crash { node, keep_some: false } => format!("{node} crashes"),
         Command::Crash { node, keep_some: true } => format!("{node} crashes; some of its unsynced writes may survive"),
@@ -28,11 +30,11 @@ pub fn command(command: &Command, names: &Names<'_>) -> String {
         Command::Wipe(node) => format!("{node} is stopped and its disk is erased"),
         Command::Pause(node) => format!("{node} freezes: it keeps its role, and its messages wait"),
         Command::Resume(node) => format!("{node} goes on"),
-        Command::SetService { node, service } if is_nothing(service) => format!("{node} runs at full speed again"),
+        Command::SetService { node, service } if is_always_zero(service) => format!("{node} runs at full speed again"),
         Command::SetService { node, service } => {
-            format!("{node} slows down: it needs {} for each message", lengths(service))
+            format!("{node} slows down: it needs {} for each message", format_distribution(service))
         }
-        Command::SetSync { node, sync } => format!("{node}'s disk now needs {} for a write", lengths(sync)),
+        Command::SetSync { node, sync } => format!("{node}'s disk now needs {} for a write", format_distribution(sync)),
         Command::SetLying { node, flush_after: None } => {
             format!("{node}'s disk is honest again, and writes out its cache")
         }
@@ -41,7 +43,7 @@ pub fn command(command: &Command, names: &Names<'_>) -> String {
                 "{node}'s disk starts lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
             )
         }
-        Command::SetDrift { node, drift } => drifts(*node, *drift),
+        Command::SetDrift { node, drift } => describe_drift(*node, *drift),
         Command::StepWall { node, by_us } => {
             let way = if *by_us < 0 { "back" } else { "forward" };
             format!("{node}'s wall clock jumps {way} by {}", SimDuration(by_us.unsigned_abs()))
@@ -60,15 +62,17 @@ pub fn command(command: &Command, names: &Names<'_>) -> String {
         }
         Command::Wake(client) => format!("{} wakes up, and goes on as if nothing had happened", names.client(*client)),
         Command::AddNode => "a new server starts with an empty disk".to_owned(),
-        Command::Order { node: None, order: Order::Transfer { to } } => format!("the operator wants {to} to lead"),
+        Command::Order { node: None, order: AdminCommand::Transfer { to } } => {
+            format!("the operator wants {to} to lead")
+        }
         Command::Order { node: None, order } => format!("the operator asks the leader to {order}"),
         Command::Order { node: Some(node), order } => format!("the operator asks {node} to {order}"),
-        Command::Type { node, typing } => typed(*node, typing),
+        Command::Type { node, typing } => describe_typing(*node, typing),
         Command::Move { who, to, .. } => format!("{} moves to {}", names.endpoint(*who), to.name),
     }
 }
 
-fn typed(node: NodeId, typing: &Typing) -> String {
+fn describe_typing(node: NodeId, typing: &Typing) -> String {
     let Typing { remove, insert, .. } = typing;
     match (*remove, insert.is_empty()) {
         (0, _) => format!("{insert:?} is typed at {node}"),
@@ -79,7 +83,7 @@ fn typed(node: NodeId, typing: &Typing) -> String {
     }
 }
 
-fn wire(wire: Wire, names: &Names<'_>) -> String {
+fn describe_link(wire: LinkSpec, names: &Names<'_>) -> String {
     let (from, to) = (names.endpoint(wire.from), names.endpoint(wire.to));
     match wire.direction {
         Direction::Both => format!("the link {from}-{to}"),
@@ -87,9 +91,9 @@ fn wire(wire: Wire, names: &Names<'_>) -> String {
     }
 }
 
-/// Links as pairs of endpoints. A one-way link has an arrow.
-fn all_ends(wires: &[Wire], names: &Names<'_>) -> String {
-    let ends = |wire: &Wire| {
+/// Lists links as pairs of endpoints. A one-way link has an arrow.
+fn list_links(wires: &[LinkSpec], names: &Names<'_>) -> String {
+    let ends = |wire: &LinkSpec| {
         let way = match wire.direction {
             Direction::Both => "-",
             Direction::OneWay => "->",
@@ -99,7 +103,7 @@ fn all_ends(wires: &[Wire], names: &Names<'_>) -> String {
     list(wires.iter().map(ends))
 }
 
-fn partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
+fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
     let side = |group: &Vec<Endpoint>| list(group.iter().map(|&endpoint| names.endpoint(endpoint)));
     let sides: Vec<String> = groups.iter().map(side).collect();
     match (groups, &sides[..]) {
@@ -111,18 +115,18 @@ fn partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
     }
 }
 
-fn changes(patch: &LinkPatch) -> String {
+fn describe_link_patch(patch: &LinkPatch) -> String {
     let LinkPatch { delay, loss_ppm, duplicate_ppm, reorder } = patch;
     let mut all = Vec::new();
-    all.extend(delay.as_ref().map(|delay| format!("delay {}", lengths(delay))));
-    all.extend(loss_ppm.map(|ppm| format!("loses {}", per_cent(u64::from(ppm)))));
-    all.extend(duplicate_ppm.map(|ppm| format!("duplicates {}", per_cent(u64::from(ppm)))));
+    all.extend(delay.as_ref().map(|delay| format!("delay {}", format_distribution(delay))));
+    all.extend(loss_ppm.map(|ppm| format!("loses {}", format_percent(u64::from(ppm)))));
+    all.extend(duplicate_ppm.map(|ppm| format!("duplicates {}", format_percent(u64::from(ppm)))));
     all.extend(reorder.map(|reorder| if reorder { "messages may overtake" } else { "keeps order" }.to_owned()));
     if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
 }
 
-fn drifts(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
-    let by = per_cent(u64::from(ppm.unsigned_abs()));
+fn describe_drift(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
+    let by = format_percent(u64::from(ppm.unsigned_abs()));
     match ppm {
         0 => format!("{node}'s clock keeps true time"),
         1.. => format!("{node}'s clock runs {by} fast"),
@@ -130,6 +134,6 @@ fn drifts(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
     }
 }
 
-fn is_nothing(lengths: &Distribution) -> bool {
+fn is_always_zero(lengths: &Distribution) -> bool {
     lengths.constant().is_some_and(SimDuration::is_zero)
 }

@@ -1,37 +1,37 @@
-//! Words for merges: what was kept, what was discarded, and why. Knows no more of a merge than its notes say.
+//! Descriptions of merges: what was kept, what was discarded, and why. Based only on the merge's notes.
 
 use std::fmt::Display;
 
 use netsplit_sim::base::{SimDuration, Wall};
-use netsplit_sim::data::{Causality, MergeNote, Stamp, Stamped};
+use netsplit_sim::data::{Causality, LwwTimestamp, MergeNote, Stamped};
 
 use super::names_and_numbers::{count, list};
 
-/// A merge in words: a sentence for each of its notes.
+/// Describes a merge, with one sentence for each of its notes.
 #[must_use]
-pub fn merge<V: Display>(notes: &[MergeNote<V>]) -> Vec<String> {
+pub fn describe_merge<V: Display>(notes: &[MergeNote<V>]) -> Vec<String> {
     if notes.is_empty() {
         return vec!["nothing new came".to_owned()];
     }
-    notes.iter().map(note).collect()
+    notes.iter().map(describe_note).collect()
 }
 
-/// One merge note in words.
+/// Describes one decision of a merge.
 #[must_use]
-pub fn note<V: Display>(note: &MergeNote<V>) -> String {
+pub fn describe_note<V: Display>(note: &MergeNote<V>) -> String {
     match note {
         MergeNote::Took { value } => format!("took {value}: it had nothing"),
-        MergeNote::Replaced { old, by } => format!("dropped {old}: {}", seen_by(by)),
-        MergeNote::Outdated { old, by } => format!("ignored {old}, which arrived late: {}", seen_by(by)),
+        MergeNote::Replaced { old, by } => format!("dropped {old}: {}", describe_superseding(by)),
+        MergeNote::Outdated { old, by } => format!("ignored {old}, which arrived late: {}", describe_superseding(by)),
         MergeNote::KeptBoth { ours, theirs } if ours.len() == 1 && theirs.len() == 1 => {
             format!("kept both {} and {}: neither saw the other", ours[0], theirs[0])
         }
         MergeNote::KeptBoth { ours, theirs } => {
             format!("kept {} beside {}: neither side saw the other's", list(theirs), list(ours))
         }
-        MergeNote::Newer { kept, dropped, has_come } => newer(kept, dropped, *has_come),
+        MergeNote::Newer { kept, dropped, has_come } => describe_lww_winner(kept, dropped, *has_come),
         MergeNote::SameStamp { kept, dropped } => {
-            let (value, stamp) = (&kept.value, stamp(kept.stamp));
+            let (value, stamp) = (&kept.value, format_timestamp(kept.stamp));
             format!("kept {value}, dropped {dropped}: both are stamped {stamp}, so the greater value wins")
         }
         MergeNote::Increments { by, from, to } => format!("{by} has added {to} by now, {from} when last heard of"),
@@ -52,7 +52,8 @@ pub fn note<V: Display>(note: &MergeNote<V>) -> String {
     }
 }
 
-fn seen_by<V: Display>(by: &[V]) -> String {
+/// Says which later writes had seen, and therefore replace, a version.
+fn describe_superseding<V: Display>(by: &[V]) -> String {
     match by {
         [] => "a later write, overwritten since then, had seen it".to_owned(),
         [only] => format!("{only} was written by somebody who had seen it"),
@@ -60,15 +61,15 @@ fn seen_by<V: Display>(by: &[V]) -> String {
     }
 }
 
-fn newer<V: Display>(kept: &Stamped<V>, dropped: &Stamped<V>, has_come: bool) -> String {
+fn describe_lww_winner<V: Display>(kept: &Stamped<V>, dropped: &Stamped<V>, has_come: bool) -> String {
     let verb = if has_come { "took" } else { "kept" };
-    let (winner, loser) = (stamp(kept.stamp), stamp(dropped.stamp));
+    let (winner, loser) = (format_timestamp(kept.stamp), format_timestamp(dropped.stamp));
     let why = if kept.stamp.wall == dropped.stamp.wall { "the higher name wins" } else { "the later stamp wins" };
     format!("{verb} {} (stamped {winner}), dropped {} (stamped {loser}): {why}", kept.value, dropped.value)
 }
 
-/// A stamp as clock and writer: "100 ms by n1". Initial data are stamped before everything else.
-fn stamp(stamp: Stamp) -> String {
+/// Formats a timestamp as clock reading and writer: "100 ms by n1". Initial data has a timestamp before all others.
+fn format_timestamp(stamp: LwwTimestamp) -> String {
     let Wall(wall) = stamp.wall;
     if wall == i64::MIN {
         return "before the start".to_owned();
@@ -77,9 +78,9 @@ fn stamp(stamp: Stamp) -> String {
     format!("{sign}{} by {}", SimDuration(wall.unsigned_abs()), stamp.writer)
 }
 
-/// How one version relates causally to another.
+/// Describes how one version relates causally to another.
 #[must_use]
-pub fn causality(causality: Causality) -> &'static str {
+pub fn describe_causality(causality: Causality) -> &'static str {
     match causality {
         Causality::Equal => "the same version",
         Causality::Before => "overwritten by the other, which saw it",
@@ -104,11 +105,11 @@ mod tests {
         let (mut a, mut b) = (MvRegister::new(), MvRegister::new());
         a.write(N1, "red");
         b.write(N2, "blue");
-        assert_eq!(merge(&a.merge(&b)), ["kept both red and blue: neither saw the other"]);
-        assert_eq!(merge(&a.merge(&b)), ["nothing new came"]);
+        assert_eq!(describe_merge(&a.merge(&b)), ["kept both red and blue: neither saw the other"]);
+        assert_eq!(describe_merge(&a.merge(&b)), ["nothing new came"]);
         b.write(N2, "green");
         assert_eq!(
-            merge(&a.merge(&b)),
+            describe_merge(&a.merge(&b)),
             [
                 "dropped blue: green was written by somebody who had seen it",
                 "kept both red and green: neither saw the other",
@@ -122,45 +123,54 @@ mod tests {
         for value in ["d", "e"] {
             other.put(N2, VersionVector::new(), value);
         }
-        assert_eq!(merge(&key.merge(&other)), ["kept d and e beside a, b and c: neither side saw the other's"]);
-        assert_eq!(causality(a.versions()[0].causality(&a.versions()[1])), "neither saw the other");
+        assert_eq!(
+            describe_merge(&key.merge(&other)),
+            ["kept d and e beside a, b and c: neither side saw the other's"]
+        );
+        assert_eq!(describe_causality(a.versions()[0].causality(&a.versions()[1])), "neither saw the other");
     }
 
     #[test]
     fn the_last_writer_wins_by_the_clock() {
         let mut register = LwwRegister::new();
-        let stamp = |wall, writer| Stamp { wall: Wall(wall), writer };
+        let stamp = |wall, writer| LwwTimestamp { wall: Wall(wall), writer };
         register.write(stamp(100_000, N1), "a");
         let late: Vec<_> = register.write(stamp(-50_000, N2), "b").into_iter().collect();
         assert_eq!(
-            merge(&late),
+            describe_merge(&late),
             ["kept a (stamped 100 ms by n1), dropped b (stamped -50 ms by n2): the later stamp wins"]
         );
         let tie: Vec<_> = register.write(stamp(100_000, N2), "c").into_iter().collect();
-        assert!(merge(&tie)[0].ends_with("the higher name wins"), "{tie:?}");
+        assert!(describe_merge(&tie)[0].ends_with("the higher name wins"), "{tie:?}");
         let same: Vec<_> = register.write(stamp(100_000, N2), "d").into_iter().collect();
-        assert_eq!(merge(&same), ["kept d, dropped c: both are stamped 100 ms by n2, so the greater value wins"]);
+        assert_eq!(
+            describe_merge(&same),
+            ["kept d, dropped c: both are stamped 100 ms by n2, so the greater value wins"]
+        );
     }
 
     #[test]
-    fn sets_counters_and_texts_say_what_came_and_went() {
+    fn merges_of_sets_counters_and_texts_are_described() {
         let mut set = OptOrSet::new();
         set.add(N1, "cup");
         let mut other = set.clone();
         set.remove(&"cup");
-        assert_eq!(merge(&other.clone().merge(&set)), ["cup is gone: its removal had seen it"]);
+        assert_eq!(describe_merge(&other.clone().merge(&set)), ["cup is gone: its removal had seen it"]);
         other.add(N2, "cup");
-        assert_eq!(merge(&set.merge(&other)), ["kept cup: its removal had not seen every addition of it"]);
+        assert_eq!(describe_merge(&set.merge(&other)), ["kept cup: its removal had not seen every addition of it"]);
         let mut once = TwoPhaseSet::new();
         once.add("cup");
         let before = once.clone();
         once.remove(&"cup");
-        assert_eq!(merge(&once.merge(&before)), ["cup arrived, but was removed here before, and that is final"]);
+        assert_eq!(
+            describe_merge(&once.merge(&before)),
+            ["cup arrived, but was removed here before, and that is final"]
+        );
         let (mut counter, mut more) = (GCounter::new(), GCounter::new());
         more.increment(N2, 7);
-        assert_eq!(merge(&counter.merge(&more)), ["n2 has added 7 by now, 0 when last heard of"]);
+        assert_eq!(describe_merge(&counter.merge(&more)), ["n2 has added 7 by now, 0 when last heard of"]);
         let (mut text, mut typed) = (Text::new(), Text::new());
         typed.splice(N2, 0, 0, "x");
-        assert_eq!(merge(&text.merge(&typed)), ["1 letter from n2 arrived"]);
+        assert_eq!(describe_merge(&text.merge(&typed)), ["1 letter from n2 arrived"]);
     }
 }

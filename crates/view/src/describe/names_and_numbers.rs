@@ -1,11 +1,11 @@
-//! Names, lists, counts, durations and percentages in words.
+//! Formatting of names, lists, counts, durations and percentages.
 
 use std::fmt::Display;
 
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, SimDuration, SimTime};
 use netsplit_sim::sim::WorldConfig;
 
-/// The names of nodes and clients. Nodes have numbers; clients have the names that the scenario gives them.
+/// The display names of nodes and clients. Nodes are numbered; clients are named by the scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {
     config: &'a WorldConfig,
@@ -22,7 +22,7 @@ impl<'a> Names<'a> {
     pub fn client(&self, client: ClientId) -> String {
         match self.config.clients.get(client.slot()).map_or("", |config| &config.name) {
             "" => client.to_string(),
-            // Older runs call Alice so, and a run that was shared keeps its names for ever.
+            // Shared runs keep their client names forever, and some of them call Alice "Ann".
             "Ann" if self.config.clients.iter().all(|config| config.name != ALICE) => ALICE.to_owned(),
             name => name.to_owned(),
         }
@@ -39,16 +39,16 @@ impl<'a> Names<'a> {
 
     /// A client's timeout for one attempt.
     #[must_use]
-    pub fn patience(&self, client: ClientId) -> SimDuration {
+    pub fn timeout(&self, client: ClientId) -> SimDuration {
         self.config.clients.get(client.slot()).map_or(SimDuration::ZERO, |config| config.timeout)
     }
 }
 
 const ALICE: &str = "Alice";
 
-/// The word for what belongs to one of the people.
+/// The possessive determiner for a client's name: "her", "his", or "the" if unknown.
 #[must_use]
-pub fn whose(name: &str) -> &'static str {
+pub fn possessive(name: &str) -> &'static str {
     match name {
         "Alice" | "Carol" => "her",
         "Bob" | "Carl" => "his",
@@ -56,7 +56,7 @@ pub fn whose(name: &str) -> &'static str {
     }
 }
 
-/// Items as a list: "nobody", "n1", "n1 and n2", "n1, n2 and n3".
+/// Formats items as an English list: "nobody", "n1", "n1 and n2", "n1, n2 and n3".
 #[must_use]
 pub fn list(things: impl IntoIterator<Item = impl Display>) -> String {
     let mut all: Vec<String> = things.into_iter().map(|thing| thing.to_string()).collect();
@@ -68,43 +68,43 @@ pub fn list(things: impl IntoIterator<Item = impl Display>) -> String {
 }
 
 /// Rounds to whole milliseconds. Shorter durations stay as they are.
-pub(crate) fn rounded(length: SimDuration) -> SimDuration {
+pub(crate) fn round_to_ms(length: SimDuration) -> SimDuration {
     if length.0 < 1_000 { length } else { SimDuration((length.0 + 500) / 1_000 * 1_000) }
 }
 
-/// A moment of a run: "7.412 s".
+/// Formats a simulated time in seconds: "7.412 s".
 #[must_use]
-pub fn seconds(time: SimTime) -> String {
+pub fn format_time(time: SimTime) -> String {
     format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }
 
-/// A duration in two or three digits: "0.7 ms", "25 ms", "1.4 s".
+/// Formats a duration with two or three digits: "0.7 ms", "25 ms", "1.4 s".
 #[must_use]
-pub fn length(length: SimDuration) -> String {
+pub fn format_duration(length: SimDuration) -> String {
     match length.0 {
         0 => "0 ms".to_owned(),
         us @ 1..1_000 => format!("{us} µs"),
         us @ 1_000..10_000 => format!("{}.{} ms", us / 1_000, us / 100 % 10),
         us @ 10_000..999_500 => format!("{} ms", (us + 500) / 1_000),
-        _ => tenths(length),
+        _ => format_tenths(length),
     }
 }
 
-/// A duration that goes on, in tenths of a second: "2.1 s".
+/// Formats a running duration in tenths of a second: "2.1 s".
 #[must_use]
-pub fn tenths(length: SimDuration) -> String {
+pub fn format_tenths(length: SimDuration) -> String {
     let tenths = length.0 / 100_000;
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
-/// A number with its noun, in the singular or the plural.
+/// Formats a number with its singular or plural noun: "1 entry", "3 entries".
 pub(crate) fn count(number: u64, one: &str, several: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { several })
 }
 
-/// A distribution of durations: "always 5 ms", "1 ms to 5 ms".
+/// Formats a distribution of durations: "always 5 ms", "1 ms to 5 ms".
 #[must_use]
-pub fn lengths(distribution: &Distribution) -> String {
+pub fn format_distribution(distribution: &Distribution) -> String {
     match distribution {
         Distribution::Constant(length) => format!("always {length}"),
         Distribution::Uniform { min, max } => format!("{min} to {max}"),
@@ -119,9 +119,9 @@ pub fn lengths(distribution: &Distribution) -> String {
     }
 }
 
-/// A probability in per cent, with as many decimals as it needs: "5 %", "0.0001 %".
+/// Formats parts per million as a percentage, with as many decimals as needed: "5 %", "0.0001 %".
 #[must_use]
-pub fn per_cent(ppm: u64) -> String {
+pub fn format_percent(ppm: u64) -> String {
     let fraction = format!("{:04}", ppm % 10_000);
     match fraction.trim_end_matches('0') {
         "" => format!("{} %", ppm / 10_000),
@@ -134,15 +134,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_read_as_people_write_them() {
+    fn lists_use_commas_and_a_final_and() {
         assert_eq!(list(Vec::<u8>::new()), "nobody");
         assert_eq!(list([1]), "1");
         assert_eq!(list([1, 2, 3]), "1, 2 and 3");
     }
 
     #[test]
-    fn chances_keep_their_decimals() {
-        assert_eq!([per_cent(50_000), per_cent(1), per_cent(1_000_000)], ["5 %", "0.0001 %", "100 %"]);
+    fn percentages_keep_their_decimals() {
+        assert_eq!(
+            [format_percent(50_000), format_percent(1), format_percent(1_000_000)],
+            ["5 %", "0.0001 %", "100 %"]
+        );
     }
 
     #[test]
@@ -154,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn alice_is_alice_in_older_runs_too_unless_there_is_another() {
+    fn ann_is_shown_as_alice_unless_that_name_is_taken() {
         let named = |name: &str| netsplit_sim::sim::ClientConfig { name: name.to_owned(), ..Default::default() };
         let of = |config: &WorldConfig| [0, 1].map(|client| Names::new(config).client(ClientId(client)));
         let mut config = WorldConfig { clients: vec![named("Ann"), named("Bob")], ..Default::default() };
@@ -165,8 +168,8 @@ mod tests {
 
     #[test]
     fn durations_have_as_many_digits_as_they_need() {
-        let told = [400, 2_340, 25_300, 999_600, 61_000_000].map(|us| length(SimDuration(us)));
-        assert_eq!(told, ["400 µs", "2.3 ms", "25 ms", "0.9 s", "61.0 s"]);
-        assert_eq!(seconds(SimTime(7_412_900)), "7.412 s");
+        let formatted = [400, 2_340, 25_300, 999_600, 61_000_000].map(|us| format_duration(SimDuration(us)));
+        assert_eq!(formatted, ["400 µs", "2.3 ms", "25 ms", "0.9 s", "61.0 s"]);
+        assert_eq!(format_time(SimTime(7_412_900)), "7.412 s");
     }
 }

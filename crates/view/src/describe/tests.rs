@@ -1,35 +1,35 @@
-//! The describer's words, where a mistake would mislead a reader.
+//! Tests of descriptions where a mistake would mislead the reader.
 
 use netsplit_protocols::raft::node::log::LogEnd;
 use netsplit_protocols::raft::node::{Ballot, Index, Raft, RaftConfig, RaftNote, Term, VoteRefusal};
 use netsplit_sim::base::{Drift, NodeId, RequestId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Refusal, Update, Value};
-use netsplit_sim::sim::{ClientConfig, Command, LinkPatch, Wire, World};
+use netsplit_sim::sim::{ClientConfig, Command, LinkPatch, LinkSpec, World};
 
 use super::*;
 
 const N1: NodeId = NodeId(1);
 const N3: NodeId = NodeId(3);
 
-fn setting() -> WorldConfig {
+fn world_config() -> WorldConfig {
     WorldConfig { nodes: 3, clients: vec![ClientConfig::default()], ..WorldConfig::default() }
 }
 
-fn said(note: RaftNote) -> String {
-    note.describe(&Names::new(&setting()))
+fn note_text(note: RaftNote) -> String {
+    note.describe(&Names::new(&world_config()))
 }
 
-fn told(it: Command) -> String {
-    command(&it, &Names::new(&setting()))
+fn command_text(it: Command) -> String {
+    describe_command(&it, &Names::new(&world_config()))
 }
 
 fn write_x(value: i64) -> Operation {
     Operation { key: "x".into(), update: Update::Write(Value::Int(value)) }
 }
 
-/// The lines of a run of three nodes, in which Alice asks n1 for one write at 500 ms.
-fn lines(commands: &[Command], until_ms: u64) -> Vec<String> {
-    let mut config = setting();
+/// The described trace of a three-node run in which Alice sends one write to n1 at 500 ms.
+fn trace_lines(commands: &[Command], until_ms: u64) -> Vec<String> {
+    let mut config = world_config();
     let write = Command::Invoke { client: ClientId(0), operation: write_x(1), contact: None };
     let start = SimTime::from_millis(500);
     config.schedule = commands.iter().cloned().chain([write]).map(|command| (start, command)).collect();
@@ -40,10 +40,10 @@ fn lines(commands: &[Command], until_ms: u64) -> Vec<String> {
 }
 
 #[test]
-fn a_refused_vote_says_what_was_compared() {
+fn a_rejected_vote_says_what_was_compared() {
     let end = |term, index| LogEnd { term: Term(term), index: Index(index) };
     let refused = |theirs, own| {
-        said(RaftNote::VoteRefused {
+        note_text(RaftNote::VoteRefused {
             candidate: N3,
             term: Term(8),
             ballot: Ballot::Real,
@@ -56,28 +56,31 @@ fn a_refused_vote_says_what_was_compared() {
 }
 
 #[test]
-fn interventions_read_as_news() {
-    assert_eq!(told(Command::Cut(Wire::both(N1, N3))), "the link n1-n3 is cut");
-    assert_eq!(told(Command::Cut(Wire::one_way(N1, ClientId(0)))), "the link n1->Alice, this way only, is cut");
-    let wires = vec![Wire::both(N1, N3), Wire::one_way(N1, ClientId(0))];
-    assert_eq!(told(Command::CutMany(wires.clone())), "these links are cut: n1-n3 and n1->Alice");
-    assert_eq!(told(Command::HealMany(wires)), "these links are healed: n1-n3 and n1->Alice");
+fn interventions_are_described() {
+    assert_eq!(command_text(Command::Cut(LinkSpec::both(N1, N3))), "the link n1-n3 is cut");
+    assert_eq!(
+        command_text(Command::Cut(LinkSpec::one_way(N1, ClientId(0)))),
+        "the link n1->Alice, this way only, is cut"
+    );
+    let wires = vec![LinkSpec::both(N1, N3), LinkSpec::one_way(N1, ClientId(0))];
+    assert_eq!(command_text(Command::CutMany(wires.clone())), "these links are cut: n1-n3 and n1->Alice");
+    assert_eq!(command_text(Command::HealMany(wires)), "these links are healed: n1-n3 and n1->Alice");
     let groups = vec![vec![N1.into(), ClientId(0).into()], vec![N3.into()]];
-    assert_eq!(told(Command::Partition { groups }), "n1 and Alice are cut off from n3");
-    assert_eq!(told(Command::SetDrift { node: N1, drift: Drift(-150_000) }), "n1's clock runs 15 % slow");
+    assert_eq!(command_text(Command::Partition { groups }), "n1 and Alice are cut off from n3");
+    assert_eq!(command_text(Command::SetDrift { node: N1, drift: Drift(-150_000) }), "n1's clock runs 15 % slow");
     let patch = LinkPatch { loss_ppm: Some(250_000), reorder: Some(true), ..LinkPatch::default() };
-    let changed = told(Command::SetLink { wire: Wire::both(N1, N3), patch });
+    let changed = command_text(Command::SetLink { wire: LinkSpec::both(N1, N3), patch });
     assert_eq!(changed, "the link n1-n3 changes: loses 25 %, messages may overtake");
-    let stepped = told(Command::StepWall { node: N1, by_us: -1_500 });
+    let stepped = command_text(Command::StepWall { node: N1, by_us: -1_500 });
     assert_eq!(stepped, "n1's wall clock jumps back by 1.5 ms");
 }
 
 #[test]
-fn every_outcome_is_told_to_its_client() {
-    let config = setting();
+fn every_outcome_is_described() {
+    let config = world_config();
     let names = Names::new(&config);
     let tell = |operation: &Operation, outcome, last| {
-        what_clients_are_told::ended(&names, ClientId(0), operation, &outcome, last)
+        operations::describe_operation_end(&names, ClientId(0), operation, &outcome, last)
     };
     let write = write_x(1);
     let read = Operation { key: "x".into(), update: Update::Read };
@@ -95,8 +98,8 @@ fn every_outcome_is_told_to_its_client() {
 }
 
 #[test]
-fn a_run_reads_from_the_request_to_the_answer() {
-    let lines = lines(&[], 1_000);
+fn a_run_is_described_from_request_to_response() {
+    let lines = trace_lines(&[], 1_000);
     let expected = [
         "Alice is asked to write x = 1",
         "Alice asks: write x = 1 (op1)",
@@ -111,8 +114,8 @@ fn a_run_reads_from_the_request_to_the_answer() {
 }
 
 #[test]
-fn silence_is_explained_by_the_messages_that_died() {
-    let lines = lines(&[Command::Isolate(ClientId(0).into())], 2_000);
+fn a_timeout_is_explained_by_the_dropped_messages() {
+    let lines = trace_lines(&[Command::Isolate(ClientId(0).into())], 2_000);
     let why = "Alice got no answer from n1; 1 message was lost (the link was cut)";
     assert!(lines.iter().any(|line| line == why), "{lines:#?}");
     assert!(lines.iter().any(|line| line == "Alice got no clear answer: no answer within 1 s (write x = 1)"));
@@ -122,7 +125,7 @@ fn silence_is_explained_by_the_messages_that_died() {
 fn an_attempt_names_its_operation() {
     let request = RequestId { client: ClientId(0), op: OpId(7), attempt: 2 };
     let note = RaftNote::Appended { index: Index(4), term: Term(2), request: Some(request) };
-    assert_eq!(said(note), "appends entry 4 in term 2, for Alice (op7)");
+    assert_eq!(note_text(note), "appends entry 4 in term 2, for Alice (op7)");
     let end = AttemptEnd::Refused(Refusal::NotLeader { hint: Some(N3) });
-    assert_eq!(attempt_end(end, SimDuration::ZERO), "refused, not the leader, try n3");
+    assert_eq!(describe_attempt_end(end, SimDuration::ZERO), "refused, not the leader, try n3");
 }

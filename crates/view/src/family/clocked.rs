@@ -1,55 +1,60 @@
 //! How the page and the log show leader groups with clocks.
 
 mod board;
-mod chronicle;
+mod indexing;
 mod inspector;
 mod stage;
 mod words;
 
-use netsplit_protocols::clocked::node::{Clocked, Reads};
+use netsplit_protocols::clocked::node::{Clocked, ReadTime};
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
 
-use crate::Pictured;
+use crate::ProtocolView;
 use crate::clock_board::ClockBoard;
-use crate::inspector::{Scene, Sheet};
-use crate::map::{Awaited, Whom};
-use crate::partition_preview::Rules;
-use crate::readings::Seen;
+use crate::inspector::{InspectContext, InspectorPage};
+use crate::map::{QuorumKind, WriteQuorum};
+use crate::partition_preview::AvailabilityRule;
+use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
 
-impl Pictured for Clocked {
-    fn nodes(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
-        stage::nodes(world, seen_by)
+impl ProtocolView for Clocked {
+    fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
+        stage::node_frames(world, seen_by)
     }
 
-    fn sheet(scene: &Scene<'_, Self>, node: NodeId) -> Option<Sheet> {
-        inspector::sheet(scene, node)
+    fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage> {
+        inspector::inspect_node(scene, node)
     }
 
-    fn rules(_: &World<Self>) -> Rules {
-        Rules::Majority
+    fn partition_rules(_: &World<Self>) -> AvailabilityRule {
+        AvailabilityRule::Majority
     }
 
-    /// The copies of a write to the first group.
-    fn awaited(world: &World<Self>, _: NodeId) -> Option<Awaited> {
+    /// The replication quorum of a write to the first group.
+    fn write_quorum(world: &World<Self>, _: NodeId) -> Option<WriteQuorum> {
         let (at, members) = (stage::newest_leader(world, 0)?.1, NodeSet::first(world.config().nodes));
-        Some(Awaited { at, from: members, count: majority(members.len()) - 1, whom: Whom::Majority })
+        Some(WriteQuorum {
+            coordinator: at,
+            responders: members,
+            required: majority(members.len()) - 1,
+            kind: QuorumKind::Majority,
+        })
     }
 
     fn membership(world: &World<Self>) -> Option<Configuration> {
         Some(Configuration::of(NodeSet::first(world.config().nodes)))
     }
 
-    fn lacks(world: &World<Self>, _: &Seen<'_>, _: &Key) -> Vec<&'static str> {
-        let is_past = world.protocol().reads == Reads::Past;
+    fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {
+        let is_past = world.protocol().reads == ReadTime::Past;
         is_past.then_some("reads are about a moment in the past").into_iter().collect()
     }
 
     fn clock_board(world: &World<Self>, seen_by: SeenBy) -> Option<ClockBoard> {
-        Some(board::board(world, seen_by))
+        Some(board::clock_board(world, seen_by))
     }
 }

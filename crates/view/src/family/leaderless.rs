@@ -1,8 +1,8 @@
 //! How the page and the log show leaderless replication: replicas on the stage, texts, the inspector, and text boxes.
 
-mod chronicle;
+mod indexing;
 mod inspector;
-mod one_copy;
+mod linearizability;
 mod stage;
 mod text;
 pub(crate) mod words;
@@ -12,37 +12,37 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
 
-use crate::Pictured;
-use crate::apps::{Page, TextBox};
-use crate::inspector::{Scene, Sheet};
-use crate::map::Awaited;
-use crate::partition_preview::{Replication, Rules};
-use crate::readings::Seen;
+use crate::ProtocolView;
+use crate::apps::{SharedText, TextBox};
+use crate::inspector::{InspectContext, InspectorPage};
+use crate::map::WriteQuorum;
+use crate::partition_preview::{AvailabilityRule, QuorumSetup};
+use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
 
-impl Pictured for Leaderless {
-    fn nodes(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
-        stage::nodes(world, seen_by)
+impl ProtocolView for Leaderless {
+    fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
+        stage::node_frames(world, seen_by)
     }
 
-    fn sheet(scene: &Scene<'_, Self>, node: NodeId) -> Option<Sheet> {
-        inspector::sheet(scene, node)
+    fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage> {
+        inspector::inspect_node(scene, node)
     }
 
-    fn rules(world: &World<Self>) -> Rules {
-        Rules::Replicas(Replication::of(world))
+    fn partition_rules(world: &World<Self>) -> AvailabilityRule {
+        AvailabilityRule::Quorums(QuorumSetup::from_world(world))
     }
 
-    fn awaited(world: &World<Self>, contact: NodeId) -> Option<Awaited> {
-        stage::awaited(world, contact)
+    fn write_quorum(world: &World<Self>, contact: NodeId) -> Option<WriteQuorum> {
+        stage::write_quorum(world, contact)
     }
 
-    fn lacks(world: &World<Self>, seen: &Seen<'_>, key: &Key) -> Vec<&'static str> {
-        one_copy::lacks(world.protocol(), seen, key)
+    fn linearizability_caveats(world: &World<Self>, seen: &RunPrefix<'_>, key: &Key) -> Vec<&'static str> {
+        linearizability::caveats(world.protocol(), seen, key)
     }
 
-    fn page(world: &World<Self>) -> Option<Page> {
-        text::page(world)
+    fn shared_text(world: &World<Self>) -> Option<SharedText> {
+        text::shared_text(world)
     }
 
     fn text_box(world: &World<Self>, key: &Key, node: NodeId, _: SeenBy) -> Option<TextBox> {

@@ -1,11 +1,11 @@
-//! How the page and the log show Raft: servers on the stage, texts, the inspector, and text boxes.
+//! How the page and the log show Raft: nodes on the stage, descriptions, the inspector, and text boxes.
 
 mod board;
-mod chronicle;
+mod indexing;
 mod inspector;
-mod short;
 mod stage;
 mod text;
+mod under_replicated;
 pub mod words;
 
 use netsplit_protocols::raft::node::{Configuration, Raft};
@@ -14,49 +14,49 @@ use netsplit_sim::protocol::Key;
 use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::sim::World;
 
-use crate::Pictured;
-use crate::apps::{Page, TextBox};
-use crate::inspector::{Scene, Sheet};
-use crate::locks::{Kept, storage_sheet};
+use crate::ProtocolView;
+use crate::apps::{SharedText, TextBox};
+use crate::inspector::{InspectContext, InspectorPage};
+use crate::locks::{LockGrant, storage_page};
 use crate::log_board::LogBoard;
-use crate::map::Awaited;
-use crate::partition_preview::Rules;
-use crate::readings::Seen;
+use crate::map::WriteQuorum;
+use crate::partition_preview::AvailabilityRule;
+use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
 
-impl Pictured for Raft {
-    fn nodes(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
-        stage::nodes(world, seen_by)
+impl ProtocolView for Raft {
+    fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
+        stage::node_frames(world, seen_by)
     }
 
-    fn sheet(scene: &Scene<'_, Self>, node: NodeId) -> Option<Sheet> {
+    fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage> {
         let storage = scene.world.node(node)?.process().and_then(Raft::storage);
-        storage.map(|storage| storage_sheet(node, storage)).or_else(|| inspector::sheet(scene, node))
+        storage.map(|storage| storage_page(node, storage)).or_else(|| inspector::inspect_node(scene, node))
     }
 
-    fn rules(_: &World<Self>) -> Rules {
-        Rules::Majority
+    fn partition_rules(_: &World<Self>) -> AvailabilityRule {
+        AvailabilityRule::Majority
     }
 
-    fn awaited(world: &World<Self>, _: NodeId) -> Option<Awaited> {
-        stage::awaited(world)
+    fn write_quorum(world: &World<Self>, _: NodeId) -> Option<WriteQuorum> {
+        stage::write_quorum(world)
     }
 
     fn membership(world: &World<Self>) -> Option<Configuration> {
         stage::membership(world)
     }
 
-    fn short(world: &World<Self>, voters: NodeSet) -> u64 {
-        short::entries(world, voters)
+    fn under_replicated_entries(world: &World<Self>, voters: NodeSet) -> u64 {
+        under_replicated::count_entries(world, voters)
     }
 
-    fn lacks(world: &World<Self>, _: &Seen<'_>, _: &Key) -> Vec<&'static str> {
-        let answers_at_once = world.protocol().follower_reads.may_be_old();
+    fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {
+        let answers_at_once = world.protocol().follower_reads.may_be_stale();
         answers_at_once.then_some("followers answer reads from their own copies").into_iter().collect()
     }
 
-    fn lock(world: &World<Self>, lock: &Key) -> Option<Kept> {
-        stage::lock(world, lock)
+    fn lock_holder(world: &World<Self>, lock: &Key) -> Option<LockGrant> {
+        stage::lock_holder(world, lock)
     }
 
     fn storage(&self) -> Option<&Storage> {
@@ -64,11 +64,11 @@ impl Pictured for Raft {
     }
 
     fn log_board(world: &World<Self>, seen_by: SeenBy) -> Option<LogBoard> {
-        Some(board::board(world, seen_by))
+        Some(board::log_board(world, seen_by))
     }
 
-    fn page(world: &World<Self>) -> Option<Page> {
-        text::page(world)
+    fn shared_text(world: &World<Self>) -> Option<SharedText> {
+        text::shared_text(world)
     }
 
     fn text_box(world: &World<Self>, _: &Key, node: NodeId, seen_by: SeenBy) -> Option<TextBox> {

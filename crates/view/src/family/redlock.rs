@@ -1,4 +1,4 @@
-//! How the page and the log show Redlock's servers.
+//! How the page and the log show Redlock's nodes.
 
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::redlock::node::{NoMessage, Redlock, RedlockConfig, RedlockNote, SWEEP_TIMER};
@@ -7,67 +7,67 @@ use netsplit_sim::protocol::Key;
 use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
-use crate::Pictured;
-use crate::chronicle::said::{Chronicled, News, Said, WaitFor};
-use crate::describe::{Describe, Names, Vocabulary, tenths};
-use crate::inspector::{Group, Scene, Sheet, machine};
-use crate::locks::{Kept, storage_frame, storage_sheet};
-use crate::map::Awaited;
-use crate::partition_preview::Rules;
-use crate::stage::clocks::face;
-use crate::stage::nodes::{blank, cut_links, down, oddities};
-use crate::stage::{Look, NodeFrame, SeenBy};
+use crate::ProtocolView;
+use crate::describe::{Describe, Names, Vocabulary, format_tenths};
+use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
+use crate::locks::{LockGrant, storage_node_frame, storage_page};
+use crate::map::WriteQuorum;
+use crate::partition_preview::AvailabilityRule;
+use crate::stage::clocks::visible_skew;
+use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, machine_anomalies};
+use crate::stage::{DisplayRole, NodeFrame, SeenBy};
+use crate::trace_index::summary::{Indexable, MessageSummary, NoteSummary, WaitFor};
 
-impl Pictured for Redlock {
-    fn nodes(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
-        world.nodes().map(|(id, slot)| node(world, id, slot, seen_by)).collect()
+impl ProtocolView for Redlock {
+    fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
+        world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by)).collect()
     }
 
-    fn sheet(scene: &Scene<'_, Self>, node: NodeId) -> Option<Sheet> {
+    fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage> {
         let slot = scene.world.node(node)?;
         let storage = slot.process().and_then(Redlock::storage);
         let mut sheet =
-            storage.map_or_else(|| Sheet::new(format!("{node}, lock server")), |it| storage_sheet(node, it));
-        let mut group = Group::new("Locks");
-        group.text("process", machine::status(slot.status()));
+            storage.map_or_else(|| InspectorPage::new(format!("{node}, lock server")), |it| storage_page(node, it));
+        let mut group = InspectorSection::new("Locks");
+        group.add_text("process", machine::describe_status(slot.status()));
         for (lock, it) in slot.process().into_iter().flat_map(Redlock::granted) {
             let name = Names::new(scene.world.config()).client(it.holder);
-            group.text(
+            group.add_text(
                 lock.to_string(),
-                format!("{name}, value {}, {} left", it.token, tenths(left(scene.world, slot, lock))),
+                format!("{name}, value {}, {} left", it.token, format_tenths(time_to_expiry(scene.world, slot, lock))),
             );
         }
-        sheet.add(group);
-        sheet.add(machine::timers(scene, slot, &[SWEEP_TIMER]));
-        sheet.add(machine::clocks(slot, scene.now));
-        sheet.add(machine::latest(scene, node));
+        sheet.add_section(group);
+        sheet.add_section(machine::timers_section(scene, slot, &[SWEEP_TIMER]));
+        sheet.add_section(machine::clocks_section(slot, scene.now));
+        sheet.add_section(machine::recent_events_section(scene, node));
         Some(sheet)
     }
 
-    fn rules(_: &World<Self>) -> Rules {
-        Rules::Majority
+    fn partition_rules(_: &World<Self>) -> AvailabilityRule {
+        AvailabilityRule::Majority
     }
 
-    fn awaited(_: &World<Self>, _: NodeId) -> Option<Awaited> {
+    fn write_quorum(_: &World<Self>, _: NodeId) -> Option<WriteQuorum> {
         None
     }
 
     fn membership(world: &World<Self>) -> Option<Configuration> {
-        Some(Configuration::of(world.first_members()))
+        Some(Configuration::of(world.initial_members()))
     }
 
-    /// The lock is whose a majority says, until too few do.
-    fn lock(world: &World<Self>, lock: &Key) -> Option<Kept> {
+    /// A client holds the lock while a majority of the nodes grant it, so its lease ends when too few still do.
+    fn lock_holder(world: &World<Self>, lock: &Key) -> Option<LockGrant> {
         let of = |slot: &NodeSlot<Self>| {
             let (_, it) = slot.process()?.granted().find(|(key, _)| *key == lock)?;
-            Some((it.holder, it.token, left(world, slot, lock)))
+            Some((it.holder, it.token, time_to_expiry(world, slot, lock)))
         };
         let mut all: Vec<_> = world.nodes().filter_map(|(_, slot)| of(slot)).collect();
         netsplit_sim::base::sort_by(&mut all, |one, other| other.cmp(one));
-        let need = NodeSet::len(world.first_members()) / 2 + 1;
+        let need = NodeSet::len(world.initial_members()) / 2 + 1;
         let &(holder, token, left) =
             all.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)).find_map(|same| same.get(need - 1))?;
-        Some(Kept { holder, token, left: Some(left) })
+        Some(LockGrant { holder, token, remaining: Some(left) })
     }
 
     fn storage(&self) -> Option<&Storage> {
@@ -75,37 +75,46 @@ impl Pictured for Redlock {
     }
 }
 
-/// How long a server still keeps a lock, by its wall clock.
-fn left(world: &World<Redlock>, slot: &NodeSlot<Redlock>, lock: &Key) -> SimDuration {
+/// The time until a node expires a lock, by its wall clock.
+fn time_to_expiry(world: &World<Redlock>, slot: &NodeSlot<Redlock>, lock: &Key) -> SimDuration {
     let until = slot.process().and_then(|it| it.granted().find(|(key, _)| *key == lock)).map(|(_, it)| it.until.0);
     SimDuration(until.map_or(0, |until| (until - slot.clock(world.now().time).wall.0).max(0).cast_unsigned()))
 }
 
-fn node(world: &World<Redlock>, id: NodeId, slot: &NodeSlot<Redlock>, seen_by: SeenBy) -> NodeFrame {
-    if !seen_by.is_at(id.into()) {
-        return NodeFrame { is_dim: true, ..blank(id, Look::Unknown, String::new(), format!("{id}, nothing known")) };
+fn node_frame(world: &World<Redlock>, id: NodeId, slot: &NodeSlot<Redlock>, seen_by: SeenBy) -> NodeFrame {
+    if !seen_by.can_see(id.into()) {
+        return NodeFrame {
+            is_hidden: true,
+            ..blank_frame(id, DisplayRole::Unknown, String::new(), format!("{id}, nothing known"))
+        };
     }
-    let Some(it) = slot.process() else { return down(world, id, seen_by) };
+    let Some(it) = slot.process() else { return down_frame(world, id, seen_by) };
     let is_paused = slot.status() == NodeStatus::Paused;
     if it.storage().is_some() {
-        return storage_frame(id, is_paused);
+        return storage_node_frame(id, is_paused);
     }
-    let is_silent = slot.clock(world.now().time).monotonic < it.silent_until();
+    let is_silent = slot.clock(world.now().time).monotonic < it.unavailable_until();
     let says = if is_silent { "has restarted, grants nothing yet" } else { "lock server" };
-    let (name, clock) = (format!("{id}, {says}{}", cut_links(world, id, seen_by)), face(world, id, seen_by));
-    NodeFrame { is_paused, clock, oddities: oddities(slot, clock), ..blank(id, Look::Replica, says.to_owned(), name) }
+    let (name, clock) =
+        (format!("{id}, {says}{}", cut_links_suffix(world, id, seen_by)), visible_skew(world, id, seen_by));
+    NodeFrame {
+        is_paused,
+        clock_skew: clock,
+        anomalies: machine_anomalies(slot, clock),
+        ..blank_frame(id, DisplayRole::Replica, says.to_owned(), name)
+    }
 }
 
 impl Vocabulary for Redlock {
-    fn timer(_: TimerId) -> &'static str {
+    fn timer_name(_: TimerId) -> &'static str {
         "expiry timer"
     }
 
-    fn is_routine(_: TimerId) -> bool {
+    fn is_routine_timer(_: TimerId) -> bool {
         true
     }
 
-    fn wait(_: WaitId) -> String {
+    fn describe_wait(_: WaitId) -> String {
         "answers".to_owned()
     }
 }
@@ -126,25 +135,25 @@ impl Describe for RedlockNote {
     }
 }
 
-impl Chronicled for Redlock {
-    fn said(message: &NoMessage) -> Said {
+impl Indexable for Redlock {
+    fn summarize_message(message: &NoMessage) -> MessageSummary {
         match *message {}
     }
 
-    fn news(note: &RedlockNote) -> News {
+    fn summarize_note(note: &RedlockNote) -> NoteSummary {
         match note {
-            RedlockNote::Forgot { holder } => News::LockForgotten { client: *holder },
-            RedlockNote::KeepsSilent => News::Other,
-            RedlockNote::Storage(note) => News::Storage(*note),
+            RedlockNote::Forgot { holder } => NoteSummary::LeaseExpiredLocally { client: *holder },
+            RedlockNote::KeepsSilent => NoteSummary::Other,
+            RedlockNote::Storage(note) => NoteSummary::Storage(*note),
         }
     }
 
-    /// It is the client that needs a majority, and no server.
-    fn has_majorities(_: &RedlockConfig) -> bool {
+    /// Only clients need a majority; the nodes are independent.
+    fn needs_majority(_: &RedlockConfig) -> bool {
         false
     }
 
-    fn wait(wait: WaitId) -> WaitFor {
+    fn classify_wait(wait: WaitId) -> WaitFor {
         WaitFor::Replicas(wait.kind, wait.number)
     }
 }

@@ -5,27 +5,29 @@ use std::f32::consts::TAU;
 
 use netsplit_sim::base::NodeId;
 
-use super::{Preference, StopPart};
+use super::{PreferenceList, PreferenceRole};
 use crate::layout::{Point, Rect};
 
-/// A whole turn.
-const TURN: u32 = 1_000_000;
-/// The least distance between labels: a twelfth of a turn.
-const APART: i64 = 83_000;
+/// A full turn, in the angle unit used here (millionths of a turn).
+const FULL_TURN: u32 = 1_000_000;
+/// The minimum angle between labels: a twelfth of a turn.
+const MIN_LABEL_ANGLE: i64 = 83_000;
 /// The number of rounds in which labels are moved apart.
-const ROUNDS: usize = 200;
-/// The radius of the ring, half the length of a tick, the radius of the walk, and that of the labels.
-const RING: f32 = 46.0;
-const TICK: f32 = 4.0;
-const WALK: f32 = 57.0;
-const LABELS: f32 = 80.0;
-/// The length of the walk's arrow head in millionths of a turn, and half its width.
-const HEAD: u32 = 20_000;
-const HEAD_HALF: f32 = 4.0;
+const SPREAD_ITERATIONS: usize = 200;
+/// The radius of the ring.
+const RING_RADIUS: f32 = 46.0;
+const TICK_HALF_LENGTH: f32 = 4.0;
+/// The radius of the arc that shows the walk from the key to its replicas.
+const WALK_RADIUS: f32 = 57.0;
+/// The distance of the node labels from the centre.
+const LABEL_RADIUS: f32 = 80.0;
+/// The length of the arrowhead, in millionths of a turn.
+const ARROW_LENGTH: u32 = 20_000;
+const ARROW_HALF_WIDTH: f32 = 4.0;
 /// The size of a label.
-const LABEL: (f32, f32) = (36.0, 19.0);
+const LABEL_SIZE: (f32, f32) = (36.0, 19.0);
 
-/// The tick of one position of a node.
+/// The tick mark for one of a node's positions on the ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tick {
     pub node: NodeId,
@@ -35,111 +37,122 @@ pub struct Tick {
     pub to: Point,
 }
 
-/// The label of a node that the walk meets.
+/// The label of a node in the preference list.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Label {
+pub struct RingLabel {
     pub node: NodeId,
     /// "1 n3": which replica it is, and its name.
     pub text: String,
-    pub room: Rect,
-    /// The position at which the walk meets the node.
-    pub meets: Point,
-    /// The line from there to the label, with a bend beyond the walk.
-    pub line: [Point; 3],
+    pub bounds: Rect,
+    /// The point on the ring where the walk from the key meets the node.
+    pub ring_point: Point,
+    /// The line from the ring to the label, with a bend just outside the walk's arc.
+    pub leader_line: [Point; 3],
     /// The node's role for the key.
-    pub part: StopPart,
+    pub role: PreferenceRole,
     /// Whether it is suspected of being down.
     pub is_suspected: bool,
 }
 
 /// The point at an angle and a radius. The angle is in millionths of a turn, clockwise from the top.
 #[must_use]
-pub fn at(turn: u32, radius: f32) -> Point {
-    let (sine, cosine) = libm::sincosf(TAU * turn as f32 / TURN as f32);
+pub fn polar_point(turn: u32, radius: f32) -> Point {
+    let (sine, cosine) = libm::sincosf(TAU * turn as f32 / FULL_TURN as f32);
     Point::new(radius * sine, -radius * cosine)
 }
 
 /// An arc of the walk as SVG path data, clockwise.
 #[must_use]
 pub fn arc(from: u32, to: u32) -> String {
-    let (begin, end) = (at(from, WALK), at(to, WALK));
-    let is_large = u8::from((to + TURN - from) % TURN > TURN / 2);
-    format!("M{:.1} {:.1}A{WALK} {WALK} 0 {is_large} 1 {:.1} {:.1}", begin.x, begin.y, end.x, end.y)
+    let (begin, end) = (polar_point(from, WALK_RADIUS), polar_point(to, WALK_RADIUS));
+    let is_large = u8::from((to + FULL_TURN - from) % FULL_TURN > FULL_TURN / 2);
+    format!("M{:.1} {:.1}A{WALK_RADIUS} {WALK_RADIUS} 0 {is_large} 1 {:.1} {:.1}", begin.x, begin.y, end.x, end.y)
 }
 
-impl Preference {
+impl PreferenceList {
     /// The `viewBox` of the diagram: left, top, width, height.
-    pub const WINDOW: &'static str = "-100 -92 200 184";
+    pub const VIEW_BOX: &'static str = "-100 -92 200 184";
 
     /// The ticks of all positions.
     pub fn ticks(&self) -> impl Iterator<Item = Tick> + '_ {
-        let tick =
-            |&(turn, node): &(u32, NodeId)| Tick { node, from: at(turn, RING - TICK), to: at(turn, RING + TICK) };
-        self.places.iter().map(tick)
+        let tick = |&(turn, node): &(u32, NodeId)| Tick {
+            node,
+            from: polar_point(turn, RING_RADIUS - TICK_HALF_LENGTH),
+            to: polar_point(turn, RING_RADIUS + TICK_HALF_LENGTH),
+        };
+        self.tokens.iter().map(tick)
     }
 
-    /// The ends of the line from the key to the walk.
+    /// The endpoints of the line that marks the key's position.
     #[must_use]
-    pub fn pointer(&self) -> (Point, Point) {
-        (at(self.stands_at, RING - 3.0 * TICK), at(self.stands_at, WALK))
+    pub fn key_line(&self) -> (Point, Point) {
+        (
+            polar_point(self.key_position, RING_RADIUS - 3.0 * TICK_HALF_LENGTH),
+            polar_point(self.key_position, WALK_RADIUS),
+        )
     }
 
-    /// The walk to the last of the key's own replicas, and on to the last node that stands in or may stand in.
+    /// SVG paths for the arc from the key to its last replica, and for the arc from there to the last actual or
+    /// potential fallback.
     #[must_use]
-    pub fn walks(&self) -> (String, Option<String>) {
-        let last = |is: fn(StopPart) -> bool| self.stops.iter().rev().find(|stop| is(stop.part)).map(|stop| stop.at);
-        let home = last(|part| matches!(part, StopPart::Home(_))).unwrap_or(self.stands_at);
-        let beyond = last(|part| matches!(part, StopPart::StandsInFor(_) | StopPart::Spare));
-        (arc(self.stands_at, home), beyond.map(|beyond| arc(home, beyond)))
+    pub fn walk_arcs(&self) -> (String, Option<String>) {
+        let last = |is: fn(PreferenceRole) -> bool| {
+            self.entries.iter().rev().find(|stop| is(stop.role)).map(|stop| stop.position)
+        };
+        let home = last(|part| matches!(part, PreferenceRole::Replica(_))).unwrap_or(self.key_position);
+        let beyond = last(|part| matches!(part, PreferenceRole::FallbackFor(_) | PreferenceRole::Spare));
+        (arc(self.key_position, home), beyond.map(|beyond| arc(home, beyond)))
     }
 
-    /// The arrow head at the end of the walk, pointing clockwise.
+    /// The SVG path of the arrowhead at the key's last replica, pointing clockwise.
     #[must_use]
-    pub fn tip(&self) -> String {
-        let last = self.stops.iter().rev().find(|stop| matches!(stop.part, StopPart::Home(_)));
-        let turn = last.map_or(self.stands_at, |stop| stop.at);
-        let (end, back) = (at(turn, WALK), (turn + TURN - HEAD) % TURN);
-        let (inner, outer) = (at(back, WALK - HEAD_HALF), at(back, WALK + HEAD_HALF));
+    pub fn arrowhead(&self) -> String {
+        let last = self.entries.iter().rev().find(|stop| matches!(stop.role, PreferenceRole::Replica(_)));
+        let turn = last.map_or(self.key_position, |stop| stop.position);
+        let (end, back) = (polar_point(turn, WALK_RADIUS), (turn + FULL_TURN - ARROW_LENGTH) % FULL_TURN);
+        let (inner, outer) =
+            (polar_point(back, WALK_RADIUS - ARROW_HALF_WIDTH), polar_point(back, WALK_RADIUS + ARROW_HALF_WIDTH));
         format!("M{:.1} {:.1}L{:.1} {:.1}L{:.1} {:.1}Z", end.x, end.y, inner.x, inner.y, outer.x, outer.y)
     }
 
     /// A label for each node. No label overlaps another.
     #[must_use]
-    pub fn labels(&self) -> Vec<Label> {
-        let wished: Vec<i64> = self.stops.iter().map(|stop| i64::from(stop.at)).collect();
-        let label = |(stop, turn): (&super::Stop, u32)| {
-            let number = match stop.part {
-                StopPart::Home(number) => format!("{number} "),
-                StopPart::StandsInFor(_) | StopPart::Spare | StopPart::Nothing => String::new(),
+    pub fn labels(&self) -> Vec<RingLabel> {
+        let wished: Vec<i64> = self.entries.iter().map(|stop| i64::from(stop.position)).collect();
+        let label = |(stop, turn): (&super::PreferenceEntry, u32)| {
+            let number = match stop.role {
+                PreferenceRole::Replica(number) => format!("{number} "),
+                PreferenceRole::FallbackFor(_) | PreferenceRole::Spare | PreferenceRole::Unused => String::new(),
             };
-            let room = Rect::around(at(turn, LABELS), LABEL.0, LABEL.1);
-            let (meets, elbow) = (at(stop.at, RING), at(stop.at, WALK + TICK));
-            Label {
+            let room = Rect::around(polar_point(turn, LABEL_RADIUS), LABEL_SIZE.0, LABEL_SIZE.1);
+            let (meets, elbow) =
+                (polar_point(stop.position, RING_RADIUS), polar_point(stop.position, WALK_RADIUS + TICK_HALF_LENGTH));
+            RingLabel {
                 node: stop.node,
                 text: format!("{number}{}", stop.node),
-                room,
-                meets,
-                line: [meets, elbow, room.clamp(elbow)],
-                part: stop.part,
+                bounds: room,
+                ring_point: meets,
+                leader_line: [meets, elbow, room.clamp(elbow)],
+                role: stop.role,
                 is_suspected: stop.is_suspected,
             }
         };
-        self.stops.iter().zip(apart(&wished)).map(label).collect()
+        self.entries.iter().zip(spread_angles(&wished)).map(label).collect()
     }
 }
 
 /// Moves angles apart that are too close to each other. They come in the order of the ring, starting anywhere.
-fn apart(wished: &[i64]) -> Vec<u32> {
-    let turn = i64::from(TURN);
+fn spread_angles(wished: &[i64]) -> Vec<u32> {
+    let turn = i64::from(FULL_TURN);
     let count = wished.len();
-    let apart = APART.min(turn / count.max(1) as i64);
+    let apart = MIN_LABEL_ANGLE.min(turn / count.max(1) as i64);
     // Count on past a whole turn, so that each angle is greater than the one before.
     let mut angles: Vec<i64> = Vec::with_capacity(count);
     for angle in wished {
         let last = angles.last().copied().unwrap_or(*angle);
         angles.push(last + (angle - last).rem_euclid(turn));
     }
-    for _ in 0..ROUNDS {
+    for _ in 0..SPREAD_ITERATIONS {
         for at in 0..count {
             let next = (at + 1) % count;
             let round = if next == 0 { turn } else { 0 };
@@ -156,40 +169,40 @@ fn apart(wished: &[i64]) -> Vec<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::hash_ring::Stop;
+    use crate::hash_ring::PreferenceEntry;
     use netsplit_sim::base::NodeSet;
-    use netsplit_sim::data::{Position, Ring};
+    use netsplit_sim::data::{Ring, RingPosition};
     use netsplit_sim::protocol::Key;
 
-    fn preference(nodes: u8, n: usize, key: &str) -> Preference {
+    fn preference(nodes: u8, n: usize, key: &str) -> PreferenceList {
         let ring = Ring::new(NodeSet::first(nodes), 16);
-        let stands_at = Position::of_key(key.as_bytes());
-        let stops = ring.stops(stands_at).enumerate().map(|(at, (position, node))| {
-            let part = if at < n { StopPart::Home(at as u8 + 1) } else { StopPart::Spare };
-            Stop { node, at: position.turn_ppm() as u32, part, is_suspected: false }
+        let stands_at = RingPosition::of_key(key.as_bytes());
+        let stops = ring.walk_with_positions(stands_at).enumerate().map(|(at, (position, node))| {
+            let part = if at < n { PreferenceRole::Replica(at as u8 + 1) } else { PreferenceRole::Spare };
+            PreferenceEntry { node, position: position.fraction_ppm() as u32, role: part, is_suspected: false }
         });
-        Preference {
-            by: NodeId(1),
+        PreferenceList {
+            viewer: NodeId(1),
             key: Key::from(key),
-            keys: vec![Key::from(key)],
+            selectable_keys: vec![Key::from(key)],
             n: n as u8,
-            stands_at: stands_at.turn_ppm() as u32,
-            places: ring.places().iter().map(|(at, node)| (at.turn_ppm() as u32, *node)).collect(),
-            stops: stops.collect(),
+            key_position: stands_at.fraction_ppm() as u32,
+            tokens: ring.vnodes().iter().map(|(at, node)| (at.fraction_ppm() as u32, *node)).collect(),
+            entries: stops.collect(),
         }
     }
 
     #[test]
-    fn no_label_lies_over_another_or_leaves_the_window() {
+    fn labels_do_not_overlap_or_leave_the_view_box() {
         let window = Rect::new(-100.0, -92.0, 200.0, 184.0);
         for nodes in 1..=9 {
             for key in ["x", "cart", "a", "b", "c", "likes", "k17", "k18", "k19", "k20"] {
                 let labels = preference(nodes, 3, key).labels();
                 assert_eq!(labels.len(), usize::from(nodes));
                 for (at, label) in labels.iter().enumerate() {
-                    assert!(label.room.is_within(window), "{nodes} {key} {label:?}");
+                    assert!(label.bounds.is_within(window), "{nodes} {key} {label:?}");
                     let others = labels.iter().skip(at + 1);
-                    let over = others.filter(|other| other.room.overlaps(label.room)).count();
+                    let over = others.filter(|other| other.bounds.overlaps(label.bounds)).count();
                     assert_eq!(over, 0, "{nodes} nodes, {key}: {labels:?}");
                 }
             }
@@ -199,10 +212,10 @@ mod tests {
     #[test]
     fn the_walk_goes_clockwise_from_the_key() {
         let it = preference(5, 3, "x");
-        let (home, beyond) = it.walks();
-        let begin = at(it.stands_at, WALK);
+        let (home, beyond) = it.walk_arcs();
+        let begin = polar_point(it.key_position, WALK_RADIUS);
         assert!(home.starts_with(&format!("M{:.1} {:.1}", begin.x, begin.y)), "{home}");
-        let joint = at(it.stops[2].at, WALK);
+        let joint = polar_point(it.entries[2].position, WALK_RADIUS);
         assert!(home.ends_with(&format!(" {:.1} {:.1}", joint.x, joint.y)), "{home}");
         let beyond = beyond.expect("two more may stand in");
         assert!(beyond.starts_with(&format!("M{:.1} {:.1}", joint.x, joint.y)), "{beyond}");

@@ -1,96 +1,107 @@
-//! A client in the inspector: which node it talks to, what it waits for, and what it was told.
+//! A client in the inspector: its contact node, its pending operations and its latest responses.
 
 use netsplit_sim::base::ClientId;
 use netsplit_sim::sim::{ClientView, Mix, Pace, Workload};
 
-use super::scene::{Scene, length};
-use super::{Group, Piece, Sheet, Target};
-use crate::chronicle::OperationBar;
-use crate::describe::{Vocabulary, lengths, outcome};
+use super::context::{InspectContext, short_duration};
+use super::{Inline, InspectTarget, InspectorPage, InspectorSection};
+use crate::describe::{Vocabulary, format_distribution, long_outcome};
+use crate::trace_index::OperationSpan;
 
-/// The number of latest answers that are listed.
-const LATEST: usize = 6;
+/// The number of recent responses to list.
+const MAX_RESPONSES: usize = 6;
 
-pub(super) fn sheet<P: Vocabulary>(scene: &Scene<'_, P>, client: ClientId) -> Option<Sheet> {
-    let (_, view) = scene.world.clients().find(|(id, _)| *id == client)?;
-    let mut sheet = Sheet::new(format!("{}, a client", scene.names().client(client)));
-    sheet.add(setting(scene, &view));
-    sheet.add(tally(&view));
-    let mut open = Group::new("Waits for an answer to");
-    for operation in scene.world.open_operations().filter(|operation| operation.client == client) {
-        let age = format!(", attempt {}, for {}", operation.attempt, length(scene.now.since(operation.invoked_at)));
-        open.row(
+/// The inspector page for a client.
+pub(super) fn client_page<P: Vocabulary>(context: &InspectContext<'_, P>, client: ClientId) -> Option<InspectorPage> {
+    let (_, view) = context.world.clients().find(|(id, _)| *id == client)?;
+    let mut page = InspectorPage::new(format!("{}, a client", context.names().client(client)));
+    page.add_section(config_section(context, &view));
+    page.add_section(counts_section(&view));
+    let mut open = InspectorSection::new("Waits for an answer to");
+    for operation in context.world.open_operations().filter(|operation| operation.client == client) {
+        let age =
+            format!(", attempt {}, for {}", operation.attempt, short_duration(context.now.since(operation.invoked_at)));
+        open.add_row(
             "",
-            vec![Piece::Mention(operation.operation.to_string(), Target::Operation(operation.id)), Piece::Text(age)],
+            vec![
+                Inline::Mention(operation.operation.to_string(), InspectTarget::Operation(operation.id)),
+                Inline::Text(age),
+            ],
         );
     }
-    sheet.add(open);
-    sheet.add(answers(scene, client));
-    Some(sheet)
+    page.add_section(open);
+    page.add_section(responses_section(context, client));
+    Some(page)
 }
 
-fn setting<P: Vocabulary>(scene: &Scene<'_, P>, view: &ClientView<'_>) -> Group {
-    let mut group = Group::new("Client");
-    group.row("talks to", vec![scene.endpoint(view.contact.into())]);
-    group.text("waits for an answer", format!("at most {}", length(view.config.timeout)));
-    group.text(
+/// The section with the client's contact node, timeout, retries, session and workload.
+fn config_section<P: Vocabulary>(context: &InspectContext<'_, P>, view: &ClientView<'_>) -> InspectorSection {
+    let mut section = InspectorSection::new("Client");
+    section.add_row("talks to", vec![context.endpoint_link(view.contact.into())]);
+    section.add_text("waits for an answer", format!("at most {}", short_duration(view.config.timeout)));
+    section.add_text(
         "tries",
         match view.config.retry.attempts {
             1 => "once".to_owned(),
             attempts => format!("up to {attempts} times"),
         },
     );
-    group.text("session", if view.config.session { "yes: servers recognize a retry" } else { "none" });
+    section.add_text("session", if view.config.session { "yes: servers recognize a retry" } else { "none" });
     match &view.config.workload {
         Some(workload) => {
-            group.text("on its own", if view.is_running { work(workload) } else { "paused".to_owned() });
+            section.add_text(
+                "on its own",
+                if view.is_running { describe_workload(workload) } else { "paused".to_owned() },
+            );
         }
-        None => group.text("on its own", "does nothing"),
+        None => section.add_text("on its own", "does nothing"),
     }
-    group
+    section
 }
 
-fn work(workload: &Workload) -> String {
+fn describe_workload(workload: &Workload) -> String {
     let Mix { read, write, cas, append, add } = workload.mix;
     let all = [(read, "reads"), (write, "writes"), (cas, "swaps"), (append, "appends"), (add, "additions")];
     let mix: Vec<String> =
         all.iter().filter(|(weight, _)| *weight > 0).map(|(weight, what)| format!("{weight} {what}")).collect();
     let pace = match &workload.pace {
-        Pace::Closed { think } => format!("{} after each answer", lengths(think)),
-        Pace::Open { interval } => format!("{} after each request", lengths(interval)),
+        Pace::Closed { think } => format!("{} after each answer", format_distribution(think)),
+        Pace::Open { interval } => format!("{} after each request", format_distribution(interval)),
     };
     format!("{}; next {pace}", mix.join(" to "))
 }
 
-fn tally(view: &ClientView<'_>) -> Group {
-    let mut group = Group::new("Its operations");
+/// The section that counts the client's operations by outcome.
+fn counts_section(view: &ClientView<'_>) -> InspectorSection {
+    let mut section = InspectorSection::new("Its operations");
     let tally = view.tally;
-    group.text("in all", tally.invoked.to_string());
-    group.text("ok", tally.ok.to_string());
-    group.text("refused", tally.failed.to_string());
-    group.text("unknown", tally.unknown.to_string());
-    group
+    section.add_text("in all", tally.invoked.to_string());
+    section.add_text("ok", tally.ok.to_string());
+    section.add_text("refused", tally.failed.to_string());
+    section.add_text("unknown", tally.unknown.to_string());
+    section
 }
 
-fn answers<P: Vocabulary>(scene: &Scene<'_, P>, client: ClientId) -> Group {
-    let mut group = Group::new("Latest answers");
-    let is_told = |bar: &&OperationBar| {
-        bar.client == client && bar.ended.as_ref().is_some_and(|(stamp, _)| scene.has(stamp.record))
+/// The section with the client's latest responses.
+fn responses_section<P: Vocabulary>(context: &InspectContext<'_, P>, client: ClientId) -> InspectorSection {
+    let mut section = InspectorSection::new("Latest answers");
+    let is_told = |op_span: &&OperationSpan| {
+        op_span.client == client && op_span.ended.as_ref().is_some_and(|(point, _)| context.has_happened(point.record))
     };
-    for bar in scene.operations().iter().rev().filter(is_told).take(LATEST) {
-        if let Some((stamp, end)) = &bar.ended {
-            let words = format!("{}: {}", bar.operation, outcome(&bar.operation, end));
-            let after = format!(", after {}", length(stamp.at.since(bar.invoked_at)));
-            group.row(
+    for op_span in context.operations().iter().rev().filter(is_told).take(MAX_RESPONSES) {
+        if let Some((point, end)) = &op_span.ended {
+            let text = format!("{}: {}", op_span.operation, long_outcome(&op_span.operation, end));
+            let after = format!(", after {}", short_duration(point.at.since(op_span.invoked_at)));
+            section.add_row(
                 "",
                 vec![
-                    Piece::Moment(stamp.at),
-                    Piece::Text(" ".to_owned()),
-                    Piece::Mention(words, Target::Operation(bar.op)),
-                    Piece::Text(after),
+                    Inline::Moment(point.at),
+                    Inline::Text(" ".to_owned()),
+                    Inline::Mention(text, InspectTarget::Operation(op_span.op)),
+                    Inline::Text(after),
                 ],
             );
         }
     }
-    group
+    section
 }

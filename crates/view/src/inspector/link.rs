@@ -3,67 +3,78 @@
 use netsplit_sim::base::{Endpoint, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, DropReason, Link, LinkHealth};
 
-use super::message::died;
-use super::scene::{Scene, length};
-use super::{Group, Piece, Sheet, Target};
-use crate::chronicle::{BeatKind, Broken, Crossing, CrossingEnd, Ending, Outage};
-use crate::describe::{Vocabulary, lengths, per_cent};
+use super::context::{InspectContext, short_duration};
+use super::message::describe_drop;
+use super::{Inline, InspectTarget, InspectorPage, InspectorSection};
+use crate::describe::{Vocabulary, format_distribution, format_percent};
+use crate::trace_index::{KeyEventKind, MessageEnd, MessageOutcome, MessageSpan, Outage, OutageKind};
 
-/// The most messages in flight that are listed per direction.
-const MESSAGES: usize = 8;
+/// The maximum number of in-flight messages listed per direction.
+const MAX_IN_FLIGHT: usize = 8;
 
-/// The most dropped messages that are listed per direction.
-const DEATHS: usize = 3;
+/// The maximum number of dropped messages listed per direction.
+const MAX_DROPPED: usize = 3;
 
-pub(super) fn sheet<P: Vocabulary>(scene: &Scene<'_, P>, from: Endpoint, to: Endpoint) -> Option<Sheet> {
-    let way = |a: Endpoint, b: Endpoint| {
-        scene.world.links().find(|(one, other, _)| (*one, *other) == (a, b)).map(|(.., link)| link)
+/// The inspector page for a link.
+pub(super) fn link_page<P: Vocabulary>(
+    context: &InspectContext<'_, P>,
+    from: Endpoint,
+    to: Endpoint,
+) -> Option<InspectorPage> {
+    let direction = |a: Endpoint, b: Endpoint| {
+        context.world.links().find(|(one, other, _)| (*one, *other) == (a, b)).map(|(.., link)| link)
     };
-    let (there, back) = (way(from, to), way(to, from));
+    let (there, back) = (direction(from, to), direction(to, from));
     there.or(back)?;
-    let name = |end| scene.names().endpoint(end);
-    let mut sheet = Sheet::new(format!("Link {}–{}", name(from), name(to)));
-    let mut ends = Group::new("Ends");
-    ends.row("between", vec![scene.endpoint(from), Piece::Text(" and ".to_owned()), scene.endpoint(to)]);
-    sheet.add(ends);
+    let name = |end| context.names().endpoint(end);
+    let mut page = InspectorPage::new(format!("Link {}–{}", name(from), name(to)));
+    let mut ends = InspectorSection::new("Ends");
+    ends.add_row(
+        "between",
+        vec![context.endpoint_link(from), Inline::Text(" and ".to_owned()), context.endpoint_link(to)],
+    );
+    page.add_section(ends);
     for (title, link, a, b) in [("There", there, from, to), ("Back", back, to, from)] {
         if let Some(link) = link {
-            sheet.add(one_way(scene, title, link, (a, b)));
+            page.add_section(direction_section(context, title, link, (a, b)));
         }
     }
-    sheet.why = why(scene, from, to).map(|record| scene.reasons(record)).unwrap_or_default();
-    Some(sheet)
+    page.causes = state_cause(context, from, to).map(|record| context.causal_chain(record)).unwrap_or_default();
+    Some(page)
 }
 
 /// The record that explains the link's state: what broke it, while it is broken; else the last change of its
 /// settings, or its repair.
-fn why<P: Vocabulary>(scene: &Scene<'_, P>, from: Endpoint, to: Endpoint) -> Option<RecordId> {
-    let ways = [(from, to), (to, from)];
+fn state_cause<P: Vocabulary>(context: &InspectContext<'_, P>, from: Endpoint, to: Endpoint) -> Option<RecordId> {
+    let directions = [(from, to), (to, from)];
     let is_here = |outage: &&Outage| {
-        matches!(&outage.what, Broken::Link { from, to } if ways.contains(&(*from, *to)))
-            && scene.has(outage.from.record)
+        matches!(&outage.fault, OutageKind::Link { from, to } if directions.contains(&(*from, *to)))
+            && context.has_happened(outage.from.record)
     };
-    let outages = scene.chronicle.outages().iter().filter(is_here);
-    let mended = |outage: &Outage| outage.until.map(|until| until.record).filter(|record| scene.has(*record));
-    let broken = outages.clone().filter(|outage| mended(outage).is_none()).map(|outage| outage.from.record).max();
-    let set = scene.chronicle.beats().iter().rev().find(|beat| {
-        let BeatKind::Command(Command::SetLink { wire, .. }) = &beat.what else { return false };
-        scene.has(beat.when.record) && wire.directed().any(|way| ways.contains(&way))
+    let outages = context.trace_index.outages().iter().filter(is_here);
+    let healed =
+        |outage: &Outage| outage.until.map(|until| until.record).filter(|record| context.has_happened(*record));
+    let broken = outages.clone().filter(|outage| healed(outage).is_none()).map(|outage| outage.from.record).max();
+    let set = context.trace_index.key_events().iter().rev().find(|event| {
+        let KeyEventKind::Command(Command::SetLink { wire, .. }) = &event.kind else { return false };
+        context.has_happened(event.when.record) && wire.directed().any(|direction| directions.contains(&direction))
     });
-    let last = || outages.filter_map(mended).chain(set.map(|beat| beat.when.record)).max();
+    let last = || outages.filter_map(healed).chain(set.map(|event| event.when.record)).max();
     broken.or_else(last)
 }
 
-fn one_way<P: Vocabulary>(
-    scene: &Scene<'_, P>,
+/// The section for one direction of a link.
+fn direction_section<P: Vocabulary>(
+    context: &InspectContext<'_, P>,
     title: &'static str,
     link: &Link,
     (from, to): (Endpoint, Endpoint),
-) -> Group {
-    let mut group = Group::new(title);
+) -> InspectorSection {
+    let mut section = InspectorSection::new(title);
     let settings = link.settings();
-    group.row("route", vec![scene.endpoint(from), Piece::Text(" → ".to_owned()), scene.endpoint(to)]);
-    group.text(
+    section
+        .add_row("route", vec![context.endpoint_link(from), Inline::Text(" → ".to_owned()), context.endpoint_link(to)]);
+    section.add_text(
         "state",
         match (link.health(), link.is_flapping()) {
             (LinkHealth::Up, false) => "up",
@@ -72,25 +83,29 @@ fn one_way<P: Vocabulary>(
             (LinkHealth::Cut, _) => "cut: messages are lost, and nobody is told",
         },
     );
-    group.text("a message takes", lengths(&settings.delay));
-    group.text(
+    section.add_text("a message takes", format_distribution(&settings.delay));
+    section.add_text(
         "loses",
-        if settings.loss_ppm == 0 { "nothing".to_owned() } else { per_cent(u64::from(settings.loss_ppm)) },
+        if settings.loss_ppm == 0 { "nothing".to_owned() } else { format_percent(u64::from(settings.loss_ppm)) },
     );
-    group.text(
+    section.add_text(
         "duplicates",
-        if settings.duplicate_ppm == 0 { "nothing".to_owned() } else { per_cent(u64::from(settings.duplicate_ppm)) },
+        if settings.duplicate_ppm == 0 {
+            "nothing".to_owned()
+        } else {
+            format_percent(u64::from(settings.duplicate_ppm))
+        },
     );
-    group.text("order", if settings.reorder { "messages may overtake each other" } else { "is kept" });
-    group.text("lost of those sent in the last second", died_lately(scene, from, to).count().to_string());
-    for (crossing, end, how) in died_lately(scene, from, to).take(DEATHS) {
-        let words = scene.carries(crossing.message);
-        let why = format!(", {} ago: {}", length(scene.now.since(end.at)), died(how));
-        group.row("", vec![Piece::Mention(words, Target::Message(crossing.message)), Piece::Text(why)]);
+    section.add_text("order", if settings.reorder { "messages may overtake each other" } else { "is kept" });
+    section.add_text("lost of those sent in the last second", recently_dropped(context, from, to).count().to_string());
+    for (span, end, how) in recently_dropped(context, from, to).take(MAX_DROPPED) {
+        let text = context.describe_payload(span.message);
+        let why = format!(", {} ago: {}", short_duration(context.now.since(end.at)), describe_drop(how));
+        section.add_row("", vec![Inline::Mention(text, InspectTarget::Message(span.message)), Inline::Text(why)]);
     }
-    let mut flights: Vec<_> = scene.world.flights().filter(|flight| (flight.from, flight.to) == (from, to)).collect();
+    let mut flights: Vec<_> = context.world.flights().filter(|flight| (flight.from, flight.to) == (from, to)).collect();
     netsplit_sim::base::sort_by_key(&mut flights, |flight| flight.message);
-    group.text(
+    section.add_text(
         "on the way now",
         match flights.len() {
             0 => "nothing".to_owned(),
@@ -98,25 +113,25 @@ fn one_way<P: Vocabulary>(
             count => format!("{count} messages"),
         },
     );
-    for flight in flights.iter().take(MESSAGES) {
-        let age = format!(", sent {} ago", length(scene.now.since(flight.sent_at)));
-        let words = scene.carries(flight.message);
-        group.row("", vec![Piece::Mention(words, Target::Message(flight.message)), Piece::Text(age)]);
+    for flight in flights.iter().take(MAX_IN_FLIGHT) {
+        let age = format!(", sent {} ago", short_duration(context.now.since(flight.sent_at)));
+        let text = context.describe_payload(flight.message);
+        section.add_row("", vec![Inline::Mention(text, InspectTarget::Message(flight.message)), Inline::Text(age)]);
     }
-    group
+    section
 }
 
 /// The dropped messages among those sent in the last second, latest first, with the reason.
-fn died_lately<'a, P: Vocabulary>(
-    scene: &Scene<'a, P>,
+fn recently_dropped<'a, P: Vocabulary>(
+    context: &InspectContext<'a, P>,
     from: Endpoint,
     to: Endpoint,
-) -> impl Iterator<Item = (&'a Crossing, CrossingEnd, DropReason)> {
-    let since = SimTime(scene.now.0.saturating_sub(SimDuration::from_secs(1).0));
-    let recent = scene.crossings().iter().rev().take_while(move |crossing| crossing.sent_at >= since);
-    let here = recent.filter(move |crossing| (crossing.from, crossing.to) == (from, to));
-    here.filter_map(|crossing| {
-        let end = scene.end(crossing)?;
-        if let Ending::Dropped(why) = end.how { Some((crossing, end, why)) } else { None }
+) -> impl Iterator<Item = (&'a MessageSpan, MessageEnd, DropReason)> {
+    let since = SimTime(context.now.0.saturating_sub(SimDuration::from_secs(1).0));
+    let recent = context.message_spans().iter().rev().take_while(move |span| span.sent_at >= since);
+    let here = recent.filter(move |span| (span.from, span.to) == (from, to));
+    here.filter_map(|span| {
+        let end = context.message_end(span)?;
+        if let MessageOutcome::Dropped(why) = end.how { Some((span, end, why)) } else { None }
     })
 }

@@ -3,54 +3,64 @@
 use netsplit_sim::base::RecordId;
 use netsplit_sim::sim::{DropReason, Kind};
 
-use super::scene::{Scene, length};
-use super::{Group, Piece, Sheet, Target};
-use crate::chronicle::{Crossing, Ending};
+use super::context::{InspectContext, short_duration};
+use super::{Inline, InspectTarget, InspectorPage, InspectorSection};
 use crate::describe::Vocabulary;
+use crate::trace_index::{MessageOutcome, MessageSpan};
 
-/// The most consequences of a message that are listed.
-const CAME_OF_IT: usize = 5;
-/// How many records after the delivery are searched for them.
-const AHEAD: usize = 64;
+/// The maximum number of a message's effects to list.
+const MAX_EFFECTS: usize = 5;
+/// How many trace records after a delivery are searched for its effects.
+const RECORDS_SEARCHED: usize = 64;
 
-pub(super) fn sheet<P: Vocabulary>(scene: &Scene<'_, P>, message: RecordId) -> Option<Sheet> {
-    let crossing = scene.chronicle.crossing(message).filter(|_| scene.has(message))?;
-    let name = |end| scene.names().endpoint(end);
-    let mut sheet = Sheet::new(format!("{}, {} → {}", crossing.kind.word(), name(crossing.from), name(crossing.to)));
-    let mut group = Group::new("Message");
-    group.row("carries", scene.pieces(&scene.carries(message)));
-    group.row("route", vec![scene.endpoint(crossing.from), Piece::Text(" → ".to_owned()), scene.endpoint(crossing.to)]);
-    group.row("sent", vec![Piece::Moment(crossing.sent_at)]);
-    group.row("result", fate(scene, crossing));
-    group.text("size", format!("{} bytes", crossing.bytes));
-    if let Some(request) = crossing.request {
-        let target = Target::Operation(request.op);
-        group.row(
+/// The inspector page for a message.
+pub(super) fn message_page<P: Vocabulary>(context: &InspectContext<'_, P>, message: RecordId) -> Option<InspectorPage> {
+    let span = context.trace_index.message(message).filter(|_| context.has_happened(message))?;
+    let name = |end| context.names().endpoint(end);
+    let mut page = InspectorPage::new(format!("{}, {} → {}", span.kind.label(), name(span.from), name(span.to)));
+    let mut section = InspectorSection::new("Message");
+    section.add_row("carries", context.linkify(&context.describe_payload(message)));
+    section.add_row(
+        "route",
+        vec![context.endpoint_link(span.from), Inline::Text(" → ".to_owned()), context.endpoint_link(span.to)],
+    );
+    section.add_row("sent", vec![Inline::Moment(span.sent_at)]);
+    section.add_row("result", describe_delivery(context, span));
+    section.add_text("size", format!("{} bytes", span.bytes));
+    if let Some(request) = span.request {
+        let target = InspectTarget::Operation(request.op);
+        section.add_row(
             "about",
-            vec![Piece::Mention(request.op.to_string(), target), Piece::Text(format!(", attempt {}", request.attempt))],
+            vec![
+                Inline::Mention(request.op.to_string(), target),
+                Inline::Text(format!(", attempt {}", request.attempt)),
+            ],
         );
     }
-    sheet.add(group);
-    sheet.add(came_of_it(scene, crossing));
-    sheet.why = scene.reasons(message);
-    Some(sheet)
+    page.add_section(section);
+    page.add_section(effects_section(context, span));
+    page.causes = context.causal_chain(message);
+    Some(page)
 }
 
-fn fate<P: Vocabulary>(scene: &Scene<'_, P>, crossing: &Crossing) -> Vec<Piece> {
-    let Some(end) = scene.end(crossing) else {
-        return vec![Piece::Text(format!("on its way for {}", length(scene.now.since(crossing.sent_at))))];
+/// Says whether the message is in flight, delivered, queued or dropped, and when.
+fn describe_delivery<P: Vocabulary>(context: &InspectContext<'_, P>, span: &MessageSpan) -> Vec<Inline> {
+    let Some(end) = context.message_end(span) else {
+        return vec![Inline::Text(format!("on its way for {}", short_duration(context.now.since(span.sent_at))))];
     };
-    let after = length(end.at.since(crossing.sent_at));
-    let words = match end.how {
-        Ending::Delivered => format!("handled after {after}, at "),
-        Ending::Held => format!("arrived after {after}, and waits because the receiver is frozen or busy, since "),
-        Ending::Dropped(why) => format!("lost after {after}: {}, at ", died(why)),
+    let after = short_duration(end.at.since(span.sent_at));
+    let text = match end.how {
+        MessageOutcome::Delivered => format!("handled after {after}, at "),
+        MessageOutcome::Queued => {
+            format!("arrived after {after}, and waits because the receiver is frozen or busy, since ")
+        }
+        MessageOutcome::Dropped(why) => format!("lost after {after}: {}, at ", describe_drop(why)),
     };
-    vec![Piece::Text(words), Piece::Moment(end.at)]
+    vec![Inline::Text(text), Inline::Moment(end.at)]
 }
 
 /// Why a message was dropped.
-pub(crate) fn died(why: DropReason) -> &'static str {
+pub(crate) fn describe_drop(why: DropReason) -> &'static str {
     match why {
         DropReason::Cut => "the link was cut",
         DropReason::Lost => "the link dropped it",
@@ -60,21 +70,23 @@ pub(crate) fn died(why: DropReason) -> &'static str {
 }
 
 /// What the receiver did in response: its decisions, and the messages that it sent.
-fn came_of_it<P: Vocabulary>(scene: &Scene<'_, P>, crossing: &Crossing) -> Group {
-    let mut group = Group::new("What it caused");
-    let Some(end) = scene.end(crossing).filter(|end| end.how == Ending::Delivered) else { return group };
-    let after = scene.world.trace().iter_from(RecordId(end.record.0 + 1)).take(AHEAD);
+fn effects_section<P: Vocabulary>(context: &InspectContext<'_, P>, span: &MessageSpan) -> InspectorSection {
+    let mut section = InspectorSection::new("What it caused");
+    let Some(end) = context.message_end(span).filter(|end| end.how == MessageOutcome::Delivered) else {
+        return section;
+    };
+    let after = context.world.trace().iter_from(RecordId(end.record.0 + 1)).take(RECORDS_SEARCHED);
     let led_to = after.filter(|record| record.cause == Some(end.record));
     let tells = led_to.filter(|record| {
         matches!(record.kind, Kind::Note { .. } | Kind::Sent { .. } | Kind::AttemptEnded { .. } | Kind::Ended { .. })
     });
-    for record in tells.take(CAME_OF_IT) {
-        let line = scene.describer.line(&record);
+    for record in tells.take(MAX_EFFECTS) {
+        let line = context.describer.line(&record);
         let value = match record.kind {
-            Kind::Sent { .. } => vec![Piece::Mention(line, Target::Message(record.id))],
-            _ => scene.pieces(&line),
+            Kind::Sent { .. } => vec![Inline::Mention(line, InspectTarget::Message(record.id))],
+            _ => context.linkify(&line),
         };
-        group.row("", value);
+        section.add_row("", value);
     }
-    group
+    section
 }

@@ -1,98 +1,108 @@
-//! An operation in the inspector: its attempts, what the client was told, and what really became of it.
+//! An operation in the inspector: its attempts, the response that the client got, and what actually happened to it.
 
 use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::sim::{Kind, Outcome};
 
-use super::scene::{Scene, length};
-use super::{Group, Piece, Sheet, Table, Target};
-use crate::chronicle::OperationBar;
-use crate::describe::{Vocabulary, attempt_end, outcome};
+use super::context::{InspectContext, short_duration};
+use super::{Inline, InspectTarget, InspectorPage, InspectorSection, InspectorTable};
+use crate::describe::{Vocabulary, describe_attempt_end, long_outcome};
+use crate::trace_index::OperationSpan;
 
-/// The record of a client that waited in vain is at most this many records before the end of the operation.
-const BACK: u64 = 24;
+/// How many trace records before an operation's end are searched for the record of its client's timeout.
+const RECORDS_SEARCHED: u64 = 24;
 
-pub(super) fn sheet<P: Vocabulary>(scene: &Scene<'_, P>, op: OpId) -> Option<Sheet> {
-    let bar = scene.chronicle.operation(op).filter(|bar| scene.has(bar.record))?;
-    let client = scene.names().client(bar.client);
-    let ended = bar.ended.as_ref().filter(|(stamp, _)| scene.has(stamp.record));
-    let told = ended.map_or_else(|| "no answer yet".to_owned(), |(_, end)| outcome(&bar.operation, end));
-    let mut sheet = Sheet::new(format!("{op}, {}: {told}", bar.operation));
-    let mut group = Group::new("Operation");
-    group.row("asked by", vec![Piece::Mention(client, Target::Client(bar.client))]);
-    group.row("invoked", vec![Piece::Moment(bar.invoked_at)]);
+/// The inspector page for a client operation.
+pub(super) fn operation_page<P: Vocabulary>(context: &InspectContext<'_, P>, op: OpId) -> Option<InspectorPage> {
+    let op_span = context.trace_index.operation(op).filter(|op_span| context.has_happened(op_span.record))?;
+    let client = context.names().client(op_span.client);
+    let ended = op_span.ended.as_ref().filter(|(point, _)| context.has_happened(point.record));
+    let told = ended.map_or_else(|| "no answer yet".to_owned(), |(_, end)| long_outcome(&op_span.operation, end));
+    let mut page = InspectorPage::new(format!("{op}, {}: {told}", op_span.operation));
+    let mut section = InspectorSection::new("Operation");
+    section.add_row("asked by", vec![Inline::Mention(client, InspectTarget::Client(op_span.client))]);
+    section.add_row("invoked", vec![Inline::Moment(op_span.invoked_at)]);
     match ended {
-        Some((stamp, _)) => {
-            group.row("told", vec![Piece::Text(format!("{told}, at ")), Piece::Moment(stamp.at)]);
-            group.text("took", length(stamp.at.since(bar.invoked_at)));
+        Some((point, _)) => {
+            section.add_row("told", vec![Inline::Text(format!("{told}, at ")), Inline::Moment(point.at)]);
+            section.add_text("took", short_duration(point.at.since(op_span.invoked_at)));
         }
-        None => group.text("waits for", length(scene.now.since(bar.invoked_at))),
+        None => section.add_text("waits for", short_duration(context.now.since(op_span.invoked_at))),
     }
-    group.row("in truth", truth(scene, bar));
-    sheet.add(group);
-    sheet.add(attempts(scene, bar));
-    if let Some((stamp, Outcome::Unknown)) = ended {
-        sheet.add(why_unknown(scene, bar, stamp.record));
+    section.add_row("in truth", actual_outcome(context, op_span));
+    page.add_section(section);
+    page.add_section(attempts_section(context, op_span));
+    if let Some((point, Outcome::Unknown)) = ended {
+        page.add_section(unknown_outcome_section(context, op_span, point.record));
     }
-    sheet.why = scene.reasons(ended.map_or(bar.record, |(stamp, _)| stamp.record));
-    Some(sheet)
+    page.causes = context.causal_chain(ended.map_or(op_span.record, |(point, _)| point.record));
+    Some(page)
 }
 
-fn attempts<P: Vocabulary>(scene: &Scene<'_, P>, bar: &OperationBar) -> Group {
-    let mut group = Group::new("Attempts");
-    let made = bar.attempts.iter().enumerate().filter(|(_, attempt)| scene.has(attempt.made.record));
+fn attempts_section<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> InspectorSection {
+    let mut section = InspectorSection::new("Attempts");
+    let made = op_span.attempts.iter().enumerate().filter(|(_, attempt)| context.has_happened(attempt.started.record));
     let rows = made.map(|(at, attempt)| {
-        let ended = attempt.ended.filter(|(stamp, _)| scene.has(stamp.record));
+        let ended = attempt.ended.filter(|(point, _)| context.has_happened(point.record));
         let (came, took) = match ended {
-            Some((stamp, end)) => {
-                (attempt_end(end, scene.names().patience(bar.client)), stamp.at.since(attempt.made.at))
+            Some((point, end)) => {
+                (describe_attempt_end(end, context.names().timeout(op_span.client)), point.at.since(attempt.started.at))
             }
-            None => ("waits".to_owned(), scene.now.since(attempt.made.at)),
+            None => ("waits".to_owned(), context.now.since(attempt.started.at)),
         };
-        vec![(at + 1).to_string(), attempt.to.to_string(), came, length(took)]
+        vec![(at + 1).to_string(), attempt.to.to_string(), came, short_duration(took)]
     });
-    group.table = Some(Table { head: vec!["no.", "at", "came to", "after"], rows: rows.collect(), left_out: 0 });
-    group
+    section.table =
+        Some(InspectorTable { columns: vec!["no.", "at", "came to", "after"], rows: rows.collect(), omitted_rows: 0 });
+    section
 }
 
-/// What the observer knows and the client may not.
-fn truth<P: Vocabulary>(scene: &Scene<'_, P>, bar: &OperationBar) -> Vec<Piece> {
-    if let Some(committed) = bar.committed.filter(|stamp| scene.has(stamp.record)) {
-        return vec![Piece::Text("committed, at ".to_owned()), Piece::Moment(committed.at)];
+/// What actually happened to the operation, which the client may not know.
+fn actual_outcome<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> Vec<Inline> {
+    if let Some(committed) = op_span.committed.filter(|point| context.has_happened(point.record)) {
+        return vec![Inline::Text("committed, at ".to_owned()), Inline::Moment(committed.at)];
     }
-    let is_its = |request: Option<netsplit_sim::base::RequestId>| request.is_some_and(|request| request.op == bar.op);
-    let losses = scene.chronicle.losses();
-    let passed = &losses[..losses.partition_point(|loss| scene.has(loss.when.record))];
-    let gone = passed.iter().rev().find(|loss| loss.cells.iter().any(|cell| is_its(cell.cell.request) && cell.is_gone));
+    let is_its =
+        |request: Option<netsplit_sim::base::RequestId>| request.is_some_and(|request| request.op == op_span.op);
+    let losses = context.trace_index.losses();
+    let passed = &losses[..losses.partition_point(|loss| context.has_happened(loss.when.record))];
+    let gone =
+        passed.iter().rev().find(|loss| loss.entries.iter().any(|cell| is_its(cell.entry.request) && cell.is_gone));
     if let Some(loss) = gone {
-        return vec![Piece::Text("gone from every log since ".to_owned()), Piece::Moment(loss.when.at)];
+        return vec![Inline::Text("gone from every log since ".to_owned()), Inline::Moment(loss.when.at)];
     }
-    if bar.operation.update.is_read() {
-        return vec![Piece::Text("a read changes nothing".to_owned())];
+    if op_span.operation.update.is_read() {
+        return vec![Inline::Text("a read changes nothing".to_owned())];
     }
-    // Where nobody ever leads there is no commit: a write is as good as its acknowledgements.
-    let is_confirmed = bar.is_acknowledged() && bar.ended.as_ref().is_some_and(|(stamp, _)| scene.has(stamp.record));
-    let words = match (scene.chronicle.reigns().is_empty(), is_confirmed) {
+    // Leaderless systems have no commit point, so all that counts is whether the write was acknowledged.
+    let is_confirmed = op_span.is_acknowledged()
+        && op_span.ended.as_ref().is_some_and(|(point, _)| context.has_happened(point.record));
+    let words = match (context.trace_index.leadership_spans().is_empty(), is_confirmed) {
         (false, _) => "not committed",
         (true, true) => "confirmed",
         (true, false) => "not confirmed",
     };
-    vec![Piece::Text(words.to_owned())]
+    vec![Inline::Text(words.to_owned())]
 }
 
-fn why_unknown<P: Vocabulary>(scene: &Scene<'_, P>, bar: &OperationBar, ended: RecordId) -> Group {
-    let mut group = Group::new("Why nobody knows");
-    let patience = length(scene.names().patience(bar.client));
+/// The section that explains why an operation's outcome is unknown.
+fn unknown_outcome_section<P: Vocabulary>(
+    context: &InspectContext<'_, P>,
+    op_span: &OperationSpan,
+    ended: RecordId,
+) -> InspectorSection {
+    let mut section = InspectorSection::new("Why nobody knows");
+    let patience = short_duration(context.names().timeout(op_span.client));
     let text = format!(
         "An attempt got no answer within {patience} or lost its connection. The change may have been made, or may \
          still be made."
     );
-    group.text("", text);
-    let from = RecordId(ended.0.saturating_sub(BACK));
-    let near = scene.world.trace().iter_from(from).take_while(|record| record.id <= ended);
+    section.add_text("", text);
+    let from = RecordId(ended.0.saturating_sub(RECORDS_SEARCHED));
+    let near = context.world.trace().iter_from(from).take_while(|record| record.id <= ended);
     let vain =
-        near.filter(|record| matches!(record.kind, Kind::WaitingFor { party, .. } if party == bar.client.into()));
+        near.filter(|record| matches!(record.kind, Kind::WaitingFor { party, .. } if party == op_span.client.into()));
     if let Some(record) = vain.last() {
-        group.row("", scene.pieces(&scene.describer.line(&record)));
+        section.add_row("", context.linkify(&context.describer.line(&record)));
     }
-    group
+    section
 }

@@ -1,5 +1,5 @@
-//! Messages as lines from lane to lane, from their sending to their end. Where they lie closer than an eye can tell apart, some are left
-//! out. Knows nothing of their content.
+//! Messages as lines between lanes, from send to delivery or loss. Lines that are too close together to tell apart are
+//! thinned out. Message contents play no part.
 
 use std::collections::BTreeMap;
 
@@ -7,103 +7,108 @@ use netsplit_sim::base::{Endpoint, RecordId, SimTime};
 use netsplit_sim::sim::DropReason;
 
 use super::Lane;
-use crate::chronicle::{Crossing, Ending};
 use crate::stage::SeenBy;
-use crate::time_cable::Sight;
+use crate::timeline::TimelineInput;
+use crate::trace_index::{MessageOutcome, MessageSpan};
 
-/// A message as a line.
+/// A message drawn as a line from its sender's lane to its receiver's.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
-    /// The record of its sending.
+pub struct MessageLine {
+    /// The trace record of the send.
     pub message: RecordId,
     /// Whether it is routine, such as a heartbeat.
-    pub is_faint: bool,
+    pub is_background: bool,
     pub from: (f64, f64),
     /// Its end, or how far it has come.
     pub to: (f64, f64),
     pub end: LineEnd,
 }
 
+/// How a message's line ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LineEnd {
     Arrived,
-    /// It is in flight, or nobody here knows what became of it.
-    Open,
-    Died,
+    /// The message is in flight, or its outcome isn't visible from the current viewpoint.
+    Unresolved,
+    Dropped,
 }
 
-/// Each message leans sideways by this many pixels at least.
-const LEAN: f64 = 5.0;
+/// The minimum horizontal extent of a message line, in pixels.
+const MIN_SLANT: f64 = 5.0;
 
-/// From one endpoint to another, there is one message in so many pixels; a routine one needs more.
-const CELL: f64 = 6.0;
-const FAINT_CELL: f64 = 24.0;
+/// The minimum distance between two lines with the same sender and receiver, in pixels.
+const MIN_SPACING: f64 = 6.0;
+/// The minimum distance between two lines of background messages, such as heartbeats, in pixels.
+const MIN_BACKGROUND_SPACING: f64 = 24.0;
 
-pub(super) fn lines(
-    sight: &Sight<'_>,
+/// The lines for the messages in the visible time range.
+pub(super) fn message_lines(
+    input: &TimelineInput<'_>,
     lanes: &[Lane],
     x: &dyn Fn(SimTime) -> f64,
-    seen: (SimTime, SimTime),
-) -> Vec<Line> {
-    let all = sight.chronicle.crossings();
-    let sent = &all[..all.partition_point(|it| it.sent_at <= seen.1 && it.message.0 < sight.known)];
+    visible: (SimTime, SimTime),
+) -> Vec<MessageLine> {
+    let all = input.trace_index.messages();
+    let sent = &all[..all.partition_point(|it| it.sent_at <= visible.1 && it.message.0 < input.record_count)];
     let mut taken: BTreeMap<(Endpoint, Endpoint, bool), f64> = BTreeMap::new();
     let mut lines = Vec::new();
-    for crossing in sent.iter().filter(|it| it.end.is_none_or(|end| end.at >= seen.0)) {
-        let is_known = crossing.is_sent_as_foreground || crossing.news.as_ref().is_some_and(|news| sight.knows(news));
-        let start = x(crossing.sent_at);
-        let cell = if is_known { CELL } else { FAINT_CELL };
-        let last = taken.entry((crossing.from, crossing.to, is_known)).or_insert(f64::MIN);
+    for span in sent.iter().filter(|it| it.end.is_none_or(|end| end.at >= visible.0)) {
+        let is_known =
+            span.is_sent_as_foreground || span.promoted_at.as_ref().is_some_and(|news| input.is_visible(news));
+        let start = x(span.sent_at);
+        let cell = if is_known { MIN_SPACING } else { MIN_BACKGROUND_SPACING };
+        let last = taken.entry((span.from, span.to, is_known)).or_insert(f64::MIN);
         if start - *last >= cell
-            && let Some(line) = line(sight, lanes, crossing, start, x)
+            && let Some(line) = message_line(input, lanes, span, start, x)
         {
             *last = start;
-            lines.push(Line { is_faint: !is_known, ..line });
+            lines.push(MessageLine { is_background: !is_known, ..line });
         }
     }
     lines
 }
 
-fn line(
-    sight: &Sight<'_>,
+/// The line for one message. `None` if it isn't visible from the current viewpoint.
+fn message_line(
+    input: &TimelineInput<'_>,
     lanes: &[Lane],
-    crossing: &Crossing,
+    span: &MessageSpan,
     start: f64,
     x: &dyn Fn(SimTime) -> f64,
-) -> Option<Line> {
-    let lane = |end: Endpoint| lanes.iter().position(|lane| lane.end == end);
-    let (from, to) = (lane(crossing.from)?, lane(crossing.to)?);
+) -> Option<MessageLine> {
+    let lane = |end: Endpoint| lanes.iter().position(|lane| lane.endpoint == end);
+    let (from, to) = (lane(span.from)?, lane(span.to)?);
     let (top, bottom) = (lanes[from].y, lanes[to].y);
-    let line = |to: (f64, f64), end| Line {
-        message: crossing.message,
-        is_faint: false,
+    let line = |to: (f64, f64), end| MessageLine {
+        message: span.message,
+        is_background: false,
         from: (start, top),
-        to: (to.0.max(start + LEAN), to.1),
+        to: (to.0.max(start + MIN_SLANT), to.1),
         end,
     };
-    let end = crossing.end.filter(|end| end.record.0 < sight.known);
-    if sight.seen_by != SeenBy::Observer {
-        let has_come = end.is_some_and(|end| !matches!(end.how, Ending::Dropped(_)));
-        if sight.seen_by.is_at(crossing.from) {
-            // A party sees only that its message leaves.
-            return Some(line((start, top + (bottom - top).clamp(-8.0, 8.0)), LineEnd::Open));
-        } else if !(sight.seen_by.is_at(crossing.to) && has_come) {
+    let end = span.end.filter(|end| end.record.0 < input.record_count);
+    if input.seen_by != SeenBy::Observer {
+        let has_come = end.is_some_and(|end| !matches!(end.how, MessageOutcome::Dropped(_)));
+        if input.seen_by.can_see(span.from) {
+            // A sender only sees its message leave.
+            return Some(line((start, top + (bottom - top).clamp(-8.0, 8.0)), LineEnd::Unresolved));
+        } else if !(input.seen_by.can_see(span.to) && has_come) {
             return None;
         }
     }
     Some(match end.map(|end| (x(end.at), end.how)) {
-        Some((x, Ending::Delivered | Ending::Held)) => line((x, bottom), LineEnd::Arrived),
-        Some((x, Ending::Dropped(DropReason::Down | DropReason::Full))) => line((x, bottom), LineEnd::Died),
-        Some((x, Ending::Dropped(DropReason::Cut | DropReason::Lost))) => {
-            // It dies between two lanes: no server there had a part in it.
+        Some((x, MessageOutcome::Delivered | MessageOutcome::Queued)) => line((x, bottom), LineEnd::Arrived),
+        Some((x, MessageOutcome::Dropped(DropReason::Down | DropReason::Full))) => line((x, bottom), LineEnd::Dropped),
+        Some((x, MessageOutcome::Dropped(DropReason::Cut | DropReason::Lost))) => {
+            // End the line between two lanes, so that no node appears to be involved in the loss.
             let middle = usize::midpoint(from, to);
-            line((x, f64::midpoint(lanes[middle].y, lanes[middle + 1].y)), LineEnd::Died)
+            line((x, f64::midpoint(lanes[middle].y, lanes[middle + 1].y)), LineEnd::Dropped)
         }
         None => {
-            let whole = crossing.end.map_or(0.0, |end| end.at.since(crossing.sent_at).0 as f64);
-            let passed = sight.through.since(crossing.sent_at).0 as f64;
+            let whole = span.end.map_or(0.0, |end| end.at.since(span.sent_at).0 as f64);
+            let passed = input.end_time.since(span.sent_at).0 as f64;
             let share = if whole > 0.0 { (passed / whole).min(1.0) } else { 0.5 };
-            line((x(sight.through), top + (bottom - top) * share), LineEnd::Open)
+            line((x(input.end_time), top + (bottom - top) * share), LineEnd::Unresolved)
         }
     })
 }

@@ -1,7 +1,7 @@
 //! Geometry in CSS pixels: points, rectangles and lines, with the operations that the layout needs. Knows nothing of nodes.
 
 /// How much two rectangles may overlap before it counts: the rounding noise of 32-bit sums, far below a pixel.
-const NOISE: f32 = 0.05;
+const OVERLAP_TOLERANCE: f32 = 0.05;
 
 /// A point on the stage, or a vector. y grows downwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -63,7 +63,7 @@ impl Point {
 
     /// The vector turned clockwise by 90°, as seen on the screen.
     #[must_use]
-    pub fn turned(self) -> Self {
+    pub fn perpendicular(self) -> Self {
         Self::new(-self.y, self.x)
     }
 
@@ -149,16 +149,16 @@ impl Rect {
     pub fn overlaps(self, other: Self) -> bool {
         let wide = self.right().min(other.right()) - self.x.max(other.x);
         let high = self.bottom().min(other.bottom()) - self.y.max(other.y);
-        wide > NOISE && high > NOISE
+        wide > OVERLAP_TOLERANCE && high > OVERLAP_TOLERANCE
     }
 
     /// Whether all of it lies in the other.
     #[must_use]
     pub fn is_within(self, other: Self) -> bool {
-        self.x >= other.x - NOISE
-            && self.y >= other.y - NOISE
-            && self.right() <= other.right() + NOISE
-            && self.bottom() <= other.bottom() + NOISE
+        self.x >= other.x - OVERLAP_TOLERANCE
+            && self.y >= other.y - OVERLAP_TOLERANCE
+            && self.right() <= other.right() + OVERLAP_TOLERANCE
+            && self.bottom() <= other.bottom() + OVERLAP_TOLERANCE
     }
 
     /// The rectangle with each edge moved outwards. Negative numbers move edges inwards, until nothing is left.
@@ -191,7 +191,7 @@ impl Rect {
 
 /// Where the first line segment crosses the second, as a fraction of the first.
 #[must_use]
-pub(super) fn crossing(from: Point, to: Point, other_from: Point, other_to: Point) -> Option<f32> {
+pub(super) fn segment_intersection(from: Point, to: Point, other_from: Point, other_to: Point) -> Option<f32> {
     let (along, other) = (to.minus(from), other_to.minus(other_from));
     let turn = along.cross(other);
     if turn.abs() < 1e-9 {
@@ -204,7 +204,7 @@ pub(super) fn crossing(from: Point, to: Point, other_from: Point, other_to: Poin
 
 /// The point of a line segment that is nearest to a point.
 #[must_use]
-pub(super) fn nearest_on(from: Point, to: Point, point: Point) -> Point {
+pub(super) fn nearest_on_segment(from: Point, to: Point, point: Point) -> Point {
     let along = to.minus(from);
     let square = along.dot(along);
     if square < 1e-9 {
@@ -226,10 +226,20 @@ mod tests {
     }
 
     #[test]
-    fn lines_cross_where_both_are() {
-        let at = crossing(Point::new(0.0, 0.0), Point::new(4.0, 0.0), Point::new(1.0, -1.0), Point::new(1.0, 1.0));
+    fn segments_intersect_only_within_both() {
+        let at = segment_intersection(
+            Point::new(0.0, 0.0),
+            Point::new(4.0, 0.0),
+            Point::new(1.0, -1.0),
+            Point::new(1.0, 1.0),
+        );
         assert!((at.expect("they cross") - 0.25).abs() < 1e-6);
-        let beside = crossing(Point::new(0.0, 0.0), Point::new(4.0, 0.0), Point::new(5.0, -1.0), Point::new(5.0, 1.0));
+        let beside = segment_intersection(
+            Point::new(0.0, 0.0),
+            Point::new(4.0, 0.0),
+            Point::new(5.0, -1.0),
+            Point::new(5.0, 1.0),
+        );
         assert_eq!(beside, None);
     }
 }

@@ -1,145 +1,148 @@
-//! The sheet as a map: nodes stand at their places on it, or as near as there is room. Knows no projection: places come in degrees of
-//! longitude from the map's top left.
+//! The stage as a world map: nodes are placed at their locations, or as close as there is room. The projection is done
+//! elsewhere, so positions arrive in degrees of longitude from the map's top left.
 
 use netsplit_sim::base::{Endpoint, NodeId};
 
+use super::client_cards::PlacedCards;
+use super::free_space::nearest_free;
 use super::geometry::{Point, Rect};
-use super::people::Cards;
-use super::room::nearest_free;
-use super::server_positions::NodePlace;
-use super::torn_sheet::Sheet;
-use super::{Cast, Layout};
+use super::node_positions::NodeLayout;
+use super::torn_sheet::SheetMetrics;
+use super::{Layout, StageContents};
 
-/// Who is where on the map.
+/// The positions of nodes and clients on the world map.
 #[derive(Clone, Copy, Debug)]
-pub struct Sites<'a> {
-    pub all: &'a [(Endpoint, Point)],
+pub struct MapSites<'a> {
+    /// Each node's and client's position, in map coordinates.
+    pub positions: &'a [(Endpoint, Point)],
     /// The part of the map that the stage must show.
-    pub frame: Rect,
-    /// Who is being carried, and the point of the stage where they are held.
-    pub held: Option<(Endpoint, Point)>,
+    pub visible_area: Rect,
+    /// The node or client being dragged, and its current point on the stage.
+    pub dragged: Option<(Endpoint, Point)>,
 }
 
-/// The map on the stage.
+/// The position and scale of the world map on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct MapPlace {
-    /// The sheet that it is on.
-    pub sheet: Rect,
-    /// Where its top left corner would be.
-    pub corner: Point,
+pub struct MapLayout {
+    /// The area of the stage that the map fills.
+    pub bounds: Rect,
+    /// The stage position of the map's top left corner, which may be out of view.
+    pub origin: Point,
     /// How many pixels a degree of longitude is wide.
     pub scale: f32,
-    /// Lines from places to those who had to stand beside them.
-    pub leads: Vec<(Point, Point)>,
+    /// Lines from map locations to the nodes that had to be moved aside.
+    pub leader_lines: Vec<(Point, Point)>,
 }
 
-impl MapPlace {
-    /// A place of the map on the stage.
+impl MapLayout {
+    /// Converts map coordinates to stage coordinates.
     #[must_use]
-    pub fn on_stage(&self, place: Point) -> Point {
-        self.corner.plus(place.times(self.scale))
+    pub fn to_stage(&self, place: Point) -> Point {
+        self.origin.plus(place.times(self.scale))
     }
 
-    /// The place of the map at a point of the stage.
+    /// Converts stage coordinates to map coordinates.
     #[must_use]
-    pub fn on_map(&self, point: Point) -> Point {
-        point.minus(self.corner).times(1.0 / self.scale.max(0.01))
+    pub fn to_map(&self, point: Point) -> Point {
+        point.minus(self.origin).times(1.0 / self.scale.max(0.01))
     }
 
-    /// The map, large enough that its frame just fits on the sheet.
-    fn fitting(frame: Rect, sheet: Rect) -> Self {
+    /// Scales the map so that the area `frame` just fits into `sheet`.
+    fn fit(frame: Rect, sheet: Rect) -> Self {
         let scale = (sheet.width / frame.width).min(sheet.height / frame.height);
         let corner = sheet.centre().minus(frame.centre().times(scale));
-        Self { sheet, corner, scale, leads: Vec::new() }
+        Self { bounds: sheet, origin: corner, scale, leader_lines: Vec::new() }
     }
 }
 
 impl Layout {
-    /// Puts everybody on the map. On a tall stage, people stand below it.
-    pub(super) fn fill_map(&mut self, sheet: &Sheet, cast: &Cast<'_>, sites: &Sites<'_>) {
-        let (count, text) = (cast.clients.len(), self.text);
-        let mut room = sheet.room(count);
-        let mut cards = Cards::default();
+    /// Places the nodes and clients on the map. On a tall stage, the client cards go below it.
+    pub(super) fn place_on_map(&mut self, sheet: &SheetMetrics, cast: &StageContents<'_>, sites: &MapSites<'_>) {
+        let (count, text) = (cast.clients.len(), self.font_size);
+        let mut room = sheet.bounds(count);
+        let mut cards = PlacedCards::default();
         if !self.is_tall {
-            cards.beside(sheet, &[], cast);
+            cards.place_at_edges(sheet, &[], cast);
         } else if count > 0 {
             let below = (7.0 * text).min(0.36 * room.height);
             room.height -= below + 4.0;
-            cards.in_row(Rect::new(room.x, room.bottom() + 4.0, room.width, below), count, text);
+            cards.place_in_row(Rect::new(room.x, room.bottom() + 4.0, room.width, below), count, text);
         }
-        self.clients = cards.places(cast);
-        let mut map = MapPlace::fitting(sites.frame, room);
+        self.clients = cards.into_layouts(cast);
+        let mut map = MapLayout::fit(sites.visible_area, room);
         let knob = 1.4 * text;
-        self.handle = (cast.groups.len() > 1).then(|| (Point::new(room.centre().x, room.y + 1.3 * knob), knob));
-        let place = |who: Endpoint| sites.all.iter().find(|(other, _)| *other == who).map(|(_, at)| map.on_stage(*at));
-        self.nodes = seats(cast.nodes, room, text, &place);
-        if let Some((who, at)) = sites.held {
+        self.heal_handle = (cast.groups.len() > 1).then(|| (Point::new(room.centre().x, room.y + 1.3 * knob), knob));
+        let place =
+            |who: Endpoint| sites.positions.iter().find(|(other, _)| *other == who).map(|(_, at)| map.to_stage(*at));
+        self.nodes = place_nodes(cast.nodes, room, text, &place);
+        if let Some((who, at)) = sites.dragged {
             for node in self.nodes.iter_mut().filter(|node| who == node.node.into()) {
-                *node = node.moved(room.clamp(at).minus(node.centre));
+                *node = node.translated(room.clamp(at).minus(node.centre));
             }
         }
-        let held = |who: Endpoint| sites.held.filter(|(held, _)| *held == who).map(|(_, at)| room.clamp(at));
+        let held = |who: Endpoint| sites.dragged.filter(|(held, _)| *held == who).map(|(_, at)| room.clamp(at));
         for client in &mut self.clients {
             let who = client.client.into();
             let at = held(who).or_else(|| place(who));
             // Who is where their server is needs no mark of their own.
-            client.pin = at.filter(|at| !self.nodes.iter().any(|node| node.centre.distance(*at) < node.halo() + 6.0));
+            client.map_pin =
+                at.filter(|at| !self.nodes.iter().any(|node| node.centre.distance(*at) < node.halo_radius() + 6.0));
         }
-        let lead = |node: &NodePlace| {
+        let lead = |node: &NodeLayout| {
             let at = place(node.node.into()).filter(|_| held(node.node.into()).is_none())?;
             let far = node.centre.distance(at);
             (far > node.radius).then(|| (at, at.towards(node.centre, 1.0 - node.radius / far)))
         };
         let leads = self.nodes.iter().filter_map(lead).collect();
-        map.leads = leads;
+        map.leader_lines = leads;
         self.map = Some(map);
     }
 
-    /// Whether nothing else is in a rectangle of the map.
+    /// Whether a rectangle is on the map and covers no node, client or end of a cut link.
     #[must_use]
     pub fn is_free(&self, rect: Rect) -> bool {
-        let is_on_map = self.map.as_ref().is_some_and(|map| rect.is_within(map.sheet));
-        let ends = self.links.iter().filter_map(super::LinkPlace::ends).flatten();
+        let is_on_map = self.map.as_ref().is_some_and(|map| rect.is_within(map.bounds));
+        let ends = self.links.iter().filter_map(super::LinkLayout::loose_ends).flatten();
         let pins = self
             .clients
             .iter()
-            .filter_map(|client| client.pin)
-            .map(|at| Rect::around(at, 2.0 * self.text, 2.0 * self.text));
+            .filter_map(|client| client.map_pin)
+            .map(|at| Rect::around(at, 2.0 * self.font_size, 2.0 * self.font_size));
         is_on_map
-            && !self.taken().chain(pins).any(|it| rect.overlaps(it))
+            && !self.occupied_rects().chain(pins).any(|it| rect.overlaps(it))
             && !ends.into_iter().any(|end| rect.contains(end))
     }
 
-    /// Free room of this size as near to a node as can be.
+    /// A free rectangle of this size, as close to a node as possible.
     #[must_use]
-    pub fn room_near(&self, node: NodeId, width: f32, height: f32) -> Option<Rect> {
+    pub fn free_rect_near(&self, node: NodeId, width: f32, height: f32) -> Option<Rect> {
         let place = self.node(node)?;
         let over = Point::new(place.centre.x, place.outline.y);
-        let taken: Vec<Rect> = self.taken().collect();
-        let middle = nearest_free(over, (width, height), self.map.as_ref()?.sheet, &taken)?;
+        let taken: Vec<Rect> = self.occupied_rects().collect();
+        let middle = nearest_free(over, (width, height), self.map.as_ref()?.bounds, &taken)?;
         Some(Rect::around(middle, width, height))
     }
 }
 
-/// Nodes at their places: as large as leaves everybody near theirs.
-fn seats(nodes: &[NodeId], room: Rect, text: f32, place: &dyn Fn(Endpoint) -> Option<Point>) -> Vec<NodePlace> {
-    let mut best: (f32, Vec<NodePlace>) = (f32::MAX, Vec::new());
+/// Places nodes on the map, with the largest discs that keep each node near its location.
+fn place_nodes(nodes: &[NodeId], room: Rect, text: f32, place: &dyn Fn(Endpoint) -> Option<Point>) -> Vec<NodeLayout> {
+    let mut best: (f32, Vec<NodeLayout>) = (f32::MAX, Vec::new());
     for radius in [2.6, 2.2, 1.8, 1.5, 1.2, 1.0, 0.8, 0.6, 0.4] {
         let radius = (radius * text).min(0.2 * room.height);
         let name = if radius > 0.9 * text { (6.2 * text, 1.35 * text) } else { (0.0, 0.0) };
-        let mut found: Vec<NodePlace> = Vec::with_capacity(nodes.len());
+        let mut found: Vec<NodeLayout> = Vec::with_capacity(nodes.len());
         let mut strain = 0.0_f32;
         for node in nodes {
             // A server that was added later is nowhere yet, and waits in the south.
             let wish = place((*node).into()).unwrap_or(Point::new(room.centre().x, room.bottom()));
-            let one = NodePlace::new(*node, wish, radius, name);
+            let one = NodeLayout::new(*node, wish, radius, name);
             let lift = one.outline.centre().minus(one.centre);
             let blocked: Vec<Rect> = found.iter().map(|other| other.outline.grown(2.0, 2.0)).collect();
             let size = (one.outline.width, one.outline.height);
             let Some(middle) = nearest_free(wish.plus(lift), size, room, &blocked) else { break };
             let by = middle.minus(lift).minus(one.centre);
             strain = strain.max(by.length() - radius);
-            found.push(one.moved(by));
+            found.push(one.translated(by));
         }
         if found.len() == nodes.len() && strain < best.0 - 4.0 {
             best = (strain, found);

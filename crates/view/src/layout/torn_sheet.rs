@@ -1,73 +1,75 @@
-//! The sheet of paper, and the pieces into which a parted network tears it: their rectangles, their jagged edges, and what stands in the
-//! gap.
+//! The sheet of paper behind the nodes, and the pieces that a partition tears it into: their rectangles, their jagged
+//! edges, and the nodes in the gap.
 
 use std::fmt::Write;
 
 use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::geometry::{Point, Rect};
-use super::server_positions::NodePlace;
-use super::{Caller, Cast, StageSize};
+use super::node_positions::NodeLayout;
+use super::{ClientAnchor, StageContents, StageSize};
 
-/// How far a torn edge leaves its line, tooth by tooth. Both edges of a tear have the same teeth, so that they fit together.
-const TEETH: [f32; 11] = [0.7, -0.6, 0.95, -0.15, 1.0, -0.95, 0.35, -0.7, 0.85, -0.45, 0.6];
+/// The offset of each tooth of a jagged edge from the straight line. Both edges of a tear use the same offsets, so they
+/// fit together.
+const TOOTH_OFFSETS: [f32; 11] = [0.7, -0.6, 0.95, -0.15, 1.0, -0.95, 0.35, -0.7, 0.85, -0.45, 0.6];
 
-/// The sheet's measures.
+/// The dimensions from which the stage's background sheet is laid out.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Sheet {
+pub(super) struct SheetMetrics {
     pub(super) size: StageSize,
-    pub(super) text: f32,
+    pub(super) font_size: f32,
     pub(super) is_tall: bool,
 }
 
-/// One piece of the sheet, or all of it.
+/// The part of the background sheet that holds one side of a partition, or the whole sheet if there is no partition.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Piece {
+pub struct SheetPiece {
     /// The nodes on it.
     pub nodes: NodeSet,
-    /// Its rectangle while the tear is closed.
-    closed: Rect,
+    /// Its rectangle before the tear opens.
+    closed_rect: Rect,
     /// Half the width of the gap at its upper, right, lower and left edge; 0 where it is not torn.
     gaps: [f32; 4],
     /// How wide the tear is open, from 0 to 1.
-    pub(super) open: f32,
-    /// The length of a tooth, which is also how round the outer corners are.
-    tooth: f32,
+    pub(super) openness: f32,
+    /// The length of one tooth of a jagged edge. Also the radius of the outer corners.
+    tooth_length: f32,
 }
 
-/// The sheet after a tear.
-pub(super) struct Torn {
-    pub(super) pieces: Vec<Piece>,
-    pub(super) handle: Option<(Point, f32)>,
-    /// The nodes in the gap.
-    pub(super) between: Vec<NodePlace>,
+/// The background sheet, torn into one piece per side of a partition.
+pub(super) struct TornSheet {
+    pub(super) pieces: Vec<SheetPiece>,
+    /// The centre and radius of the handle that heals the partition.
+    pub(super) heal_handle: Option<(Point, f32)>,
+    /// The nodes that can reach several sides, placed in the gap between the pieces.
+    pub(super) bridge_nodes: Vec<NodeLayout>,
 }
 
-impl Sheet {
-    /// The columns for people at both sides of a wide stage: each has one as soon as there is somebody for it, so that the sheet does not
-    /// change when people do.
-    pub(super) fn columns(&self, people: usize) -> [Rect; 2] {
+impl SheetMetrics {
+    /// The columns for client cards at the left and right of a wide stage. A column gets its full width as soon as
+    /// there is a client for it, so the sheet doesn't resize when clients change sides.
+    pub(super) fn client_columns(&self, people: usize) -> [Rect; 2] {
         let StageSize { width, height } = self.size;
         let margin = (0.01 * width).min(8.0);
-        let wide = if self.is_tall { 0.0 } else { (13.5 * self.text).min(0.23 * width) };
+        let wide = if self.is_tall { 0.0 } else { (13.5 * self.font_size).min(0.23 * width) };
         let column =
             |x: f32, is_there: bool| Rect::new(x, 2.0, if is_there { wide } else { 0.0 }, (height - 4.0).max(0.0));
         [column(margin, people > 0), column(width - margin - wide, people > 1)]
     }
 
-    /// The room of the whole sheet.
-    pub(super) fn room(&self, people: usize) -> Rect {
-        let [left, right] = self.columns(people);
+    /// The rectangle of the whole sheet, between the client columns.
+    pub(super) fn bounds(&self, people: usize) -> Rect {
+        let [left, right] = self.client_columns(people);
         let StageSize { width, height } = self.size;
-        let gap = (1.8 * self.text).min(0.025 * width);
+        let gap = (1.8 * self.font_size).min(0.025 * width);
         let from = if left.width > 0.0 { left.right() + gap } else { 1.0 };
         let to = if right.width > 0.0 { right.x - gap } else { width - 1.0 };
         Rect::new(from, 1.0, to - from, height - 2.0)
     }
 
-    /// Tears the sheet into one piece for each group.
-    pub(super) fn torn(&self, cast: &Cast<'_>) -> Torn {
-        let room = self.room(cast.clients.len());
+    /// Tears the sheet into one piece per side of the partition.
+    pub(super) fn tear(&self, cast: &StageContents<'_>) -> TornSheet {
+        let room = self.bounds(cast.clients.len());
         let all: NodeSet = cast.nodes.iter().copied().collect();
         let mut groups: Vec<NodeSet> = cast.groups.iter().map(|group| group.intersection(all)).collect();
         groups.retain(|group| !group.is_empty());
@@ -76,7 +78,7 @@ impl Sheet {
         }
         // People keep their places: the group of the first comes first.
         let rank = |group: &NodeSet| {
-            let first = |caller: &Caller| group.contains(caller.near);
+            let first = |caller: &ClientAnchor| group.contains(caller.home_node);
             (cast.clients.iter().position(first).unwrap_or(usize::MAX), group.iter().next())
         };
         netsplit_sim::base::sort_by_key(&mut groups, rank);
@@ -85,38 +87,44 @@ impl Sheet {
         // A gap is as wide as it looks good, but never takes more than a part of what it tears.
         let least = (room.width * room.height / groups.len() as f32).sqrt();
         let most = 0.3 * if self.is_tall { room.height } else { room.width };
-        let gap = (self.text * if self.is_tall { 2.8 } else { 4.0 }).min(0.2 * least);
-        let wide = if between.is_empty() { gap } else { (9.0 * self.text).min(most) };
+        let gap = (self.font_size * if self.is_tall { 2.8 } else { 4.0 }).min(0.2 * least);
+        let wide = if between.is_empty() { gap } else { (9.0 * self.font_size).min(most) };
         let mut pieces = Vec::with_capacity(groups.len());
-        let whole = Piece { nodes: NodeSet::EMPTY, closed: room, gaps: [0.0; 4], open: 1.0, tooth: 1.75 * self.text };
+        let whole = SheetPiece {
+            nodes: NodeSet::EMPTY,
+            closed_rect: room,
+            gaps: [0.0; 4],
+            openness: 1.0,
+            tooth_length: 1.75 * self.font_size,
+        };
         // On a wide stage, each piece has people at its outer side.
         let broad = if self.is_tall { 1.2 } else { 1.9 };
-        let line = split(whole, &groups, (!self.is_tall, wide, gap, broad), &mut pieces);
-        let Some((from, to)) = line else { return Torn { pieces, handle: None, between: Vec::new() } };
-        let radius = (1.4 * self.text).min(0.12 * from.distance(to)).max(12.0);
+        let line = split_piece(whole, &groups, (!self.is_tall, wide, gap, broad), &mut pieces);
+        let Some((from, to)) = line else { return TornSheet { pieces, heal_handle: None, bridge_nodes: Vec::new() } };
+        let radius = (1.4 * self.font_size).min(0.12 * from.distance(to)).max(12.0);
         let handle = (from.towards(to, 1.2 * radius / from.distance(to).max(1.0)), radius);
         let count = between.len() as f32;
         let room = from.distance(to) / (count + 1.0);
         let radius = (0.26 * wide).min(room / 3.2);
         let stand = |(at, node): (usize, &NodeId)| {
             let centre = from.towards(to, (at as f32 + 1.0) / (count + 1.0));
-            NodePlace::new(*node, centre, radius, (0.0, 0.0))
+            NodeLayout::new(*node, centre, radius, (0.0, 0.0))
         };
         let between = between.iter().enumerate().map(stand).collect();
-        Torn { pieces, handle: Some(handle), between }
+        TornSheet { pieces, heal_handle: Some(handle), bridge_nodes: between }
     }
 }
 
-/// Tears a piece into one for each group, first in two and then these: upright those that are so many times as wide as high. Returns the
-/// line of the first tear.
-fn split(
-    piece: Piece,
+/// Recursively halves a piece until each group has its own. A half is split vertically if it is more than `broad` times
+/// as wide as it is high. Returns the line of the first tear.
+fn split_piece(
+    piece: SheetPiece,
     groups: &[NodeSet],
     (is_upright, gap, next, broad): (bool, f32, f32, f32),
-    pieces: &mut Vec<Piece>,
+    pieces: &mut Vec<SheetPiece>,
 ) -> Option<(Point, Point)> {
     if let [group] = groups {
-        pieces.push(Piece { nodes: *group, ..piece });
+        pieces.push(SheetPiece { nodes: *group, ..piece });
         return None;
     }
     let count = |groups: &[NodeSet]| groups.iter().map(|group| group.len()).sum::<usize>() as f32;
@@ -128,40 +136,40 @@ fn split(
     let share = 0.5
         + 0.4 * (count(before) / all - 0.5)
         + 0.1 * (before.len() as f32 - after.len() as f32) / groups.len() as f32;
-    let Rect { x, y, width, height } = piece.closed;
+    let Rect { x, y, width, height } = piece.closed_rect;
     let (mut one, mut other) = (piece.clone(), piece);
     let line = if is_upright {
         let middle = x + width * share;
-        one.closed = Rect::new(x, y, width * share, height);
-        other.closed = Rect::new(middle, y, width * (1.0 - share), height);
+        one.closed_rect = Rect::new(x, y, width * share, height);
+        other.closed_rect = Rect::new(middle, y, width * (1.0 - share), height);
         (one.gaps[1], other.gaps[3]) = (gap / 2.0, gap / 2.0);
         (Point::new(middle, y), Point::new(middle, y + height))
     } else {
         let middle = y + height * share;
-        one.closed = Rect::new(x, y, width, height * share);
-        other.closed = Rect::new(x, middle, width, height * (1.0 - share));
+        one.closed_rect = Rect::new(x, y, width, height * share);
+        other.closed_rect = Rect::new(x, middle, width, height * (1.0 - share));
         (one.gaps[2], other.gaps[0]) = (gap / 2.0, gap / 2.0);
         (Point::new(x, middle), Point::new(x + width, middle))
     };
     for (piece, groups) in [(one, before), (other, after)] {
-        let is_upright = piece.closed.width > broad * piece.closed.height;
-        split(piece, groups, (is_upright, next, next, broad), pieces);
+        let is_upright = piece.closed_rect.width > broad * piece.closed_rect.height;
+        split_piece(piece, groups, (is_upright, next, next, broad), pieces);
     }
     Some(line)
 }
 
-impl Piece {
-    /// Its rectangle now, without the teeth.
+impl SheetPiece {
+    /// Its current rectangle, without the jagged edges.
     #[must_use]
     pub fn rect(&self) -> Rect {
-        let [up, right, down, left] = self.gaps.map(|gap| gap * self.open);
-        let Rect { x, y, width, height } = self.closed;
+        let [up, right, down, left] = self.gaps.map(|gap| gap * self.openness);
+        let Rect { x, y, width, height } = self.closed_rect;
         Rect::new(x + left, y + up, width - left - right, height - up - down)
     }
 
-    /// The part of it that is free for nodes: away from its edges, and with room for the cables that hang at torn ones.
-    pub(super) fn free(&self, text: f32) -> Rect {
-        let rect = Piece { open: 1.0, ..self.clone() }.rect();
+    /// The area available for nodes. It is inset from the edges, and further at torn ones to leave room for cut links.
+    pub(super) fn node_area(&self, text: f32) -> Rect {
+        let rect = SheetPiece { openness: 1.0, ..self.clone() }.rect();
         let inset = |gap: f32, length: f32| {
             if gap > 0.0 { (4.0 * text).min(0.16 * length) } else { (0.6 * text).min(0.05 * length) }
         };
@@ -171,14 +179,14 @@ impl Piece {
         Rect::new(rect.x + left, rect.y + up, rect.width - left - right, rect.height - up - down)
     }
 
-    /// Whether it is torn at its lower edge, where cables hang from its nodes.
-    pub(super) fn hangs(&self) -> bool {
+    /// Whether its lower edge is torn, so that cut links hang below its nodes.
+    pub(super) fn is_torn_below(&self) -> bool {
         self.gaps[2] > 0.0
     }
 
-    /// How far its torn edges leave their lines.
-    pub(super) fn teeth(&self) -> f32 {
-        self.gaps.into_iter().fold(0.0, f32::max).min(0.9 * self.tooth) * 0.65
+    /// How far its jagged edges deviate from a straight line.
+    pub(super) fn tooth_depth(&self) -> f32 {
+        self.gaps.into_iter().fold(0.0, f32::max).min(0.9 * self.tooth_length) * 0.65
     }
 
     /// Its outline as SVG path data: outer corners are round, torn edges jagged.
@@ -186,7 +194,7 @@ impl Piece {
     pub fn path(&self) -> String {
         let rect = self.rect();
         let corners = rect.corners();
-        let round = self.tooth.min(rect.width / 3.0).min(rect.height / 3.0);
+        let round = self.tooth_length.min(rect.width / 3.0).min(rect.height / 3.0);
         let mut path = String::new();
         for side in 0..4 {
             let (from, to) = (corners[side], corners[(side + 1) % 4]);
@@ -196,7 +204,7 @@ impl Piece {
             let start = if is_round(side) { from.plus(way.times(round)) } else { from };
             let _ = write!(path, "{}{:.1} {:.1}", if side == 0 { 'M' } else { 'L' }, start.x, start.y);
             if is_torn(side) {
-                self.tear(&mut path, from, to);
+                self.append_jagged_edge(&mut path, from, to);
             }
             let end = if is_round(side + 1) { to.minus(way.times(round)) } else { to };
             let _ = write!(path, "L{:.1} {:.1}", end.x, end.y);
@@ -210,12 +218,13 @@ impl Piece {
         path
     }
 
-    /// The teeth of an edge. They go by their place on the stage, so that those of the piece on the other side are the same.
-    fn tear(&self, path: &mut String, from: Point, to: Point) {
+    /// Appends a jagged edge to an SVG path. The teeth depend on the position on the stage, so they match those of the
+    /// opposite piece.
+    fn append_jagged_edge(&self, path: &mut String, from: Point, to: Point) {
         let is_upright = (from.x - to.x).abs() < 0.01;
         let along = |point: Point| if is_upright { point.y } else { point.x };
         let (first, last) = (along(from).min(along(to)), along(from).max(along(to)));
-        let pitch = self.tooth.max(4.0);
+        let pitch = self.tooth_length.max(4.0);
         let mut teeth: Vec<usize> = (0..400_usize)
             .skip_while(|tooth| *tooth as f32 * pitch < first + pitch / 2.0)
             .take_while(|tooth| *tooth as f32 * pitch < last - pitch / 2.0)
@@ -224,7 +233,7 @@ impl Piece {
             teeth.reverse();
         }
         for tooth in teeth {
-            let (at, off) = (tooth as f32 * pitch, TEETH[tooth % TEETH.len()] * self.teeth());
+            let (at, off) = (tooth as f32 * pitch, TOOTH_OFFSETS[tooth % TOOTH_OFFSETS.len()] * self.tooth_depth());
             let (x, y) = if is_upright { (from.x + off, at) } else { (at, from.y + off) };
             let _ = write!(path, "L{x:.1} {y:.1}");
         }

@@ -1,4 +1,5 @@
-//! What is still wrong with the network when a lesson's learner has cut or healed something, and its goal is not reached.
+//! Hints about which link is still in the wrong state when a learner has cut or healed links but hasn't reached the
+//! goal.
 
 use netsplit_check::Facts;
 use netsplit_session::lesson::{Fact, Literal, Predicate};
@@ -7,19 +8,20 @@ use netsplit_sim::base::Endpoint;
 
 use crate::describe::Names;
 
-/// The first link that is not as the goal wants it, in a sentence: "n1 still reaches n3." None if the goal is about something else.
+/// A hint about the first link that doesn't match the goal: "n1 still reaches n3." `None` if the goal isn't about
+/// links.
 #[must_use]
-pub fn missing(goal: &Predicate, session: &Session) -> Option<String> {
+pub fn unmet_goal_hint(goal: &Predicate, session: &Session) -> Option<String> {
     let cluster = session.cluster();
     let names = Names::new(cluster.config());
     let Predicate::All(all) = goal else { return None };
-    let (from, to, passes) = all.iter().find_map(|literal| wrong_link(literal, cluster))?;
+    let (from, to, passes) = all.iter().find_map(|literal| mismatched_link(literal, cluster))?;
     let (from, to) = (names.endpoint(from), names.endpoint(to));
     Some(if passes { format!("{from} still reaches {to}.") } else { format!("{from} can no longer reach {to}.") })
 }
 
-/// The ends of a link that is not as a fact wants it, and whether messages pass there.
-fn wrong_link(literal: &Literal, facts: &dyn Facts) -> Option<(Endpoint, Endpoint, bool)> {
+/// The endpoints of a link whose state contradicts the literal, and whether messages pass over it.
+fn mismatched_link(literal: &Literal, facts: &dyn Facts) -> Option<(Endpoint, Endpoint, bool)> {
     match &literal.fact {
         Fact::Sides(sides) if literal.holds => {
             let nodes: Vec<(usize, Endpoint)> = sides
@@ -36,7 +38,7 @@ fn wrong_link(literal: &Literal, facts: &dyn Facts) -> Option<(Endpoint, Endpoin
         }
         Fact::Cut(wire) if !literal.holds => {
             let cut = wire.directed().find(|(from, to)| !facts.passes(*from, *to))?;
-            // A person reaches a server, and not the other way round.
+            // Name the client first: clients reach nodes, not the other way round.
             let (from, to) = if cut.0.node().is_some() { (cut.1, cut.0) } else { cut };
             Some((from, to, false))
         }

@@ -1,27 +1,27 @@
 //! A plan for teaching a lesson to a class in 45 minutes.
 
-use netsplit_session::lesson::{Happening, Lesson, Step, StepWord};
+use netsplit_session::lesson::{Lesson, LessonStep, StepActivity, StepKeyword};
 
 /// The length of a class, in minutes.
-pub const CLASS: u32 = 45;
+pub const CLASS_MINUTES: u32 = 45;
 
-/// The minutes before the first step, and those after the last.
-pub const AROUND: u32 = 3;
+/// The minutes reserved before the first step, and again after the last.
+pub const INTRO_OUTRO_MINUTES: u32 = 3;
 
-/// What a teacher does in a step, and its usual minutes.
-fn in_class(step: &Step) -> (&'static str, u32) {
+/// What the teacher does in a step, and how many minutes it usually takes.
+fn advice_and_minutes(step: &LessonStep) -> (&'static str, u32) {
     match step.kind.word() {
-        StepWord::Predict => ("Hands up for each answer. Then a minute with the neighbour, and hands up again.", 3),
-        StepWord::Run => ("Say what to look for, and play it. Then ask what they saw.", 2),
-        StepWord::Observe => ("Ask what happened, then show the deciding moment.", 2),
-        StepWord::Explain => ("Everybody writes a sentence. Hear two, then read the model answer.", 4),
-        StepWord::Goal => ("They try it on their own devices. Then do what one of them says.", 4),
-        StepWord::Vary => {
-            let runs = if let Happening::Compared { runs, .. } = step.kind.happening() { runs.len() } else { 0 };
+        StepKeyword::Predict => ("Hands up for each answer. Then a minute with the neighbour, and hands up again.", 3),
+        StepKeyword::Run => ("Say what to look for, and play it. Then ask what they saw.", 2),
+        StepKeyword::Observe => ("Ask what happened, then show the deciding moment.", 2),
+        StepKeyword::Explain => ("Everybody writes a sentence. Hear two, then read the model answer.", 4),
+        StepKeyword::Goal => ("They try it on their own devices. Then do what one of them says.", 4),
+        StepKeyword::Vary => {
+            let runs = if let StepActivity::Compared { runs, .. } = step.kind.activity() { runs.len() } else { 0 };
             ("Before each run, ask what will be different.", 1 + runs as u32)
         }
-        StepWord::Twin => ("Play both. Where they diverge, ask why.", 3),
-        StepWord::Explore => {
+        StepKeyword::Twin => ("Play both. Where they diverge, ask why.", 3),
+        StepKeyword::Explore => {
             ("In pairs: predict something that was not shown, and try it. Hear what surprised them.", 4)
         }
     }
@@ -29,16 +29,16 @@ fn in_class(step: &Step) -> (&'static str, u32) {
 
 /// What a teacher does in a step.
 #[must_use]
-pub fn advice(step: &Step) -> &'static str {
-    in_class(step).0
+pub fn advice(step: &LessonStep) -> &'static str {
+    advice_and_minutes(step).0
 }
 
-/// The minutes of each step. In a long lesson the longest steps give way. In a short one all get up to twice their time, and the last
-/// one the rest.
+/// The minutes allotted to each step. In a long lesson the longest steps are shortened. In a short one each step gets
+/// up to twice its usual time, and the last step gets the remainder.
 #[must_use]
-pub fn minutes(lesson: &Lesson) -> Vec<u32> {
-    let usual: Vec<u32> = lesson.steps.iter().map(|step| in_class(step).1).collect();
-    let (mut all, room) = (usual.clone(), CLASS - 2 * AROUND);
+pub fn step_minutes(lesson: &Lesson) -> Vec<u32> {
+    let usual: Vec<u32> = lesson.steps.iter().map(|step| advice_and_minutes(step).1).collect();
+    let (mut all, room) = (usual.clone(), CLASS_MINUTES - 2 * INTRO_OUTRO_MINUTES);
     for _ in room..usual.iter().sum() {
         let longest = all.iter_mut().max().filter(|longest| **longest > 1);
         longest.into_iter().for_each(|longest| *longest -= 1);

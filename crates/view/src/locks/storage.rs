@@ -1,78 +1,91 @@
-//! The storage beside a lock service, as the stage and the inspector show it.
+//! The storage server that a lock protects, as shown on the stage and in the inspector.
 
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::storage::{Saved, Storage, StorageNote};
 use netsplit_sim::sim::World;
 
-use super::named;
-use crate::Pictured;
-use crate::chronicle::{BeatKind, LockBeat};
+use super::active_key;
+use crate::ProtocolView;
 use crate::describe::{Describe, Names};
-use crate::inspector::{Group, Sheet};
+use crate::inspector::{InspectorPage, InspectorSection};
 use crate::playback::Playback;
-use crate::stage::nodes::blank;
-use crate::stage::{Look, NodeFrame};
+use crate::stage::nodes::blank_frame;
+use crate::stage::{DisplayRole, NodeFrame};
+use crate::trace_index::{KeyEventKind, LockEvent};
 
+/// The state of the storage server that a lock protects, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StorageFrame {
     pub node: NodeId,
     pub is_down: bool,
-    /// The save that the file holds.
-    pub holds: Option<Saved>,
-    /// The lowest token that it takes, if it checks and has seen one.
-    pub fence: Option<u64>,
-    pub last: Option<LastSave>,
+    /// The save that the file currently contains.
+    pub current_save: Option<Saved>,
+    /// The lowest fencing token that it accepts, if it checks tokens and has seen one.
+    pub min_token: Option<u64>,
+    /// The last save by a client that no longer held the lock, until another save follows.
+    pub stale_save: Option<StaleSave>,
 }
 
-/// The last save by somebody who no longer held the lock, until the next save.
+/// The outcome of a save by a client that no longer held the lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LastSave {
-    Refused(Saved),
-    /// It has replaced this one, of a later holder.
+pub enum StaleSave {
+    /// The storage server rejected this save because of its fencing token.
+    Rejected(Saved),
+    /// The stale save overwrote this one, which came from a later lock holder.
     Overwrote(Saved),
 }
 
-/// How many of the latest beats are searched for it.
-const BEATS: usize = 256;
+/// How many recent key events are searched for a stale save.
+const EVENTS_SEARCHED: usize = 256;
 
 impl StorageFrame {
-    pub(super) fn of<P: Pictured>(world: &World<P>, node: NodeId, playback: &Playback) -> Self {
-        let storage = world.node(node).and_then(|slot| slot.process()).and_then(Pictured::storage);
-        let file = named(playback, true);
+    pub(super) fn at_cursor<P: ProtocolView>(world: &World<P>, node: NodeId, playback: &Playback) -> Self {
+        let storage = world.node(node).and_then(|slot| slot.process()).and_then(ProtocolView::storage);
+        let file = active_key(playback, true);
         let of_file = storage.zip(file.as_ref());
         let holds = of_file.and_then(|(storage, file)| storage.files().get(file).copied());
-        let beats = playback.chronicle().beats();
-        let passed =
-            beats[..beats.partition_point(|beat| beat.when.record.0 < playback.seen())].iter().rev().take(BEATS);
-        let mut late = passed.filter_map(|beat| match beat.what {
-            BeatKind::Lock(LockBeat::Fenced { save, .. }) => {
-                Some(holds.is_none_or(|it| it.by.op < save.by.op).then_some(LastSave::Refused(save)))
+        let events = playback.trace_index().key_events();
+        let passed = events[..events.partition_point(|event| event.when.record.0 < playback.records_at_cursor())]
+            .iter()
+            .rev()
+            .take(EVENTS_SEARCHED);
+        let mut late = passed.filter_map(|event| match event.kind {
+            KeyEventKind::Lock(LockEvent::Fenced { save, .. }) => {
+                Some(holds.is_none_or(|it| it.by.op < save.by.op).then_some(StaleSave::Rejected(save)))
             }
-            BeatKind::Lock(LockBeat::Overwritten { save, lost }) => {
-                Some((holds == Some(save)).then_some(LastSave::Overwrote(lost)))
+            KeyEventKind::Lock(LockEvent::Overwritten { save, lost }) => {
+                Some((holds == Some(save)).then_some(StaleSave::Overwrote(lost)))
             }
             _ => None,
         });
         let fence = of_file.and_then(|(storage, file)| storage.fence(file));
-        Self { node, is_down: storage.is_none(), holds, fence, last: late.next().flatten() }
+        Self {
+            node,
+            is_down: storage.is_none(),
+            current_save: holds,
+            min_token: fence,
+            stale_save: late.next().flatten(),
+        }
     }
 }
 
-pub(crate) fn storage_frame(id: NodeId, is_paused: bool) -> NodeFrame {
-    NodeFrame { is_paused, ..blank(id, Look::Storage, "storage".to_owned(), format!("{id}, storage")) }
+/// The storage server as a node on the stage.
+pub(crate) fn storage_node_frame(id: NodeId, is_paused: bool) -> NodeFrame {
+    NodeFrame { is_paused, ..blank_frame(id, DisplayRole::Storage, "storage".to_owned(), format!("{id}, storage")) }
 }
 
-pub(crate) fn storage_sheet(node: NodeId, storage: &Storage) -> Sheet {
-    let mut sheet = Sheet::new(format!("{node}, storage"));
-    let mut group = Group::new("Files");
+/// The inspector page for the storage server.
+pub(crate) fn storage_page(node: NodeId, storage: &Storage) -> InspectorPage {
+    let mut sheet = InspectorPage::new(format!("{node}, storage"));
+    let mut group = InspectorSection::new("Files");
     if storage.files().is_empty() {
-        group.text("", "nothing was saved yet");
+        group.add_text("", "nothing was saved yet");
     }
     for (file, saved) in storage.files().iter().take(20) {
         let takes = storage.fence(file).map_or("any token".to_owned(), |fence| format!("{fence} and higher"));
-        group.text(file.to_string(), format!("saved with token {}, takes {takes}", saved.token));
+        group.add_text(file.to_string(), format!("saved with token {}, takes {takes}", saved.token));
     }
-    sheet.add(group);
+    sheet.add_section(group);
     sheet
 }
 

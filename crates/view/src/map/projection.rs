@@ -6,42 +6,44 @@ use netsplit_sim::sim::Site;
 
 use crate::layout::{Point, Rect};
 
-/// The coast's file has this many units to a degree of longitude. Everything here is in degrees of longitude.
-pub const COAST_UNITS: f32 = 4.0;
+/// The units per degree of longitude in the coastline file. All coordinates in this module are in degrees of longitude.
+pub const COAST_UNITS_PER_DEGREE: f32 = 4.0;
 
-/// The northern edge of the map, which has y = 0, and its southern one.
+/// The latitude of the map's northern edge, where y = 0.
 const NORTH: f32 = 72.0;
+/// The latitude of the map's southern edge.
 const SOUTH: f32 = -56.0;
 
-/// What a stage must show: all regions, with some land around them.
-pub const REGIONS: Rect = Rect { x: 52.0, y: 33.0, width: 285.0, height: 112.0 };
+/// The part of the map that must be visible: all regions, with a margin.
+pub const REGIONS_BOUNDS: Rect = Rect { x: 52.0, y: 33.0, width: 285.0, height: 112.0 };
 
 /// The place of a latitude and a longitude on the map, in degrees of longitude from its top left.
 #[must_use]
 pub fn project(north: f32, east: f32) -> Point {
-    Point::new(east + 180.0, height(NORTH) - height(north.clamp(SOUTH, NORTH)))
+    Point::new(east + 180.0, mercator_y(NORTH) - mercator_y(north.clamp(SOUTH, NORTH)))
 }
 
-fn height(north: f32) -> f32 {
+/// The Mercator y coordinate of a latitude, in degrees of longitude north of the equator.
+fn mercator_y(north: f32) -> f32 {
     libm::logf(libm::tanf((45.0 + north / 2.0).to_radians())).to_degrees()
 }
 
 /// The latitude and longitude of a place on the map.
 #[must_use]
 pub(super) fn unproject(at: Point) -> (f32, f32) {
-    let up = (height(NORTH) - at.y).to_radians();
+    let up = (mercator_y(NORTH) - at.y).to_radians();
     let north = libm::atanf(libm::expf(up)).to_degrees() * 2.0 - 90.0;
     (north.clamp(SOUTH, NORTH), (at.x - 180.0).clamp(-180.0, 180.0))
 }
 
 /// Where a site is on the map.
 #[must_use]
-pub fn place(site: &Site) -> Point {
+pub fn project_site(site: &Site) -> Point {
     project(site.north as f32 / 100.0, site.east as f32 / 100.0)
 }
 
 /// The regions with their places on the map.
-pub(super) fn placed() -> impl Iterator<Item = (Region, Point)> {
+pub(super) fn region_positions() -> impl Iterator<Item = (Region, Point)> {
     regions().map(|region| (region, project(region.north, region.east)))
 }
 
@@ -64,8 +66,8 @@ mod tests {
 
     #[test]
     fn all_regions_are_in_their_box() {
-        for (region, at) in placed() {
-            assert!(REGIONS.contains(at), "{} is at {at:?}", region.name);
+        for (region, at) in region_positions() {
+            assert!(REGIONS_BOUNDS.contains(at), "{} is at {at:?}", region.name);
         }
     }
 }

@@ -1,80 +1,87 @@
-//! The diagram of a comparison: a tree with its root on top and a knot for each branch that was compared. Nothing below an
-//! equal branch had to be compared. If many leaves differ, only as many are drawn as fit. Owns positions; knows no messages.
+//! The diagram of a Merkle tree comparison: a tree with its root at the top and a vertex for each branch that was
+//! compared. Nothing below an equal branch needs comparing. If many leaves differ, only as many as fit are drawn. This
+//! module computes positions and knows nothing of messages.
 
 use std::collections::BTreeMap;
 
 use netsplit_sim::data::Branch;
 
-use super::{Compared, Exchange};
+use super::{BranchResult, MerkleComparison};
 use crate::layout::Point;
 
-/// The most columns in the lowest row.
-const COLUMNS: usize = 14;
-/// The width of the diagram, the height of a level, and the margin.
+/// The maximum number of columns in the bottom row.
+const MAX_COLUMNS: usize = 14;
+/// The width of the diagram.
 const WIDTH: f32 = 200.0;
-const LEVEL: f32 = 26.0;
-const EDGE: f32 = 9.0;
+const LEVEL_HEIGHT: f32 = 26.0;
+const MARGIN: f32 = 9.0;
 
-/// The diagram of a comparison.
+/// The diagram of a Merkle tree comparison.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Picture {
+pub struct TreeDiagram {
     /// The height; the width is always 200.
     pub height: f32,
     /// The branches, each before its children.
-    pub knots: Vec<Knot>,
+    pub vertices: Vec<TreeVertex>,
     /// How many of the leaves that differ did not fit.
-    pub left_out: usize,
+    pub omitted_leaves: usize,
 }
 
-/// A branch that was compared.
+/// A compared branch, positioned in the diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Knot {
+pub struct TreeVertex {
     pub branch: Branch,
     pub at: Point,
     /// The position of its parent; none for the root.
-    pub above: Option<Point>,
-    pub compared: Compared,
+    pub parent_at: Option<Point>,
+    pub result: BranchResult,
     /// Whether its subtree is not drawn: it was not compared if the branch is equal, and is left out if it differs.
-    pub hides: bool,
+    pub is_collapsed: bool,
 }
 
-impl Exchange {
+impl MerkleComparison {
     /// The diagram, with as many of the leaves that differ as fit.
     #[must_use]
-    pub fn picture(&self) -> Picture {
-        let leaves: Vec<u32> = self.leaves().collect();
+    pub fn diagram(&self) -> TreeDiagram {
+        let leaves: Vec<u32> = self.differing_leaves().collect();
         let mut shown = leaves.len();
         // At least one path is drawn down to its leaf.
-        while shown > 1 && self.tree(&leaves[..shown]).columns() > COLUMNS {
+        while shown > 1 && self.visible_tree(&leaves[..shown]).columns() > MAX_COLUMNS {
             shown -= 1;
         }
-        let tree = self.tree(&leaves[..shown]);
-        let step = (WIDTH - 2.0 * EDGE) / tree.columns().max(1) as f32;
-        let mut knots = Vec::new();
-        tree.stand(&mut 0, step, &mut knots);
-        let rows = knots.iter().map(|knot| knot.branch.level).max().unwrap_or(0);
-        Picture { height: f32::from(rows) * LEVEL + 4.0 * EDGE, knots, left_out: leaves.len() - shown }
+        let tree = self.visible_tree(&leaves[..shown]);
+        let step = (WIDTH - 2.0 * MARGIN) / tree.columns().max(1) as f32;
+        let mut vertices = Vec::new();
+        tree.lay_out(&mut 0, step, &mut vertices);
+        let rows = vertices.iter().map(|knot| knot.branch.level).max().unwrap_or(0);
+        TreeDiagram {
+            height: f32::from(rows) * LEVEL_HEIGHT + 4.0 * MARGIN,
+            vertices,
+            omitted_leaves: leaves.len() - shown,
+        }
     }
 
     /// The branches that were compared, down to these leaves.
-    fn tree(&self, leaves: &[u32]) -> Fork {
-        Fork::of(Branch::ROOT, Compared::Asked, &self.branches, (self.depth, leaves))
+    fn visible_tree(&self, leaves: &[u32]) -> Subtree {
+        Subtree::build(Branch::ROOT, BranchResult::Pending, &self.branches, (self.depth, leaves))
     }
 }
 
 /// A branch with those of its children that are drawn.
-struct Fork {
+struct Subtree {
     branch: Branch,
-    compared: Compared,
-    below: Vec<Fork>,
-    hides: bool,
+    result: BranchResult,
+    children: Vec<Subtree>,
+    /// Whether the branch has a subtree that isn't drawn.
+    is_collapsed: bool,
 }
 
-impl Fork {
-    fn of(
+impl Subtree {
+    /// Builds the drawn subtree of a branch, expanding differing branches down to the given leaves.
+    fn build(
         branch: Branch,
-        otherwise: Compared,
-        all: &BTreeMap<Branch, Compared>,
+        otherwise: BranchResult,
+        all: &BTreeMap<Branch, BranchResult>,
         (depth, leaves): (u8, &[u32]),
     ) -> Self {
         let compared = all.get(&branch).copied().unwrap_or(otherwise);
@@ -82,45 +89,52 @@ impl Fork {
         let is_known = branch.level < depth && all.contains_key(&branch.children()[0]);
         let is_wanted = leaves.iter().any(leads)
             || !all.iter().any(|(other, it)| {
-                *it == Compared::Differs
+                *it == BranchResult::Differs
                     && other.level == depth
                     && other.index >> (depth - branch.level) == branch.index
             });
-        let below: Vec<Self> = if compared == Compared::Differs && is_known && is_wanted {
-            branch.children().map(|child| Self::of(child, Compared::Asked, all, (depth, leaves))).into()
+        let below: Vec<Self> = if compared == BranchResult::Differs && is_known && is_wanted {
+            branch.children().map(|child| Self::build(child, BranchResult::Pending, all, (depth, leaves))).into()
         } else {
             Vec::new()
         };
         let hides = below.is_empty()
             && branch.level < depth
-            && compared != Compared::Asked
-            && (is_known || compared == Compared::Equal);
-        Self { branch, compared, below, hides }
+            && compared != BranchResult::Pending
+            && (is_known || compared == BranchResult::Equal);
+        Self { branch, result: compared, children: below, is_collapsed: hides }
     }
 
+    /// The number of columns that the subtree needs, one for each drawn leaf.
     fn columns(&self) -> usize {
-        if self.below.is_empty() { 1 } else { self.below.iter().map(Self::columns).sum() }
+        if self.children.is_empty() { 1 } else { self.children.iter().map(Self::columns).sum() }
     }
 
-    /// Lays out the subtree and centres this branch above it. Its own knot comes before those of the subtree.
-    fn stand(&self, column: &mut usize, step: f32, knots: &mut Vec<Knot>) -> Point {
-        let own = knots.len();
-        let y = EDGE + f32::from(self.branch.level) * LEVEL;
-        let (branch, compared, hides) = (self.branch, self.compared, self.hides);
-        knots.push(Knot { branch, at: Point::new(0.0, y), above: None, compared, hides });
-        let mut x = EDGE + (*column as f32 + 0.5) * step;
-        if self.below.is_empty() {
+    /// Lays out the subtree and centres this branch above it. Its own vertex comes before those of its descendants.
+    fn lay_out(&self, column: &mut usize, step: f32, vertices: &mut Vec<TreeVertex>) -> Point {
+        let own = vertices.len();
+        let y = MARGIN + f32::from(self.branch.level) * LEVEL_HEIGHT;
+        let (branch, compared, hides) = (self.branch, self.result, self.is_collapsed);
+        vertices.push(TreeVertex {
+            branch,
+            at: Point::new(0.0, y),
+            parent_at: None,
+            result: compared,
+            is_collapsed: hides,
+        });
+        let mut x = MARGIN + (*column as f32 + 0.5) * step;
+        if self.children.is_empty() {
             *column += 1;
         } else {
             let mut places = Vec::with_capacity(2);
-            for fork in &self.below {
-                places.push((knots.len(), fork.stand(column, step, knots)));
+            for subtree in &self.children {
+                places.push((vertices.len(), subtree.lay_out(column, step, vertices)));
             }
             x = places.iter().map(|(_, at)| at.x).sum::<f32>() / places.len() as f32;
-            places.iter().for_each(|(at, _)| knots[*at].above = Some(Point::new(x, y)));
+            places.iter().for_each(|(at, _)| vertices[*at].parent_at = Some(Point::new(x, y)));
         }
-        knots[own].at.x = x;
-        knots[own].at
+        vertices[own].at.x = x;
+        vertices[own].at
     }
 }
 
@@ -131,48 +145,52 @@ mod tests {
     use netsplit_sim::data::MerkleTree;
 
     /// The comparison of two trees that differ in this many keys.
-    fn exchange(depth: u8, keys: u32) -> Exchange {
+    fn exchange(depth: u8, keys: u32) -> MerkleComparison {
         let (mut one, other) = (MerkleTree::new(depth), MerkleTree::new(depth));
         (0..keys).for_each(|key| one.update(&key.to_le_bytes(), None, Some(1)));
-        let of = |differs| if differs { Compared::Differs } else { Compared::Equal };
+        let of = |differs| if differs { BranchResult::Differs } else { BranchResult::Equal };
         let branches = one.compare(&other).compared.into_iter().map(|(branch, differs)| (branch, of(differs)));
-        Exchange {
-            asker: NodeId(1),
-            asked: NodeId(2),
-            at: SimTime::ZERO,
+        MerkleComparison {
+            initiator: NodeId(1),
+            responder: NodeId(2),
+            started_at: SimTime::ZERO,
             depth,
             branches: branches.collect(),
             keys: Vec::new(),
             messages: 0,
             bytes: 0,
-            full_copy: None,
-            is_broken: false,
-            since: 0,
+            full_sync_bytes: None,
+            lost_message: false,
+            later_clean_count: 0,
         }
     }
 
     #[test]
-    fn one_difference_is_one_way_down_and_all_else_is_not_looked_at() {
-        let picture = exchange(6, 1).picture();
-        assert_eq!(picture.knots.len(), 13, "the root, and two on each of six levels");
-        let hidden = picture.knots.iter().filter(|knot| knot.hides).count();
+    fn one_difference_expands_a_single_path() {
+        let picture = exchange(6, 1).diagram();
+        assert_eq!(picture.vertices.len(), 13, "the root, and two on each of six levels");
+        let hidden = picture.vertices.iter().filter(|knot| knot.is_collapsed).count();
         assert_eq!(hidden, 5, "an equal leaf hides nothing");
         assert!(
-            picture.knots.iter().all(|knot| knot.hides == (knot.compared == Compared::Equal && knot.branch.level < 6))
+            picture
+                .vertices
+                .iter()
+                .all(|knot| knot.is_collapsed == (knot.result == BranchResult::Equal && knot.branch.level < 6))
         );
-        assert_eq!(picture.left_out, 0);
+        assert_eq!(picture.omitted_leaves, 0);
     }
 
     #[test]
-    fn no_knot_lies_on_another_and_all_are_in_the_window() {
+    fn vertices_do_not_overlap_or_leave_the_diagram() {
         for (depth, keys) in [(0, 0), (0, 1), (3, 0), (3, 2), (4, 40), (6, 3), (6, 30), (10, 7), (16, 2)] {
             let it = exchange(depth, keys);
-            let Picture { height, knots, left_out } = it.picture();
-            let drawn = knots.iter().filter(|knot| knot.branch.level == depth && knot.compared == Compared::Differs);
-            assert_eq!(drawn.count() + left_out, it.leaves().count(), "{depth} {keys}");
-            for (at, knot) in knots.iter().enumerate() {
-                assert!((0.0..=WIDTH).contains(&knot.at.x) && knot.at.y + EDGE <= height, "{depth} {keys} {knot:?}");
-                let near = knots[at + 1..].iter().find(|other| other.at.distance(knot.at) < 8.0);
+            let TreeDiagram { height, vertices, omitted_leaves: left_out } = it.diagram();
+            let drawn =
+                vertices.iter().filter(|knot| knot.branch.level == depth && knot.result == BranchResult::Differs);
+            assert_eq!(drawn.count() + left_out, it.differing_leaves().count(), "{depth} {keys}");
+            for (at, knot) in vertices.iter().enumerate() {
+                assert!((0.0..=WIDTH).contains(&knot.at.x) && knot.at.y + MARGIN <= height, "{depth} {keys} {knot:?}");
+                let near = vertices[at + 1..].iter().find(|other| other.at.distance(knot.at) < 8.0);
                 // A single path may be of any depth: its columns get narrow, but its levels stay apart.
                 assert!(near.is_none() || depth > 13, "{depth} {keys}: {knot:?} and {near:?}");
             }
@@ -180,13 +198,13 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_answer_yet_is_neither_equal_nor_different() {
+    fn pending_branch_is_neither_equal_nor_different() {
         let mut it = exchange(6, 1);
         it.branches.retain(|branch, _| branch.level < 3);
-        it.branches.iter_mut().filter(|(branch, _)| branch.level == 2).for_each(|(_, it)| *it = Compared::Asked);
-        let picture = it.picture();
-        let asked: Vec<_> = picture.knots.iter().filter(|knot| knot.compared == Compared::Asked).collect();
+        it.branches.iter_mut().filter(|(branch, _)| branch.level == 2).for_each(|(_, it)| *it = BranchResult::Pending);
+        let picture = it.diagram();
+        let asked: Vec<_> = picture.vertices.iter().filter(|knot| knot.result == BranchResult::Pending).collect();
         assert_eq!(asked.len(), 2);
-        assert!(asked.iter().all(|knot| knot.branch.level == 2 && !knot.hides), "{asked:?}");
+        assert!(asked.iter().all(|knot| knot.branch.level == 2 && !knot.is_collapsed), "{asked:?}");
     }
 }

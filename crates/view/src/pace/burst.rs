@@ -4,43 +4,44 @@ use std::ops::Range;
 
 use netsplit_sim::base::SimTime;
 
-use super::FASTEST;
+use super::MAX_PIXELS_PER_SECOND;
 use super::curve::{Curve, SCALE};
 
 /// The median time of a foreground message on screen, in microseconds.
-const MEDIAN: u64 = 900_000;
+const MEDIAN_FLIGHT_US: u64 = 900_000;
 /// The least time of a foreground message on screen.
-pub(super) const SHORTEST: u64 = 600_000;
+pub(super) const MIN_FLIGHT_US: u64 = 600_000;
 /// A message that takes less time than this on screen is drawn as a streak instead.
-pub(super) const STREAK: u64 = 120_000;
-/// How long playback holds at a key moment.
-pub(super) const HOLD: u64 = 600_000;
+pub(super) const STREAK_THRESHOLD_US: u64 = 120_000;
+/// How long playback pauses at a key event.
+pub(super) const PAUSE_US: u64 = 600_000;
 /// The rate of a plan that has seen no message yet: 20 ms per second.
 pub(super) const DEFAULT_RATE: u64 = 20_000_000;
-/// The most rounds in which a burst is laid out. More do not help.
-const ROUNDS: usize = 64;
+/// The most iterations for laying out a burst. More do not improve the result.
+const MAX_LAYOUT_ROUNDS: usize = 64;
 
-/// A foreground message.
+/// The flight of one foreground message, in microseconds of simulated time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Flight {
     pub(super) sent: u64,
     pub(super) end: u64,
+    /// Whether the message reached its receiver instead of being dropped.
     pub(super) has_arrived: bool,
-    /// The index of its crossing in the chronicle.
-    pub(super) place: usize,
-    /// The length of its way in pixels, on the stage of the reference desktop.
-    pub(super) way: u64,
+    /// Its index in the trace index's message table.
+    pub(super) message_index: usize,
+    /// The distance that it travels on the reference stage, in pixels.
+    pub(super) distance: u64,
 }
 
-/// Messages that overlap in time, and the key moments among them.
+/// Messages that overlap in time, and the key events among them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Burst {
     pub(super) from: u64,
     pub(super) until: u64,
     pub(super) flights: Vec<Flight>,
-    /// The key moments at which playback holds, in order.
-    pub(super) holds: Vec<u64>,
-    /// The times at which a message or a hold begins or ends, in order.
+    /// The simulated times at which playback pauses for a key event, in order.
+    pub(super) pauses: Vec<u64>,
+    /// The times at which a message or a pause begins or ends, in order.
     edges: Vec<u64>,
     /// The rate from each edge to the next.
     rates: Vec<u64>,
@@ -48,17 +49,17 @@ pub(super) struct Burst {
 
 impl Burst {
     /// A burst that begins with messages already in flight.
-    pub(super) fn of(from: u64, flights: Vec<Flight>) -> Self {
+    pub(super) fn new(from: u64, flights: Vec<Flight>) -> Self {
         let until = flights.iter().map(|flight| flight.end).max().unwrap_or(from);
         Self { from, until, flights, ..Self::default() }
     }
 
     /// The rate at which the median message takes 0.9 s. Dropped messages count only if none arrives. `None` if no
     /// message takes any time.
-    pub(super) fn rate(&self) -> Option<u64> {
+    pub(super) fn base_rate(&self) -> Option<u64> {
         let lengths = |only_arrived: bool| {
             let chosen = self.flights.iter().filter(move |flight| flight.has_arrived || !only_arrived);
-            let mut lengths: Vec<u64> = chosen.map(Flight::length).filter(|length| *length > 0).collect();
+            let mut lengths: Vec<u64> = chosen.map(Flight::duration).filter(|length| *length > 0).collect();
             netsplit_sim::base::sort(&mut lengths);
             lengths
         };
@@ -67,12 +68,12 @@ impl Burst {
             lengths_us = lengths(false);
         }
         let median = *lengths_us.get(lengths_us.len().checked_sub(1)? / 2)?;
-        Some((median.saturating_mul(1_000_000_000) / MEDIAN).max(1))
+        Some((median.saturating_mul(1_000_000_000) / MEDIAN_FLIGHT_US).max(1))
     }
 
     /// Sets the rate of each part of the burst: `rate`, or less where a message would move too fast.
     pub(super) fn set_pace(&mut self, rate: u64) {
-        let mut edges: Vec<u64> = self.holds.clone();
+        let mut edges: Vec<u64> = self.pauses.clone();
         edges.extend(self.flights.iter().flat_map(|flight| [flight.sent, flight.end]));
         edges.extend([self.from, self.until]);
         edges.retain(|edge| (self.from..=self.until).contains(edge));
@@ -81,22 +82,22 @@ impl Burst {
         self.rates = vec![rate; edges.len().saturating_sub(1)];
         self.edges = edges;
         // Slowing down for one message may make another last long enough to be followed.
-        while self.slow_down(|burst, flight| burst.moves_for(flight)) {}
+        while self.slow_down(|burst, flight| burst.screen_duration(flight)) {}
     }
 
-    /// The rate at which it begins; 0 if playback holds there.
+    /// The rate at which the burst begins; 0 if playback pauses there.
     pub(super) fn first_rate(&self) -> u64 {
-        let is_held = self.holds.first() == Some(&self.from);
+        let is_held = self.pauses.first() == Some(&self.from);
         self.rates.first().copied().filter(|_| !is_held).unwrap_or(0)
     }
 
     /// Adds the burst to the plan.
-    pub(super) fn show(&mut self, curve: &mut Curve) {
+    pub(super) fn append_to(&mut self, curve: &mut Curve) {
         let begin = curve.len();
-        for _ in 0..ROUNDS {
+        for _ in 0..MAX_LAYOUT_ROUNDS {
             curve.truncate(begin);
-            self.lay(curve);
-            // Holds and changes of rate may have made a streak last long enough to be followed.
+            self.lay_out(curve);
+            // Pauses and rate changes may have stretched a streak enough for it to be drawn as a dot.
             let shown =
                 |flight: &Flight| curve.screen_at(SimTime(flight.end)).0 - curve.screen_at(SimTime(flight.sent)).0;
             if !self.slow_down(|_, flight| shown(flight)) {
@@ -105,16 +106,17 @@ impl Burst {
         }
     }
 
-    fn lay(&self, curve: &mut Curve) {
-        let is_held = |edge: u64| self.holds.binary_search(&edge).is_ok();
+    /// Appends the burst's pauses and intervals to the curve, at their current rates.
+    fn lay_out(&self, curve: &mut Curve) {
+        let is_held = |edge: u64| self.pauses.binary_search(&edge).is_ok();
         for (at, &edge) in self.edges.iter().enumerate() {
             if is_held(edge) {
-                curve.hold(HOLD);
+                curve.pause(PAUSE_US);
             }
             let (Some(&rate), Some(&next)) = (self.rates.get(at), self.edges.get(at + 1)) else { continue };
-            // The rate changes within the faster of two stretches, so that nothing is played faster than it should be.
+            // Ramp within the faster of the two intervals, so that nothing is played faster than its limit.
             let after = if is_held(next) { 0 } else { self.rates.get(at + 1).map_or(rate, |after| rate.min(*after)) };
-            curve.go(SimTime(next), rate, after, None);
+            curve.extend_to(SimTime(next), rate, after, None);
         }
     }
 
@@ -123,9 +125,11 @@ impl Burst {
         let mut lowered = false;
         for at in 0..self.flights.len() {
             let flight = self.flights[at];
-            let most = flight.fastest();
-            let span = self.span(&flight);
-            if self.rates[span.clone()].iter().all(|rate| *rate <= most) || on_screen(self, &flight) < STREAK {
+            let most = flight.max_rate();
+            let span = self.intervals_of(&flight);
+            if self.rates[span.clone()].iter().all(|rate| *rate <= most)
+                || on_screen(self, &flight) < STREAK_THRESHOLD_US
+            {
                 continue;
             }
             self.rates[span].iter_mut().for_each(|rate| *rate = most.min(*rate));
@@ -135,29 +139,29 @@ impl Burst {
     }
 
     /// How long a message moves on screen within the burst.
-    fn moves_for(&self, flight: &Flight) -> u64 {
-        let parts = self.span(flight).map(|at| {
+    fn screen_duration(&self, flight: &Flight) -> u64 {
+        let parts = self.intervals_of(flight).map(|at| {
             let length = u128::from(self.edges[at + 1] - self.edges[at]);
             (length * SCALE / u128::from(self.rates[at])) as u64
         });
         parts.sum()
     }
 
-    /// The parts of the burst in which a message is in flight.
-    fn span(&self, flight: &Flight) -> Range<usize> {
+    /// The indices of the intervals between edges during which a message is in flight.
+    fn intervals_of(&self, flight: &Flight) -> Range<usize> {
         let place = |time: u64| self.edges.partition_point(|edge| *edge < time).min(self.rates.len());
         place(flight.sent)..place(flight.end)
     }
 }
 
 impl Flight {
-    /// The highest rate at which it can be followed.
-    fn fastest(&self) -> u64 {
-        let least = SHORTEST.max(self.way * 1_000_000 / u64::from(FASTEST));
-        (u128::from(self.length()) * SCALE / u128::from(least)).max(1) as u64
+    /// The highest playback rate at which a viewer can still follow the message.
+    fn max_rate(&self) -> u64 {
+        let least = MIN_FLIGHT_US.max(self.distance * 1_000_000 / u64::from(MAX_PIXELS_PER_SECOND));
+        (u128::from(self.duration()) * SCALE / u128::from(least)).max(1) as u64
     }
 
-    pub(super) fn length(&self) -> u64 {
+    pub(super) fn duration(&self) -> u64 {
         self.end - self.sent
     }
 }

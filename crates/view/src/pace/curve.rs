@@ -1,79 +1,83 @@
-//! The map between screen time and simulated time: stretches in which the rate changes linearly. Knows no messages.
+//! The mapping between screen time and simulated time, as a sequence of pieces in which the rate changes linearly.
+//! Independent of messages.
 
 use netsplit_sim::base::SimTime;
 
 use super::{Rate, ScreenTime, Skip};
 
-/// Microseconds on screen times nanoseconds per second, divided by this, are microseconds of simulated time.
+/// Unit conversion: simulated microseconds = screen microseconds × rate (in nanoseconds per second) / `SCALE`.
 pub(super) const SCALE: u128 = 1_000_000_000;
 /// How long a change of rate takes on screen, in microseconds.
-pub(super) const EASE: u64 = 200_000;
+pub(super) const RAMP_US: u64 = 200_000;
 
-/// A plan that grows at its end.
+/// A mapping from screen time to simulated time, built by appending pieces.
 #[derive(Clone, Debug)]
 pub(super) struct Curve {
     from: SimTime,
-    stretches: Vec<Stretch>,
+    pieces: Vec<CurvePiece>,
 }
 
-/// A stretch of screen time in which the rate changes linearly. Its last microsecond shows `sim_end`.
+/// An interval of screen time in which the rate changes linearly. Its last microsecond shows `sim_end`.
 #[derive(Clone, Copy, Debug)]
-struct Stretch {
-    screen: u64,
+struct CurvePiece {
+    screen_start: u64,
     screen_end: u64,
-    sim: u64,
+    sim_start: u64,
     sim_end: u64,
-    rate: u64,
+    rate_start: u64,
     rate_end: u64,
+    /// The idle period that this piece fast-forwards through, if any.
     skip: Option<Skip>,
 }
 
 impl Curve {
     pub(super) fn new(from: SimTime) -> Self {
-        Self { from, stretches: Vec::new() }
+        Self { from, pieces: Vec::new() }
     }
 
-    pub(super) fn from(&self) -> SimTime {
+    pub(super) fn start(&self) -> SimTime {
         self.from
     }
 
+    /// The screen time and simulated time at which the curve ends.
     pub(super) fn end(&self) -> (ScreenTime, SimTime) {
-        self.stretches
+        self.pieces
             .last()
             .map_or((ScreenTime(0), self.from), |last| (ScreenTime(last.screen_end), SimTime(last.sim_end)))
     }
 
     /// The rate at the end of the plan, in nanoseconds per second.
     pub(super) fn end_rate(&self) -> u64 {
-        self.stretches.last().map_or(0, |last| last.rate_end)
+        self.pieces.last().map_or(0, |last| last.rate_end)
     }
 
+    /// The number of pieces.
     pub(super) fn len(&self) -> usize {
-        self.stretches.len()
+        self.pieces.len()
     }
 
     pub(super) fn truncate(&mut self, len: usize) {
-        self.stretches.truncate(len);
+        self.pieces.truncate(len);
     }
 
-    /// Ends the plan at a screen time, if it goes beyond.
+    /// Cuts the curve off at a screen time, if it extends beyond that.
     pub(super) fn end_at(&mut self, screen: ScreenTime) {
         let (sim, rate) = (self.sim_at(screen), self.rate_at(screen).map_or(0, |rate| rate.0));
-        let kept = self.stretches.partition_point(|stretch| stretch.screen < screen.0);
+        let kept = self.pieces.partition_point(|piece| piece.screen_start < screen.0);
         self.truncate(kept);
-        if let Some(last) = self.stretches.last_mut().filter(|last| last.screen_end > screen.0) {
+        if let Some(last) = self.pieces.last_mut().filter(|last| last.screen_end > screen.0) {
             (last.screen_end, last.sim_end, last.rate_end) = (screen.0, sim.0, rate);
         }
     }
 
-    /// Holds for `length` microseconds of screen time.
-    pub(super) fn hold(&mut self, length: u64) {
+    /// Freezes simulated time for `length` microseconds of screen time.
+    pub(super) fn pause(&mut self, length: u64) {
         let (_, sim) = self.end();
         self.push(length, sim.0, (0, 0), None);
     }
 
-    /// Goes on to a time at one rate, with ramps from the rate before and to the rate after.
-    pub(super) fn go(&mut self, to: SimTime, rate: u64, rate_after: u64, skip: Option<Skip>) {
+    /// Extends the curve to a simulated time at `rate`, ramping from the previous rate and to `rate_after`.
+    pub(super) fn extend_to(&mut self, to: SimTime, rate: u64, rate_after: u64, skip: Option<Skip>) {
         let (_, from) = self.end();
         let length = u128::from(to.since(from).0) * SCALE;
         if length == 0 {
@@ -84,9 +88,9 @@ impl Curve {
         let ramp_after = if rate_after == rate { 0 } else { u128::from(rate) + u128::from(rate_after) };
         // Together the ramps, each at the mean of its two rates, must not cover more than the whole length.
         let per_us = (ramp_before + ramp_after).max(1);
-        let ease = u128::from(EASE).min(length * 2 / per_us);
+        let ease = u128::from(RAMP_US).min(length * 2 / per_us);
         let (first, last) = (ramp_before * ease / 2, ramp_after * ease / 2);
-        let ease = u64::try_from(ease).unwrap_or(EASE);
+        let ease = u64::try_from(ease).unwrap_or(RAMP_US);
         if ramp_before > 0 {
             self.push(ease, from.0 + (first / SCALE) as u64, (before, rate), skip);
         }
@@ -99,11 +103,12 @@ impl Curve {
         }
     }
 
-    /// Goes on to a time in `length` microseconds of screen time, and comes to rest there.
-    pub(super) fn go_evenly(&mut self, to: SimTime, length: u64) {
+    /// Extends the curve to a simulated time at a constant rate, taking `length` microseconds of screen time, and stops
+    /// there.
+    pub(super) fn extend_linearly(&mut self, to: SimTime, length: u64) {
         let rate = (u128::from(to.since(self.end().1).0) * SCALE / u128::from(length.max(1))) as u64;
         self.push(length, to.0, (rate, rate), None);
-        self.hold(1);
+        self.pause(1);
     }
 
     fn push(&mut self, length: u64, sim_end: u64, (rate, rate_end): (u64, u64), skip: Option<Skip>) {
@@ -112,57 +117,65 @@ impl Curve {
         if length == 0 && sim_end == sim.0 {
             return;
         }
-        // Time cannot jump: a stretch without length on screen gets one microsecond.
+        // Time must not jump, so every piece lasts at least one microsecond on screen.
         let screen_end = screen.0 + length.max(1);
-        self.stretches.push(Stretch { screen: screen.0, screen_end, sim: sim.0, sim_end, rate, rate_end, skip });
+        self.pieces.push(CurvePiece {
+            screen_start: screen.0,
+            screen_end,
+            sim_start: sim.0,
+            sim_end,
+            rate_start: rate,
+            rate_end,
+            skip,
+        });
     }
 
     pub(super) fn sim_at(&self, screen: ScreenTime) -> SimTime {
-        match self.stretch_at(screen) {
-            Some(stretch) => SimTime(stretch.sim_at(screen.0)),
+        match self.piece_at(screen) {
+            Some(piece) => SimTime(piece.sim_at(screen.0)),
             None => self.end().1,
         }
     }
 
     pub(super) fn screen_at(&self, time: SimTime) -> ScreenTime {
-        let at = self.stretches.partition_point(|stretch| stretch.sim_end < time.0);
-        let Some(stretch) = self.stretches.get(at) else { return self.end().0 };
-        let (mut low, mut high) = (stretch.screen, stretch.screen_end);
+        let at = self.pieces.partition_point(|piece| piece.sim_end < time.0);
+        let Some(piece) = self.pieces.get(at) else { return self.end().0 };
+        let (mut low, mut high) = (piece.screen_start, piece.screen_end);
         while low < high {
             let middle = low.midpoint(high);
-            if stretch.sim_at(middle) >= time.0 { high = middle } else { low = middle + 1 }
+            if piece.sim_at(middle) >= time.0 { high = middle } else { low = middle + 1 }
         }
         ScreenTime(low)
     }
 
     pub(super) fn rate_at(&self, screen: ScreenTime) -> Option<Rate> {
-        let stretch = self.stretch_at(screen)?;
-        let (from, to) = (i128::from(stretch.rate), i128::from(stretch.rate_end));
-        let passed = i128::from(screen.0.saturating_sub(stretch.screen));
-        let rate = from + (to - from) * passed / i128::from(stretch.screen_end - stretch.screen);
-        u64::try_from(rate).ok().filter(|rate| *rate > 0).map(Rate::of_nanos)
+        let piece = self.piece_at(screen)?;
+        let (from, to) = (i128::from(piece.rate_start), i128::from(piece.rate_end));
+        let passed = i128::from(screen.0.saturating_sub(piece.screen_start));
+        let rate = from + (to - from) * passed / i128::from(piece.screen_end - piece.screen_start);
+        u64::try_from(rate).ok().filter(|rate| *rate > 0).map(Rate::from_nanos)
     }
 
     pub(super) fn skip_at(&self, screen: ScreenTime) -> Option<Skip> {
-        self.stretch_at(screen)?.skip
+        self.piece_at(screen)?.skip
     }
 
-    fn stretch_at(&self, screen: ScreenTime) -> Option<&Stretch> {
-        let at = self.stretches.partition_point(|stretch| stretch.screen_end <= screen.0);
-        self.stretches.get(at)
+    fn piece_at(&self, screen: ScreenTime) -> Option<&CurvePiece> {
+        let at = self.pieces.partition_point(|piece| piece.screen_end <= screen.0);
+        self.pieces.get(at)
     }
 }
 
-impl Stretch {
+impl CurvePiece {
     fn sim_at(&self, screen: u64) -> u64 {
         if screen >= self.screen_end {
             return self.sim_end;
         }
-        let passed = i128::from(screen.saturating_sub(self.screen));
-        let (from, to) = (i128::from(self.rate), i128::from(self.rate_end));
-        let length = i128::from(self.screen_end - self.screen);
+        let passed = i128::from(screen.saturating_sub(self.screen_start));
+        let (from, to) = (i128::from(self.rate_start), i128::from(self.rate_end));
+        let length = i128::from(self.screen_end - self.screen_start);
         let covered = (from * passed + (to - from) * passed * passed / (2 * length)) / SCALE as i128;
-        self.sim.saturating_add(u64::try_from(covered).unwrap_or(0)).min(self.sim_end)
+        self.sim_start.saturating_add(u64::try_from(covered).unwrap_or(0)).min(self.sim_end)
     }
 }
 
@@ -171,13 +184,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_plan_is_monotone_meets_its_ends_and_eases() {
+    fn the_curve_is_monotonic_continuous_and_reaches_its_targets() {
         let mut curve = Curve::new(SimTime(1_000));
-        curve.hold(600_000);
-        curve.go(SimTime(41_000), 20_000_000, 0, None);
-        curve.hold(600_000);
-        curve.go(SimTime(1_041_000), 900_000_000, 20_000_000, None);
-        curve.go(SimTime(1_042_000), 20_000_000, 20_000_000, None);
+        curve.pause(600_000);
+        curve.extend_to(SimTime(41_000), 20_000_000, 0, None);
+        curve.pause(600_000);
+        curve.extend_to(SimTime(1_041_000), 900_000_000, 20_000_000, None);
+        curve.extend_to(SimTime(1_042_000), 20_000_000, 20_000_000, None);
         let (end, sim) = curve.end();
         assert_eq!(sim, SimTime(1_042_000));
         let mut last = curve.sim_at(ScreenTime(0));

@@ -1,21 +1,23 @@
-//! The sentence that leads the readings: the worst that has happened in the run so far. A lost write or a broken rule comes first,
-//! then a wrong answer, then people without a clear answer, and good news last.
+//! The headline of the readings: the worst thing that has happened in the run so far. A lost write or violated
+//! invariant comes first, then a wrong response, then unknown outcomes, and good news last.
 
 use netsplit_sim::base::{NodeId, OpId, SimTime};
 use netsplit_sim::sim::Outcome;
 
-use super::linearizability::{Consistency, Word};
-use super::lost::Loss;
-use super::sights::Sight;
-use super::{Leaders, Promises, Replicas, Seen, Untold, WINDOW, told};
-use crate::chronicle::OperationBar;
-use crate::describe::{count, list, shown};
+use super::linearizability::{LinearizabilityReport, LinearizabilityResult};
+use super::lost::LostWrite;
+use super::observed_reads::ObservedRead;
+use super::{
+    Leaders, MEASUREMENT_WINDOW, ReplicaConvergence, RunPrefix, UnresolvedOperations, Violations, describe_with_outcome,
+};
+use crate::describe::{count, format_values, list};
+use crate::trace_index::OperationSpan;
 
-/// The leading sentence.
+/// A sentence about the worst thing that has happened in the run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    pub tone: Tone,
-    pub words: String,
+    pub severity: HeadlineSeverity,
+    pub text: String,
     /// One more sentence, or nothing.
     pub detail: String,
     /// The moment that it is about, and the operation, if it is about one.
@@ -24,164 +26,179 @@ pub struct Headline {
 
 /// How bad a headline is, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tone {
-    /// A confirmed write is lost, or a rule of the protocol is broken.
-    Broken,
-    /// Somebody was told something wrong.
-    Wrong,
-    /// Somebody does not know what became of a request.
-    Unclear,
-    /// Nothing bad was seen, and nothing could be: nobody has read, say.
-    Plain,
-    /// People have read, and every answer was right.
+pub enum HeadlineSeverity {
+    /// An acknowledged write was lost, or a protocol invariant was violated.
+    Violation,
+    /// A client got a stale or non-linearizable response.
+    WrongResponse,
+    /// Something is unresolved: a request's outcome, conflicting versions or the leadership.
+    Uncertain,
+    /// Nothing bad was observed, but nothing could have been, for example because there were no reads.
+    Neutral,
+    /// There were reads, and every response was correct.
     Good,
 }
 
 impl Headline {
-    fn new(tone: Tone, words: impl Into<String>, detail: impl Into<String>) -> Self {
-        Self { tone, words: words.into(), detail: detail.into(), moment: None }
+    fn new(status: HeadlineSeverity, text: impl Into<String>, detail: impl Into<String>) -> Self {
+        Self { severity: status, text: text.into(), detail: detail.into(), moment: None }
     }
 
-    fn at(self, at: SimTime, op: Option<OpId>) -> Self {
+    /// Attaches the time, and optionally the operation, that the headline is about.
+    fn with_moment(self, at: SimTime, op: Option<OpId>) -> Self {
         Self { moment: Some((at, op)), ..self }
     }
 }
 
 /// The other readings, from which the headline is made.
-pub(super) struct Parts<'a> {
-    pub(super) consistency: &'a Consistency,
-    pub(super) promises: &'a Promises,
-    pub(super) replicas: Option<&'a Replicas>,
-    pub(super) untold: &'a Untold,
+pub(super) struct HeadlineInput<'a> {
+    pub(super) consistency: &'a LinearizabilityReport,
+    pub(super) violations: &'a Violations,
+    pub(super) convergence: Option<&'a ReplicaConvergence>,
+    pub(super) unresolved: &'a UnresolvedOperations,
     pub(super) leaders: &'a Leaders,
-    /// What every answered read has seen.
-    pub(super) sights: &'a [Sight],
+    /// What each successful read observed.
+    pub(super) reads: &'a [ObservedRead],
 }
 
-pub(super) fn headline(seen: &Seen<'_>, parts: &Parts<'_>) -> Headline {
-    let wrong = wrong(seen, parts);
-    lost(parts)
-        .or_else(|| rule(parts.promises, wrong.as_ref()))
+/// The headline for the worst thing that has happened so far.
+pub(super) fn choose_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) -> Headline {
+    let wrong = wrong_response_headline(run, parts);
+    lost_write_headline(parts)
+        .or_else(|| invariant_headline(parts.violations, wrong.as_ref()))
         .or(wrong)
-        .or_else(|| several(seen, parts.consistency))
-        .or_else(|| parts.leaders.wanted.map(leaderless))
-        .or_else(|| unclear(seen, parts.untold))
-        .unwrap_or_else(|| rest(seen, parts.consistency))
+        .or_else(|| siblings_headline(run, parts.consistency))
+        .or_else(|| parts.leaders.failover_candidate.map(manual_failover_headline))
+        .or_else(|| unresolved_headline(run, parts.unresolved))
+        .unwrap_or_else(|| default_headline(run, parts.consistency))
 }
 
-fn lost(parts: &Parts<'_>) -> Option<Headline> {
-    let by_rule = parts.replicas.map_or(&[][..], |replicas| &replicas.broken);
-    let all = || parts.promises.lost.iter().chain(by_rule);
+fn lost_write_headline(parts: &HeadlineInput<'_>) -> Option<Headline> {
+    let by_rule = parts.convergence.map_or(&[][..], |replicas| &replicas.lost_writes);
+    let all = || parts.violations.lost_writes.iter().chain(by_rule);
     // The last one is what the stage has just shown.
-    let Loss { op, words, fate, at } = all().max_by_key(|loss| loss.at)?;
+    let LostWrite { op, description: text, kind: fate, at } = all().max_by_key(|loss| loss.at)?;
     let detail = match all().count() {
-        1 => fate.why().to_owned(),
+        1 => fate.explanation().to_owned(),
         several => format!("{several} confirmed changes are lost so far."),
     };
-    Some(Headline::new(Tone::Broken, words.clone(), detail).at(*at, Some(*op)))
+    Some(Headline::new(HeadlineSeverity::Violation, text.clone(), detail).with_moment(*at, Some(*op)))
 }
 
-/// A broken rule, with what came of it for people if anything did.
-fn rule(promises: &Promises, wrong: Option<&Headline>) -> Option<Headline> {
-    let first = promises.rules.first()?;
-    let detail = wrong.map_or_else(|| first.meaning.to_owned(), |wrong| format!("{}.", wrong.words));
-    Some(Headline::new(Tone::Broken, format!("Rule broken: {}", first.name), detail).at(first.at, None))
+/// The headline for a violated invariant, with its effect on clients if there was one.
+fn invariant_headline(violations: &Violations, wrong: Option<&Headline>) -> Option<Headline> {
+    let first = violations.invariants.first()?;
+    let detail = wrong.map_or_else(|| first.meaning.to_owned(), |wrong| format!("{}.", wrong.text));
+    Some(
+        Headline::new(HeadlineSeverity::Violation, format!("Rule broken: {}", first.name), detail)
+            .with_moment(first.at, None),
+    )
 }
 
-/// The reads that missed a confirmed write: each of them is wrong by itself.
-fn stale(parts: &Parts<'_>) -> impl Iterator<Item = OpId> {
-    parts.sights.iter().filter(|sight| sight.missed.is_some()).map(|sight| sight.op)
+/// The reads that missed an acknowledged write. Each is wrong on its own.
+fn stale_read_ids(parts: &HeadlineInput<'_>) -> impl Iterator<Item = OpId> {
+    parts.reads.iter().filter(|read| read.missed.is_some()).map(|read| read.op)
 }
 
-/// The operations whose answers were wrong.
-pub(super) fn wrong_answers(parts: &Parts<'_>) -> Vec<OpId> {
-    stale(parts).collect()
+/// The reads that missed an acknowledged write.
+pub(super) fn collect_stale_reads(parts: &HeadlineInput<'_>) -> Vec<OpId> {
+    stale_read_ids(parts).collect()
 }
 
-/// The read that missed a confirmed write, or that several answers do not fit together, each of which could be right.
-fn wrong(seen: &Seen<'_>, parts: &Parts<'_>) -> Option<Headline> {
-    let offender = offender(seen, parts.consistency).filter(|bar| versions(bar) < 2);
-    let detail = parts.consistency.why_not().unwrap_or_default();
-    let is_stale = |bar: &&OperationBar| stale(parts).any(|op| op == bar.op);
-    let first = || seen.chronicle.operation(stale(parts).next()?);
-    let (bar, words) = match offender.filter(is_stale).or_else(first) {
-        Some(bar) => (bar, format!("Wrong answer: {}, which had been replaced", answer(seen, bar))),
+/// The headline for a stale read, or for responses that are each plausible but not linearizable together.
+fn wrong_response_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) -> Option<Headline> {
+    let offender = non_linearizable_operation(run, parts.consistency).filter(|op_span| version_count(op_span) < 2);
+    let detail = parts.consistency.why_not_guaranteed().unwrap_or_default();
+    let is_stale = |op_span: &&OperationSpan| stale_read_ids(parts).any(|op| op == op_span.op);
+    let first = || run.trace_index.operation(stale_read_ids(parts).next()?);
+    let (op_span, text) = match offender.filter(is_stale).or_else(first) {
+        Some(op_span) => {
+            (op_span, format!("Wrong answer: {}, which had been replaced", describe_response(run, op_span)))
+        }
         None => (offender?, "No single copy could have given all these answers".to_owned()),
     };
-    Some(Headline::new(Tone::Wrong, words, detail).at(ended_at(bar), Some(bar.op)))
+    Some(Headline::new(HeadlineSeverity::WrongResponse, text, detail).with_moment(ended_at(op_span), Some(op_span.op)))
 }
 
-/// Somebody was told all versions that nobody has decided between. No single copy would do that, and yet none of it is wrong.
-fn several(seen: &Seen<'_>, consistency: &Consistency) -> Option<Headline> {
-    let bar = offender(seen, consistency)?;
+/// The headline for a read that returned unresolved siblings. That isn't linearizable, although none of the values is
+/// wrong.
+fn siblings_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Option<Headline> {
+    let op_span = non_linearizable_operation(run, report)?;
     let detail = "They were written at the same time, and nobody has decided between them yet.";
-    Some(Headline::new(Tone::Unclear, answer(seen, bar), detail).at(ended_at(bar), Some(bar.op)))
+    Some(
+        Headline::new(HeadlineSeverity::Uncertain, describe_response(run, op_span), detail)
+            .with_moment(ended_at(op_span), Some(op_span.op)),
+    )
 }
 
-fn offender<'a>(seen: &Seen<'a>, consistency: &Consistency) -> Option<&'a OperationBar> {
-    let Word::NotLinearizable(offender) = &consistency.word else { return None };
-    seen.chronicle.operation(offender.op)
+fn non_linearizable_operation<'a>(run: &RunPrefix<'a>, report: &LinearizabilityReport) -> Option<&'a OperationSpan> {
+    let LinearizabilityResult::NotLinearizable(offender) = &report.verdict else { return None };
+    run.trace_index.operation(offender.op)
 }
 
 /// How many versions an operation has returned.
-fn versions(bar: &OperationBar) -> usize {
-    match &bar.ended {
+fn version_count(op_span: &OperationSpan) -> usize {
+    match &op_span.ended {
         Some((_, Outcome::Ok { values, .. })) => values.len(),
         _ => 0,
     }
 }
 
-fn ended_at(bar: &OperationBar) -> SimTime {
-    bar.ended.as_ref().map_or(bar.invoked_at, |(stamp, _)| stamp.at)
+fn ended_at(op_span: &OperationSpan) -> SimTime {
+    op_span.ended.as_ref().map_or(op_span.invoked_at, |(point, _)| point.at)
 }
 
-/// What somebody was told: "Bob was told x = 3".
-fn answer(seen: &Seen<'_>, bar: &OperationBar) -> String {
-    let (who, key) = (seen.names().client(bar.client), &bar.operation.key);
-    match &bar.ended {
-        Some((_, Outcome::Ok { values, .. })) if bar.operation.update.is_read() => match values.as_slice() {
+/// Describes a client's response: "Bob was told x = 3".
+fn describe_response(run: &RunPrefix<'_>, op_span: &OperationSpan) -> String {
+    let (who, key) = (run.names().client(op_span.client), &op_span.operation.key);
+    match &op_span.ended {
+        Some((_, Outcome::Ok { values, .. })) if op_span.operation.update.is_read() => match values.as_slice() {
             [] => format!("{who} was told that {key} has no value"),
-            values => format!("{who} was told {key} = {}", shown(values)),
+            values => format!("{who} was told {key} = {}", format_values(values)),
         },
-        _ => told(seen, bar),
+        _ => describe_with_outcome(run, op_span),
     }
 }
 
-/// Nobody leads, and the cluster waits for an order. The menu of each server has it under these words.
-fn leaderless(to: NodeId) -> Headline {
+/// The headline for a cluster that has no leader and is waiting for a manual failover. It quotes the entry in each
+/// node's context menu.
+fn manual_failover_headline(to: NodeId) -> Headline {
     let detail =
         format!("Failover is by hand. Click {to}, which has the latest log, and choose \"Make it the leader\".");
-    Headline::new(Tone::Unclear, "Nobody leads, and no server takes over without an order", detail)
+    Headline::new(HeadlineSeverity::Uncertain, "Nobody leads, and no server takes over without an order", detail)
 }
 
-fn unclear(seen: &Seen<'_>, untold: &Untold) -> Option<Headline> {
-    let names = seen.names();
-    let overdue = untold.waiting.iter().filter(|waiting| seen.now.since(waiting.since) > WINDOW);
+/// The headline for overdue requests and unknown outcomes, if there are any.
+fn unresolved_headline(run: &RunPrefix<'_>, unresolved: &UnresolvedOperations) -> Option<Headline> {
+    let names = run.names();
+    let overdue = unresolved.pending.iter().filter(|waiting| run.now.since(waiting.invoked_at) > MEASUREMENT_WINDOW);
     let mut waits: Vec<String> = Vec::new();
     for name in overdue.map(|waiting| names.client(waiting.client)) {
         if !waits.contains(&name) {
             waits.push(name);
         }
     }
-    let words = match (untold.unknown.is_empty(), waits.len()) {
+    let text = match (unresolved.unknown.is_empty(), waits.len()) {
         (true, 0) => return None,
         (true, 1) => format!("{} still waits for an answer", waits[0]),
         (true, _) => format!("{} still wait for an answer", list(waits)),
         (false, _) => {
-            let whose = list(untold.unknown.iter().map(|(client, _)| names.client(*client)));
-            let all = untold.unknown.iter().map(|(_, count)| u64::from(*count)).sum();
+            let whose = list(unresolved.unknown.iter().map(|(client, _)| names.client(*client)));
+            let all = unresolved.unknown.iter().map(|(_, count)| u64::from(*count)).sum();
             format!("{} by {whose} got no clear answer", count(all, "request", "requests"))
         }
     };
-    Some(Headline::new(Tone::Unclear, words, "What was asked for may have been done, or not."))
+    Some(Headline::new(HeadlineSeverity::Uncertain, text, "What was asked for may have been done, or not."))
 }
 
-fn rest(seen: &Seen<'_>, consistency: &Consistency) -> Headline {
+/// The headline when nothing has gone wrong.
+fn default_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Headline {
     let (mut reads, mut changes, mut refused) = (0, 0, 0);
-    let ended = |bar: &'_ OperationBar| bar.ended.as_ref().is_some_and(|(stamp, _)| seen.has(stamp.record));
-    for bar in seen.operations().iter().filter(|bar| ended(bar)) {
-        match bar.ended {
-            Some((_, Outcome::Ok { .. })) if bar.operation.update.is_read() => reads += 1,
+    let ended =
+        |op_span: &'_ OperationSpan| op_span.ended.as_ref().is_some_and(|(point, _)| run.contains(point.record));
+    for op_span in run.operations().iter().filter(|op_span| ended(op_span)) {
+        match op_span.ended {
+            Some((_, Outcome::Ok { .. })) if op_span.operation.update.is_read() => reads += 1,
             // A compare-and-set that found another value has changed nothing.
             Some((_, Outcome::Ok { swapped: false, .. })) => {}
             Some((_, Outcome::Ok { .. })) => changes += 1,
@@ -200,15 +217,23 @@ fn rest(seen: &Seen<'_>, consistency: &Consistency) -> Headline {
         refused => format!(" {}.", count(refused, "request was refused", "requests were refused")),
     };
     let detail = format!("{kept}{no}").trim_start().to_owned();
-    match &consistency.word {
-        Word::Nothing => Headline::new(Tone::Plain, "Nobody has asked anything yet", ""),
-        _ if reads + changes + refused == 0 => Headline::new(Tone::Plain, "Nobody has been answered yet", ""),
-        _ if reads + changes == 0 => Headline::new(Tone::Plain, "Every request was refused", "Nothing was done."),
-        _ if reads == 0 => Headline::new(Tone::Plain, "Nobody has read yet", detail),
-        Word::Undecided(why) => {
-            let detail = format!("The check stopped early: {why}.");
-            Headline::new(Tone::Plain, "It is not clear whether every answer was right", detail)
+    match &report.verdict {
+        LinearizabilityResult::NoOperations => {
+            Headline::new(HeadlineSeverity::Neutral, "Nobody has asked anything yet", "")
         }
-        Word::Linearizable | Word::NotLinearizable(_) => Headline::new(Tone::Good, "Every answer was right", detail),
+        _ if reads + changes + refused == 0 => {
+            Headline::new(HeadlineSeverity::Neutral, "Nobody has been answered yet", "")
+        }
+        _ if reads + changes == 0 => {
+            Headline::new(HeadlineSeverity::Neutral, "Every request was refused", "Nothing was done.")
+        }
+        _ if reads == 0 => Headline::new(HeadlineSeverity::Neutral, "Nobody has read yet", detail),
+        LinearizabilityResult::Undecided(why) => {
+            let detail = format!("The check stopped early: {why}.");
+            Headline::new(HeadlineSeverity::Neutral, "It is not clear whether every answer was right", detail)
+        }
+        LinearizabilityResult::Linearizable | LinearizabilityResult::NotLinearizable(_) => {
+            Headline::new(HeadlineSeverity::Good, "Every answer was right", detail)
+        }
     }
 }

@@ -1,292 +1,322 @@
-//! The linearizability verdict on the history up to the cursor. The history is checked once, event by event, as far as the
-//! cursor has ever come. Before the first violation it was right, so the verdict of every earlier moment is known as well.
+//! The linearizability verdict on the history up to the cursor. The history is checked once, incrementally, as far as
+//! the cursor has ever been. It was linearizable until the first violation, so the verdict for every earlier moment is
+//! known too.
 
 use std::sync::Arc;
 
 use netsplit_check::{
-    Ask, Datum, End, LiveLinearizability, LiveRegisters, Model, Observed, Setup, Undecided, Verdict, asked, end_of,
-    linearizable,
+    Completion, Datum, LiveLinearizability, LiveRegisters, Model, Observed, OpRequest, Setup, Undecided, Verdict,
+    completion_of, linearizable, request_of,
 };
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{Moment, OpId, RecordId, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
-use super::one_copy::{clauses, lacks};
-use super::sights::Sights;
-use super::{Seen, told};
-use crate::chronicle::{BeatKind, Chronicle, OperationBar};
+use super::guarantees::{join_clauses, missing_guarantees_for};
+use super::observed_reads::ObservedReads;
+use super::{RunPrefix, describe_with_outcome};
 use crate::playback::Playback;
+use crate::trace_index::{KeyEventKind, OperationSpan, TraceIndex};
 
-/// Whether what clients saw is consistent.
+/// Whether the client history is linearizable, and whether the system guarantees that it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Consistency {
-    pub word: Word,
+pub struct LinearizabilityReport {
+    pub verdict: LinearizabilityResult,
     /// The number of operations that were checked.
     pub checked: usize,
-    /// If the verdict is bad: what the system lacks, with its current settings, to promise a better one, each as a clause.
-    pub lacks: Vec<&'static str>,
+    /// After a violation, the reasons why the current settings don't guarantee linearizability, each as a clause.
+    pub missing_guarantees: Vec<&'static str>,
 }
 
-impl Consistency {
-    /// Whether the system promises a good verdict with its current settings.
+impl LinearizabilityReport {
+    /// Whether the current settings guarantee linearizability. Only meaningful after a violation.
     #[must_use]
-    pub fn is_promised(&self) -> bool {
-        self.lacks.is_empty()
+    pub fn is_guaranteed(&self) -> bool {
+        self.missing_guarantees.is_empty()
     }
 
-    /// Why a wrong answer breaks no promise. `None` if it breaks one.
+    /// Why the violation is allowed under the current settings. `None` if it breaks a guarantee.
     #[must_use]
-    pub fn why_not(&self) -> Option<String> {
-        (!self.is_promised()).then(|| format!("These settings do not promise better: {}.", clauses(&self.lacks)))
+    pub fn why_not_guaranteed(&self) -> Option<String> {
+        (!self.is_guaranteed())
+            .then(|| format!("These settings do not promise better: {}.", join_clauses(&self.missing_guarantees)))
     }
 }
 
-/// A verdict on a history.
+/// The result of checking a history for linearizability.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Word {
-    /// There was no operation yet.
-    Nothing,
-    /// One order of all operations explains every answer.
+pub enum LinearizabilityResult {
+    /// There are no operations yet.
+    NoOperations,
+    /// Some sequential order of the operations, consistent with real time, explains every response.
     Linearizable,
-    /// No order does.
-    NotLinearizable(Offender),
+    /// No valid order explains this operation's response.
+    NotLinearizable(OffendingOperation),
     /// The checker cannot decide, for this reason.
     Undecided(String),
 }
 
-/// The operation whose answer no order explains.
+/// The operation whose response violates a consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Offender {
+pub struct OffendingOperation {
     pub op: OpId,
-    /// What was asked and answered: "Bob reads x: 5".
-    pub words: String,
-    /// When the answer came.
+    /// The request and its response: "Bob reads x: 5".
+    pub description: String,
+    /// When the response arrived.
     pub at: SimTime,
 }
 
-/// What was checked, kept between calls.
+/// Checks a run's history as the cursor advances, and keeps the state between calls.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Verdicts {
-    run: Option<Run>,
-    now: Option<Place>,
-    /// Checkpoints, from which to go on when a branch begins there.
-    marks: Vec<Place>,
-    /// What each read has seen, as far as the history was checked.
-    pub(super) sights: Sights,
+pub(super) struct IncrementalChecker {
+    /// The run that has been checked.
+    run: Option<RunIdentity>,
+    /// The checker state at the furthest point checked.
+    current: Option<CheckerState>,
+    /// Earlier states, to resume from when the run branches.
+    checkpoints: Vec<CheckerState>,
+    /// What each read observed, as far as the history has been checked.
+    pub(super) reads: ObservedReads,
 }
 
 /// What identifies a run: the same scenario, seed and commands give the same records.
 #[derive(Clone, Debug)]
-struct Run {
+struct RunIdentity {
     scenario: Arc<Scenario>,
     seed: u32,
     commands: Vec<(Moment, Command)>,
 }
 
-/// A position in the history, with all that the checkers need to go on from there. Copies share their data.
+/// The checkers' state at one position in the history. Clones share their data.
 #[derive(Clone, Debug)]
-struct Place {
-    operations: usize,
-    beats: usize,
-    events: usize,
+struct CheckerState {
+    /// How many invocations have been processed.
+    operations_read: usize,
+    /// How many of the trace index's key events have been processed.
+    key_events_read: usize,
+    /// How many invocations and completions have been processed in total.
+    history_events: usize,
     /// The time of the last event that was read.
     at: SimTime,
-    live: LiveLinearizability,
+    linearizability: LiveLinearizability,
     registers: LiveRegisters,
     /// The last record that was read.
-    last: Option<RecordId>,
-    /// The operation that it ended, if it ended one.
-    ended: Option<OpId>,
-    wrong: Option<Wrong>,
-    /// The record from which on the checker cannot decide, and why.
-    lost: Option<(RecordId, Undecided)>,
+    last_record: Option<RecordId>,
+    /// The operation that the last record completed, if any.
+    last_completed: Option<OpId>,
+    first_violation: Option<FirstViolation>,
+    /// The trace record from which the checker can no longer decide, and why.
+    undecided: Option<(RecordId, Undecided)>,
 }
 
+/// Where the history first became non-linearizable.
 #[derive(Clone, Copy, Debug)]
-struct Wrong {
+struct FirstViolation {
     record: RecordId,
     at: SimTime,
     op: OpId,
 }
 
 /// The number of events from one checkpoint to the next.
-const MARK_EVERY: usize = 128;
+const CHECKPOINT_INTERVAL: usize = 128;
 
-impl Verdicts {
-    /// Reads the history up to the cursor. Discards what was read of another branch.
-    pub(super) fn follow(&mut self, playback: &Playback) {
+impl IncrementalChecker {
+    /// Checks the history up to the cursor, discarding any state from another branch.
+    pub(super) fn advance(&mut self, playback: &Playback) {
         let session = playback.session();
         let commands = session.active_branch().commands();
-        self.part(&session.scenario_shared(), session.seed(), commands);
-        let (chronicle, seen) = (playback.chronicle(), playback.seen());
-        let place = self.now.get_or_insert_with(|| Place::new(session.scenario()));
-        while place.step(session.scenario(), chronicle, seen) {
-            if let Some(bar) = place.ended.and_then(|op| chronicle.operation(op)) {
-                self.sights.note(chronicle, &place.registers, bar);
+        self.rewind_to_common_prefix(&session.scenario_shared(), session.seed(), commands);
+        let (trace_index, seen) = (playback.trace_index(), playback.records_at_cursor());
+        let state = self.current.get_or_insert_with(|| CheckerState::new(session.scenario()));
+        while state.step(session.scenario(), trace_index, seen) {
+            if let Some(op_span) = state.last_completed.and_then(|op| trace_index.operation(op)) {
+                self.reads.record(trace_index, &state.registers, op_span);
             }
-            if place.events.is_multiple_of(MARK_EVERY) {
-                self.marks.push(place.clone());
+            if state.history_events.is_multiple_of(CHECKPOINT_INTERVAL) {
+                self.checkpoints.push(state.clone());
             }
         }
     }
 
-    /// Keeps what holds for this run as well: everything before the first command that differs.
-    fn part(&mut self, scenario: &Arc<Scenario>, seed: u32, commands: &[(Moment, Command)]) {
+    /// Discards the state from the first command that differs between the checked run and this one.
+    fn rewind_to_common_prefix(&mut self, scenario: &Arc<Scenario>, seed: u32, commands: &[(Moment, Command)]) {
         let run = self.run.take().filter(|run| Arc::ptr_eq(&run.scenario, scenario) && run.seed == seed);
         let Some(mut run) = run else {
-            (self.now, self.marks) = (None, Vec::new());
-            self.sights.cut(None);
-            self.run = Some(Run { scenario: scenario.clone(), seed, commands: commands.to_vec() });
+            (self.current, self.checkpoints) = (None, Vec::new());
+            self.reads.truncate_after(None);
+            self.run = Some(RunIdentity { scenario: scenario.clone(), seed, commands: commands.to_vec() });
             return;
         };
         let common = run.commands.iter().zip(commands).take_while(|(one, other)| one == other).count();
         let first =
             [run.commands.get(common), commands.get(common)].into_iter().flatten().map(|(moment, _)| moment.time).min();
         if let Some(first) = first {
-            if self.now.as_ref().is_some_and(|place| place.at >= first) {
-                self.marks.truncate(self.marks.partition_point(|mark| mark.at < first));
-                self.now = self.marks.last().cloned();
-                self.sights.cut(self.now.as_ref().and_then(|place| place.last));
+            if self.current.as_ref().is_some_and(|state| state.at >= first) {
+                self.checkpoints.truncate(self.checkpoints.partition_point(|checkpoint| checkpoint.at < first));
+                self.current = self.checkpoints.last().cloned();
+                self.reads.truncate_after(self.current.as_ref().and_then(|state| state.last_record));
             }
             run.commands = commands.to_vec();
         }
         self.run = Some(run);
     }
 
-    /// The register checker at the cursor, with what every read has seen.
-    pub(super) fn registers(&self, seen: &Seen<'_>) -> LiveRegisters {
-        let is_before = |place: &&Place| place.last.is_none_or(|last| seen.has(last));
-        let near = self.now.iter().chain(self.marks.iter().rev()).find(is_before);
-        let mut place = near.cloned().unwrap_or_else(|| Place::new(seen.scenario));
-        while place.step(seen.scenario, seen.chronicle, seen.records) {}
-        place.registers
+    /// The register checker's state at the cursor, with what each read observed.
+    pub(super) fn registers_at(&self, seen: &RunPrefix<'_>) -> LiveRegisters {
+        let is_before = |state: &&CheckerState| state.last_record.is_none_or(|last| seen.contains(last));
+        let near = self.current.iter().chain(self.checkpoints.iter().rev()).find(is_before);
+        let mut state = near.cloned().unwrap_or_else(|| CheckerState::new(seen.scenario));
+        while state.step(seen.scenario, seen.trace_index, seen.record_count) {}
+        state.registers
     }
 
     /// The verdict at the cursor.
-    pub(super) fn at(&self, seen: &Seen<'_>) -> Consistency {
+    pub(super) fn report_at(&self, seen: &RunPrefix<'_>) -> LinearizabilityReport {
         let checked = seen.operations().len();
-        let place = self.now.as_ref();
-        let wrong = place.and_then(|place| place.wrong).filter(|wrong| seen.has(wrong.record));
-        let lost = place.and_then(|place| place.lost).filter(|(record, _)| seen.has(*record));
+        let state = self.current.as_ref();
+        let wrong = state.and_then(|state| state.first_violation).filter(|wrong| seen.contains(wrong.record));
+        let lost = state.and_then(|state| state.undecided).filter(|(record, _)| seen.contains(*record));
         let word = match (wrong, lost) {
-            (Some(Wrong { op, at, .. }), _) => {
-                let words = seen.chronicle.operation(op).map(|bar| told(seen, bar)).unwrap_or_default();
-                Word::NotLinearizable(Offender { op, words, at })
+            (Some(FirstViolation { op, at, .. }), _) => {
+                let text = seen
+                    .trace_index
+                    .operation(op)
+                    .map(|op_span| describe_with_outcome(seen, op_span))
+                    .unwrap_or_default();
+                LinearizabilityResult::NotLinearizable(OffendingOperation { op, description: text, at })
             }
-            (None, Some((_, why))) => Word::Undecided(why.to_string()),
-            (None, None) if checked == 0 => Word::Nothing,
-            (None, None) => Word::Linearizable,
+            (None, Some((_, why))) => LinearizabilityResult::Undecided(why.to_string()),
+            (None, None) if checked == 0 => LinearizabilityResult::NoOperations,
+            (None, None) => LinearizabilityResult::Linearizable,
         };
         let key = match &word {
-            Word::NotLinearizable(offender) => seen.chronicle.operation(offender.op).map(|bar| &bar.operation.key),
+            LinearizabilityResult::NotLinearizable(offender) => {
+                seen.trace_index.operation(offender.op).map(|op_span| &op_span.operation.key)
+            }
             _ => None,
         };
-        let lacks = key.map(|key| lacks(seen, key)).unwrap_or_default();
-        Consistency { word, checked, lacks }
+        let lacks = key.map(|key| missing_guarantees_for(seen, key)).unwrap_or_default();
+        LinearizabilityReport { verdict: word, checked, missing_guarantees: lacks }
     }
 }
 
-impl Place {
+impl CheckerState {
     fn new(scenario: &Scenario) -> Self {
-        let (live, registers) = (LiveLinearizability::new(setup(scenario)), LiveRegisters::new(setup(scenario)));
+        let (live, registers) =
+            (LiveLinearizability::new(checker_setup(scenario)), LiveRegisters::new(checker_setup(scenario)));
         Self {
-            operations: 0,
-            beats: 0,
-            events: 0,
+            operations_read: 0,
+            key_events_read: 0,
+            history_events: 0,
             at: SimTime::ZERO,
-            live,
+            linearizability: live,
             registers,
-            last: None,
-            ended: None,
-            wrong: None,
-            lost: None,
+            last_record: None,
+            last_completed: None,
+            first_violation: None,
+            undecided: None,
         }
     }
 
     /// Reads the next invocation or end of an operation before the cursor. Returns whether there was one.
-    fn step(&mut self, scenario: &Scenario, chronicle: &Chronicle, seen: u64) -> bool {
-        let begun = chronicle.operations().get(self.operations).filter(|bar| bar.record.0 < seen);
+    fn step(&mut self, scenario: &Scenario, trace_index: &TraceIndex, seen: u64) -> bool {
+        let begun = trace_index.operations().get(self.operations_read).filter(|op_span| op_span.record.0 < seen);
         // After going back, the same run may be known less far than it was read. Then it has nothing new.
-        let beats = chronicle.beats().get(self.beats..).unwrap_or_default();
-        let passed = beats.iter().take_while(|beat| !matches!(beat.what, BeatKind::Ended { .. })).count();
-        let ended = beats.get(passed).filter(|beat| beat.when.record.0 < seen);
+        let key_events = trace_index.key_events().get(self.key_events_read..).unwrap_or_default();
+        let passed =
+            key_events.iter().take_while(|event| !matches!(event.kind, KeyEventKind::OperationEnded { .. })).count();
+        let ended = key_events.get(passed).filter(|event| event.when.record.0 < seen);
         match (begun, ended) {
-            (Some(bar), beat) if beat.is_none_or(|beat| bar.record < beat.when.record) => self.begin(bar),
-            (_, Some(beat)) => {
-                self.beats += passed + 1;
-                if let BeatKind::Ended { op, outcome, .. } = &beat.what
-                    && let Some(bar) = chronicle.operation(*op)
+            (Some(op_span), event) if event.is_none_or(|event| op_span.record < event.when.record) => {
+                self.record_invocation(op_span)
+            }
+            (_, Some(event)) => {
+                self.key_events_read += passed + 1;
+                if let KeyEventKind::OperationEnded { op, outcome, .. } = &event.kind
+                    && let Some(op_span) = trace_index.operation(*op)
                 {
-                    self.end(bar, end(scenario, bar, Some(outcome)), (beat.when.record, beat.when.at));
+                    self.record_completion(
+                        op_span,
+                        checker_outcome(scenario, op_span, Some(outcome)),
+                        (event.when.record, event.when.at),
+                    );
                 }
             }
             (None | Some(_), None) => return false,
         }
-        self.events += 1;
+        self.history_events += 1;
         true
     }
 
-    fn begin(&mut self, bar: &OperationBar) {
-        self.operations += 1;
-        self.at = bar.invoked_at;
-        (self.last, self.ended) = (Some(bar.record), None);
-        let (session, key, ask) = asks(bar);
+    fn record_invocation(&mut self, op_span: &OperationSpan) {
+        self.operations_read += 1;
+        self.at = op_span.invoked_at;
+        (self.last_record, self.last_completed) = (Some(op_span.record), None);
+        let (session, key, ask) = checker_request(op_span);
         self.registers.invoke(session, key.clone(), ask.clone());
-        self.live.invoke(session, key, ask);
+        self.linearizability.invoke(session, key, ask);
     }
 
-    fn end(&mut self, bar: &OperationBar, end: End, (record, at): (RecordId, SimTime)) {
-        (self.at, self.last, self.ended) = (at, Some(record), Some(bar.op));
+    fn record_completion(&mut self, op_span: &OperationSpan, end: Completion, (record, at): (RecordId, SimTime)) {
+        (self.at, self.last_record, self.last_completed) = (at, Some(record), Some(op_span.op));
         // Operations are numbered from 1 as they are invoked.
-        self.registers.complete(bar.op.0 as usize - 1, end.clone());
-        self.live.complete(bar.op.0 as usize - 1, end);
-        match self.live.verdict() {
-            Verdict::Violated(violation) if self.wrong.is_none() => {
-                self.wrong = Some(Wrong { record, at, op: OpId(violation.operation as u32 + 1) });
+        self.registers.complete(op_span.op.0 as usize - 1, end.clone());
+        self.linearizability.complete(op_span.op.0 as usize - 1, end);
+        match self.linearizability.verdict() {
+            Verdict::Violated(violation) if self.first_violation.is_none() => {
+                self.first_violation = Some(FirstViolation { record, at, op: OpId(violation.operation as u32 + 1) });
             }
-            Verdict::Undecided(why) if self.lost.is_none() => self.lost = Some((record, why)),
+            Verdict::Undecided(why) if self.undecided.is_none() => self.undecided = Some((record, why)),
             Verdict::Satisfied(()) | Verdict::Violated(_) | Verdict::Undecided(_) => {}
         }
     }
 }
 
 /// A linearization of all operations before the cursor, if there is one.
-pub(super) fn order(seen: &Seen<'_>) -> Option<Vec<OpId>> {
+pub(super) fn find_linearization(seen: &RunPrefix<'_>) -> Option<Vec<OpId>> {
     let bars = seen.operations();
-    match linearizable(&observed(seen, &bars.iter().collect::<Vec<_>>()), &setup(seen.scenario)) {
+    match linearizable(&checker_history(seen, &bars.iter().collect::<Vec<_>>()), &checker_setup(seen.scenario)) {
         Verdict::Satisfied(order) => Some(order.into_iter().map(|at| bars[at].op).collect()),
         Verdict::Violated(_) | Verdict::Undecided(_) => None,
     }
 }
 
-fn asks(bar: &OperationBar) -> (u64, Option<Arc<str>>, Ask) {
-    (u64::from(bar.client.0), Some(bar.operation.key.name().clone()), asked(&bar.operation.update))
+/// An operation's session, key and request, in the form that the checkers take.
+fn checker_request(op_span: &OperationSpan) -> (u64, Option<Arc<str>>, OpRequest) {
+    (u64::from(op_span.client.0), Some(op_span.operation.key.name().clone()), request_of(&op_span.operation.update))
 }
 
-/// How an operation ended. A collaborative text is typed at the nodes, not written by clients, so nothing
-/// follows from a read of it.
-fn end(scenario: &Scenario, bar: &OperationBar, outcome: Option<&Outcome>) -> End {
-    let is_text = || scenario.system.has_text_at(&bar.operation.key);
-    if bar.operation.update.is_read() && is_text() { End::Unknown } else { end_of(&bar.operation.update, outcome) }
+/// An operation's outcome, in the form that the checkers take. Reads of a collaborative text count as unknown, because
+/// the text is typed at the nodes rather than written by clients.
+fn checker_outcome(scenario: &Scenario, op_span: &OperationSpan, outcome: Option<&Outcome>) -> Completion {
+    let is_text = || scenario.system.has_text_at(&op_span.operation.key);
+    if op_span.operation.update.is_read() && is_text() {
+        Completion::Unknown
+    } else {
+        completion_of(&op_span.operation.update, outcome)
+    }
 }
 
 /// The history of some operations up to the cursor, as checkers see it. The operations are in the order of their invocation.
-pub(super) fn observed(seen: &Seen<'_>, bars: &[&OperationBar]) -> Observed {
+pub(super) fn checker_history(seen: &RunPrefix<'_>, bars: &[&OperationSpan]) -> Observed {
     let mut events: Vec<(RecordId, usize, Option<SimTime>)> = Vec::with_capacity(2 * bars.len());
-    for (at, bar) in bars.iter().enumerate() {
-        events.push((bar.record, at, None));
-        let ended = bar.ended.as_ref().map(|(stamp, _)| *stamp).filter(|stamp| seen.has(stamp.record));
-        events.extend(ended.map(|stamp| (stamp.record, at, Some(stamp.at))));
+    for (at, op_span) in bars.iter().enumerate() {
+        events.push((op_span.record, at, None));
+        let ended = op_span.ended.as_ref().map(|(point, _)| *point).filter(|point| seen.contains(point.record));
+        events.extend(ended.map(|point| (point.record, at, Some(point.at))));
     }
     netsplit_sim::base::sort(&mut events);
     let mut observed = Observed::new();
     for (_, at, ended) in events {
-        let bar = &bars[at];
-        observed.pass(Some(ended.unwrap_or(bar.invoked_at)));
+        let op_span = &bars[at];
+        observed.set_time(Some(ended.unwrap_or(op_span.invoked_at)));
         if ended.is_some() {
-            observed.complete(at, end(seen.scenario, bar, bar.ended.as_ref().map(|(_, outcome)| outcome)));
+            observed.complete(
+                at,
+                checker_outcome(seen.scenario, op_span, op_span.ended.as_ref().map(|(_, outcome)| outcome)),
+            );
         } else {
-            let (session, key, ask) = asks(bar);
+            let (session, key, ask) = checker_request(op_span);
             observed.invoke(session, key, ask);
         }
     }
@@ -294,7 +324,7 @@ pub(super) fn observed(seen: &Seen<'_>, bars: &[&OperationBar]) -> Observed {
 }
 
 /// How the histories of a scenario's runs are checked: initial data and budget.
-pub(super) fn setup(scenario: &Scenario) -> Setup {
+pub(super) fn checker_setup(scenario: &Scenario) -> Setup {
     let mut setup = Setup::new(Model::Any);
     setup.data = scenario.world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
     setup.budget = LiveLinearizability::BUDGET;

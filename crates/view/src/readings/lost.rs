@@ -1,41 +1,42 @@
-//! Confirmed changes that are lost or undone, in words, and whether anybody has read since.
+//! Acknowledged writes that were lost or undone, and whether any client has read the key since.
 
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::Outcome;
 
-use super::Seen;
-use crate::chronicle::OperationBar;
+use super::RunPrefix;
+use crate::trace_index::OperationSpan;
 
-/// A confirmed change that is lost or undone.
+/// An acknowledged write that was lost or undone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Loss {
+pub struct LostWrite {
     pub op: OpId,
     /// What was lost: "Lost: Alice's x = 5, though Alice was told ok".
-    pub words: String,
-    pub fate: Fate,
+    pub description: String,
+    pub kind: LossKind,
+    /// When the write was lost.
     pub at: SimTime,
 }
 
-/// What became of a confirmed change.
+/// How an acknowledged write was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fate {
-    /// Discarded for a write with a later stamp, which had not seen it.
-    ThrownAway,
-    /// What it removed is back.
+pub enum LossKind {
+    /// Discarded in favour of a concurrent write with a later timestamp.
+    Superseded,
+    /// The value or element that it removed has reappeared.
     Undone,
-    /// The last copy is gone.
+    /// No node holds it any more.
     Gone,
     /// A save by an earlier holder of the lock has replaced it.
     Overwritten,
 }
 
-impl Fate {
-    /// How it came to that, as a sentence.
+impl LossKind {
+    /// A sentence that explains the loss.
     #[must_use]
-    pub fn why(self) -> &'static str {
+    pub fn explanation(self) -> &'static str {
         match self {
-            Self::ThrownAway => "A write that had not seen it has the later timestamp.",
+            Self::Superseded => "A write that had not seen it has the later timestamp.",
             Self::Undone => "What was removed is there again.",
             Self::Gone => "No server holds it any more.",
             Self::Overwritten => "Somebody who no longer held the lock has saved over it.",
@@ -43,17 +44,17 @@ impl Fate {
     }
 }
 
-impl Loss {
-    pub(super) fn new(seen: &Seen<'_>, bar: &OperationBar, fate: Fate, at: SimTime) -> Self {
-        let who = seen.names().client(bar.client);
-        let what = if fate == Fate::Undone { "Undone" } else { "Lost" };
-        let words = format!("{what}: {who}'s {}, though {who} was told ok", thing(&bar.operation));
-        Self { op: bar.op, words, fate, at }
+impl LostWrite {
+    pub(super) fn new(run: &RunPrefix<'_>, op_span: &OperationSpan, kind: LossKind, at: SimTime) -> Self {
+        let who = run.names().client(op_span.client);
+        let what = if kind == LossKind::Undone { "Undone" } else { "Lost" };
+        let text = format!("{what}: {who}'s {}, though {who} was told ok", describe_as_noun(&op_span.operation));
+        Self { op: op_span.op, description: text, kind, at }
     }
 }
 
-/// A change as a thing that somebody can own: "x = 5", "deletion of x".
-fn thing(Operation { key, update }: &Operation) -> String {
+/// Describes a write as a noun phrase: "x = 5", "deletion of x".
+fn describe_as_noun(Operation { key, update }: &Operation) -> String {
     match update {
         Update::Write(value) | Update::CompareAndSet { value, .. } => format!("{key} = {value}"),
         Update::Append(element) => format!("{element} at the end of {key}"),
@@ -66,32 +67,33 @@ fn thing(Operation { key, update }: &Operation) -> String {
     }
 }
 
-/// Who could have noticed that something is wrong.
+/// Whether any read could have revealed a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Readers {
-    /// Nobody has been told a value yet.
-    None,
-    /// Nobody has been told a value of this key since the last loss.
-    NoneSince,
-    Some,
+pub enum ReadCoverage {
+    /// No client has read a value yet.
+    NoReads,
+    /// No client has read the affected key since the last lost write.
+    NoReadsSinceLoss,
+    /// A client has read a value and, if a write was lost, has read that key since.
+    Covered,
 }
 
-pub(super) fn readers<'a>(seen: &Seen<'_>, losses: impl Iterator<Item = &'a Loss>) -> Readers {
-    let last = losses.max_by_key(|loss| loss.at).and_then(|loss| Some((seen.chronicle.operation(loss.op)?, loss.at)));
-    // Who was told the value of another key, or before the loss, could not notice it.
-    let could_notice = |bar: &&OperationBar| {
-        last.is_none_or(|(lost, at)| bar.invoked_at >= at && bar.operation.key == lost.operation.key)
+pub(super) fn find_read_coverage<'a>(run: &RunPrefix<'_>, losses: impl Iterator<Item = &'a LostWrite>) -> ReadCoverage {
+    let last = losses.max_by_key(|loss| loss.at).and_then(|loss| Some((run.trace_index.operation(loss.op)?, loss.at)));
+    // A read of another key, or one that began before the loss, couldn't have revealed it.
+    let could_notice = |op_span: &&OperationSpan| {
+        last.is_none_or(|(lost, at)| op_span.invoked_at >= at && op_span.operation.key == lost.operation.key)
     };
-    let mut told = seen.operations().iter().rev().filter(|bar| is_told_value(seen, bar));
-    match (told.any(|bar| could_notice(&bar)), last) {
-        (true, _) => Readers::Some,
-        (false, Some(_)) => Readers::NoneSince,
-        (false, None) => Readers::None,
+    let mut told = run.operations().iter().rev().filter(|op_span| returned_value(run, op_span));
+    match (told.any(|op_span| could_notice(&op_span)), last) {
+        (true, _) => ReadCoverage::Covered,
+        (false, Some(_)) => ReadCoverage::NoReadsSinceLoss,
+        (false, None) => ReadCoverage::NoReads,
     }
 }
 
-/// Whether an operation has told its client what a key holds.
-fn is_told_value(seen: &Seen<'_>, bar: &OperationBar) -> bool {
-    let is_ok = matches!(&bar.ended, Some((stamp, Outcome::Ok { .. })) if seen.has(stamp.record));
-    is_ok && matches!(bar.operation.update, Update::Read | Update::ReadAt(_) | Update::CompareAndSet { .. })
+/// Whether an operation has returned a key's value to its client.
+fn returned_value(run: &RunPrefix<'_>, op_span: &OperationSpan) -> bool {
+    let is_ok = matches!(&op_span.ended, Some((point, Outcome::Ok { .. })) if run.contains(point.record));
+    is_ok && matches!(op_span.operation.update, Update::Read | Update::ReadAt(_) | Update::CompareAndSet { .. })
 }

@@ -1,7 +1,7 @@
-//! What clients saw by other measures than linearizability: registers, causality, staleness, sets, counters, convergence, as
-//! far as they fit the clients' operations. Each is a verdict with a sentence and, if it is bad, the operation that shows
-//! it. Registers are followed event by event. The other checks read a history from its start each time, so they get only its
-//! latest part, and the page says so.
+//! Checks the client history against models other than linearizability: registers, causality, staleness, sets, counters
+//! and convergence, whichever apply to the operations. Each gives a verdict, a sentence and, for a violation, the
+//! operation that shows it. Registers are checked incrementally. The other checks reread the history each time, so they
+//! only get its most recent part, and the page says so.
 
 use netsplit_check::{
     CausalLevel, LiveRegisters, Observed, Setup, Undecided, Verdict, causality, convergence, counter_bounds,
@@ -9,161 +9,176 @@ use netsplit_check::{
 };
 use netsplit_sim::protocol::Update;
 
-use super::followed::{Followed, REGULAR};
-use super::linearizability::{Consistency, Offender, Word, setup};
-use super::window::Window;
-use super::{Seen, told};
-use crate::chronicle::OperationBar;
-use crate::describe::rounded;
+use super::linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation, checker_setup};
+use super::register_grades::{REGULAR_GRADE_NAME, RegisterGrader};
+use super::window::HistoryWindow;
+use super::{RunPrefix, describe_with_outcome};
+use crate::describe::round_to_ms;
+use crate::trace_index::OperationSpan;
 
-/// The most steps that a check may take.
-const STEPS: u64 = 200_000;
-/// The longest history that is checked for sequential consistency. That search takes all keys at once, and is too slow for a frame beyond.
-const FEW: usize = 30;
+/// The maximum number of search steps for one check.
+const STEP_BUDGET: u64 = 200_000;
+/// The longest history that is checked for sequential consistency. That search covers all keys at once, so a longer one
+/// wouldn't fit in a frame.
+const MAX_SEQUENTIAL_OPS: usize = 30;
 /// The sentence for a history whose latest operations depend on too many earlier ones.
-const TOO_MANY: &str = "The latest operations depend on too many earlier ones to check them all.";
+const TOO_MANY_DEPENDENCIES: &str = "The latest operations depend on too many earlier ones to check them all.";
 
-/// A history by several measures.
+/// The verdicts on a history under several consistency models.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grades {
-    /// The measures that fit the clients' operations.
+    /// One verdict for each model that applies to the operations.
     pub all: Vec<Grade>,
-    /// How many of the latest operations were checked by the measures that are not followed event by event.
-    pub checked: usize,
-    /// How many earlier operations were checked with them, since they depend on those.
-    pub earlier: usize,
-    pub operations: usize,
+    /// How many recent operations the non-incremental checks covered.
+    pub recent_checked: usize,
+    /// How many earlier operations were included because the recent ones depend on them.
+    pub earlier_checked: usize,
+    pub total_operations: usize,
 }
 
-/// A history by one measure.
+/// The verdict on a history under one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grade {
+    /// The name of the model.
     pub name: &'static str,
-    /// Whether the history satisfies the measure; none if that is undecided.
-    pub is_good: Option<bool>,
+    /// Whether the history satisfies the model. `None` if that is undecided.
+    pub is_satisfied: Option<bool>,
     /// The verdict as a sentence.
     pub sentence: String,
-    /// The operation that violates the measure.
-    pub offender: Option<Offender>,
+    /// The operation that violates the model.
+    pub offender: Option<OffendingOperation>,
 }
 
 /// The last history that was graded, with its grades, so that it is not checked again.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Graded {
+pub(super) struct GradeCache {
     last: Option<(Observed, Vec<Grade>)>,
 }
 
-impl Graded {
-    /// `one_copy` is the verdict of the checker that follows the run: linearizability is not checked again here.
-    pub(super) fn of(&mut self, seen: &Seen<'_>, one_copy: &Consistency, registers: &LiveRegisters) -> Grades {
-        let window = Window::latest(seen);
-        let (earlier, operations) = (window.earlier, seen.operations().len());
+impl GradeCache {
+    /// Grades the history before the cursor. `report` comes from the incremental checker, so linearizability isn't
+    /// checked again here.
+    pub(super) fn grades(
+        &mut self,
+        run: &RunPrefix<'_>,
+        report: &LinearizabilityReport,
+        registers: &LiveRegisters,
+    ) -> Grades {
+        let window = HistoryWindow::latest(run);
+        let (earlier, operations) = (window.earlier_count, run.operations().len());
         let checked = window.operations.len() - earlier;
         let known = self.last.take().filter(|(known, _)| *known == window.history).map(|(_, all)| all);
-        let rest = known.unwrap_or_else(|| all(seen, &window));
+        let rest = known.unwrap_or_else(|| grade_window(run, &window));
         let mut all = rest.clone();
         self.last = Some((window.history, rest));
-        if has(seen, is_of_register) {
-            let followed = Followed { seen, registers };
-            all.splice(0..0, [followed.regular(), followed.stale()]);
+        if has_update(run, is_register_write) {
+            let followed = RegisterGrader { run, registers };
+            all.splice(0..0, [followed.grade_regular(), followed.grade_freshness()]);
         }
-        if let Some(at) = all.iter().position(|grade| grade.name == REGULAR) {
-            all.insert(at, atomic(one_copy));
+        if let Some(at) = all.iter().position(|grade| grade.name == REGULAR_GRADE_NAME) {
+            all.insert(at, grade_atomic(report));
         }
-        Grades { all, checked, earlier, operations }
+        Grades { all, recent_checked: checked, earlier_checked: earlier, total_operations: operations }
     }
 }
 
-/// The consistency level above regular.
-fn atomic(one_copy: &Consistency) -> Grade {
+/// The grade for atomic-register semantics, taken from the linearizability verdict.
+fn grade_atomic(report: &LinearizabilityReport) -> Grade {
     let name = "Atomic register";
-    let (is_good, sentence, offender) = match &one_copy.word {
-        Word::Nothing | Word::Linearizable => (Some(true), "A single copy could have given every answer.", None),
-        Word::NotLinearizable(offender) => {
+    let (is_good, sentence, offender) = match &report.verdict {
+        LinearizabilityResult::NoOperations | LinearizabilityResult::Linearizable => {
+            (Some(true), "A single copy could have given every answer.", None)
+        }
+        LinearizabilityResult::NotLinearizable(offender) => {
             (Some(false), "A single copy could not have given this answer.", Some(offender.clone()))
         }
-        Word::Undecided(why) => return Grade { name, is_good: None, sentence: format!("{why}."), offender: None },
+        LinearizabilityResult::Undecided(why) => {
+            return Grade { name, is_satisfied: None, sentence: format!("{why}."), offender: None };
+        }
     };
-    Grade { name, is_good, sentence: sentence.to_owned(), offender }
+    Grade { name, is_satisfied: is_good, sentence: sentence.to_owned(), offender }
 }
 
-fn has(seen: &Seen<'_>, is: fn(&Update) -> bool) -> bool {
-    seen.operations().iter().any(|bar| is(&bar.operation.update))
+/// Whether any operation before the cursor matches the predicate.
+fn has_update(run: &RunPrefix<'_>, is: fn(&Update) -> bool) -> bool {
+    run.operations().iter().any(|op_span| is(&op_span.operation.update))
 }
 
-fn is_of_register(update: &Update) -> bool {
+fn is_register_write(update: &Update) -> bool {
     matches!(update, Update::Write(_) | Update::CompareAndSet { .. } | Update::Delete)
 }
 
-/// The measures that read the history from its start each time.
-fn all(seen: &Seen<'_>, window: &Window<'_>) -> Vec<Grade> {
-    let setup = Setup { budget: STEPS, ..setup(seen.scenario) };
-    let look = Look { seen, window, setup };
+/// Runs the checks that have to reread the history each time.
+fn grade_window(run: &RunPrefix<'_>, window: &HistoryWindow<'_>) -> Vec<Grade> {
+    let setup = Setup { budget: STEP_BUDGET, ..checker_setup(run.scenario) };
+    let grader = WindowGrader { run, window, setup };
     let mut out = Vec::new();
-    if has(seen, is_of_register) {
-        out.extend((seen.operations().len() <= FEW).then(|| look.sequential()));
-        out.push(look.causal());
+    if has_update(run, is_register_write) {
+        out.extend((run.operations().len() <= MAX_SEQUENTIAL_OPS).then(|| grader.grade_sequential()));
+        out.push(grader.grade_causal());
     }
-    if has(seen, |update| matches!(update, Update::Include(_) | Update::Exclude(_))) {
-        out.push(look.set());
+    if has_update(run, |update| matches!(update, Update::Include(_) | Update::Exclude(_))) {
+        out.push(grader.grade_set());
     }
-    if has(seen, |update| matches!(update, Update::Add(_))) {
-        out.push(look.counter());
+    if has_update(run, |update| matches!(update, Update::Add(_))) {
+        out.push(grader.grade_counter());
     }
     if !out.is_empty() {
-        out.push(look.converges());
+        out.push(grader.grade_convergence());
     }
     out
 }
 
-/// A history that is being checked.
-struct Look<'a> {
-    seen: &'a Seen<'a>,
-    window: &'a Window<'a>,
+/// Grades the recent part of a history against consistency models.
+struct WindowGrader<'a> {
+    run: &'a RunPrefix<'a>,
+    window: &'a HistoryWindow<'a>,
     setup: Setup,
 }
 
-impl Look<'_> {
-    fn offender(&self, operation: usize) -> Option<Offender> {
-        self.window.operations.get(operation).map(|bar| offender(self.seen, bar))
+impl WindowGrader<'_> {
+    /// The operation at this index of the window, described as the cause of a violation.
+    fn offender(&self, operation: usize) -> Option<OffendingOperation> {
+        self.window.operations.get(operation).map(|op_span| offending_operation(self.run, op_span))
     }
 
     /// The grade for a verdict, from one sentence for a good verdict and one for a bad one.
     fn grade(&self, name: &'static str, verdict: &Verdict, good: &str, bad: &str) -> Grade {
         let (is_good, sentence) = match verdict {
-            _ if !self.window.is_whole => (None, TOO_MANY.to_owned()),
+            _ if !self.window.is_complete => (None, TOO_MANY_DEPENDENCIES.to_owned()),
             Verdict::Satisfied(()) => (Some(true), good.to_owned()),
             Verdict::Violated(_) => (Some(false), bad.to_owned()),
-            Verdict::Undecided(why) => (None, unknown(*why)),
+            Verdict::Undecided(why) => (None, describe_undecided(*why)),
         };
         let offender = verdict
             .violation()
-            .filter(|_| self.window.is_whole)
+            .filter(|_| self.window.is_complete)
             .and_then(|violation| self.offender(violation.operation));
-        Grade { name, is_good, sentence, offender }
+        Grade { name, is_satisfied: is_good, sentence, offender }
     }
 
-    fn sequential(&self) -> Grade {
-        let verdict = sequential(&self.window.history, &self.setup).plain();
+    fn grade_sequential(&self) -> Grade {
+        let verdict = sequential(&self.window.history, &self.setup).without_witness();
         let good = "One order explains every answer and keeps each person's own, whatever the clock says.";
         let bad = "No order that keeps each person's own explains all answers.";
-        // Where the search got stuck need not be the answer that is wrong.
+        // The operation where the search got stuck isn't necessarily the wrong one.
         Grade { offender: None, ..self.grade("Sequential", &verdict, good, bad) }
     }
 
-    fn causal(&self) -> Grade {
+    fn grade_causal(&self) -> Grade {
         let found = causality(&self.window.history, CausalLevel::Causal, &self.setup);
         let bad = found.broken.as_ref().map_or("", |(pattern, _)| pattern.meaning());
         self.grade("Causal", &found.verdict(&self.window.history), "Nobody saw an effect without its cause.", bad)
     }
 
-    fn set(&self) -> Grade {
+    /// Checks that elements added to a set stay in it.
+    fn grade_set(&self) -> Grade {
         let found = set_full(&self.window.history, &self.setup);
         let verdict = found.verdict(&self.window.history);
         let (stable, lost, unread) = (found.stable.len(), found.lost.len(), found.never_read.len());
-        let late = found.stale().filter_map(|fate| fate.latency).max();
+        let late = found.stale().filter_map(|element| element.latency).max();
         let late = late
-            .map(|late| format!(" One was missing up to {} after it had been read.", rounded(late)))
+            .map(|late| format!(" One was missing up to {} after it had been read.", round_to_ms(late)))
             .unwrap_or_default();
         let taken = if found.undecided == Some(Undecided::NotASet) {
             " Elements that somebody removed are not counted."
@@ -172,13 +187,14 @@ impl Look<'_> {
         };
         let sentence = format!("Elements: {stable} stayed, {lost} lost, {unread} never read.{late}{taken}");
         let mut grade = self.grade("Elements stay", &verdict, &sentence, &sentence);
-        if self.window.is_whole {
+        if self.window.is_complete {
             grade.sentence = sentence;
         }
         grade
     }
 
-    fn counter(&self) -> Grade {
+    /// Checks that every counter read is within the possible bounds.
+    fn grade_counter(&self) -> Grade {
         let found = counter_bounds(&self.window.history, &self.setup);
         let verdict = found.verdict();
         let wrong = verdict.violation().and_then(|it| found.reads().find(|read| read.op == it.operation));
@@ -189,7 +205,7 @@ impl Look<'_> {
         self.grade("Counter bounds", &verdict, good, &bad)
     }
 
-    fn converges(&self) -> Grade {
+    fn grade_convergence(&self) -> Grade {
         let verdict = convergence(&self.window.history, &self.setup);
         let after = self.setup.settle;
         let good = format!("From {after} after the last write, all reads agree.");
@@ -198,16 +214,17 @@ impl Look<'_> {
     }
 }
 
-pub(super) fn offender(seen: &Seen<'_>, bar: &OperationBar) -> Offender {
-    let ended = bar.ended.as_ref().map(|(stamp, _)| *stamp).filter(|stamp| seen.has(stamp.record));
-    let at = ended.map_or(bar.invoked_at, |stamp| stamp.at);
-    Offender { op: bar.op, words: told(seen, bar), at }
+/// Describes an operation as the cause of a violation.
+pub(super) fn offending_operation(run: &RunPrefix<'_>, op_span: &OperationSpan) -> OffendingOperation {
+    let ended = op_span.ended.as_ref().map(|(point, _)| *point).filter(|point| run.contains(point.record));
+    let at = ended.map_or(op_span.invoked_at, |point| point.at);
+    OffendingOperation { op: op_span.op, description: describe_with_outcome(run, op_span), at }
 }
 
 /// Why a verdict is undecided, as a sentence.
-pub(super) fn unknown(why: Undecided) -> String {
-    let words = why.to_string();
-    let mut letters = words.chars();
+pub(super) fn describe_undecided(why: Undecided) -> String {
+    let text = why.to_string();
+    let mut letters = text.chars();
     let first: String = letters.next().into_iter().flat_map(char::to_uppercase).collect();
     format!("{first}{}.", letters.as_str())
 }

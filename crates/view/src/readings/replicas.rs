@@ -1,5 +1,5 @@
-//! Readings of leaderless replicas: whether the replicas of a key agree, and which confirmed operations were lost or undone.
-//! All of it as the observer sees it, who can look at every disk.
+//! Readings for leaderless replicas: whether the replicas of a key agree, and which acknowledged writes were lost or
+//! undone. They take the view of the omniscient observer, who can read every disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,99 +9,102 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
 
-use super::Seen;
-use super::lost::{Fate, Loss};
-use crate::chronicle::{BeatKind, ReplicaBeat};
+use super::RunPrefix;
+use super::lost::{LossKind, LostWrite};
+use crate::trace_index::{KeyEventKind, ReplicaEvent};
 
-/// The most keys that are compared.
-const KEYS: usize = 200;
+/// The maximum number of keys to compare.
+const MAX_KEYS: usize = 200;
 
-/// The readings of a leaderless cluster.
+/// How far the replicas of a leaderless cluster agree, and which writes they lost.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Replicas {
+pub struct ReplicaConvergence {
     /// How many keys were compared.
-    pub keys: usize,
-    pub all_keys: usize,
-    /// For how many of them all replicas hold the same.
-    pub same: usize,
+    pub compared_keys: usize,
+    pub total_keys: usize,
+    /// The number of compared keys on which all replicas agree.
+    pub converged_keys: usize,
     /// The key with the fewest replicas that are up to date.
-    pub worst: Option<Behind>,
+    pub least_converged: Option<KeyConvergence>,
     /// The number of pending hints.
     pub hints: usize,
-    /// Confirmed operations that were lost or undone, oldest first.
-    pub broken: Vec<Loss>,
+    /// The acknowledged writes that were lost or undone, oldest first.
+    pub lost_writes: Vec<LostWrite>,
 }
 
 /// How far the replicas of a key agree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Behind {
+pub struct KeyConvergence {
     pub key: Key,
-    /// How many of its replicas hold all versions that any node holds of it.
-    pub have: usize,
+    /// The number of replicas that hold every version of the key that any node has.
+    pub up_to_date: usize,
     /// The number of its replicas.
-    pub of: usize,
-    /// The number of those versions.
-    pub versions: usize,
+    pub replica_count: usize,
+    /// The number of concurrent versions across all nodes.
+    pub version_count: usize,
 }
 
 /// The readings, if the cluster is leaderless.
-pub(super) fn replicas(seen: &Seen<'_>) -> Option<Replicas> {
-    let Cluster::Leaderless(world) = seen.cluster else { return None };
-    let mut out = Replicas { broken: broken(seen), ..Replicas::default() };
+pub(super) fn measure_convergence(run: &RunPrefix<'_>) -> Option<ReplicaConvergence> {
+    let Cluster::Leaderless(world) = run.cluster else { return None };
+    let mut out = ReplicaConvergence { lost_writes: find_lost_writes(run), ..ReplicaConvergence::default() };
     let processes = world.nodes().filter_map(|(_, slot)| slot.process());
     out.hints = processes.map(|replica| replica.hints().count()).sum();
-    look(world, &mut out);
+    compare_replicas(world, &mut out);
     Some(out)
 }
 
-fn broken(seen: &Seen<'_>) -> Vec<Loss> {
+/// The acknowledged writes that replicas have lost or undone before the cursor.
+fn find_lost_writes(run: &RunPrefix<'_>) -> Vec<LostWrite> {
     let mut known = BTreeSet::new();
     let mut all = Vec::new();
-    for beat in seen.chronicle.beats().iter().take_while(|beat| seen.has(beat.when.record)) {
-        let BeatKind::Replica(it) = &beat.what else { continue };
-        let Some((op, fate)) = fate(it).filter(|(op, _)| known.insert(*op)) else { continue };
-        if let Some(bar) = seen.chronicle.operation(op) {
-            all.push(Loss::new(seen, bar, fate, beat.when.at));
+    for event in run.trace_index.key_events().iter().take_while(|event| run.contains(event.when.record)) {
+        let KeyEventKind::Replica(it) = &event.kind else { continue };
+        let Some((op, fate)) = reported_loss(it).filter(|(op, _)| known.insert(*op)) else { continue };
+        if let Some(op_span) = run.trace_index.operation(op) {
+            all.push(LostWrite::new(run, op_span, fate, event.when.at));
         }
     }
     all
 }
 
-/// The confirmed operation that a beat reports as lost or undone, and how.
-pub(crate) fn fate(beat: &ReplicaBeat) -> Option<(OpId, Fate)> {
-    match beat {
-        ReplicaBeat::Thrown { op, is_confirmed: true, .. }
-        | ReplicaBeat::PartLost { op }
-        | ReplicaBeat::ConfirmedInVain { op, .. } => Some((*op, Fate::ThrownAway)),
-        ReplicaBeat::ElementBack { op, .. } | ReplicaBeat::ValueBack { op: Some(op), .. } => Some((*op, Fate::Undone)),
-        ReplicaBeat::CopyLost { op } => Some((*op, Fate::Gone)),
-        ReplicaBeat::Thrown { is_confirmed: false, .. }
-        | ReplicaBeat::ValueBack { op: None, .. }
-        | ReplicaBeat::Deleted { .. }
-        | ReplicaBeat::Enough { .. }
-        | ReplicaBeat::Siblings { .. }
-        | ReplicaBeat::Got { .. }
-        | ReplicaBeat::Met { .. }
-        | ReplicaBeat::Repairs { .. }
-        | ReplicaBeat::Hint { .. }
-        | ReplicaBeat::HintsLost { .. }
-        | ReplicaBeat::TreesDiffer { .. }
-        | ReplicaBeat::Purged { .. }
-        | ReplicaBeat::Suspects { .. }
-        | ReplicaBeat::Trusts { .. }
-        | ReplicaBeat::GaveUp { .. }
-        | ReplicaBeat::TooFew { .. }
-        | ReplicaBeat::OwnerAway { .. }
-        | ReplicaBeat::HeldBack { .. }
-        | ReplicaBeat::Behind { .. }
-        | ReplicaBeat::CatchesUp { .. }
-        | ReplicaBeat::CaughtUp { .. }
-        | ReplicaBeat::Stale { .. } => None,
+/// The acknowledged write that a replica event reports as lost or undone, and how it was lost.
+pub(crate) fn reported_loss(event: &ReplicaEvent) -> Option<(OpId, LossKind)> {
+    match event {
+        ReplicaEvent::Discarded { op, is_acknowledged: true, .. }
+        | ReplicaEvent::LostWithSum { op }
+        | ReplicaEvent::AckedAfterDiscard { op, .. } => Some((*op, LossKind::Superseded)),
+        ReplicaEvent::ElementResurrected { op, .. } | ReplicaEvent::ValueResurrected { op: Some(op), .. } => {
+            Some((*op, LossKind::Undone))
+        }
+        ReplicaEvent::LastCopyLost { op } => Some((*op, LossKind::Gone)),
+        ReplicaEvent::Discarded { is_acknowledged: false, .. }
+        | ReplicaEvent::ValueResurrected { op: None, .. }
+        | ReplicaEvent::Deleted { .. }
+        | ReplicaEvent::WriteQuorum { .. }
+        | ReplicaEvent::Siblings { .. }
+        | ReplicaEvent::Received { .. }
+        | ReplicaEvent::OtherMerge { .. }
+        | ReplicaEvent::ReadRepair { .. }
+        | ReplicaEvent::Hint { .. }
+        | ReplicaEvent::HintsLost { .. }
+        | ReplicaEvent::TreesDiffer { .. }
+        | ReplicaEvent::Purged { .. }
+        | ReplicaEvent::Suspects { .. }
+        | ReplicaEvent::Trusts { .. }
+        | ReplicaEvent::GaveUp { .. }
+        | ReplicaEvent::TooFewAlive { .. }
+        | ReplicaEvent::OwnerUnavailable { .. }
+        | ReplicaEvent::HeldBack { .. }
+        | ReplicaEvent::BehindClient { .. }
+        | ReplicaEvent::CatchUpStarted { .. }
+        | ReplicaEvent::CaughtUp { .. }
+        | ReplicaEvent::StaleRead { .. } => None,
     }
 }
 
 /// Compares what nodes hold: in memory if they run, else on disk.
-fn look(world: &World<Leaderless>, out: &mut Replicas) {
+fn compare_replicas(world: &World<Leaderless>, out: &mut ReplicaConvergence) {
     let Some(any) = world.nodes().find_map(|(_, slot)| slot.process()) else { return };
     let mut held: BTreeMap<Key, Vec<(NodeId, Versions)>> = BTreeMap::new();
     for (node, slot) in world.nodes() {
@@ -113,27 +116,28 @@ fn look(world: &World<Leaderless>, out: &mut Replicas) {
             None => slot.disk().durable().cells.iter().for_each(|(key, versions)| note(key, versions)),
         }
     }
-    out.all_keys = held.len();
-    for (key, copies) in held.into_iter().take(KEYS) {
-        let home: NodeSet = any.home(&key).iter().copied().collect();
-        let behind = behind(key, home, &copies);
-        out.keys += 1;
-        out.same += usize::from(behind.have == behind.of);
-        if out.worst.as_ref().is_none_or(|worst| behind.have < worst.have) {
-            out.worst = Some(behind);
+    out.total_keys = held.len();
+    for (key, copies) in held.into_iter().take(MAX_KEYS) {
+        let home: NodeSet = any.preference_list(&key).iter().copied().collect();
+        let behind = key_convergence(key, home, &copies);
+        out.compared_keys += 1;
+        out.converged_keys += usize::from(behind.up_to_date == behind.replica_count);
+        if out.least_converged.as_ref().is_none_or(|worst| behind.up_to_date < worst.up_to_date) {
+            out.least_converged = Some(behind);
         }
     }
 }
 
-fn behind(key: Key, home: NodeSet, copies: &[(NodeId, Versions)]) -> Behind {
+/// Counts the replicas of a key that hold the merge of all nodes' versions.
+fn key_convergence(key: Key, home: NodeSet, copies: &[(NodeId, Versions)]) -> KeyConvergence {
     let mut all = copies[0].1.clone();
     for (_, versions) in &copies[1..] {
         all.merge(versions);
     }
-    let is_deleted = all.deleted_for(netsplit_sim::base::Wall(i64::MAX)).is_some();
+    let is_deleted = all.tombstone_age(netsplit_sim::base::Wall(i64::MAX)).is_some();
     let own = |node: NodeId| copies.iter().find(|(other, _)| *other == node).map(|(_, versions)| versions);
     // A replica that has purged the tombstone lacks nothing.
     let has_all = |node: NodeId| own(node).map_or(is_deleted, |versions| *versions == all);
     let have = home.iter().filter(|node| has_all(*node)).count();
-    Behind { key, have, of: home.len(), versions: all.count() }
+    KeyConvergence { key, up_to_date: have, replica_count: home.len(), version_count: all.count() }
 }

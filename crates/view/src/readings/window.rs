@@ -7,61 +7,63 @@ use netsplit_check::Observed;
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
 
-use super::Seen;
-use super::linearizability::observed;
-use crate::chronicle::OperationBar;
+use super::RunPrefix;
+use super::linearizability::checker_history;
+use crate::trace_index::OperationSpan;
 
 /// How many of the latest operations before the cursor are checked.
-const LATEST: usize = 400;
+const RECENT_OPERATIONS: usize = 400;
 
-/// The most earlier operations that are checked with them: each check reads them all.
-const EARLIER: usize = 3_000;
+/// The maximum number of earlier operations to include, since every check reads them all.
+const MAX_EARLIER_OPERATIONS: usize = 3_000;
 
 /// The part of the history that is checked.
-pub(super) struct Window<'a> {
+pub(super) struct HistoryWindow<'a> {
     /// The history as checkers see it.
     pub(super) history: Observed,
     /// The operations, in that order.
-    pub(super) operations: Vec<&'a OperationBar>,
+    pub(super) operations: Vec<&'a OperationSpan>,
     /// How many of them are included only because later ones depend on them.
-    pub(super) earlier: usize,
+    pub(super) earlier_count: usize,
     /// Whether all earlier operations on which the latest depend are included.
-    pub(super) is_whole: bool,
+    pub(super) is_complete: bool,
 }
 
-impl<'a> Window<'a> {
-    pub(super) fn latest(seen: &Seen<'a>) -> Self {
-        let all = seen.operations();
-        let (before, latest) = all.split_at(all.len().saturating_sub(LATEST));
-        let read = Read::by(seen, latest);
-        let needed: Vec<&OperationBar> = before.iter().filter(|bar| read.needs(&bar.operation.update)).collect();
-        let earlier = needed.len().min(EARLIER);
+impl<'a> HistoryWindow<'a> {
+    /// The most recent operations before the cursor, plus the earlier ones that they depend on.
+    pub(super) fn latest(run: &RunPrefix<'a>) -> Self {
+        let all = run.operations();
+        let (before, latest) = all.split_at(all.len().saturating_sub(RECENT_OPERATIONS));
+        let read = ValuesRead::from_operations(run, latest);
+        let needed: Vec<&OperationSpan> =
+            before.iter().filter(|op_span| read.depends_on(&op_span.operation.update)).collect();
+        let earlier = needed.len().min(MAX_EARLIER_OPERATIONS);
         let is_whole = earlier == needed.len();
-        let operations: Vec<&OperationBar> = needed[needed.len() - earlier..].iter().copied().chain(latest).collect();
-        Self { history: observed(seen, &operations), operations, earlier, is_whole }
+        let operations: Vec<&OperationSpan> = needed[needed.len() - earlier..].iter().copied().chain(latest).collect();
+        Self { history: checker_history(run, &operations), operations, earlier_count: earlier, is_complete: is_whole }
     }
 }
 
 /// The values that some operations have read or expected.
-struct Read<'a> {
+struct ValuesRead<'a> {
     values: BTreeSet<&'a Value>,
     /// Whether one of them found or expected no value.
-    nothing: bool,
+    saw_absent: bool,
 }
 
-impl<'a> Read<'a> {
-    fn by(seen: &Seen<'_>, operations: &'a [OperationBar]) -> Self {
-        let mut read = Self { values: BTreeSet::new(), nothing: false };
-        for bar in operations {
-            match (&bar.operation.update, &bar.ended) {
-                (Update::Read | Update::ReadAt(_), Some((stamp, Outcome::Ok { values, .. })))
-                    if seen.has(stamp.record) =>
+impl<'a> ValuesRead<'a> {
+    fn from_operations(run: &RunPrefix<'_>, operations: &'a [OperationSpan]) -> Self {
+        let mut read = Self { values: BTreeSet::new(), saw_absent: false };
+        for op_span in operations {
+            match (&op_span.operation.update, &op_span.ended) {
+                (Update::Read | Update::ReadAt(_), Some((point, Outcome::Ok { values, .. })))
+                    if run.contains(point.record) =>
                 {
-                    read.nothing |= values.is_empty();
+                    read.saw_absent |= values.is_empty();
                     read.values.extend(values);
                 }
                 (Update::CompareAndSet { expect, .. }, _) => {
-                    read.nothing |= expect.is_none();
+                    read.saw_absent |= expect.is_none();
                     read.values.extend(expect);
                 }
                 _ => {}
@@ -70,11 +72,12 @@ impl<'a> Read<'a> {
         read
     }
 
-    fn needs(&self, update: &Update) -> bool {
+    /// Whether an earlier update is needed to explain the values read.
+    fn depends_on(&self, update: &Update) -> bool {
         match update {
             Update::Read | Update::ReadAt(_) => false,
             Update::Write(value) | Update::CompareAndSet { value, .. } => self.values.contains(value),
-            Update::Delete => self.nothing,
+            Update::Delete => self.saw_absent,
             Update::Append(_) | Update::Add(_) | Update::Include(_) | Update::Exclude(_) | Update::Lock(_) => true,
         }
     }

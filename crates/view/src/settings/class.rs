@@ -1,42 +1,43 @@
-//! The classes of PACELC as systems: changes a scenario so that the same nodes, workload, seed and faults run with another class. Knows
-//! no controls of the page.
+//! Maps PACELC classes to concrete systems: changes a scenario so that the same nodes, workload, seed and faults run
+//! under another class.
 
 use std::sync::Arc;
 
 use netsplit_protocols::leaderless::node::{Conflicts, Detector, LeaderlessConfig, ReadRepair};
-use netsplit_protocols::raft::node::{Apps, RaftConfig};
+use netsplit_protocols::raft::node::{AppFeatures, RaftConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId};
 use netsplit_sim::protocol::pacelc::minority;
-use netsplit_sim::protocol::{Class, Key, Otherwise, WhenCut};
-use netsplit_sim::sim::{Command, Contact, Wire};
+use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
+use netsplit_sim::sim::{Command, Contact, LinkSpec};
 
-use super::{Preset, presets};
-use crate::layout::closest;
-use crate::stage::text_among;
+use super::{NetworkPreset, presets};
+use crate::layout::nearest_node_index;
+use crate::stage::text_key_among;
 
-/// Up to this many nodes, each node holds every key, as with Raft. With more, a key has the three replicas of the paper.
-const ALL_KEEP: u8 = 5;
+/// Up to this many nodes, every node holds every key, as in Raft. With more, each key has three replicas, as in the
+/// Dynamo paper.
+const MAX_FULLY_REPLICATED_NODES: u8 = 5;
 
-/// How many copies a read and a write wait for, so that the two overlap among three replicas.
-const OVERLAP: u8 = 2;
+/// The read and write quorum size that guarantees overlap among three replicas.
+const OVERLAPPING_QUORUM: u8 = 2;
 
 /// Why a scenario cannot run with this class, if it cannot.
 #[must_use]
 pub fn class_obstacle(class: Class, scenario: &Scenario) -> Option<&'static str> {
     match (class.when_cut, class.otherwise) {
-        (WhenCut::Answer, Otherwise::Wait) if minority(scenario.world.nodes) < OVERLAP => Some(
+        (OnPartition::Answer, Otherwise::Wait) if minority(scenario.world.nodes) < OVERLAPPING_QUORUM => Some(
             "needs at least five servers, because reads and writes meet on two copies and a single server has no \
              second one",
         ),
-        (WhenCut::Refuse, Otherwise::BeFast) if text_of(scenario).is_some() => {
+        (OnPartition::Refuse, Otherwise::BeFast) if shared_text_key(scenario).is_some() => {
             Some("runs as a primary with backups, which cannot hold a text that several people edit")
         }
         _ => None,
     }
 }
 
-/// Another class for a run beside this one: the opposite if the scenario can have that, else one that differs in a half.
+/// The class for a comparison run: the opposite one if the scenario supports it, or else one that differs in one half.
 #[must_use]
 pub fn comparison_class(class: Class, scenario: &Scenario) -> Class {
     let half = Class { when_cut: class.when_cut.other(), ..class };
@@ -44,8 +45,8 @@ pub fn comparison_class(class: Class, scenario: &Scenario) -> Class {
     others.into_iter().find(|other| class_obstacle(*other, scenario).is_none()).unwrap_or(half)
 }
 
-/// The scenario, changed so that the cluster has this class. `known` are scenarios from before earlier changes: if one has the
-/// class, its settings are taken back, since a user may have chosen them.
+/// The scenario, changed so that the cluster has this class. `known` holds earlier versions of the scenario. If one of
+/// them has the class, its settings are restored, since the user may have chosen them.
 #[must_use]
 pub fn with_class(class: Class, scenario: &Scenario, known: &[Arc<Scenario>]) -> Scenario {
     let mut changed = scenario.clone();
@@ -62,7 +63,7 @@ pub fn with_class(class: Class, scenario: &Scenario, known: &[Arc<Scenario>]) ->
         }
         None => {
             changed.system = system_of_class(class, scenario);
-            place_clients(class, &mut changed);
+            assign_contacts(class, &mut changed);
         }
     }
     // Claims are about the author's system, not about this one.
@@ -70,45 +71,46 @@ pub fn with_class(class: Class, scenario: &Scenario, known: &[Arc<Scenario>]) ->
     changed
 }
 
-/// Where any copy may answer, clients ask the nearest one; where only reads may be stale, they read there. A leader is asked
-/// wherever it is.
-pub(super) fn place_clients(class: Class, scenario: &mut Scenario) {
+/// Sets which node each client contacts. If any replica can respond, clients use the nearest. If only reads may be
+/// stale, they read from the nearest. Otherwise they go to the leader.
+pub(super) fn assign_contacts(class: Class, scenario: &mut Scenario) {
     let (nodes, clients) = (usize::from(scenario.world.nodes), scenario.world.clients.len());
     for (at, client) in scenario.world.clients.iter_mut().enumerate() {
-        let beside = closest(at, clients, nodes).map(NodeId::from_slot);
+        let beside = nearest_node_index(at, clients, nodes).map(NodeId::from_slot);
         let is_placed = match client.contact {
             Contact::Sticky => true,
-            // A client that was placed beside a node by this is placed anew. One that its author has placed stays.
+            // Reassign clients that this function placed earlier, but keep those that the scenario's author placed.
             Contact::Near(node) | Contact::ReadsNear(node) => Some(node) == beside,
             Contact::Pinned(_) | Contact::Any => false,
         };
         let Some(beside) = beside.filter(|_| is_placed) else { continue };
         client.contact = match (class.when_cut, class.otherwise) {
-            (WhenCut::Refuse, Otherwise::Wait) => Contact::Sticky,
-            (WhenCut::Refuse, Otherwise::BeFast) => Contact::ReadsNear(beside),
-            (WhenCut::Answer, _) => Contact::Near(beside),
+            (OnPartition::Refuse, Otherwise::Wait) => Contact::Sticky,
+            (OnPartition::Refuse, Otherwise::BeFast) => Contact::ReadsNear(beside),
+            (OnPartition::Answer, _) => Contact::Near(beside),
         };
     }
 }
 
 fn system_of_class(class: Class, scenario: &Scenario) -> System {
     match (class.when_cut, class.otherwise) {
-        (WhenCut::Refuse, Otherwise::Wait) => raft(scenario),
-        (WhenCut::Refuse, Otherwise::BeFast) => System::named("backup").expect("it is in the list of families"),
-        (WhenCut::Answer, otherwise) => System::Leaderless(leaderless(scenario, otherwise)),
+        (OnPartition::Refuse, Otherwise::Wait) => raft_system_for(scenario),
+        (OnPartition::Refuse, Otherwise::BeFast) => System::named("backup").expect("it is in the list of families"),
+        (OnPartition::Answer, otherwise) => System::Leaderless(leaderless_config_for(scenario, otherwise)),
     }
 }
 
-/// Which protocol and settings stand for the class of a scenario, in a line: "PA/EL: leaderless replication, N = 5, R = 1, W = 1".
+/// A line that names a scenario's PACELC class and the protocol and settings that implement it: "PA/EL: leaderless
+/// replication, N = 5, R = 1, W = 1".
 #[must_use]
-pub fn stands_for(scenario: &Scenario) -> String {
+pub fn describe_implementation(scenario: &Scenario) -> String {
     let class = scenario.system.class(scenario.world.nodes).map_or("No class", Class::name);
     let quorums = match &scenario.system {
         System::Leaderless(config @ LeaderlessConfig { n, r, w, sloppy, .. }) => {
             let others = if *sloppy { ", others stand in" } else { "" };
             let together = match () {
                 () if config.one_owner => ", one owner for each key",
-                () if config.is_like_one_copy() => ", reads write back and writes ask first",
+                () if config.is_linearizable() => ", reads write back and writes ask first",
                 () => "",
             };
             format!(": N = {n}, R = {r}, W = {w}{others}{together}")
@@ -118,13 +120,14 @@ pub fn stands_for(scenario: &Scenario) -> String {
     format!("{class}, by {}{quorums}.", scenario.system.title())
 }
 
-/// Lets clients that ask the nearest node ask the next one if a command cuts them off from it: users turn to what answers.
-pub fn keep_in_reach(scenario: &mut Scenario, commands: &[(Moment, Command)]) {
+/// Switches clients that use the nearest node to the next reachable one if a command cuts them off from it, as real
+/// users would.
+pub fn reassign_cut_off_clients(scenario: &mut Scenario, commands: &[(Moment, Command)]) {
     let nodes = scenario.world.nodes;
     for (slot, client) in scenario.world.clients.iter_mut().enumerate() {
         let (Contact::Near(first) | Contact::ReadsNear(first)) = client.contact else { continue };
         let own = Endpoint::Client(ClientId(slot as u8));
-        let is_reached = |node: &NodeId| !commands.iter().any(|(_, command)| parts(command, own, (*node).into()));
+        let is_reached = |node: &NodeId| !commands.iter().any(|(_, command)| cuts_link(command, own, (*node).into()));
         let mut round = (0..nodes).map(|step| NodeId((first.0 - 1 + step) % nodes + 1));
         let next = round.find(is_reached).unwrap_or(first);
         client.contact =
@@ -133,8 +136,8 @@ pub fn keep_in_reach(scenario: &mut Scenario, commands: &[(Moment, Command)]) {
 }
 
 /// Whether a command cuts the link between two endpoints.
-fn parts(command: &Command, one: Endpoint, other: Endpoint) -> bool {
-    let joins = |wire: &Wire| [(one, other), (other, one)].contains(&(wire.from, wire.to));
+fn cuts_link(command: &Command, one: Endpoint, other: Endpoint) -> bool {
+    let joins = |wire: &LinkSpec| [(one, other), (other, one)].contains(&(wire.from, wire.to));
     match command {
         Command::Cut(wire) => joins(wire),
         Command::CutMany(wires) => wires.iter().any(joins),
@@ -147,40 +150,39 @@ fn parts(command: &Command, one: Endpoint, other: Endpoint) -> bool {
     }
 }
 
-/// Raft with timeouts that fit the links: those of the slowest preset whose delays are not longer than those of
-/// the scenario's slowest link. Its
-/// state machine has what the apps of the other system need.
-fn raft(scenario: &Scenario) -> System {
-    let apps = Some(Apps { text: text_of(scenario) });
+/// Raft with timeouts that suit the links: those of the slowest preset whose delays don't exceed the scenario's slowest
+/// link. Its state machine supports the apps that ran on the previous system.
+fn raft_system_for(scenario: &Scenario) -> System {
+    let apps = Some(AppFeatures { text: shared_text_key(scenario) });
     let usual = Scenario { system: System::Raft(RaftConfig { apps, ..RaftConfig::default() }), ..scenario.clone() };
     let nodes = || (1..=scenario.world.nodes).map(NodeId);
     let links = nodes().flat_map(|from| nodes().filter(move |to| *to != from).map(move |to| (from, to)));
     let network = &scenario.world.network;
     let slowest = links.map(|(from, to)| network.link(from.into(), to.into()).delay.median()).max().unwrap_or_default();
     let delay = |of: &Scenario| of.world.network.between_nodes.delay;
-    let with = |preset: Preset| {
+    let with = |preset: NetworkPreset| {
         let mut set = usual.clone();
-        preset.set(&mut set);
+        preset.apply(&mut set);
         set
     };
     let fitting = presets().map(with).filter(|set| delay(set).min() <= slowest);
     fitting.max_by_key(|set| delay(set).min()).unwrap_or(usual).system
 }
 
-/// The collaborative text, if there is one.
-pub(super) fn text_of(scenario: &Scenario) -> Option<Key> {
+/// The key of the collaborative text, if there is one.
+pub(super) fn shared_text_key(scenario: &Scenario) -> Option<Key> {
     match &scenario.system {
-        System::Leaderless(config) => text_among(config, scenario.world.data.iter().map(|(key, _)| key)),
+        System::Leaderless(config) => text_key_among(config, scenario.world.data.iter().map(|(key, _)| key)),
         System::Raft(raft) => raft.apps.as_ref()?.text.clone(),
         _ => None,
     }
 }
 
-/// Leaderless replicas that answer on both sides of a cut. To be fast, one copy is enough: R = W = 1. Otherwise, everything is as if there
-/// were one copy while the network is whole: reads and writes wait for two of three copies, so that they overlap, reads write back
-/// what they show, and writes ask for the latest timestamp first. Other nodes stand in where a key's own replicas are unreachable. If
-/// the system is leaderless already, all other settings stay as they are.
-fn leaderless(scenario: &Scenario, otherwise: Otherwise) -> LeaderlessConfig {
+/// Leaderless replication that stays available on both sides of a partition. For low latency, one replica is enough: R
+/// = W = 1. For consistency, it is linearizable while there is no partition: reads and writes wait for two of three
+/// replicas so that they overlap, reads write back what they return, and writes fetch the latest timestamp first.
+/// Fallback nodes replace unreachable replicas. If the system is already leaderless, its other settings are kept.
+fn leaderless_config_for(scenario: &Scenario, otherwise: Otherwise) -> LeaderlessConfig {
     let nodes = scenario.world.nodes;
     let before = match &scenario.system {
         System::Leaderless(config) => config.clone(),
@@ -189,8 +191,8 @@ fn leaderless(scenario: &Scenario, otherwise: Otherwise) -> LeaderlessConfig {
     let is_leaderless = matches!(scenario.system, System::Leaderless(_));
     let (n, waits_for) = match otherwise {
         Otherwise::BeFast if is_leaderless && before.n > 1 => (before.n, 1),
-        Otherwise::BeFast => (if nodes <= ALL_KEEP { nodes } else { 3 }, 1),
-        Otherwise::Wait => (3, OVERLAP),
+        Otherwise::BeFast => (if nodes <= MAX_FULLY_REPLICATED_NODES { nodes } else { 3 }, 1),
+        Otherwise::Wait => (3, OVERLAPPING_QUORUM),
     };
     let usual = LeaderlessConfig::default().detector;
     let detector = if before.detector == Detector::Off { usual } else { before.detector };
@@ -270,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn there_and_back_is_where_it_began_with_what_is_known() {
+    fn switching_back_restores_known_settings() {
         let first = scenario(5, 20_000, System::Raft(RaftConfig { pre_vote: true, ..RaftConfig::default() }));
         let known = [Arc::new(first.clone())];
         for there in [PA_EL, PC_EL, PA_EC] {
@@ -295,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn people_ask_the_nearest_copy_where_it_may_answer_and_a_leader_wherever_it_is() {
+    fn clients_use_the_nearest_replica_or_the_leader_by_class() {
         let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
         let client = |contact| ClientConfig { contact, ..ClientConfig::default() };
         first.world.clients = [Contact::Sticky, Contact::Sticky, Contact::Pinned(NodeId(2))].map(client).to_vec();
@@ -309,13 +311,13 @@ mod tests {
     }
 
     #[test]
-    fn who_is_cut_off_from_the_replica_beside_them_asks_the_next() {
+    fn cut_off_client_moves_to_the_next_replica() {
         let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
         first.world.clients = vec![ClientConfig::default(), ClientConfig::default()];
         let mut there = with_class(PA_EL, &first, &[]);
         let [alice, n1, n2, n5] = [ClientId(0).into(), NodeId(1).into(), NodeId(2).into(), NodeId(5).into()];
         let mut contact = |command| {
-            keep_in_reach(&mut there, &[(Moment::default(), command)]);
+            reassign_cut_off_clients(&mut there, &[(Moment::default(), command)]);
             there.world.clients[0].contact
         };
         assert_eq!(contact(Command::Isolate(n1)), Contact::Near(NodeId(5)), "nothing lies between them");
@@ -323,12 +325,12 @@ mod tests {
             contact(Command::Partition { groups: vec![vec![alice, n2], vec![n1, n5]] }),
             Contact::Near(NodeId(2))
         );
-        assert_eq!(contact(Command::CutMany(vec![Wire::both(n2, alice)])), Contact::Near(NodeId(3)));
+        assert_eq!(contact(Command::CutMany(vec![LinkSpec::both(n2, alice)])), Contact::Near(NodeId(3)));
         assert_eq!(contact(Command::Isolate(alice)), Contact::Near(NodeId(3)), "there is no other");
     }
 
     #[test]
-    fn what_was_claimed_of_the_one_is_not_claimed_of_the_other() {
+    fn claims_are_dropped_when_the_class_changes() {
         let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
         let literal = Literal { holds: true, fact: Fact::Leaders(Comparison::exactly(1)) };
         let (name, predicate) = ("one leader".to_owned(), Predicate::All(vec![literal]));
@@ -340,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn elections_are_as_slow_as_the_links() {
+    fn election_timeouts_scale_with_link_delay() {
         let timeout = |delay: u64| {
             let first =
                 scenario(5, delay, System::Leaderless(LeaderlessConfig { r: 1, w: 1, ..LeaderlessConfig::default() }));

@@ -3,58 +3,60 @@
 
 use netsplit_session::lesson::Scenario;
 
-use super::{Setting, on_map};
+use super::{SettingField, on_map};
 
-const TABLE: &str = include_str!("../../../../assets/networks.tsv");
+const PRESETS_TSV: &str = include_str!("../../../../assets/networks.tsv");
 
 /// A network with matching timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Preset {
+pub struct NetworkPreset {
     pub name: &'static str,
+    /// The preset's setting values, separated by tabs.
     values: &'static str,
-    /// Whether the servers are put into regions, from which the delays follow.
+    /// Whether the nodes are placed in regions, which then determine the delays.
     is_map: bool,
 }
 
 /// The rows of the table: the first cell, and the rest.
 fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    TABLE.lines().filter_map(|row| row.split_once('\t'))
+    PRESETS_TSV.lines().filter_map(|row| row.split_once('\t'))
 }
 
 /// The keys of the settings in the columns.
-pub(super) fn keys() -> impl Iterator<Item = &'static str> {
+pub(super) fn column_keys() -> impl Iterator<Item = &'static str> {
     rows().next().into_iter().flat_map(|(_, keys)| keys.split('\t'))
 }
 
-pub fn presets() -> impl Iterator<Item = Preset> {
-    let networks = || rows().skip(1).map(|(name, values)| Preset { name, values, is_map: false });
+pub fn presets() -> impl Iterator<Item = NetworkPreset> {
+    let networks = || rows().skip(1).map(|(name, values)| NetworkPreset { name, values, is_map: false });
     // Across oceans, the timeouts of the slowest network fit.
-    let map = networks().last().map(|slowest| Preset { name: "On a map", is_map: true, ..slowest });
+    let map = networks().last().map(|slowest| NetworkPreset { name: "On a map", is_map: true, ..slowest });
     networks().chain(map)
 }
 
-impl Preset {
+impl NetworkPreset {
     /// Applies it to a scenario: to the links between nodes and to clients, and to those of the settings that its system has.
-    pub fn set(self, scenario: &mut Scenario) {
-        let all: Vec<Setting> = Setting::all(&scenario.system).collect();
-        for (key, value) in keys().zip(self.values.split('\t')) {
-            let ends = all.iter().filter(|setting| setting.of.key() == key);
+    pub fn apply(self, scenario: &mut Scenario) {
+        let all: Vec<SettingField> = SettingField::all(&scenario.system).collect();
+        for (key, value) in column_keys().zip(self.values.split('\t')) {
+            let ends = all.iter().filter(|setting| setting.setting.key() == key);
             for (setting, text) in ends.zip(value.split('-')) {
                 setting.set(scenario, text).expect("a test puts every row into every system");
             }
         }
         scenario.world.network.to_clients.delay = scenario.world.network.between_nodes.delay;
         if self.is_map {
-            on_map::put(scenario);
+            on_map::assign_regions(scenario);
         } else {
-            on_map::take_off(scenario);
+            on_map::clear_regions(scenario);
         }
     }
 
+    /// Whether the scenario already matches this preset.
     #[must_use]
-    pub fn is_set(self, scenario: &Scenario) -> bool {
+    pub fn is_applied(self, scenario: &Scenario) -> bool {
         let mut set = scenario.clone();
-        self.set(&mut set);
+        self.apply(&mut set);
         set == *scenario
     }
 }

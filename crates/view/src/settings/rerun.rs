@@ -6,16 +6,17 @@ use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::sim::Command;
 
-use crate::describe::{Names, command};
+use crate::describe::{Names, describe_command};
 
-const CHANGED: &str = " (changed)";
+/// Appended to the title of a scenario whose protocol or settings were changed.
+const CHANGED_SUFFIX: &str = " (changed)";
 
-/// Whether a scenario runs with another protocol or other settings of it than its author's.
+/// Whether the scenario's protocol or protocol settings differ from its author's.
 pub(crate) fn is_changed(scenario: &Scenario) -> bool {
-    scenario.title.ends_with(CHANGED)
+    scenario.title.ends_with(CHANGED_SUFFIX)
 }
 
-/// What to run.
+/// Everything needed to replay a run with changed settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rerun {
     /// The scenario, without what no longer fits into it.
@@ -23,20 +24,20 @@ pub struct Rerun {
     /// The commands, each at its time.
     pub record: RunRecord,
     /// The time to which the cursor goes.
-    pub now: SimTime,
-    /// What was left out, in words.
-    pub left_out: Vec<String>,
+    pub cursor_time: SimTime,
+    /// Descriptions of the commands that no longer apply.
+    pub dropped_commands: Vec<String>,
 }
 
-/// Prepares the run of a session once more, with another scenario.
+/// Prepares a replay of the session's commands on another scenario.
 ///
 /// # Errors
-/// When that scenario cannot run.
-pub fn rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
-    let (mut scenario, mut left_out) = fitting(scenario);
-    // A title such as "Like Cassandra" must not pass for the name of what runs now.
+/// If that scenario is invalid.
+pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
+    let (mut scenario, mut left_out) = drop_inapplicable(scenario);
+    // A title such as "Like Cassandra" no longer describes the changed system.
     if scenario.system != session.scenario().system && !is_changed(&scenario) {
-        scenario.title += CHANGED;
+        scenario.title += CHANGED_SUFFIX;
     }
     let problems = scenario.problems();
     if !problems.is_empty() {
@@ -47,15 +48,15 @@ pub fn rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<Scenari
     let mut scheduled = scenario.world.schedule.iter().peekable();
     let mut commands = Vec::new();
     for (moment, it) in session.active_branch().commands() {
-        while scheduled.next_if(|(at, _)| *at <= moment.time).is_some_and(|(_, it)| adds(it)) {
+        while scheduled.next_if(|(at, _)| *at <= moment.time).is_some_and(|(_, it)| adds_node(it)) {
             nodes += 1;
         }
         if it.check(nodes, clients).is_err() {
-            left_out.push(command(it, &Names::new(&scenario.world)));
+            left_out.push(describe_command(it, &Names::new(&scenario.world)));
             continue;
         }
-        nodes += u8::from(adds(it));
-        // With other settings the events are others: only the time is the same.
+        nodes += u8::from(adds_node(it));
+        // Other settings produce other events, so only the time carries over.
         commands.push((Moment { time: moment.time, events: u64::MAX }, it.clone()));
     }
     let now = session.now().time;
@@ -70,15 +71,16 @@ pub fn rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<Scenari
         hash: 0,
         stores: Vec::new(),
     };
-    Ok(Rerun { scenario, record, now, left_out })
+    Ok(Rerun { scenario, record, cursor_time: now, dropped_commands: left_out })
 }
 
-fn adds(command: &Command) -> bool {
+fn adds_node(command: &Command) -> bool {
     matches!(command, Command::AddNode)
 }
 
-/// Leaves out what names nodes that do not exist, and the claims and the bet, which are about the author's settings.
-fn fitting(mut scenario: Scenario) -> (Scenario, Vec<String>) {
+/// Removes whatever refers to nodes that don't exist, as well as the claims and the prediction, which assume the
+/// author's settings. Also returns descriptions of the removed commands.
+fn drop_inapplicable(mut scenario: Scenario) -> (Scenario, Vec<String>) {
     scenario.claims.clear();
     scenario.story.bet = None;
     let mut left_out = Vec::new();
@@ -88,10 +90,10 @@ fn fitting(mut scenario: Scenario) -> (Scenario, Vec<String>) {
     netsplit_sim::base::sort_by_key(&mut schedule, |(time, _)| *time);
     for (time, it) in schedule {
         if it.check(nodes, clients).is_ok() {
-            nodes = nodes.saturating_add(u8::from(adds(&it)));
+            nodes = nodes.saturating_add(u8::from(adds_node(&it)));
             scenario.world.schedule.push((time, it));
         } else {
-            left_out.push(command(&it, &Names::new(&scenario.world)));
+            left_out.push(describe_command(&it, &Names::new(&scenario.world)));
         }
     }
     let nodes = scenario.world.nodes;

@@ -1,10 +1,10 @@
-//! Every setting can be read and written back, and invalid values are refused in words.
+//! Every setting can be read and written back, and invalid values are rejected with a message.
 
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_protocols::raft::node::RaftConfig;
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{Distribution, NodeId, SimDuration, SimTime};
-use netsplit_sim::sim::{ClientConfig, Command, Wire, WorldConfig};
+use netsplit_sim::sim::{ClientConfig, Command, LinkSpec, WorldConfig};
 
 use super::*;
 
@@ -32,11 +32,11 @@ fn leaderless() -> Scenario {
     Scenario { system: System::Leaderless(LeaderlessConfig { n: 4, ..LeaderlessConfig::default() }), ..scenario() }
 }
 
-fn settings(scenario: &Scenario) -> Vec<Setting> {
-    Setting::all(&scenario.system).collect()
+fn settings(scenario: &Scenario) -> Vec<SettingField> {
+    SettingField::all(&scenario.system).collect()
 }
 
-fn named(scenario: &Scenario, name: &str) -> Setting {
+fn named(scenario: &Scenario, name: &str) -> SettingField {
     let all = settings(scenario);
     *all.iter().find(|it| it.name() == name).unwrap_or_else(|| panic!("{name} is none of {all:?}"))
 }
@@ -48,7 +48,7 @@ fn put(scenario: &mut Scenario, name: &str, text: &str) -> Result<String, String
 }
 
 #[test]
-fn what_is_read_can_be_put_back_and_changes_nothing() {
+fn writing_back_a_value_changes_nothing() {
     for scenario in [scenario(), leaderless()] {
         assert!(settings(&scenario).len() > 12);
         for setting in settings(&scenario) {
@@ -61,15 +61,15 @@ fn what_is_read_can_be_put_back_and_changes_nothing() {
 }
 
 #[test]
-fn each_setting_changes_itself_alone() {
+fn each_setting_changes_only_itself() {
     for (scenario, number) in [(scenario(), "7"), (leaderless(), "3")] {
         for setting in settings(&scenario) {
             let was = setting.get(&scenario);
-            let text = match setting.entry() {
-                Entry::Switch if was == "on" => "off".to_owned(),
-                Entry::Switch => "on".to_owned(),
-                Entry::Choice(all) => all[if was == all[0].key { all.len() - 1 } else { 0 }].key.to_owned(),
-                Entry::Number(_) => number.to_owned(),
+            let text = match setting.input_kind() {
+                InputKind::Switch if was == "on" => "off".to_owned(),
+                InputKind::Switch => "on".to_owned(),
+                InputKind::Choice(all) => all[if was == all[0].key { all.len() - 1 } else { 0 }].key.to_owned(),
+                InputKind::Number(_) => number.to_owned(),
             };
             let mut other = scenario.clone();
             setting.set(&mut other, &text).unwrap_or_else(|error| panic!("{}: {error}", setting.name()));
@@ -77,14 +77,14 @@ fn each_setting_changes_itself_alone() {
             let found = differences(&scenario, &other);
             assert!(found.iter().any(|words| words.starts_with(&setting.name())), "{found:?}");
             // Switching something off also empties the settings that depend on it.
-            let own = |it: &Setting| *it == setting || depends(*it, setting);
+            let own = |it: &SettingField| *it == setting || depends(*it, setting);
             assert_eq!(found.len(), settings(&scenario).iter().filter(|it| own(it)).count(), "{found:?}");
         }
     }
 }
 
 /// Whether a setting depends on how another is switched.
-fn depends(one: Setting, other: Setting) -> bool {
+fn depends(one: SettingField, other: SettingField) -> bool {
     match other.name().as_str() {
         "Storage" => one.name() == "A lock's lease",
         "Replicas compare" => ["Compare every", "Send at most"].contains(&one.name().as_str()),
@@ -94,7 +94,7 @@ fn depends(one: Setting, other: Setting) -> bool {
 }
 
 #[test]
-fn what_is_not_in_use_is_empty_and_a_number_brings_it_into_use() {
+fn unused_setting_is_empty_until_given_a_number() {
     let mut it = leaderless();
     let mut put = |name: &str, text: &str| put(&mut it, name, text).expect("it can be");
     assert_eq!(put("Replicas compare", "off"), "off");
@@ -110,7 +110,7 @@ fn what_is_not_in_use_is_empty_and_a_number_brings_it_into_use() {
 }
 
 #[test]
-fn a_setting_of_another_system_is_refused() {
+fn setting_of_another_system_is_rejected() {
     for (mut scenario, other) in [(scenario(), leaderless()), (leaderless(), scenario())] {
         let before = scenario.clone();
         let own = settings(&scenario);
@@ -123,7 +123,7 @@ fn a_setting_of_another_system_is_refused() {
 }
 
 #[test]
-fn nonsense_is_refused_in_words() {
+fn invalid_values_are_rejected_with_a_message() {
     let mut it = scenario();
     let mut refused = |name: &str, text: &str| put(&mut it, name, text).expect_err("it is nonsense");
     assert_eq!(refused("Nodes", "10"), "is not between 1 and 9");
@@ -151,22 +151,25 @@ fn a_problem_belongs_to_a_setting() {
 #[test]
 fn a_preset_is_recognised_and_can_run() {
     let systems = || System::NAMES.iter().filter_map(|name| System::named(name));
-    for key in networks::keys() {
-        let mut all = systems().flat_map(|system| Setting::all(&system).collect::<Vec<_>>());
-        assert!(all.any(|setting| setting.of.key() == key), "no system has the setting `{key}` of assets/networks.tsv");
+    for key in networks::column_keys() {
+        let mut all = systems().flat_map(|system| SettingField::all(&system).collect::<Vec<_>>());
+        assert!(
+            all.any(|setting| setting.setting.key() == key),
+            "no system has the setting `{key}` of assets/networks.tsv"
+        );
     }
     for preset in presets() {
         for system in systems() {
             let mut it = Scenario { system, ..scenario() };
-            preset.set(&mut it);
-            assert!(preset.is_set(&it));
+            preset.apply(&mut it);
+            assert!(preset.is_applied(&it));
             assert_eq!(it.problems(), []);
-            assert_eq!(presets().filter(|other| other.is_set(&it)).count(), 1);
+            assert_eq!(presets().filter(|other| other.is_applied(&it)).count(), 1);
         }
     }
     let mut it = scenario();
     let wide = presets().find(|preset| preset.name.starts_with("Wide area"));
-    wide.expect("there is a wide area network").set(&mut it);
+    wide.expect("there is a wide area network").apply(&mut it);
     let delay = Distribution::Uniform { min: SimDuration::from_millis(40), max: SimDuration::from_millis(80) };
     assert_eq!((it.world.network.between_nodes.delay, it.world.network.to_clients.delay), (delay, delay));
     let raft = it.system.as_raft().expect("it is Raft");
@@ -175,16 +178,16 @@ fn a_preset_is_recognised_and_can_run() {
 }
 
 #[test]
-fn the_map_takes_everybody_and_lets_them_go() {
-    let all: Vec<Preset> = presets().collect();
+fn map_preset_can_be_applied_and_removed() {
+    let all: Vec<NetworkPreset> = presets().collect();
     let (wide, map) = (all[all.len() - 2], all[all.len() - 1]);
     let mut it = scenario();
-    wide.set(&mut it);
+    wide.apply(&mut it);
     let before = it.clone();
-    map.set(&mut it);
+    map.apply(&mut it);
     assert_eq!((it.world.regions.len(), it.problems()), (6, Vec::new()));
     assert_eq!(differences(&before, &it), ["On a map"]);
-    wide.set(&mut it);
+    wide.apply(&mut it);
     assert_eq!(it, before);
 }
 
@@ -192,7 +195,7 @@ fn the_map_takes_everybody_and_lets_them_go() {
 fn session() -> Session {
     let mut session = Session::new(&scenario(), 1).expect("it can run");
     session.advance(SimTime::from_millis(1_000));
-    session.apply(&Command::Cut(Wire::both(NodeId(1), NodeId(5)))).expect("the link is there");
+    session.apply(&Command::Cut(LinkSpec::both(NodeId(1), NodeId(5)))).expect("the link is there");
     session.advance(SimTime::from_millis(1_500));
     session.apply(&Command::Pause(NodeId(2))).expect("n2 is there");
     session.advance(SimTime::from_secs(2));
@@ -200,16 +203,16 @@ fn session() -> Session {
 }
 
 #[test]
-fn a_rerun_gives_every_command_at_its_time_and_stands_where_the_run_stood() {
+fn rerun_replays_commands_at_their_times_up_to_the_cursor() {
     let session = session();
     let mut next = session.scenario().clone();
     put(&mut next, "Heartbeat every", "20").expect("a number");
-    let again = rerun(&session, next).expect("it can run");
-    assert!(again.left_out.is_empty(), "{:?}", again.left_out);
+    let again = prepare_rerun(&session, next).expect("it can run");
+    assert!(again.dropped_commands.is_empty(), "{:?}", again.dropped_commands);
     let mut replay = Replay::new(&again.scenario, again.record).expect("it can run");
     while !replay.advance_some(100).expect("each command can be carried out") {}
     let run = replay.finish().expect("it is done");
-    assert_eq!(run.now().time, again.now);
+    assert_eq!(run.now().time, again.cursor_time);
     let times = |session: &Session| -> Vec<_> {
         session.active_branch().commands().iter().map(|(moment, command)| (moment.time, command.clone())).collect()
     };
@@ -220,29 +223,30 @@ fn a_rerun_gives_every_command_at_its_time_and_stands_where_the_run_stood() {
         by_hand.advance(time);
         by_hand.apply(&command).expect("it can be carried out");
     }
-    by_hand.advance(again.now);
+    by_hand.advance(again.cursor_time);
     assert_eq!(run.trace_hash(), by_hand.trace_hash());
 }
 
 #[test]
-fn what_names_a_node_that_is_gone_is_left_out_and_said() {
+fn commands_for_removed_nodes_are_dropped_and_listed() {
     let session = session();
     let mut next = session.scenario().clone();
     put(&mut next, "Nodes", "3").expect("a number");
-    let again = rerun(&session, next).expect("it can run");
-    assert_eq!(again.left_out, ["n5 crashes", "the link n1-n5 is cut"]);
+    let again = prepare_rerun(&session, next).expect("it can run");
+    assert_eq!(again.dropped_commands, ["n5 crashes", "the link n1-n5 is cut"]);
     assert_eq!(again.record.commands.len(), 1);
     let mut wrong = session.scenario().clone();
     put(&mut wrong, "Election timeout, shortest", "900").expect("a number");
-    assert!(rerun(&session, wrong).is_err());
+    assert!(prepare_rerun(&session, wrong).is_err());
 }
 
 #[test]
-fn each_phrase_has_a_place_for_each_of_its_values() {
+fn each_phrase_has_a_placeholder_per_value() {
     for name in System::NAMES {
-        for setting in Setting::all(&System::named(name).expect("it is in the list")) {
-            let places = if setting.end.is_some() { 2 } else { usize::from(setting.entry() != Entry::Switch) };
-            let phrase = setting.of.phrase();
+        for setting in SettingField::all(&System::named(name).expect("it is in the list")) {
+            let places =
+                if setting.range_end.is_some() { 2 } else { usize::from(setting.input_kind() != InputKind::Switch) };
+            let phrase = setting.setting.phrase();
             assert!(!phrase.is_empty() && phrase.matches("{}").count() == places, "{name}, {setting:?}: {phrase}");
         }
     }
@@ -254,7 +258,7 @@ fn each_phrase_has_a_place_for_each_of_its_values() {
 fn a_setting_says_which_of_its_values_lead_to_another_class() {
     let at_one = LeaderlessConfig { n: 3, r: 1, w: 1, sloppy: false, ..LeaderlessConfig::default() };
     let at_one = Scenario { system: System::Leaderless(at_one), ..scenario() };
-    let leads_to = |name| named(&at_one, name).leads_to(&at_one);
+    let leads_to = |name| named(&at_one, name).class_change_hint(&at_one);
     assert_eq!(
         leads_to("A write waits for, W"),
         "If set to 2 or 3, the system refuses during a cut and otherwise is fast (PC/EL).",

@@ -1,9 +1,9 @@
 //! Numbers as users enter them, with decimals where the entered unit is coarser than the stored one.
 
-use netsplit_sim::protocol::settings::{Number, Unit};
+use netsplit_sim::protocol::settings::{NumberLimits, Unit};
 
 /// The number of decimals between the entered unit and the stored one.
-fn places(unit: Unit) -> usize {
+fn decimal_places(unit: Unit) -> usize {
     match unit {
         Unit::Count(_) => 0,
         Unit::Milliseconds => 3,
@@ -13,8 +13,8 @@ fn places(unit: Unit) -> usize {
 }
 
 /// A number as it is entered: "150", "0.4".
-pub(super) fn show(number: u64, unit: Unit) -> String {
-    let places = places(unit);
+pub(super) fn format_number(number: u64, unit: Unit) -> String {
+    let places = decimal_places(unit);
     let unit = 10_u64.pow(places as u32);
     let fraction = format!("{:0places$}", number % unit);
     match fraction.trim_end_matches('0') {
@@ -24,8 +24,8 @@ pub(super) fn show(number: u64, unit: Unit) -> String {
 }
 
 /// Parses an entered number, and checks its range.
-pub(super) fn read(text: &str, Number { unit, min, max }: Number) -> Result<u64, String> {
-    let places = places(unit);
+pub(super) fn parse_number(text: &str, NumberLimits { unit, min, max }: NumberLimits) -> Result<u64, String> {
+    let places = decimal_places(unit);
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let is_number = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty() || whole.len() > 12 || !is_number(whole) || !is_number(fraction) {
@@ -42,6 +42,6 @@ pub(super) fn read(text: &str, Number { unit, min, max }: Number) -> Result<u64,
     if (min..=max).contains(&number) {
         Ok(number)
     } else {
-        Err(format!("is not between {} and {}", show(min, unit), show(max, unit)))
+        Err(format!("is not between {} and {}", format_number(min, unit), format_number(max, unit)))
     }
 }

@@ -2,31 +2,34 @@
 
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{Distribution, TimeSpan};
-use netsplit_sim::protocol::settings::{Field, Number, Section, Setting, Unit, Value, Word};
+use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Section, Setting, SettingType, Unit};
 use netsplit_sim::sim::ClientConfig;
 
-use super::Held;
+use super::SettingsHolder;
 
-impl Held for Scenario {
-    fn of(scenario: &Scenario) -> Option<&Self> {
+impl SettingsHolder for Scenario {
+    fn from_scenario(scenario: &Scenario) -> Option<&Self> {
         Some(scenario)
     }
 
-    fn of_mut(scenario: &mut Scenario) -> Option<&mut Self> {
+    fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self> {
         Some(scenario)
     }
 }
 
-pub(super) const SECTIONS: &[Section<Scenario>] = &[Section { name: "Cluster and network", settings: &NETWORK }];
+/// The setting sections that all systems share.
+pub(super) const SECTIONS: &[Section<Scenario>] =
+    &[Section { name: "Cluster and network", settings: &NETWORK_SETTINGS }];
 
-const NETWORK: [Setting<Scenario>; 3] = [
+/// The settings for the node count, message delay and message loss.
+const NETWORK_SETTINGS: [Setting<Scenario>; 3] = [
     Setting {
         key: "nodes",
         name: "Nodes",
         phrase: "There are {} nodes.",
         sentence: "How many nodes there are.",
-        value: Value::Number(
-            Number::count(1, Scenario::NODES_MAX as u64, ""),
+        value: SettingType::Number(
+            NumberLimits::count(1, Scenario::NODES_MAX as u64, ""),
             Field {
                 get: |it| Some(it.world.nodes.into()),
                 set: |it, nodes| it.world.nodes = nodes.map_or(it.world.nodes, |nodes| nodes as u8),
@@ -38,10 +41,10 @@ const NETWORK: [Setting<Scenario>; 3] = [
         name: "Delay",
         phrase: "A message takes {} to {}.",
         sentence: "How long a message takes, one way.",
-        value: Value::Span(
-            Number { min: 0, ..Number::TIMER },
+        value: SettingType::Span(
+            NumberLimits { min: 0, ..NumberLimits::TIMER },
             Field {
-                get: |it| span(&it.world.network.between_nodes.delay),
+                get: |it| delay_range(&it.world.network.between_nodes.delay),
                 set: |it, TimeSpan { min, max }| {
                     it.world.network.between_nodes.delay = Distribution::Uniform { min, max }
                 },
@@ -53,8 +56,8 @@ const NETWORK: [Setting<Scenario>; 3] = [
         name: "Loss",
         phrase: "{} of messages are lost.",
         sentence: "The chance that a message is lost.",
-        value: Value::Number(
-            Number { unit: Unit::PerCent, min: 0, max: 1_000_000 },
+        value: SettingType::Number(
+            NumberLimits { unit: Unit::PerCent, min: 0, max: 1_000_000 },
             Field {
                 get: |it| Some(it.world.network.between_nodes.loss_ppm.into()),
                 set: |it, ppm| {
@@ -66,34 +69,39 @@ const NETWORK: [Setting<Scenario>; 3] = [
     },
 ];
 
-/// What clients do without an answer. Only for systems that can tell a retry from a new request.
-pub(super) const CLIENTS: Section<Scenario> = Section { name: "Clients", settings: &[RETRIES] };
+/// The section for client retries. Only for systems that can tell a retry from a new request.
+pub(super) const CLIENTS_SECTION: Section<Scenario> = Section { name: "Clients", settings: &[RETRY_SETTING] };
 
-const RETRIES: Setting<Scenario> = Setting {
+/// The setting for what clients do after a timeout.
+const RETRY_SETTING: Setting<Scenario> = Setting {
     key: "",
     name: "Without an answer",
     phrase: "Without an answer, people {}.",
     sentence: "What clients do when no answer comes in time.",
-    value: Value::Choice(
+    value: SettingType::Choice(
         &[
-            Word {
+            ChoiceOption {
                 key: "never",
                 name: "do not retry",
                 sentence: "Without an answer, a client does not know whether the write was made.",
             },
-            Word { key: "again", name: "retry", sentence: "If only the answer was lost, the write is made twice." },
-            Word {
+            ChoiceOption {
+                key: "again",
+                name: "retry",
+                sentence: "If only the answer was lost, the write is made twice.",
+            },
+            ChoiceOption {
                 key: "named",
                 name: "retry with an ID",
                 sentence: "Each write has an ID, so servers recognize a retry and make the write once.",
             },
         ],
-        Field { get: retries, set: set_retries },
+        Field { get: retry_choice, set: set_retry_choice },
     ),
 };
 
 /// The ends of a delay as they are entered. For a distribution with a tail, the upper end is the median.
-fn span(delay: &Distribution) -> TimeSpan {
+fn delay_range(delay: &Distribution) -> TimeSpan {
     let (min, max) = match *delay {
         Distribution::Constant(length) => (length, length),
         Distribution::Uniform { min, max } => (min, max),
@@ -104,8 +112,9 @@ fn span(delay: &Distribution) -> TimeSpan {
     TimeSpan { min, max }
 }
 
-/// What the most careful client of a scenario does without an answer.
-fn retries(scenario: &Scenario) -> usize {
+/// The index of the scenario's retry option: 0 if no client retries after a timeout, 1 if some do, and 2 if there are
+/// also sessions.
+fn retry_choice(scenario: &Scenario) -> usize {
     let does = |what: fn(&ClientConfig) -> bool| scenario.world.clients.iter().any(what);
     match (does(|client| client.retry.after_unknown), does(|client| client.session)) {
         (false, _) => 0,
@@ -114,7 +123,8 @@ fn retries(scenario: &Scenario) -> usize {
     }
 }
 
-fn set_retries(scenario: &mut Scenario, at: usize) {
+/// Applies the retry option with this index to all clients.
+fn set_retry_choice(scenario: &mut Scenario, at: usize) {
     for client in &mut scenario.world.clients {
         client.retry.after_unknown = at > 0;
         // A client that never retries may still have a session, for its reads.

@@ -1,50 +1,59 @@
-//! The last answer to a client, and how long it took: read from the chronicle up to the moment that is shown.
+//! A client's last response and its latency, read from the trace index up to the moment on display.
 
-use netsplit_protocols::leaderless::node::united;
+use netsplit_protocols::leaderless::node::union_of_lists;
 use netsplit_sim::base::{ClientId, OpId, SimDuration};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::Outcome;
 
-use super::clients::Told;
-use crate::chronicle::{Chronicle, OperationBar};
-use crate::describe::{asked, outcome};
+use super::clients::ClientOutcome;
+use crate::describe::{describe_operation, long_outcome};
+use crate::trace_index::{OperationSpan, TraceIndex};
 
-/// The last answer to a client.
+/// A completed request and its response, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct ResponseSummary {
     pub op: OpId,
     /// The operation: "writes x = 5".
-    pub asked: String,
-    pub told: Told,
-    /// The answer: "ok", "reads 5", "no answer".
-    pub words: String,
+    pub request: String,
+    pub outcome: ClientOutcome,
+    /// The response as text: "ok", "reads 5", "no answer".
+    pub text: String,
     /// How long it took.
-    pub after: SimDuration,
+    pub latency: SimDuration,
 }
 
-/// The last answer that a client had before a record of the trace.
+/// A client's last response within the first `seen` trace records.
 #[must_use]
-pub fn last_answer(chronicle: &Chronicle, client: ClientId, seen: u64) -> Option<Answer> {
-    let own = chronicle.operations().iter().rev().filter(|bar| bar.client == client && has_ended(bar, seen));
-    let last = own.take(OPEN_MAX).max_by_key(|bar| bar.ended.as_ref().map(|(stamp, _)| stamp.record))?;
-    answer(last, seen)
+pub fn last_response(trace_index: &TraceIndex, client: ClientId, seen: u64) -> Option<ResponseSummary> {
+    let own =
+        trace_index.operations().iter().rev().filter(|op_span| op_span.client == client && has_ended(op_span, seen));
+    let last = own
+        .take(MAX_CONCURRENT_OPERATIONS)
+        .max_by_key(|op_span| op_span.ended.as_ref().map(|(point, _)| point.record))?;
+    response_summary(last, seen)
 }
 
-fn has_ended(bar: &OperationBar, seen: u64) -> bool {
-    bar.ended.as_ref().is_some_and(|(stamp, _)| stamp.record.0 < seen)
+fn has_ended(op_span: &OperationSpan, seen: u64) -> bool {
+    op_span.ended.as_ref().is_some_and(|(point, _)| point.record.0 < seen)
 }
 
-/// The answer to an operation, if there was one before a record of the trace.
+/// An operation's response, if it came within the first `seen` trace records.
 #[must_use]
-pub fn answer(bar: &OperationBar, seen: u64) -> Option<Answer> {
-    let (stamp, end) = bar.ended.as_ref().filter(|_| has_ended(bar, seen))?;
-    let told = match end {
-        Outcome::Ok { .. } => Told::Ok,
-        Outcome::Failed(_) => Told::Failed,
-        Outcome::Unknown => Told::Unknown,
+pub fn response_summary(op_span: &OperationSpan, seen: u64) -> Option<ResponseSummary> {
+    let (point, end) = op_span.ended.as_ref().filter(|_| has_ended(op_span, seen))?;
+    let client_outcome = match end {
+        Outcome::Ok { .. } => ClientOutcome::Ok,
+        Outcome::Failed(_) => ClientOutcome::Failed,
+        Outcome::Unknown => ClientOutcome::Unknown,
     };
-    let (asked, words) = (asked(&bar.operation), outcome(&bar.operation, end));
-    Some(Answer { op: bar.op, asked, told, words, after: stamp.at.since(bar.invoked_at) })
+    let (asked, text) = (describe_operation(&op_span.operation), long_outcome(&op_span.operation, end));
+    Some(ResponseSummary {
+        op: op_span.op,
+        request: asked,
+        outcome: client_outcome,
+        text,
+        latency: point.at.since(op_span.invoked_at),
+    })
 }
 
 /// Concurrent versions (siblings) that a client has read. It may resolve the conflict.
@@ -58,9 +67,9 @@ pub struct Conflict {
 impl Conflict {
     /// The values that can be written to resolve the conflict, each with a label. The new version descends from all of these.
     #[must_use]
-    pub fn ways_out(&self) -> Vec<(String, Value)> {
+    pub fn resolutions(&self) -> Vec<(String, Value)> {
         let keep = |value: &Value| (format!("Keep {value}"), value.clone());
-        let both = united(&self.values);
+        let both = union_of_lists(&self.values);
         let all = if self.values.len() == 2 { "Keep both" } else { "Keep all" };
         let merged = (format!("{all}: {both}"), both);
         self.values.iter().map(keep).chain([merged]).collect()
@@ -70,21 +79,23 @@ impl Conflict {
 /// The unresolved conflicts in the clients' latest operations before a record. Any later operation of a client
 /// withdraws its conflict.
 #[must_use]
-pub fn conflicts(chronicle: &Chronicle, clients: usize, seen: u64) -> Vec<Conflict> {
-    let before = chronicle.operations().partition_point(|bar| bar.record.0 < seen);
-    let asked = &chronicle.operations()[..before];
-    let last = |client: usize| asked.iter().rev().take(RECENT).find(|bar| bar.client.slot() == client);
-    (0..clients).filter_map(last).filter_map(|bar| conflict(bar, seen)).collect()
+pub fn conflicts(trace_index: &TraceIndex, clients: usize, seen: u64) -> Vec<Conflict> {
+    let before = trace_index.operations().partition_point(|op_span| op_span.record.0 < seen);
+    let asked = &trace_index.operations()[..before];
+    let last =
+        |client: usize| asked.iter().rev().take(OPERATIONS_SEARCHED).find(|op_span| op_span.client.slot() == client);
+    (0..clients).filter_map(last).filter_map(|op_span| conflict(op_span, seen)).collect()
 }
 
-fn conflict(bar: &OperationBar, seen: u64) -> Option<Conflict> {
-    let (stamp, Outcome::Ok { values, .. }) = bar.ended.as_ref()? else { return None };
-    let has_read = bar.operation.update.is_read() && stamp.record.0 < seen && values.len() > 1;
-    has_read.then(|| Conflict { client: bar.client, key: bar.operation.key.clone(), values: values.clone() })
+fn conflict(op_span: &OperationSpan, seen: u64) -> Option<Conflict> {
+    let (point, Outcome::Ok { values, .. }) = op_span.ended.as_ref()? else { return None };
+    let has_read = op_span.operation.update.is_read() && point.record.0 < seen && values.len() > 1;
+    has_read.then(|| Conflict { client: op_span.client, key: op_span.operation.key.clone(), values: values.clone() })
 }
 
 /// A conflict that was read more than this many operations ago is no longer offered.
-const RECENT: usize = 64;
+const OPERATIONS_SEARCHED: usize = 64;
 
-/// A client with more pending operations than this may be shown an answer that is not its very last.
-const OPEN_MAX: usize = 16;
+/// How many of a client's operations are searched for its last response. With more concurrent operations than this, an
+/// earlier response may be shown.
+const MAX_CONCURRENT_OPERATIONS: usize = 16;

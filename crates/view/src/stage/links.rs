@@ -1,37 +1,37 @@
 //! Links between nodes on the stage: the state of each direction, and the delay.
 
-use netsplit_session::lesson::{between, one_way};
+use netsplit_session::lesson::{one_way_delay, round_trip_between};
 use netsplit_sim::base::{Distribution, Endpoint, SimDuration};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{Link, LinkHealth, LinkSettings, World};
 
 use super::SeenBy;
-use crate::describe::per_cent;
-use crate::map::{MapFrame, whole};
+use crate::describe::format_percent;
+use crate::map::{MapFrame, format_whole_ms};
 
 /// A link between two endpoints, in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkFrame {
-    /// The end with the lower name.
+    /// The endpoint with the lower ID.
     pub from: Endpoint,
     /// The other end.
     pub to: Endpoint,
     /// Whether messages pass from the first endpoint to the second.
-    pub there: bool,
-    /// Whether they pass back.
-    pub back: bool,
+    pub passes_forward: bool,
+    /// Whether messages pass from the second endpoint to the first.
+    pub passes_backward: bool,
     /// What sets it apart most from the cluster's usual links.
     pub state: LinkState,
     /// The delay of a message: "20 ms", "15–25 ms".
     pub delay: String,
-    /// There and back, on a map: "95 ms".
+    /// The round-trip time, if the run is on a map: "95 ms".
     pub round_trip: Option<String>,
     /// The loss in words: "30 % lost". Empty if no message is lost.
     pub loss: String,
     /// Its accessible name, with its state: "Link n1–n2, up".
-    pub name: String,
-    /// Whether its state is hidden from the party that looks.
-    pub is_dim: bool,
+    pub accessible_name: String,
+    /// Whether its state is hidden from the current viewpoint.
+    pub is_hidden: bool,
 }
 
 /// The state of a link at a glance.
@@ -53,7 +53,7 @@ pub enum LinkState {
 
 impl LinkState {
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Up => "up",
             Self::Cut => "cut",
@@ -79,7 +79,7 @@ impl LinkState {
 }
 
 /// All links between nodes.
-pub(super) fn links<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: Option<&MapFrame>) -> Vec<LinkFrame> {
+pub(super) fn link_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: Option<&MapFrame>) -> Vec<LinkFrame> {
     let usual = &world.config().network.between_nodes;
     let all: Vec<(Endpoint, Endpoint, &Link)> = world.links().collect();
     let is_pair =
@@ -87,44 +87,58 @@ pub(super) fn links<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: Option<
     let pairs = all.iter().filter(is_pair);
     let both = pairs.filter_map(|(from, to, there)| {
         let (_, _, back) = all.iter().find(|(other, one, _)| other == to && one == from)?;
-        // On a map a long way is nothing unusual.
+        // On a map, a delay that matches the distance doesn't count as slow.
         let places = map.and_then(|map| map.site(*from).zip(map.site(*to)));
-        let far = places.map(|(from, to)| LinkSettings { delay: one_way(between(from, to)), ..usual.clone() });
-        let mut link = frame((*from, *to), there, back, far.as_ref().unwrap_or(usual), seen_by);
-        if let Some(length) = map.and_then(|map| map.trips.between(*from, *to)) {
-            link.name += &format!(", {} there and back", whole(length));
-            link.round_trip = Some(whole(length));
+        let far = places
+            .map(|(from, to)| LinkSettings { delay: one_way_delay(round_trip_between(from, to)), ..usual.clone() });
+        let mut link = link_frame((*from, *to), there, back, far.as_ref().unwrap_or(usual), seen_by);
+        if let Some(length) = map.and_then(|map| map.round_trips.between(*from, *to)) {
+            link.accessible_name += &format!(", {} there and back", format_whole_ms(length));
+            link.round_trip = Some(format_whole_ms(length));
         }
         Some(link)
     });
     both.collect()
 }
 
-fn frame(
+/// The frame for a link, given its two directions and the settings that count as normal.
+fn link_frame(
     (from, to): (Endpoint, Endpoint),
     there: &Link,
     back: &Link,
     usual: &LinkSettings,
     seen_by: SeenBy,
 ) -> LinkFrame {
-    let is_dim = seen_by != SeenBy::Observer;
-    let passes = |link: &Link| link.health() == LinkHealth::Up || is_dim;
-    let state = if is_dim { LinkState::Up } else { state(there, back, usual) };
-    let delay = delay(&there.settings().delay);
+    let is_hidden = seen_by != SeenBy::Observer;
+    let passes = |link: &Link| link.health() == LinkHealth::Up || is_hidden;
+    let state = if is_hidden { LinkState::Up } else { classify_link(there, back, usual) };
+    let delay = format_delay(&there.settings().delay);
     let loss = there.settings().loss_ppm.max(back.settings().loss_ppm);
-    let mut name = format!("Link {from}–{to}, {}", state.word());
+    let mut name = format!("Link {from}–{to}, {}", state.label());
     if state == LinkState::OneWay {
         let (from, to) = if passes(there) { (from, to) } else { (to, from) };
         name += &format!(", only from {from} to {to}");
     }
-    let loss = if loss > 0 { format!("{} lost", per_cent(u64::from(loss))) } else { String::new() };
+    let loss = if loss > 0 { format!("{} lost", format_percent(u64::from(loss))) } else { String::new() };
     if !loss.is_empty() {
         name += &format!(", {loss}");
     }
-    LinkFrame { from, to, there: passes(there), back: passes(back), state, delay, round_trip: None, loss, name, is_dim }
+    LinkFrame {
+        from,
+        to,
+        passes_forward: passes(there),
+        passes_backward: passes(back),
+        state,
+        delay,
+        round_trip: None,
+        loss,
+        accessible_name: name,
+        is_hidden,
+    }
 }
 
-fn state(there: &Link, back: &Link, usual: &LinkSettings) -> LinkState {
+/// The most notable state of a link, compared with the normal settings.
+fn classify_link(there: &Link, back: &Link, usual: &LinkSettings) -> LinkState {
     let is_cut = |link: &Link| link.health() == LinkHealth::Cut;
     let differs = |link: &Link| link.settings().delay.median() > usual.delay.median();
     let loses = |link: &Link| link.settings().loss_ppm > 0;
@@ -139,10 +153,10 @@ fn state(there: &Link, back: &Link, usual: &LinkSettings) -> LinkState {
 }
 
 /// The delay as a label.
-fn delay(delay: &Distribution) -> String {
+fn format_delay(delay: &Distribution) -> String {
     match delay {
         Distribution::Constant(length) => length.to_string(),
-        Distribution::Uniform { min, max } => range(*min, *max),
+        Distribution::Uniform { min, max } => format_range(*min, *max),
         Distribution::Exponential { .. } | Distribution::LogNormal { .. } | Distribution::Pareto { .. } => {
             format!("~{}", delay.median())
         }
@@ -150,7 +164,7 @@ fn delay(delay: &Distribution) -> String {
 }
 
 /// Two durations as a range, in one unit if possible: "15–25 ms".
-fn range(min: SimDuration, max: SimDuration) -> String {
+fn format_range(min: SimDuration, max: SimDuration) -> String {
     let (low, high) = (min.to_string(), max.to_string());
     match (low.split_once(' '), high.split_once(' ')) {
         (Some((number, unit)), Some((_, other))) if unit == other => format!("{number}–{high}"),

@@ -5,41 +5,41 @@ use netsplit_sim::protocol::{Operation, Protocol, Update, Value};
 use netsplit_sim::sim::{LinkHealth, NodeSlot, World};
 
 use super::SeenBy;
-use super::clocks::ClockFace;
-use super::shown::Shown;
-use super::versions::{Holding, element};
+use super::clocks::ClockSkew;
+use super::disc_content::DiscContent;
+use super::versions::{ReplicaKeyState, element_text};
 
 /// One node on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFrame {
     pub id: NodeId,
     /// Its role, as shown by colour, shape and sign.
-    pub look: Look,
+    pub role: DisplayRole,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
-    /// Its own claim: "leader, term 7". If it is stale: "says: leader, term 6".
-    pub says: String,
-    /// What it holds of the key in view, in a few letters: "5"; empty if that is nothing or not known.
+    /// The role that the node claims: "leader, term 7", or "says: leader, term 6" if it is stale.
+    pub role_label: String,
+    /// A short form of its value for the key on display: "5". Empty if it has none or it is unknown.
     pub value: String,
-    /// What its disc shows.
-    pub shown: Shown,
-    /// What it holds of the key in view; none if nodes keep logs.
-    pub holding: Option<Holding>,
-    /// The answers that it waits for: "stored on 2 of 5, needs 3".
-    pub waits: Option<Tally>,
-    /// How far its wall clock is off, while any clock of the cluster is.
-    pub clock: Option<ClockFace>,
+    /// The values drawn on the node's disc.
+    pub disc: DiscContent,
+    /// Its versions of the key on display. `None` in log-based protocols.
+    pub key_state: Option<ReplicaKeyState>,
+    /// Its progress towards the quorum that it is waiting for: "stored on 2 of 5, needs 3".
+    pub quorum_progress: Option<QuorumProgress>,
+    /// Its wall clock's skew, shown while any clock in the cluster is skewed.
+    pub clock_skew: Option<ClockSkew>,
     /// What is unusual about its machine: a skewed clock, slow handling of inputs, a queue in its inbox.
-    pub oddities: Vec<String>,
-    /// Whether its state is hidden from the party that looks. It is then drawn faintly.
-    pub is_dim: bool,
+    pub anomalies: Vec<String>,
+    /// Whether its state is hidden from the current viewpoint. It is then drawn faintly.
+    pub is_hidden: bool,
     /// Its accessible name, with its state: "n1, leader, x = 5, 2 of 4 links cut".
-    pub name: String,
+    pub accessible_name: String,
 }
 
 /// The roles that the stage tells apart by colour, shape and sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Look {
+pub enum DisplayRole {
     /// Leads, or takes all writes.
     Leader,
     /// Believes that it leads, but a majority has moved on.
@@ -56,16 +56,16 @@ pub enum Look {
     Replica,
     /// Has no running process.
     Down,
-    /// Hidden from the party that looks.
+    /// Hidden from the current viewpoint.
     Unknown,
-    /// Keeps files beside a lock service, and is none of its servers.
+    /// The storage server that a lock protects. It isn't part of the lock service.
     Storage,
 }
 
-impl Look {
-    /// The sign on its badge. C and A are CAP's, so no role has them.
+impl DisplayRole {
+    /// The symbol on the role's badge. No role uses C or A, which are reserved for CAP.
     #[must_use]
-    pub fn sign(self, has_primary: bool) -> &'static str {
+    pub fn badge(self, has_primary: bool) -> &'static str {
         match self {
             Self::Leader | Self::StaleLeader if has_primary => "P",
             Self::Follower if has_primary => "B",
@@ -100,7 +100,7 @@ impl Look {
 
     /// Its label in the legend. `has_primary` says that the nodes are a primary and its backups.
     #[must_use]
-    pub fn word(self, has_primary: bool) -> &'static str {
+    pub fn label(self, has_primary: bool) -> &'static str {
         match self {
             Self::Leader if has_primary => "primary",
             Self::StaleLeader if has_primary => "old primary",
@@ -120,21 +120,21 @@ impl Look {
     }
 }
 
-/// How many of the members have answered.
+/// How many members have responded, out of the number needed for a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tally {
-    pub of: Counted,
-    pub have: u8,
+pub struct QuorumProgress {
+    pub counted: QuorumResponse,
+    pub received: u8,
     pub members: u8,
-    /// How many are needed.
-    pub need: u8,
+    /// The quorum size.
+    pub needed: u8,
 }
 
-/// What a tally counts.
+/// The kind of response that counts towards a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Counted {
-    /// Copies of an entry on disk.
-    Copies,
+pub enum QuorumResponse {
+    /// Replicas that have an entry on disk.
+    Stored,
     Votes,
     /// Pre-votes.
     PreVotes,
@@ -142,42 +142,55 @@ pub enum Counted {
     Replies,
 }
 
-impl Tally {
+impl QuorumProgress {
     /// The text under a node: "stored on 2 of 5, needs 3".
     #[must_use]
-    pub fn words(&self) -> String {
-        let Self { of, have, members, need } = self;
+    pub fn label(&self) -> String {
+        let Self { counted: of, received: have, members, needed: need } = self;
         match of {
-            Counted::Copies => format!("stored on {have} of {members}, needs {need}"),
-            Counted::Votes => format!("{have} of {members} votes, needs {need}"),
-            Counted::Replies => format!("{have} of {members} replies, needs {need}"),
-            Counted::PreVotes => format!("{have} of {members} would vote, needs {need}"),
+            QuorumResponse::Stored => format!("stored on {have} of {members}, needs {need}"),
+            QuorumResponse::Votes => format!("{have} of {members} votes, needs {need}"),
+            QuorumResponse::Replies => format!("{have} of {members} replies, needs {need}"),
+            QuorumResponse::PreVotes => format!("{have} of {members} would vote, needs {need}"),
         }
     }
 }
 
-/// The frame of a node without a process.
-pub(crate) fn down<P: Protocol>(world: &World<P>, id: NodeId, seen_by: SeenBy) -> NodeFrame {
-    let name = format!("{id}, down{}", cut_links(world, id, seen_by));
-    blank(id, Look::Down, "down".to_owned(), name)
+/// The frame of a node that is down.
+pub(crate) fn down_frame<P: Protocol>(world: &World<P>, id: NodeId, seen_by: SeenBy) -> NodeFrame {
+    let name = format!("{id}, down{}", cut_links_suffix(world, id, seen_by));
+    blank_frame(id, DisplayRole::Down, "down".to_owned(), name)
 }
 
 /// The frame of a node without any further state.
-pub(crate) fn blank(id: NodeId, look: Look, says: String, name: String) -> NodeFrame {
+pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: String) -> NodeFrame {
     let (oddities, value) = (Vec::new(), String::new());
-    let (is_paused, is_dim) = (false, false);
+    let (is_paused, is_hidden) = (false, false);
     let (holding, waits, clock) = (None, None, None);
-    let shown = Shown::default();
-    NodeFrame { id, look, is_paused, says, value, shown, holding, waits, clock, oddities, is_dim, name }
+    let shown = DiscContent::default();
+    NodeFrame {
+        id,
+        role,
+        is_paused,
+        role_label: says,
+        value,
+        disc: shown,
+        key_state: holding,
+        quorum_progress: waits,
+        clock_skew: clock,
+        anomalies: oddities,
+        is_hidden,
+        accessible_name: name,
+    }
 }
 
 /// A node that needs this long for each input, or longer, counts as slow.
-const SLOW: SimDuration = SimDuration::from_millis(10);
+const SLOW_SERVICE_TIME: SimDuration = SimDuration::from_millis(10);
 
 /// What is unusual about a node's machine.
-pub(crate) fn oddities<P: Protocol>(slot: &NodeSlot<P>, clock: Option<ClockFace>) -> Vec<String> {
-    let mut words: Vec<String> = clock.and_then(ClockFace::words).into_iter().collect();
-    if slot.service().median() >= SLOW {
+pub(crate) fn machine_anomalies<P: Protocol>(slot: &NodeSlot<P>, clock: Option<ClockSkew>) -> Vec<String> {
+    let mut words: Vec<String> = clock.and_then(ClockSkew::label).into_iter().collect();
+    if slot.service().median() >= SLOW_SERVICE_TIME {
         words.push("slow".to_owned());
     }
     if slot.inbox_len() > 0 {
@@ -186,8 +199,9 @@ pub(crate) fn oddities<P: Protocol>(slot: &NodeSlot<P>, clock: Option<ClockFace>
     words
 }
 
-/// How many of its links are cut. Only the observer knows that: a node hears nothing, and cannot tell why.
-pub(crate) fn cut_links<P: Protocol>(world: &World<P>, id: NodeId, seen_by: SeenBy) -> String {
+/// A suffix for a node's accessible name that says how many of its links are cut. Only the observer knows that, because
+/// a node can't tell why it hears nothing.
+pub(crate) fn cut_links_suffix<P: Protocol>(world: &World<P>, id: NodeId, seen_by: SeenBy) -> String {
     if seen_by != SeenBy::Observer {
         return String::new();
     }
@@ -201,12 +215,12 @@ pub(crate) fn short_operation(operation: &Operation) -> String {
     match &operation.update {
         Update::Read | Update::ReadAt(_) => "read".to_owned(),
         Update::Write(value) | Update::CompareAndSet { value, .. } => short_value(value),
-        Update::Append(value) | Update::Include(value) => format!("+{}", clip(&element(value))),
+        Update::Append(value) | Update::Include(value) => format!("+{}", abbreviate(&element_text(value))),
         Update::Lock(act) => {
             act.token().filter(|_| operation.update.is_save()).map(|token| token.to_string()).unwrap_or_default()
         }
-        Update::Exclude(value) => format!("−{}", clip(&element(value))),
-        Update::Add(amount) => clip(&format!("{amount:+}")),
+        Update::Exclude(value) => format!("−{}", abbreviate(&element_text(value))),
+        Update::Add(amount) => abbreviate(&format!("{amount:+}")),
         Update::Delete => "del".to_owned(),
     }
 }
@@ -214,13 +228,13 @@ pub(crate) fn short_operation(operation: &Operation) -> String {
 /// A value in at most four characters.
 pub(crate) fn short_value(value: &Value) -> String {
     match value {
-        Value::Text(text) => clip(text),
-        Value::Int(_) | Value::Bytes(_) | Value::List(_) => clip(&value.to_string()),
+        Value::Text(text) => abbreviate(text),
+        Value::Int(_) | Value::Bytes(_) | Value::List(_) => abbreviate(&value.to_string()),
     }
 }
 
-/// Four characters fit onto a message, or five letters.
-fn clip(text: &str) -> String {
+/// Shortens a text to fit on a message: four characters, or five if they are all letters.
+fn abbreviate(text: &str) -> String {
     let room = if text.chars().all(char::is_alphabetic) { 5 } else { 4 };
     if text.chars().count() <= room { text.to_owned() } else { text.chars().take(3).chain(['…']).collect() }
 }

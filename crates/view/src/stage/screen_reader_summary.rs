@@ -2,22 +2,23 @@
 
 use super::StageFrame;
 use super::links::{LinkFrame, LinkState};
-use super::nodes::{Look, NodeFrame};
-use super::parted::{side_name, side_words};
+use super::nodes::{DisplayRole, NodeFrame};
+use super::partition::{side_label, side_name};
 use crate::describe::{count, list};
 use crate::sides::Side;
 
 impl StageFrame {
-    /// The summary while somebody is asked what a side can do: it says only who is on it.
+    /// The summary to use while the learner is being asked what a side can do. It lists each side's nodes, but not
+    /// whether they are a majority.
     #[must_use]
-    pub fn summary_before_answer(&self) -> String {
-        let sides: Vec<Side> = self.sides.iter().map(|side| Side { of: 0, ..*side }).collect();
-        summary(&self.nodes, &self.links, &sides)
+    pub fn summary_without_spoilers(&self) -> String {
+        let sides: Vec<Side> = self.sides.iter().map(|side| Side { total_voters: 0, ..*side }).collect();
+        summarize_stage(&self.nodes, &self.links, &sides)
     }
 }
 
-/// "5 nodes, 10 links, 2 cut. Leader: n4."
-pub(super) fn summary(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side]) -> String {
+/// A summary for screen readers: "5 nodes, 10 links, 2 cut. Leader: n4."
+pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side]) -> String {
     let cut = links.iter().filter(|link| matches!(link.state, LinkState::Cut | LinkState::OneWay)).count();
     let number = |many: usize, one: &str, several: &str| match many {
         0 => format!("no {several}"),
@@ -27,26 +28,26 @@ pub(super) fn summary(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side]) 
     if cut > 0 {
         text += &format!(", {cut} cut");
     }
-    let with = |look: Look| nodes.iter().filter(move |node| node.look == look).map(|node| node.id);
-    let named = |look: Look, words: &str| {
-        let mut all = with(look).peekable();
-        all.peek().is_some().then(|| format!(" {words}: {}.", list(with(look))))
+    let with = |role: DisplayRole| nodes.iter().filter(move |node| node.role == role).map(|node| node.id);
+    let named = |role: DisplayRole, words: &str| {
+        let mut all = with(role).peekable();
+        all.peek().is_some().then(|| format!(" {words}: {}.", list(with(role))))
     };
     text.push('.');
     for side in sides {
-        let can = if side.of > 0 { format!(": {}", side_words(side)) } else { String::new() };
+        let can = if side.total_voters > 0 { format!(": {}", side_label(side)) } else { String::new() };
         text += &format!(" One side has {}{can}.", side_name(side.nodes));
     }
     let groups = [
-        (Look::Leader, "Leader"),
-        (Look::StaleLeader, "Thinks it is the leader, but a majority has moved on"),
-        (Look::Candidate, "Asking for votes"),
-        (Look::Down, "Down"),
+        (DisplayRole::Leader, "Leader"),
+        (DisplayRole::StaleLeader, "Thinks it is the leader, but a majority has moved on"),
+        (DisplayRole::Candidate, "Asking for votes"),
+        (DisplayRole::Down, "Down"),
     ];
-    text.extend(groups.into_iter().filter_map(|(look, words)| named(look, words)));
-    // A single server's view does not show whether any node leads.
-    let is_known = [Look::Replica, Look::Unknown].into_iter().all(|look| with(look).next().is_none());
-    if is_known && with(Look::Leader).next().is_none() {
+    text.extend(groups.into_iter().filter_map(|(role, words)| named(role, words)));
+    // A single node's view doesn't show whether there is a leader.
+    let is_known = [DisplayRole::Replica, DisplayRole::Unknown].into_iter().all(|role| with(role).next().is_none());
+    if is_known && with(DisplayRole::Leader).next().is_none() {
         text += " No leader has a majority.";
     }
     text

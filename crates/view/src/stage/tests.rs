@@ -7,11 +7,11 @@ use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Command;
 use netsplit_test_assets::scenario;
 
-use super::{Item, NodeFrame, SeenBy, StageFrame};
+use super::{DiscItem, NodeFrame, SeenBy, StageFrame};
+use crate::client_cards::{ClientCardContent, explain_bad_response, response_counters};
 use crate::pace::Speed;
-use crate::people::{Person, tallies, why};
 use crate::playback::Playback;
-use crate::readings::Meter;
+use crate::readings::ReadingsTracker;
 
 fn playback(id: &str, ms: u64) -> Playback {
     played(&scenario(id), ms)
@@ -20,31 +20,33 @@ fn playback(id: &str, ms: u64) -> Playback {
 fn played(scenario: &Scenario, ms: u64) -> Playback {
     let mut session = Session::new(scenario, scenario.seed).expect("it can run");
     session.advance(SimTime::from_millis(ms));
-    Playback::unwatched(session, Speed::Story { skip_quiet: true })
+    Playback::without_invariants(session, Speed::Story { skip_quiet: true })
 }
 
 fn frame(id: &str, ms: u64) -> StageFrame {
-    StageFrame::shown(&playback(id, ms), SeenBy::Observer)
+    StageFrame::at_cursor(&playback(id, ms), SeenBy::Observer)
 }
 
-/// What the discs say: "a first", "b second?" if it is not confirmed, "– cup" with a gap.
+/// The discs as text: "a first", "b second?" if uncommitted, or "– cup" with a missing element.
 fn discs(frame: &StageFrame) -> Vec<String> {
-    let item = |item: &Item| if item.is_gap { "–".to_owned() } else { item.text.clone() };
+    let item = |item: &DiscItem| if item.is_missing { "–".to_owned() } else { item.text.clone() };
     let disc = |node: &NodeFrame| {
-        let items: Vec<String> = node.shown.items.iter().map(item).collect();
-        let doubt = if node.shown.is_confirmed { "" } else { "?" };
-        format!("{} {}{doubt}", items.join(" "), node.shown.hue.class())
+        let items: Vec<String> = node.disc.items.iter().map(item).collect();
+        let doubt = if node.disc.is_committed { "" } else { "?" };
+        format!("{} {}{doubt}", items.join(" "), node.disc.hue.class())
     };
     frame.nodes.iter().map(disc).collect()
 }
 
 fn cards(frame: &StageFrame) -> Vec<String> {
-    let card = |it: &Person| format!("{} {}: {} ({}, {})", it.name, it.deed, it.told, it.tone.class(), it.hue.class());
-    frame.people.iter().map(card).collect()
+    let card = |it: &ClientCardContent| {
+        format!("{} {}: {} ({}, {})", it.name, it.request, it.response, it.status.class(), it.hue.class())
+    };
+    frame.cards.iter().map(card).collect()
 }
 
 #[test]
-fn values_of_two_sides_compete_until_all_servers_agree() {
+fn values_of_two_sides_conflict_until_all_nodes_agree() {
     let cut = frame("lww-concurrent", 1_000);
     assert_eq!(discs(&cut), ["a first", "b second", "b second"]);
     assert_eq!(cards(&cut), ["Alice sets the text to a: ok (ok, first)", "Bob sets the text to b: ok (ok, second)"]);
@@ -66,7 +68,7 @@ fn a_number_keeps_its_colour_until_it_is_replaced() {
     }
     let mut seen: Vec<String> = Vec::new();
     for ms in (0..2_500).step_by(10) {
-        let disc = discs(&StageFrame::shown(&played(&scenario, ms), SeenBy::Observer)).swap_remove(0);
+        let disc = discs(&StageFrame::at_cursor(&played(&scenario, ms), SeenBy::Observer)).swap_remove(0);
         if seen.last() != Some(&disc) {
             seen.push(disc);
         }
@@ -75,7 +77,7 @@ fn a_number_keeps_its_colour_until_it_is_replaced() {
 }
 
 #[test]
-fn what_a_lonely_leader_has_written_is_dashed() {
+fn isolated_leaders_write_is_dashed() {
     assert_eq!(discs(&frame("zombie-leader", 900)), ["1 calm"; 5]);
     let old = frame("zombie-leader", 2_300);
     assert_eq!(discs(&old), ["b first?", "b first?", "1 calm", "1 calm", "1 calm"]);
@@ -85,11 +87,11 @@ fn what_a_lonely_leader_has_written_is_dashed() {
 }
 
 #[test]
-fn a_value_that_is_merely_old_is_pale() {
+fn stale_value_is_pale() {
     let stale = frame("stale-read", 3_500);
     assert_eq!(discs(&stale), ["1 old", "1 old", "2 second", "2 second", "2 second"]);
     assert_eq!(cards(&stale)[0], "Alice reads the price: 1, old (stale, calm)");
-    // The primary has told Alice ok, and is cut off before any copy has heard of it.
+    // The primary acknowledged Alice's write, and is cut off before any backup has received it.
     let alone = frame("failover-loses-write", 3_000);
     assert_eq!(discs(&alone), ["1 first", "0 old", "0 old"]);
     assert_eq!(
@@ -99,21 +101,21 @@ fn a_value_that_is_merely_old_is_pale() {
 }
 
 #[test]
-fn each_thing_of_a_cart_has_its_place() {
+fn each_cart_item_keeps_its_position() {
     let cut = frame("cart-set", 1_000);
     assert_eq!(discs(&cut), ["– cup – first", "book cup lamp second", "book cup lamp second"]);
-    let hues: Vec<&str> = cut.nodes[1].shown.items.iter().map(|item| item.hue.class()).collect();
+    let hues: Vec<&str> = cut.nodes[1].disc.items.iter().map(|item| item.hue.class()).collect();
     assert_eq!(hues, ["first", "calm", "second"], "only what differs has a colour");
 }
 
 #[test]
-fn of_a_long_text_the_difference_is_shown() {
+fn long_text_shows_the_difference() {
     let cut = frame("text-two-boxes", 2_400);
     assert_eq!(discs(&cut), ["…big cat sat. first", "…cat sat here. second", "…cat sat here. second"]);
 }
 
 #[test]
-fn on_the_sheet_only_letters_that_others_lack_have_a_colour() {
+fn only_characters_that_others_lack_are_coloured() {
     let lines = |ms| {
         let run = |(run, hue): &(String, super::Hue)| format!("[{}:{run}]", hue.class());
         let texts = frame("text-two-boxes", ms).texts;
@@ -126,8 +128,9 @@ fn on_the_sheet_only_letters_that_others_lack_have_a_colour() {
 }
 
 #[test]
-fn a_bad_answer_has_its_steps_and_a_good_one_has_none() {
-    let steps = |id, ms| why(&playback(id, ms)).into_iter().map(|step| step.text).collect::<Vec<String>>();
+fn only_bad_responses_have_an_explanation() {
+    let steps =
+        |id, ms| explain_bad_response(&playback(id, ms)).into_iter().map(|step| step.text).collect::<Vec<String>>();
     assert_eq!(steps("refresh-shows-old", 1_040), [""; 0], "she has not read yet");
     assert_eq!(
         steps("refresh-shows-old", 1_200),
@@ -141,20 +144,20 @@ fn a_bad_answer_has_its_steps_and_a_good_one_has_none() {
 }
 
 #[test]
-fn a_party_does_not_know_what_competes() {
-    let of = |seen_by| StageFrame::shown(&playback("lww-concurrent", 1_000), seen_by);
+fn participants_do_not_see_conflicts() {
+    let of = |seen_by| StageFrame::at_cursor(&playback("lww-concurrent", 1_000), seen_by);
     let alice = of(SeenBy::Client(ClientId(0)));
     assert_eq!(cards(&alice), ["Alice sets the text to a: ok (ok, calm)"]);
     let n1 = of(SeenBy::Node(NodeId(1)));
-    assert_eq!((discs(&n1)[0].as_str(), n1.people.len()), ("a calm", 0));
+    assert_eq!((discs(&n1)[0].as_str(), n1.cards.len()), ("a calm", 0));
 }
 
 #[test]
-fn tallies_begin_with_the_first_answer() {
+fn counters_start_with_the_first_response() {
     let tallies = |ms| {
         let playback = playback("lww-concurrent", ms);
-        let all = tallies(&playback, &Meter::default().read(&playback));
-        all.iter().map(|it| format!("{} {}", it.count, it.word)).collect::<Vec<_>>()
+        let all = response_counters(&playback, &ReadingsTracker::default().at_cursor(&playback));
+        all.iter().map(|it| format!("{} {}", it.count, it.label)).collect::<Vec<_>>()
     };
     assert_eq!(tallies(400), Vec::<String>::new());
     assert_eq!(tallies(1_000), ["2 answers", "0 lost, so far"]);

@@ -1,4 +1,5 @@
-//! A text that people edit together, as it lies on the sheet: each version that servers hold, with the letters that others lack.
+//! A collaborative text as shown on the stage: each version that nodes hold, highlighting the characters that other
+//! nodes lack.
 
 use std::collections::BTreeSet;
 
@@ -7,63 +8,64 @@ use netsplit_sim::base::NodeSet;
 use netsplit_sim::data::LetterId;
 use netsplit_sim::protocol::Key;
 
-use super::{Hue, Look, SeenBy, StageFrame};
+use super::{DisplayRole, Hue, SeenBy, StageFrame};
 use crate::apps::{TextBox, text_box};
 
-/// The most letters of a line, and how many of them stand before the first difference.
-const LINE: usize = 32;
-const BEFORE: usize = 12;
+/// The maximum number of characters in an excerpt.
+const MAX_LINE_CHARS: usize = 32;
+/// How many characters are shown before the first difference.
+const CONTEXT_CHARS: usize = 12;
 
-/// One version of the text.
+/// An excerpt of one version of the collaborative text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SheetText {
-    /// The servers that hold it.
+pub struct TextVersion {
+    /// The nodes that hold this version.
     pub nodes: NodeSet,
-    /// Its letters in runs. Only those that some server lacks have a colour.
+    /// The text in runs of one colour. Only characters that some node lacks are coloured.
     pub runs: Vec<(String, Hue)>,
-    /// The id of each of these letters; dots have none, nor the letters of a very long text.
+    /// The CRDT ID of each character. `None` for ellipses and in very long texts.
     pub ids: Vec<Option<LetterId>>,
 }
 
-impl SheetText {
-    /// Its letters one by one.
-    pub fn letters(&self) -> impl Iterator<Item = (char, Hue, Option<LetterId>)> {
+impl TextVersion {
+    /// Each character with its colour and CRDT ID.
+    pub fn chars(&self) -> impl Iterator<Item = (char, Hue, Option<LetterId>)> {
         let letters = self.runs.iter().flat_map(|(run, hue)| run.chars().map(|letter| (letter, *hue)));
         letters.zip(&self.ids).map(|((letter, hue), id)| (letter, hue, *id))
     }
 
-    /// Whether it has letters of both sides of a zip.
+    /// Whether this version contains characters from at least two of the merged versions.
     #[must_use]
-    pub fn has_closed(&self, teeth: &[(LetterId, Hue)]) -> bool {
-        let mut hues = teeth.iter().filter(|(id, _)| self.ids.contains(&Some(*id))).map(|(_, hue)| hue);
+    pub fn contains_both_sides(&self, merged: &[(LetterId, Hue)]) -> bool {
+        let mut hues = merged.iter().filter(|(id, _)| self.ids.contains(&Some(*id))).map(|(_, hue)| hue);
         hues.next().is_some_and(|first| hues.any(|hue| hue != first))
     }
 }
 
-/// The teeth of a zip that has just closed: the coloured letters of versions that were apart and are one now, in their new order. Empty
-/// if nothing has come together.
+/// The coloured characters of divergent versions that have just been merged, in their new order, for the merge
+/// animation. Empty if nothing was merged.
 #[must_use]
-pub fn teeth(before: &[SheetText], now: &[SheetText]) -> Vec<(LetterId, Hue)> {
-    let coloured = before.iter().flat_map(SheetText::letters).filter(|(_, hue, _)| *hue != Hue::Calm);
+pub fn newly_merged_chars(before: &[TextVersion], now: &[TextVersion]) -> Vec<(LetterId, Hue)> {
+    let coloured = before.iter().flat_map(TextVersion::chars).filter(|(_, hue, _)| *hue != Hue::Neutral);
     let coloured: Vec<(LetterId, Hue)> = coloured.filter_map(|(_, hue, id)| Some((id?, hue))).collect();
-    let of = |text: &SheetText| -> Vec<(LetterId, Hue)> {
+    let of = |text: &TextVersion| -> Vec<(LetterId, Hue)> {
         text.ids.iter().filter_map(|id| coloured.iter().find(|(other, _)| Some(*other) == *id).copied()).collect()
     };
-    let is_new = |teeth: &Vec<(LetterId, Hue)>| {
-        !before.iter().any(|text| teeth.iter().all(|(id, _)| text.ids.contains(&Some(*id))))
+    let is_new = |merged: &Vec<(LetterId, Hue)>| {
+        !before.iter().any(|text| merged.iter().all(|(id, _)| text.ids.contains(&Some(*id))))
     };
-    now.iter().filter(|text| text.has_closed(&coloured)).map(of).find(is_new).unwrap_or_default()
+    now.iter().filter(|text| text.contains_both_sides(&coloured)).map(of).find(is_new).unwrap_or_default()
 }
 
-/// The versions that the running servers of a frame hold, as far as it shows them.
-pub(super) fn versions(frame: &StageFrame, cluster: &Cluster, key: &Key) -> Vec<SheetText> {
+/// The versions of the text held by the frame's visible, running nodes.
+pub(super) fn text_versions(frame: &StageFrame, cluster: &Cluster, key: &Key) -> Vec<TextVersion> {
     let mut held: Vec<(NodeSet, Hue, String, Vec<LetterId>)> = Vec::new();
-    for node in frame.nodes.iter().filter(|node| !node.is_dim && node.look != Look::Down) {
+    for node in frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Down) {
         let Some(copy) = text_box(cluster, key, node.id, SeenBy::Observer) else { continue };
-        let text = copy.shown();
+        let text = copy.visible_text();
         match held.iter_mut().find(|(_, _, other, _)| *other == text) {
             Some((nodes, ..)) => _ = nodes.insert(node.id),
-            None => held.push((NodeSet::EMPTY.with(node.id), node.shown.hue, text, ids(&copy))),
+            None => held.push((NodeSet::EMPTY.with(node.id), node.disc.hue, text, char_ids(&copy))),
         }
     }
     let sets: Vec<BTreeSet<LetterId>> = held.iter().map(|(.., ids)| ids.iter().copied().collect()).collect();
@@ -73,27 +75,29 @@ pub(super) fn versions(frame: &StageFrame, cluster: &Cluster, key: &Key) -> Vec<
         let same = |other: &String| text.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
         let others = held.iter().map(|(_, _, other, _)| other).filter(|other| *other != text);
         let first = (0..ids.len()).find(|at| differs(*at)).or_else(|| others.map(same).min()).unwrap_or(0);
-        // A letter keeps the colour of where it was typed, whoever holds it.
-        let own = |at: usize| frame.rivals.typed_at(key, ids[at].actor).filter(|_| *hue != Hue::Calm).unwrap_or(*hue);
-        line(*nodes, text, first, &|at| (if differs(at) { own(at) } else { Hue::Calm }, ids.get(at).copied()))
+        // A character keeps the colour of the node where it was typed, whichever node holds it.
+        let own = |at: usize| {
+            frame.write_colours.hue_typed_at(key, ids[at].actor).filter(|_| *hue != Hue::Neutral).unwrap_or(*hue)
+        };
+        excerpt(*nodes, text, first, &|at| (if differs(at) { own(at) } else { Hue::Neutral }, ids.get(at).copied()))
     };
     held.iter().map(version).collect()
 }
 
-/// The ids of its letters; none of a text that is too long to compare within a frame.
-fn ids(copy: &TextBox) -> Vec<LetterId> {
+/// The CRDT IDs of the visible characters. Empty if the text is too long to compare within a frame.
+fn char_ids(copy: &TextBox) -> Vec<LetterId> {
     let text = copy.text.iter().filter(|_| !copy.is_long());
     text.flat_map(|text| text.letters().ids()).filter(|(_, is_shown)| *is_shown).map(|(id, _)| id).collect()
 }
 
-/// A line of the text around a letter.
-fn line(nodes: NodeSet, text: &str, around: usize, about: &dyn Fn(usize) -> (Hue, Option<LetterId>)) -> SheetText {
+/// A one-line excerpt of the text around a position. `about` gives each character's colour and ID.
+fn excerpt(nodes: NodeSet, text: &str, around: usize, about: &dyn Fn(usize) -> (Hue, Option<LetterId>)) -> TextVersion {
     let length = text.chars().count();
-    let from = around.saturating_sub(BEFORE).min(length.saturating_sub(LINE));
-    let dots = |is_cut: bool| is_cut.then_some(('…', (Hue::Calm, None)));
-    let letters = text.chars().enumerate().skip(from).take(LINE).map(|(at, letter)| (letter, about(at)));
-    let mut line = SheetText { nodes, runs: Vec::new(), ids: Vec::new() };
-    for (letter, (hue, id)) in dots(from > 0).into_iter().chain(letters).chain(dots(from + LINE < length)) {
+    let from = around.saturating_sub(CONTEXT_CHARS).min(length.saturating_sub(MAX_LINE_CHARS));
+    let dots = |is_cut: bool| is_cut.then_some(('…', (Hue::Neutral, None)));
+    let letters = text.chars().enumerate().skip(from).take(MAX_LINE_CHARS).map(|(at, letter)| (letter, about(at)));
+    let mut line = TextVersion { nodes, runs: Vec::new(), ids: Vec::new() };
+    for (letter, (hue, id)) in dots(from > 0).into_iter().chain(letters).chain(dots(from + MAX_LINE_CHARS < length)) {
         line.ids.push(id);
         match line.runs.last_mut().filter(|(_, last)| *last == hue) {
             Some((run, _)) => run.push(letter),
@@ -108,22 +112,26 @@ mod tests {
     use super::*;
     use netsplit_sim::base::NodeId;
 
-    /// A version in which each letter is its own id, and the letters of `own` have a colour.
-    fn version(text: &str, own: &str, hue: Hue) -> SheetText {
+    /// A version in which each character is its own ID, and those in `own` are coloured.
+    fn version(text: &str, own: &str, hue: Hue) -> TextVersion {
         let letters: Vec<char> = text.chars().collect();
         let id = |letter: char| LetterId { count: letter.into(), actor: NodeId(1) };
-        let about = |at: usize| (if own.contains(letters[at]) { hue } else { Hue::Calm }, Some(id(letters[at])));
-        line(NodeSet::EMPTY, text, 0, &about)
+        let about = |at: usize| (if own.contains(letters[at]) { hue } else { Hue::Neutral }, Some(id(letters[at])));
+        excerpt(NodeSet::EMPTY, text, 0, &about)
     }
 
     #[test]
-    fn a_zip_closes_once_when_letters_of_two_sides_meet() {
+    fn merge_is_reported_once_when_two_sides_meet() {
         let apart = [version("aXYb", "XY", Hue::First), version("aZb", "Z", Hue::Second)];
         let met = [version("aZXYb", "XY", Hue::First), apart[1].clone()];
-        let closed = teeth(&apart, &met);
+        let closed = newly_merged_chars(&apart, &met);
         assert_eq!(closed.iter().map(|(_, hue)| *hue).collect::<Vec<_>>(), [Hue::Second, Hue::First, Hue::First]);
-        assert_eq!(met.each_ref().map(|text| text.has_closed(&closed)), [true, false]);
-        assert_eq!(teeth(&met, &[version("aZXYb", "", Hue::Calm)]), [], "the others only catch up");
-        assert_eq!(teeth(&apart, &[version("aXYWb", "XYW", Hue::First), apart[1].clone()]), [], "somebody types on");
+        assert_eq!(met.each_ref().map(|text| text.contains_both_sides(&closed)), [true, false]);
+        assert_eq!(newly_merged_chars(&met, &[version("aZXYb", "", Hue::Neutral)]), [], "the others only catch up");
+        assert_eq!(
+            newly_merged_chars(&apart, &[version("aXYWb", "XYW", Hue::First), apart[1].clone()]),
+            [],
+            "somebody types on"
+        );
     }
 }

@@ -1,302 +1,345 @@
-//! Which changes compete, and the colour of each. Two compete if neither had seen the other. While the network is parted, a new value
-//! has a colour at once, since others cannot see it. A pure function of the run up to a record.
+//! Works out which writes conflict, and gives each a colour. Two writes conflict if neither had seen the other. During
+//! a partition a new value is coloured immediately, since the other sides can't see it. This is a pure function of the
+//! run up to a trace record.
 
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimDuration, SimTime};
-use netsplit_sim::protocol::{Element, Key, Next, Update, Value};
+use netsplit_sim::protocol::{Element, Key, RegisterChange, Update, Value};
 use netsplit_sim::sim::{Command, Outcome};
 
-use super::shown::Hue;
-use crate::chronicle::{BeatKind, Chronicle, Ending, OperationBar, Stamp};
+use super::disc_content::Hue;
+use crate::trace_index::{KeyEventKind, MessageOutcome, OperationSpan, TraceIndex, TracePoint};
 
-/// How many of the latest changes are compared.
-const RECENT: usize = 64;
+/// How many recent writes are compared.
+const MAX_WRITES: usize = 64;
 
-/// How many times the network may have changed meanwhile: a flapping link does so all the time.
-const TURNS: usize = 64;
+/// How many recent network changes are considered. A flapping link causes them constantly.
+const MAX_NETWORK_CHANGES: usize = 64;
 
-/// How many beats are searched for typing.
-const BEATS: usize = 512;
+/// How many recent key events are searched for typed text.
+const EVENTS_SEARCHED: usize = 512;
 
-/// After this time, a change has got to every server that it can reach. Before, its messages tell.
-const FRESH: SimDuration = SimDuration::from_millis(250);
+/// After this long, a write is assumed to have reached every node that it can. Until then, its messages are traced.
+const PROPAGATION_TIME: SimDuration = SimDuration::from_millis(250);
 
-const HUES: [Hue; 3] = [Hue::First, Hue::Second, Hue::Third];
+/// The colours for conflicting writes, in order of preference.
+const CONFLICT_HUES: [Hue; 3] = [Hue::First, Hue::Second, Hue::Third];
 
-/// The latest changes, oldest first, with their colours.
+/// The recent writes, oldest first, with colours that distinguish those in conflict.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Rivals {
-    changes: Vec<Change>,
+pub struct WriteColours {
+    writes: Vec<ColouredWrite>,
 }
 
+/// A write or text edit, with how far it has spread and its colour.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Change {
-    made: Stamp,
-    /// The server that took it.
+struct ColouredWrite {
+    /// Where in the trace the write was issued.
+    issued: TracePoint,
+    /// The node that accepted it.
     node: NodeId,
-    /// None for letters that were typed.
+    /// The client operation. `None` for typed text.
     op: Option<OpId>,
     client: Option<ClientId>,
     key: Key,
-    /// A thing that it put into a set or took out of it.
-    thing: Option<Element>,
+    /// The element that it added to or removed from a collection.
+    element: Option<Element>,
     /// What the key holds after it.
     value: Option<Value>,
     /// Whether it adds to a number.
-    is_added: bool,
-    /// The servers that could have heard of it by now; none if it was refused.
-    reach: NodeSet,
+    is_increment: bool,
+    /// The nodes that could have received it by now. Empty if it was rejected.
+    reached_nodes: NodeSet,
     hue: Hue,
-    /// Whether somebody was told ok for it.
-    is_told: bool,
-    /// Whether no confirmed change has replaced it.
-    is_open: bool,
+    /// Whether it was acknowledged. Typed text always counts as acknowledged.
+    is_acknowledged: bool,
+    /// Whether it may have taken effect and no acknowledged write has replaced it.
+    is_live: bool,
 }
 
-/// Where a change came from.
-struct Origin<'a> {
-    made: Stamp,
+/// When and at which node a write or text edit was issued.
+struct WriteOrigin<'a> {
+    issued: TracePoint,
     node: NodeId,
     key: &'a Key,
-    bar: Option<&'a OperationBar>,
+    /// The client operation. `None` for typed text.
+    operation: Option<&'a OperationSpan>,
 }
 
-/// The network for some time.
-struct Network<'a> {
-    chronicle: &'a Chronicle,
-    /// The servers that reach each other.
+/// The network's connectivity between two changes.
+struct Connectivity<'a> {
+    trace_index: &'a TraceIndex,
+    /// The groups of nodes that can reach each other.
     groups: Vec<NodeSet>,
-    /// With a leader, changes are in one order as long as all servers reach each other.
+    /// Whether the protocol has a leader, so that writes are totally ordered while there is no partition.
     has_leader: bool,
 }
 
-impl Rivals {
-    /// The colours just before a record. `data` is what the keys held in the beginning.
+impl WriteColours {
+    /// The colours as of the first `record_count` trace records. `data` is the initial data.
     #[must_use]
-    pub fn of(chronicle: &Chronicle, data: &[(Key, Value)], known: u64) -> Self {
-        let mut rivals = Self::default();
-        let origins = latest(chronicle, known);
-        let Some(first) = origins.first().map(|origin| origin.made) else { return rivals };
-        let mut turns = turns(chronicle, first, known).into_iter().peekable();
-        let has_leader = !chronicle.reigns().is_empty();
-        let mut network = Network { chronicle, groups: groups(chronicle, first), has_leader };
+    pub fn compute(trace_index: &TraceIndex, data: &[(Key, Value)], record_count: u64) -> Self {
+        let mut conflicting = Self::default();
+        let origins = recent_writes(trace_index, record_count);
+        let Some(first) = origins.first().map(|origin| origin.issued) else { return conflicting };
+        let mut network_changes = find_network_changes(trace_index, first, record_count).into_iter().peekable();
+        let has_leader = !trace_index.leadership_spans().is_empty();
+        let mut network = Connectivity { trace_index, groups: connected_groups(trace_index, first), has_leader };
         for origin in origins {
-            while let Some(turn) = turns.next_if(|turn| *turn <= origin.made) {
-                rivals.turn(&mut network, turn);
+            while let Some(network_change) = network_changes.next_if(|network_change| *network_change <= origin.issued)
+            {
+                conflicting.apply_network_change(&mut network, network_change);
             }
-            rivals.hear(&network, origin.made);
-            rivals.add(&origin, &network, data, known);
+            conflicting.propagate(&network, origin.issued);
+            conflicting.add_write(&origin, &network, data, record_count);
         }
-        turns.for_each(|turn| rivals.turn(&mut network, turn));
-        rivals.hear(&network, last(chronicle, known));
-        rivals
+        network_changes.for_each(|network_change| conflicting.apply_network_change(&mut network, network_change));
+        conflicting.propagate(&network, end_of_prefix(trace_index, record_count));
+        conflicting
     }
 
-    /// The colour of what an operation wrote: on discs, cards, messages and the cable.
+    /// The colour of an operation's write, as used on discs, cards, messages and the timeline.
     #[must_use]
     pub fn hue_of(&self, op: OpId) -> Hue {
-        self.changes.iter().rev().find(|change| change.op == Some(op)).map_or(Hue::Calm, |change| change.hue)
+        self.writes.iter().rev().find(|write| write.op == Some(op)).map_or(Hue::Neutral, |write| write.hue)
     }
 
-    /// The colour of what a server holds, and whether somebody was told ok for it.
-    pub(super) fn held(&self, node: NodeId, key: &Key, value: &Value, data: &[(Key, Value)]) -> (Hue, bool) {
-        let could_have = || self.of_key(key).filter(|change| change.reach.contains(node));
-        let made_it = could_have().rfind(|change| change.op.is_none() || change.value.as_ref() == Some(value));
-        // What a number is after an addition depends on who counts. Then the last one that was confirmed tells.
-        match made_it.or_else(|| could_have().rfind(|change| change.is_added && change.is_told)) {
-            Some(change) if change.is_open => (change.hue, change.is_told || change.hue == Hue::Calm),
-            Some(_) => (Hue::Old, true),
+    /// The colour of a value that a node holds, and whether to draw it as acknowledged.
+    pub(super) fn hue_of_held_value(
+        &self,
+        node: NodeId,
+        key: &Key,
+        value: &Value,
+        data: &[(Key, Value)],
+    ) -> (Hue, bool) {
+        let could_have = || self.writes_to(key).filter(|write| write.reached_nodes.contains(node));
+        let made_it = could_have().rfind(|write| write.op.is_none() || write.value.as_ref() == Some(value));
+        // The result of an increment depends on the node that applies it, so fall back to the last acknowledged one.
+        match made_it.or_else(|| could_have().rfind(|write| write.is_increment && write.is_acknowledged)) {
+            Some(write) if write.is_live => (write.hue, write.is_acknowledged || write.hue == Hue::Neutral),
+            Some(_) => (Hue::Stale, true),
             None => {
                 let is_first = data.iter().any(|(first, held)| (first, held) == (key, value));
-                let is_replaced = is_first && self.of_key(key).any(|change| change.is_told);
-                (if is_replaced { Hue::Old } else { Hue::Calm }, true)
+                let is_replaced = is_first && self.writes_to(key).any(|write| write.is_acknowledged);
+                (if is_replaced { Hue::Stale } else { Hue::Neutral }, true)
             }
         }
     }
 
-    /// The last change that a server could have, if it competes and nobody was told ok for it.
-    pub(super) fn unconfirmed(&self, node: NodeId, key: &Key) -> Option<(&Value, Hue)> {
-        let last = self.of_key(key).rfind(|change| change.reach.contains(node))?;
-        let value = last.value.as_ref().filter(|_| !last.is_told && last.hue != Hue::Calm)?;
+    /// The value and colour of the last write that a node could have received, if it is in conflict and unacknowledged.
+    pub(super) fn unacknowledged_value(&self, node: NodeId, key: &Key) -> Option<(&Value, Hue)> {
+        let last = self.writes_to(key).rfind(|write| write.reached_nodes.contains(node))?;
+        let value = last.value.as_ref().filter(|_| !last.is_acknowledged && last.hue != Hue::Neutral)?;
         Some((value, last.hue))
     }
 
-    /// The colour of a thing that only some servers have.
-    pub(super) fn of_thing(&self, key: &Key, thing: &Element) -> Hue {
-        let change = self.of_key(key).rfind(|change| change.thing.as_ref() == Some(thing));
-        change.map_or(Hue::Calm, |change| change.hue)
+    /// The colour of a set element that only some nodes have.
+    pub(super) fn hue_of_element(&self, key: &Key, element: &Element) -> Hue {
+        let write = self.writes_to(key).rfind(|write| write.element.as_ref() == Some(element));
+        write.map_or(Hue::Neutral, |write| write.hue)
     }
 
-    /// The colour of what was last typed at a server.
-    pub(super) fn typed_at(&self, key: &Key, node: NodeId) -> Option<Hue> {
-        self.of_key(key).rfind(|change| change.op.is_none() && change.node == node).map(|change| change.hue)
+    /// The colour of the text last typed at a node.
+    pub(super) fn hue_typed_at(&self, key: &Key, node: NodeId) -> Option<Hue> {
+        self.writes_to(key).rfind(|write| write.op.is_none() && write.node == node).map(|write| write.hue)
     }
 
-    /// The things that were put into a set or taken out of it, in order.
-    pub(super) fn things(&self, key: &Key) -> impl Iterator<Item = &Element> {
-        self.of_key(key).filter_map(|change| change.thing.as_ref())
+    /// The elements that were added to or removed from a collection, in order.
+    pub(super) fn touched_elements(&self, key: &Key) -> impl Iterator<Item = &Element> {
+        self.writes_to(key).filter_map(|write| write.element.as_ref())
     }
 
-    fn of_key(&self, key: &Key) -> impl DoubleEndedIterator<Item = &Change> {
-        self.changes.iter().filter(move |change| change.key == *key)
+    fn writes_to(&self, key: &Key) -> impl DoubleEndedIterator<Item = &ColouredWrite> {
+        self.writes.iter().filter(move |write| write.key == *key)
     }
 
-    /// Links or processes fail or come back.
-    fn turn(&mut self, network: &mut Network<'_>, when: Stamp) {
-        self.hear(network, when);
-        network.groups = groups(network.chronicle, when);
-        // What others cannot hear of has a colour.
-        for at in 0..self.changes.len() {
-            let change = &self.changes[at];
-            if network.is_parted() && change.is_open && change.hue == Hue::Calm && !network.has_heard(change.reach) {
-                let open = |other: &usize| *other != at && self.changes[*other].is_open;
-                let others: Vec<usize> = (0..self.changes.len()).filter(open).collect();
-                self.changes[at].hue = self.free(&others, change.client);
+    /// Updates connectivity and colours when links or nodes fail or recover.
+    fn apply_network_change(&mut self, network: &mut Connectivity<'_>, when: TracePoint) {
+        self.propagate(network, when);
+        network.groups = connected_groups(network.trace_index, when);
+        // Colour any write that some side can't receive.
+        for at in 0..self.writes.len() {
+            let write = &self.writes[at];
+            if network.is_partitioned()
+                && write.is_live
+                && write.hue == Hue::Neutral
+                && !network.reached_every_side(write.reached_nodes)
+            {
+                let open = |other: &usize| *other != at && self.writes[*other].is_live;
+                let others: Vec<usize> = (0..self.writes.len()).filter(open).collect();
+                self.writes[at].hue = self.unused_hue(&others, write.client);
             }
         }
     }
 
-    /// Spreads the changes over the network as it has been until now.
-    fn hear(&mut self, network: &Network<'_>, until: Stamp) {
-        for change in self.changes.iter_mut().filter(|change| !change.reach.is_empty()) {
-            if until.at.since(change.made.at) >= FRESH {
-                let met = network.groups.iter().filter(|group| !group.intersection(change.reach).is_empty());
-                change.reach = met.fold(change.reach, |reach, group| reach.union(*group));
+    /// Updates which nodes each write could have reached by `until`.
+    fn propagate(&mut self, network: &Connectivity<'_>, until: TracePoint) {
+        for write in self.writes.iter_mut().filter(|write| !write.reached_nodes.is_empty()) {
+            if until.at.since(write.issued.at) >= PROPAGATION_TIME {
+                let met = network.groups.iter().filter(|group| !group.intersection(write.reached_nodes).is_empty());
+                write.reached_nodes = met.fold(write.reached_nodes, |reach, group| reach.union(*group));
                 continue;
             }
-            let sent = network.chronicle.crossings();
-            let sent = &sent[sent.partition_point(|it| it.message < change.made.record)..];
+            let sent = network.trace_index.messages();
+            let sent = &sent[sent.partition_point(|it| it.message < write.issued.record)..];
             for it in sent.iter().take_while(|it| it.message < until.record).filter(|it| it.is_foreground()) {
-                let has_come = it.end.is_some_and(|end| end.how == Ending::Delivered && end.record < until.record);
+                let has_come =
+                    it.end.is_some_and(|end| end.how == MessageOutcome::Delivered && end.record < until.record);
                 if let (true, Some(from), Some(to)) = (has_come, it.from.node(), it.to.node())
-                    && change.reach.contains(from)
+                    && write.reached_nodes.contains(from)
                 {
-                    change.reach.insert(to);
+                    write.reached_nodes.insert(to);
                 }
             }
         }
     }
 
-    fn add(&mut self, origin: &Origin<'_>, network: &Network<'_>, data: &[(Key, Value)], known: u64) {
-        let Origin { made, node, key, bar } = *origin;
-        let end = bar.and_then(|bar| bar.ended.as_ref()).filter(|(stamp, _)| stamp.record.0 < known);
-        let is_told = bar.is_none() || matches!(end, Some((_, Outcome::Ok { swapped: true, .. })));
-        let is_nothing = matches!(end, Some((_, Outcome::Failed(_) | Outcome::Ok { swapped: false, .. })));
-        let in_order = network.has_leader && !network.is_parted();
-        let is_seen = |change: &Change| change.reach.contains(node) || (in_order && !change.reach.is_empty());
-        let before = match self.of_key(key).rfind(|change| is_seen(change) && change.op.is_some()) {
-            Some(change) => change.value.clone(),
+    /// Adds a write, and colours it and any writes that it conflicts with.
+    fn add_write(
+        &mut self,
+        origin: &WriteOrigin<'_>,
+        network: &Connectivity<'_>,
+        data: &[(Key, Value)],
+        record_count: u64,
+    ) {
+        let WriteOrigin { issued: made, node, key, operation: op_span } = *origin;
+        let end = op_span.and_then(|op_span| op_span.ended.as_ref()).filter(|(point, _)| point.record.0 < record_count);
+        let is_acked = op_span.is_none() || matches!(end, Some((_, Outcome::Ok { swapped: true, .. })));
+        let had_no_effect = matches!(end, Some((_, Outcome::Failed(_) | Outcome::Ok { swapped: false, .. })));
+        let in_order = network.has_leader && !network.is_partitioned();
+        let is_seen =
+            |write: &ColouredWrite| write.reached_nodes.contains(node) || (in_order && !write.reached_nodes.is_empty());
+        let before = match self.writes_to(key).rfind(|write| is_seen(write) && write.op.is_some()) {
+            Some(write) => write.value.clone(),
             None => data.iter().find(|(first, _)| first == key).map(|(_, value)| value.clone()),
         };
-        let value = bar.and_then(|bar| after(&bar.operation.update, before));
-        let is_rival = |change: &Change| {
-            let is_other = change.op.is_none() || change.value != value;
-            change.key == *key && change.is_open && !is_seen(change) && is_other
+        let value = op_span.and_then(|op_span| value_after(&op_span.operation.update, before));
+        let conflicts = |write: &ColouredWrite| {
+            let is_other = write.op.is_none() || write.value != value;
+            write.key == *key && write.is_live && !is_seen(write) && is_other
         };
-        let rivals: Vec<usize> = (0..self.changes.len()).filter(|at| is_rival(&self.changes[*at])).collect();
-        // A refused change competes with nothing, and has a colour for whoever wanted it.
-        for at in rivals.iter().filter(|_| !is_nothing) {
-            if self.changes[*at].hue == Hue::Calm {
-                self.changes[*at].hue = self.free(&rivals, self.changes[*at].client);
+        let conflicting: Vec<usize> = (0..self.writes.len()).filter(|at| conflicts(&self.writes[*at])).collect();
+        // A rejected write conflicts with nothing, but still gets a colour for its client's card.
+        for at in conflicting.iter().filter(|_| !had_no_effect) {
+            if self.writes[*at].hue == Hue::Neutral {
+                self.writes[*at].hue = self.unused_hue(&conflicting, self.writes[*at].client);
             }
         }
-        let goes_on = |change: &&Change| {
-            change.is_open && change.hue != Hue::Calm && is_seen(change) && !network.has_heard(change.reach)
+        let continues = |write: &&ColouredWrite| {
+            write.is_live
+                && write.hue != Hue::Neutral
+                && is_seen(write)
+                && !network.reached_every_side(write.reached_nodes)
         };
-        let client = bar.map(|bar| bar.client);
-        let hue = match self.of_key(key).rfind(goes_on) {
-            _ if !network.is_parted() && (rivals.is_empty() || is_nothing) => Hue::Calm,
-            Some(change) => change.hue,
-            None => self.free(&rivals, client),
+        let client = op_span.map(|op_span| op_span.client);
+        let hue = match self.writes_to(key).rfind(continues) {
+            _ if !network.is_partitioned() && (conflicting.is_empty() || had_no_effect) => Hue::Neutral,
+            Some(write) => write.hue,
+            None => self.unused_hue(&conflicting, client),
         };
-        if is_told {
-            let is_replaced: Vec<bool> =
-                self.changes.iter().map(|change| change.key == *key && is_seen(change)).collect();
-            let all = self.changes.iter_mut().zip(is_replaced);
-            all.filter(|(_, is_replaced)| *is_replaced).for_each(|(change, _)| change.is_open = false);
+        if is_acked {
+            let is_replaced: Vec<bool> = self.writes.iter().map(|write| write.key == *key && is_seen(write)).collect();
+            let all = self.writes.iter_mut().zip(is_replaced);
+            all.filter(|(_, is_replaced)| *is_replaced).for_each(|(write, _)| write.is_live = false);
         }
-        let thing = bar.and_then(|bar| match &bar.operation.update {
-            Update::Include(thing) | Update::Exclude(thing) | Update::Append(thing) => Some(thing.clone()),
+        let element = op_span.and_then(|op_span| match &op_span.operation.update {
+            Update::Include(element) | Update::Exclude(element) | Update::Append(element) => Some(element.clone()),
             _ => None,
         });
-        let op = bar.map(|bar| bar.op);
-        let reach = if is_nothing { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
-        let (key, is_open) = (key.clone(), !is_nothing);
-        let is_added = bar.is_some_and(|bar| matches!(bar.operation.update, Update::Add(_)));
-        self.changes.push(Change { made, node, op, client, key, thing, value, is_added, reach, hue, is_told, is_open });
+        let op = op_span.map(|op_span| op_span.op);
+        let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
+        let (key, is_open) = (key.clone(), !had_no_effect);
+        let is_added = op_span.is_some_and(|op_span| matches!(op_span.operation.update, Update::Add(_)));
+        self.writes.push(ColouredWrite {
+            issued: made,
+            node,
+            op,
+            client,
+            key,
+            element,
+            value,
+            is_increment: is_added,
+            reached_nodes: reach,
+            hue,
+            is_acknowledged: is_acked,
+            is_live: is_open,
+        });
     }
 
-    /// A colour that none of the rivals has: for the first two people always the same, as long as that is free.
-    fn free(&self, rivals: &[usize], client: Option<ClientId>) -> Hue {
-        let own = client.and_then(|client| HUES[..2].get(client.slot()));
-        let is_free = |hue: &&Hue| rivals.iter().all(|at| self.changes[*at].hue != **hue);
-        own.into_iter().chain(&HUES).find(is_free).copied().unwrap_or(Hue::Further)
+    /// A colour that none of the conflicting writes has. The first two clients always get their own colour if it is
+    /// free.
+    fn unused_hue(&self, conflicting: &[usize], client: Option<ClientId>) -> Hue {
+        let own = client.and_then(|client| CONFLICT_HUES[..2].get(client.slot()));
+        let is_free = |hue: &&Hue| conflicting.iter().all(|at| self.writes[*at].hue != **hue);
+        own.into_iter().chain(&CONFLICT_HUES).find(is_free).copied().unwrap_or(Hue::Overflow)
     }
 }
 
-impl Network<'_> {
-    fn is_parted(&self) -> bool {
+impl Connectivity<'_> {
+    fn is_partitioned(&self) -> bool {
         self.groups.len() > 1
     }
 
-    /// Whether every group has a server that has heard of a change.
-    fn has_heard(&self, reach: NodeSet) -> bool {
+    /// Whether every group contains one of the nodes that a write has reached.
+    fn reached_every_side(&self, reach: NodeSet) -> bool {
         self.groups.iter().all(|group| !group.intersection(reach).is_empty())
     }
 }
 
 /// What a key holds after an update that was carried out.
-fn after(update: &Update, before: Option<Value>) -> Option<Value> {
+fn value_after(update: &Update, before: Option<Value>) -> Option<Value> {
     match update {
         Update::CompareAndSet { value, .. } => Some(value.clone()),
-        update => match update.applied(before.as_ref()).0 {
-            Next::Same => before,
-            Next::Now(value) => Some(value),
-            Next::Gone => None,
+        update => match update.apply(before.as_ref()).0 {
+            RegisterChange::Same => before,
+            RegisterChange::Now(value) => Some(value),
+            RegisterChange::Gone => None,
         },
     }
 }
 
-/// The latest changes before a record, oldest first.
-fn latest(chronicle: &Chronicle, known: u64) -> Vec<Origin<'_>> {
-    let asked = chronicle.operations();
-    let asked = asked[..asked.partition_point(|bar| bar.record.0 < known)].iter().rev();
+/// The recent writes and text edits within the first `record_count` trace records, oldest first.
+fn recent_writes(trace_index: &TraceIndex, record_count: u64) -> Vec<WriteOrigin<'_>> {
+    let asked = trace_index.operations();
+    let asked = asked[..asked.partition_point(|op_span| op_span.record.0 < record_count)].iter().rev();
     let written = asked
-        .filter(|bar| !bar.operation.update.is_read() && bar.operation.update.lock().is_none())
-        .filter_map(|bar| {
-            let node = chronicle.taken_by(bar, known)?;
-            let made = Stamp { record: bar.record, at: bar.invoked_at };
-            Some(Origin { made, node, key: &bar.operation.key, bar: Some(bar) })
+        .filter(|op_span| !op_span.operation.update.is_read() && op_span.operation.update.lock().is_none())
+        .filter_map(|op_span| {
+            let node = trace_index.last_reachable_contact(op_span, record_count)?;
+            let made = TracePoint { record: op_span.record, at: op_span.invoked_at };
+            Some(WriteOrigin { issued: made, node, key: &op_span.operation.key, operation: Some(op_span) })
         });
-    let beats = chronicle.beats();
-    let beats = beats[..beats.partition_point(|beat| beat.when.record.0 < known)].iter().rev().take(BEATS);
-    let typed = beats.filter_map(|beat| match &beat.what {
-        BeatKind::Command(Command::Type { node, typing }) => {
-            Some(Origin { made: beat.when, node: *node, key: &typing.key, bar: None })
+    let events = trace_index.key_events();
+    let events =
+        events[..events.partition_point(|event| event.when.record.0 < record_count)].iter().rev().take(EVENTS_SEARCHED);
+    let typed = events.filter_map(|event| match &event.kind {
+        KeyEventKind::Command(Command::Type { node, typing }) => {
+            Some(WriteOrigin { issued: event.when, node: *node, key: &typing.key, operation: None })
         }
         _ => None,
     });
-    let mut all: Vec<Origin<'_>> = written.take(RECENT).chain(typed.take(RECENT)).collect();
-    netsplit_sim::base::sort_by_key(&mut all, |origin| origin.made);
+    let mut all: Vec<WriteOrigin<'_>> = written.take(MAX_WRITES).chain(typed.take(MAX_WRITES)).collect();
+    netsplit_sim::base::sort_by_key(&mut all, |origin| origin.issued);
     all
 }
 
-/// When links or processes failed or came back after a moment and before a record.
-fn turns(chronicle: &Chronicle, first: Stamp, known: u64) -> Vec<Stamp> {
-    let ends = chronicle.outages().iter().flat_map(|outage| [Some(outage.from), outage.until]).flatten();
-    let mut all: Vec<Stamp> = ends.filter(|stamp| *stamp > first && stamp.record.0 < known).collect();
+/// The points at which links or nodes failed or recovered, after `first` and within the first `record_count` trace
+/// records.
+fn find_network_changes(trace_index: &TraceIndex, first: TracePoint, record_count: u64) -> Vec<TracePoint> {
+    let ends = trace_index.outages().iter().flat_map(|outage| [Some(outage.from), outage.until]).flatten();
+    let mut all: Vec<TracePoint> = ends.filter(|point| *point > first && point.record.0 < record_count).collect();
     netsplit_sim::base::sort(&mut all);
     all.dedup();
-    all.split_off(all.len().saturating_sub(TURNS))
+    all.split_off(all.len().saturating_sub(MAX_NETWORK_CHANGES))
 }
 
-/// The servers that reach each other just after a moment.
-fn groups(chronicle: &Chronicle, when: Stamp) -> Vec<NodeSet> {
-    chronicle.sides_at(when.record).into_iter().map(|side| side.nodes).collect()
+/// The groups of nodes that can reach each other just after a point in the trace.
+fn connected_groups(trace_index: &TraceIndex, when: TracePoint) -> Vec<NodeSet> {
+    trace_index.sides_at(when.record).into_iter().map(|side| side.nodes).collect()
 }
 
-/// The moment just before a record, as far as messages tell it.
-fn last(chronicle: &Chronicle, known: u64) -> Stamp {
-    let sent = chronicle.crossings();
-    let before = sent[..sent.partition_point(|it| it.message.0 < known)].last();
-    Stamp { record: RecordId(known), at: before.map_or(SimTime::ZERO, |it| it.sent_at) }
+/// The trace position after `record_count` records, with the time of the last message sent before it.
+fn end_of_prefix(trace_index: &TraceIndex, record_count: u64) -> TracePoint {
+    let sent = trace_index.messages();
+    let before = sent[..sent.partition_point(|it| it.message.0 < record_count)].last();
+    TracePoint { record: RecordId(record_count), at: before.map_or(SimTime::ZERO, |it| it.sent_at) }
 }

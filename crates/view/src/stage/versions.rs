@@ -1,58 +1,61 @@
-//! What a leaderless replica holds of one key: each version with its causal past, whether the node is one of the key's replicas, and its
-//! part in the pending request.
+//! A leaderless replica's state for one key: each version with its causal context, whether the node is one of the key's
+//! replicas, and its part in the pending request.
 
 use std::collections::BTreeSet;
 
 use netsplit_protocols::leaderless::node::{
-    Conflicts, Content, Leaderless, LeaderlessConfig, Phase, Versions, Written,
+    Conflicts, Leaderless, LeaderlessConfig, RequestPhase, SiblingValue, VersionContent, Versions,
 };
 use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::data::{Dot, Dotted, Stamp, VersionVector};
+use netsplit_sim::data::{Dot, Dotted, LwwTimestamp, VersionVector};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{Command, Kind, World};
 
 use super::nodes::short_value;
 
-/// What one node holds of the key in view.
+/// One leaderless node's state for the key on display.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Holding {
+pub struct ReplicaKeyState {
     pub key: Key,
     /// The versions; several if they are concurrent.
-    pub versions: Vec<Version>,
+    pub versions: Vec<DisplayedVersion>,
     /// Its rank in the key's preference list, from 1; none if it is not one of the key's own replicas.
-    pub home: Option<u8>,
+    pub replica_rank: Option<u8>,
     /// The nodes for which it keeps hints, for any key.
-    pub pocket: NodeSet,
+    pub hints_for: NodeSet,
     /// Its part in the pending request.
-    pub part: Option<Part>,
-    /// Whether it had the last confirmed write of the key, while the key is being read.
-    pub wrote: bool,
+    pub participation: Option<Participation>,
+    /// While the key is being read, whether this node was in the quorum of its last acknowledged write.
+    pub in_write_quorum: bool,
 }
 
+/// One version of a key, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Version {
+pub struct DisplayedVersion {
     /// The value: "cup · lamp", "deleted".
     pub text: String,
-    /// Its causal past, by node; empty if the data type keeps none.
-    pub past: Vec<VersionEntry>,
+    /// Its causal context, with one entry per node. Empty if the data type has none.
+    pub causal_context: Vec<VersionEntry>,
     /// The node that took the write, if that is known.
     pub writer: Option<NodeId>,
     /// Whether it is a tombstone.
     pub is_deleted: bool,
 }
 
-impl Holding {
+impl ReplicaKeyState {
     /// The values in a few letters each: "5", or "3 | 4" for concurrent ones.
-    pub(crate) fn short(&self) -> String {
-        let short = |version: &Version| short_value(&Value::Text(version.text.as_str().into()));
+    pub(crate) fn short_value(&self) -> String {
+        let short = |version: &DisplayedVersion| short_value(&Value::Text(version.text.as_str().into()));
         self.versions.iter().map(short).collect::<Vec<_>>().join(" | ")
     }
 
-    /// While the key is read: whether this node is in the quorum of the last confirmed write, of this read, or where they meet.
+    /// While the key is being read, a label that says whether this node is in the last write's quorum, the read's
+    /// quorum, or both.
     #[must_use]
-    pub fn meets(&self) -> Option<&'static str> {
-        let answers = self.part.is_some_and(|part| !part.writes && part.mark == Mark::Counted);
-        match (self.wrote, answers) {
+    pub fn quorum_overlap_label(&self) -> Option<&'static str> {
+        let answers =
+            self.participation.is_some_and(|part| !part.is_write && part.status == ParticipationStatus::Responded);
+        match (self.in_write_quorum, answers) {
             (true, true) => Some("wrote and is read"),
             (true, false) => Some("wrote"),
             (false, true) => Some("is read"),
@@ -61,46 +64,47 @@ impl Holding {
     }
 }
 
-/// What a version has of one node: a version vector entry "n1:3", a counter's share "n1:+3", or a reading of its clock.
+/// One entry of a version's metadata: a version vector entry "n1:3", a counter share "n1:+3", or a timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionEntry {
     /// The node; none for what belongs to no node.
     pub node: Option<NodeId>,
     /// The text, with the node's name.
-    pub words: String,
+    pub text: String,
     /// An explanation of the notation, for users who do not know it; none if the text needs none.
-    pub key: Option<&'static str>,
+    pub legend: Option<&'static str>,
 }
 
 /// The explanation of a version vector entry.
-const SEEN: &str = "n1:2 has seen n1's first 2 writes";
-/// The same if a version has not seen all earlier writes of the node that took it.
-const APART_FROM_SEEN: &str = "n1:0+2 is n1's 2nd write, and has seen 0 before it";
-/// The explanation of a name that a node has got with a new disk.
-const NEW_DISK: &str = "n1b is n1 after it lost its disk: it counts anew under a new name";
+const VECTOR_LEGEND: &str = "n1:2 has seen n1's first 2 writes";
+/// The explanation of an entry whose write hasn't seen all earlier writes of its own node.
+const DOTTED_LEGEND: &str = "n1:0+2 is n1's 2nd write, and has seen 0 before it";
+/// The explanation of the new actor name that a node takes after losing its disk.
+const NEW_DISK_LEGEND: &str = "n1b is n1 after it lost its disk: it counts anew under a new name";
 
 /// A node's part in a pending request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct Participation {
     /// Whether the request is a write. Otherwise it is a read.
-    pub writes: bool,
-    pub mark: Mark,
+    pub is_write: bool,
+    pub status: ParticipationStatus,
 }
 
-/// How far a node's part has come.
+/// Whether a node has responded to a pending request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum ParticipationStatus {
+    /// The request was sent to the node, which hasn't responded yet.
     Asked,
-    /// It has answered, and counts towards the quorum.
-    Counted,
+    /// The node has responded, and counts towards the quorum.
+    Responded,
 }
 
-/// The most letters of a text that are shown under its replica.
-const EXCERPT: usize = 60;
+/// The maximum length of a text shown under its replica.
+const EXCERPT_CHARS: usize = 60;
 
 /// The key of the latest operation or typing. Before there is one, the collaborative text, or the only key that has a value.
-pub(crate) fn in_view(world: &World<Leaderless>) -> Option<Key> {
-    match world.trace().last_deed().map(|record| record.kind) {
+pub(crate) fn key_in_view(world: &World<Leaderless>) -> Option<Key> {
+    match world.trace().last_user_action().map(|record| record.kind) {
         Some(Kind::Invoked { operation, .. }) => Some(operation.key),
         Some(Kind::Command(Command::Type { typing, .. })) => Some(typing.key),
         _ => text_key(world).or_else(|| match world.config().data.as_slice() {
@@ -115,12 +119,12 @@ pub(crate) fn in_view(world: &World<Leaderless>) -> Option<Key> {
 pub fn text_key(world: &World<Leaderless>) -> Option<Key> {
     let given = world.config().data.iter().map(|(key, _)| key);
     let held = world.nodes().filter_map(|(_, slot)| slot.process()).flat_map(Leaderless::cells).map(|(key, _)| key);
-    text_among(world.protocol(), given.chain(held))
+    text_key_among(world.protocol(), given.chain(held))
 }
 
-/// The same, among these keys and those that have a conflict rule of their own.
+/// The first key that is a collaborative text, among these keys and those with their own conflict rule.
 #[must_use]
-pub fn text_among<'a>(config: &'a LeaderlessConfig, keys: impl Iterator<Item = &'a Key>) -> Option<Key> {
+pub fn text_key_among<'a>(config: &'a LeaderlessConfig, keys: impl Iterator<Item = &'a Key>) -> Option<Key> {
     let is_text = |key: &Key| config.conflicts_of(key) == Conflicts::Text;
     let has_texts = config.conflicts == Conflicts::Text;
     let ruled = config.rules.iter().map(|rule| &rule.key);
@@ -132,122 +136,136 @@ pub fn text_among<'a>(config: &'a LeaderlessConfig, keys: impl Iterator<Item = &
     first.or_else(|| has_texts.then(|| Key::from("page")))
 }
 
-pub(crate) fn of(replica: &Leaderless, key: &Key, part: Option<Part>) -> Holding {
-    let home = replica.home(key).iter().position(|node| *node == replica.id());
-    Holding {
+/// A replica's state for one key.
+pub(crate) fn replica_key_state(replica: &Leaderless, key: &Key, part: Option<Participation>) -> ReplicaKeyState {
+    let home = replica.preference_list(key).iter().position(|node| *node == replica.id());
+    ReplicaKeyState {
         key: key.clone(),
-        versions: replica.versions(key).map(versions).unwrap_or_default(),
-        home: home.map(|at| at as u8 + 1),
-        pocket: replica.hints().filter(|(.., hint)| hint.is_told).map(|(home, ..)| home).collect(),
-        part,
-        wrote: false,
+        versions: replica.versions(key).map(display_versions).unwrap_or_default(),
+        replica_rank: home.map(|at| at as u8 + 1),
+        hints_for: replica.hints().filter(|(.., hint)| hint.is_told).map(|(home, ..)| home).collect(),
+        participation: part,
+        in_write_quorum: false,
     }
 }
 
-/// The nodes that take part in the pending request for a key: the latest request that its client has no answer to yet, else
-/// the latest whose replies still come in.
-pub(crate) fn parts(world: &World<Leaderless>, key: &Key) -> Vec<(NodeId, Part)> {
+/// The nodes that take part in the pending request for a key: the latest request that has no response yet, or else the
+/// latest that is still collecting replies.
+pub(crate) fn participants(world: &World<Leaderless>, key: &Key) -> Vec<(NodeId, Participation)> {
     let replicas = world.nodes().filter_map(|(_, slot)| slot.process());
     let open = replicas.flat_map(Leaderless::coordinations).filter(|open| open.key == *key);
-    let told = open.filter_map(|open| phase(&open.phase).map(|parts| (!open.is_answered, open.request, parts)));
+    let told = open
+        .filter_map(|open| participants_in_phase(&open.phase).map(|parts| (!open.is_answered, open.request, parts)));
     // Operations are numbered by invocation across all clients. A request's own order would put its client first.
     told.max_by_key(|(is_open, request, _)| (*is_open, request.op, request.attempt))
         .map(|(.., parts)| parts)
         .unwrap_or_default()
 }
 
-fn phase(phase: &Phase) -> Option<Vec<(NodeId, Part)>> {
+/// The nodes that take part in a request's current phase. `None` if no replicas are being asked.
+fn participants_in_phase(phase: &RequestPhase) -> Option<Vec<(NodeId, Participation)>> {
     let of = |writes: bool, asked: NodeSet, counted: NodeSet| {
-        let mark = |node: NodeId| if counted.contains(node) { Mark::Counted } else { Mark::Asked };
-        asked.union(counted).iter().map(|node| (node, Part { writes, mark: mark(node) })).collect()
+        let mark = |node: NodeId| {
+            if counted.contains(node) { ParticipationStatus::Responded } else { ParticipationStatus::Asked }
+        };
+        asked.union(counted).iter().map(|node| (node, Participation { is_write: writes, status: mark(node) })).collect()
     };
     match phase {
-        Phase::Write { targets, acked, .. } => Some(of(true, targets.iter().map(|(node, _)| *node).collect(), *acked)),
-        Phase::Read { asked, replies, declined, .. } => {
+        RequestPhase::Write { targets, acked, .. } => {
+            Some(of(true, targets.iter().map(|(node, _)| *node).collect(), *acked))
+        }
+        RequestPhase::Read { asked, replies, declined, .. } => {
             Some(of(false, asked.difference(*declined), replies.iter().map(|(node, _)| *node).collect()))
         }
-        Phase::WriteBack { holders, .. } => Some(of(true, *holders, *holders)),
-        Phase::Forwarded { .. } | Phase::Behind { .. } => None,
+        RequestPhase::WriteBack { holders, .. } => Some(of(true, *holders, *holders)),
+        RequestPhase::Forwarded { .. } | RequestPhase::Behind { .. } => None,
     }
 }
 
-fn versions(versions: &Versions) -> Vec<Version> {
+/// Formats the stored versions of a key for display.
+fn display_versions(versions: &Versions) -> Vec<DisplayedVersion> {
     match versions {
-        Versions::Lww(register) => register.newest().map(|it| stamped(&it.value, it.stamp)).into_iter().collect(),
-        Versions::Siblings(siblings) => siblings.versions().iter().map(dotted).collect(),
-        Versions::Resting(resting) => self::versions(&resting.versions),
-        Versions::ServerVectors(siblings) => {
-            siblings.versions().map(|(clock, it)| version(&it.content, entries(clock, None), None)).collect()
+        Versions::Lww(register) => {
+            register.newest().map(|it| timestamped_version(&it.value, it.stamp)).into_iter().collect()
         }
+        Versions::Siblings(siblings) => siblings.versions().iter().map(dotted_version).collect(),
+        Versions::Resting(resting) => display_versions(&resting.versions),
+        Versions::ServerVectors(siblings) => siblings
+            .versions()
+            .map(|(clock, it)| display_version(&it.content, vector_entries(clock, None), None))
+            .collect(),
         Versions::Counter(counter) => {
             let shares = |counts: Vec<(NodeId, u64)>, sign: char| counts.into_iter().map(move |it| (it, sign));
             let added = shares(counter.increments().shares().collect(), '+');
             let taken = shares(counter.decrements().shares().collect(), '−');
             let entry = |((node, count), sign): ((NodeId, u64), char)| VersionEntry {
-                node: Some(node.named().0),
-                words: format!("{node}:{sign}{count}"),
-                key: (node.named().1 > 0).then_some(NEW_DISK),
+                node: Some(node.split_actor_id().0),
+                text: format!("{node}:{sign}{count}"),
+                legend: (node.split_actor_id().1 > 0).then_some(NEW_DISK_LEGEND),
             };
             let past = added.chain(taken).filter(|((_, count), _)| *count > 0).map(entry).collect();
-            vec![version(&Content::Value(Value::Int(counter.value())), past, None)]
+            vec![display_version(&VersionContent::Value(Value::Int(counter.value())), past, None)]
         }
         Versions::Set(set) => {
             let all = Value::List(set.iter().cloned().collect());
-            vec![version(&Content::Value(all), entries(set.seen(), None), None)]
+            vec![display_version(&VersionContent::Value(all), vector_entries(set.seen(), None), None)]
         }
         Versions::TwoPhaseSet(set) => {
             let out = set.tombstones().map(|it| VersionEntry {
                 node: None,
-                words: format!("{} is out", element(it)),
-                key: None,
+                text: format!("{} is out", element_text(it)),
+                legend: None,
             });
-            vec![version(&versions.contents()[0], out.collect(), None)]
+            vec![display_version(&versions.contents()[0], out.collect(), None)]
         }
-        Versions::LwwSet(_) => vec![version(&versions.contents()[0], Vec::new(), None)],
+        Versions::LwwSet(_) => vec![display_version(&versions.contents()[0], Vec::new(), None)],
         Versions::Text(text) => {
             // No strip is wider than this.
-            let shown = Value::Text(text.letters().start(EXCERPT).into());
-            vec![version(&Content::Value(shown), entries(text.seen(), None), None)]
+            let shown = Value::Text(text.letters().prefix(EXCERPT_CHARS).into());
+            vec![display_version(&VersionContent::Value(shown), vector_entries(text.seen(), None), None)]
         }
     }
 }
 
-fn version(content: &Content, past: Vec<VersionEntry>, writer: Option<NodeId>) -> Version {
-    let is_deleted = *content == Content::Deleted;
-    Version { text: text(content), past, writer, is_deleted }
+fn display_version(content: &VersionContent, past: Vec<VersionEntry>, writer: Option<NodeId>) -> DisplayedVersion {
+    let is_deleted = *content == VersionContent::Deleted;
+    DisplayedVersion { text: content_text(content), causal_context: past, writer, is_deleted }
 }
 
 /// The content of a version as text.
-pub(crate) fn text(content: &Content) -> String {
-    content.value().map_or_else(|| "deleted".to_owned(), plain)
+pub(crate) fn content_text(content: &VersionContent) -> String {
+    content.value().map_or_else(|| "deleted".to_owned(), plain_text)
 }
 
 /// An element of a list, as the list shows it: without quotes.
-pub(crate) fn element(element: &impl ToString) -> String {
+pub(crate) fn element_text(element: &impl ToString) -> String {
     element.to_string().trim_matches('"').to_owned()
 }
 
-fn stamped(content: &Content, stamp: Stamp) -> Version {
-    // Initial data have no reading of any clock.
+/// Formats a last-writer-wins version with its writer and timestamp.
+fn timestamped_version(content: &VersionContent, stamp: LwwTimestamp) -> DisplayedVersion {
+    // Initial data has no timestamp.
     let is_first = stamp.wall.0 == i64::MIN;
-    let words = if is_first { "at start".to_owned() } else { format!("{}: {}", stamp.writer, clock(stamp.wall.0)) };
+    let words =
+        if is_first { "at start".to_owned() } else { format!("{}: {}", stamp.writer, format_wall_clock(stamp.wall.0)) };
     let node = (!is_first).then_some(stamp.writer);
-    version(content, vec![VersionEntry { node, words, key: None }], node)
+    display_version(content, vec![VersionEntry { node, text: words, legend: None }], node)
 }
 
 /// A reading of a wall clock in seconds, to the millisecond.
-fn clock(micros: i64) -> String {
+fn format_wall_clock(micros: i64) -> String {
     let (sign, micros) = (if micros < 0 { "−" } else { "" }, micros.unsigned_abs());
     format!("{sign}{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
 }
 
-fn dotted(it: &Dotted<Written>) -> Version {
-    version(&it.value.content, entries(&it.past, Some(it.dot)), Some(it.dot.actor.named().0))
+/// Formats a sibling with its dotted version vector.
+fn dotted_version(it: &Dotted<SiblingValue>) -> DisplayedVersion {
+    display_version(&it.value.content, vector_entries(&it.past, Some(it.dot)), Some(it.dot.actor.split_actor_id().0))
 }
 
 /// A version vector entry by entry. A write that does not directly follow what is seen of its own node is written after a
 /// plus: "n1:1+3" is the third write of n1, which has seen the first and not the second (dotted version vectors).
-fn entries(past: &VersionVector, dot: Option<Dot>) -> Vec<VersionEntry> {
+fn vector_entries(past: &VersionVector, dot: Option<Dot>) -> Vec<VersionEntry> {
     let mut nodes: Vec<NodeId> = past.iter().chain(dot).map(|dot| dot.actor).collect();
     netsplit_sim::base::sort(&mut nodes);
     nodes.dedup();
@@ -255,38 +273,38 @@ fn entries(past: &VersionVector, dot: Option<Dot>) -> Vec<VersionEntry> {
         let seen = past.get(node);
         let own = dot.filter(|dot| dot.actor == node).map(|dot| dot.count);
         let (words, key) = match own {
-            Some(count) if count == seen + 1 => (format!("{node}:{count}"), SEEN),
-            Some(count) => (format!("{node}:{seen}+{count}"), APART_FROM_SEEN),
-            None => (format!("{node}:{seen}"), SEEN),
+            Some(count) if count == seen + 1 => (format!("{node}:{count}"), VECTOR_LEGEND),
+            Some(count) => (format!("{node}:{seen}+{count}"), DOTTED_LEGEND),
+            None => (format!("{node}:{seen}"), VECTOR_LEGEND),
         };
-        let (node, lost_disks) = node.named();
-        VersionEntry { node: Some(node), words, key: Some(if lost_disks > 0 { NEW_DISK } else { key }) }
+        let (node, lost_disks) = node.split_actor_id();
+        VersionEntry { node: Some(node), text: words, legend: Some(if lost_disks > 0 { NEW_DISK_LEGEND } else { key }) }
     };
     nodes.into_iter().map(entry).collect()
 }
 
-/// The clock of a version in one line, as on the stage.
-pub(crate) fn clock_line(it: &Dotted<Written>) -> String {
-    let words: Vec<String> = entries(&it.past, Some(it.dot)).into_iter().map(|entry| entry.words).collect();
+/// A version's dotted version vector on one line, as on the stage.
+pub(crate) fn format_version_vector(it: &Dotted<SiblingValue>) -> String {
+    let words: Vec<String> = vector_entries(&it.past, Some(it.dot)).into_iter().map(|entry| entry.text).collect();
     words.join(" ")
 }
 
 /// The explanations of the notation in these versions.
-pub(crate) fn how_read(held: &Versions) -> BTreeSet<&'static str> {
-    versions(held).iter().flat_map(|version| &version.past).filter_map(|entry| entry.key).collect()
+pub(crate) fn notation_legends(held: &Versions) -> BTreeSet<&'static str> {
+    display_versions(held).iter().flat_map(|version| &version.causal_context).filter_map(|entry| entry.legend).collect()
 }
 
 /// The separator between the elements of a list.
-pub(super) const APART: &str = " · ";
+pub(super) const ELEMENT_SEPARATOR: &str = " · ";
 
 /// A value without quotes. A list has dots between its elements.
-fn plain(value: &Value) -> String {
+fn plain_text(value: &Value) -> String {
     match value {
         Value::Text(text) => text.to_string(),
         Value::List(list) if list.is_empty() => "nothing in it".to_owned(),
         Value::List(list) => {
-            let words: Vec<String> = list.iter().map(element).collect();
-            words.join(APART)
+            let words: Vec<String> = list.iter().map(element_text).collect();
+            words.join(ELEMENT_SEPARATOR)
         }
         Value::Int(_) | Value::Bytes(_) => value.to_string(),
     }
@@ -304,35 +322,35 @@ mod tests {
             }
         }
         let dot = dot.map(|(actor, count)| Dot { actor: NodeId(actor), count });
-        entries(&vector, dot).into_iter().map(|entry| entry.words).collect()
+        vector_entries(&vector, dot).into_iter().map(|entry| entry.text).collect()
     }
 
     #[test]
-    fn a_write_that_follows_at_once_is_one_number() {
+    fn contiguous_write_is_one_number() {
         assert_eq!(words(&[(1, 2), (2, 1)], Some((1, 3))), ["n1:3", "n2:1"]);
         assert_eq!(words(&[], Some((2, 1))), ["n2:1"]);
     }
 
     #[test]
-    fn a_gap_between_what_was_seen_and_the_write_shows() {
+    fn gap_before_the_dot_is_shown() {
         assert_eq!(words(&[(1, 1)], Some((1, 3))), ["n1:1+3"]);
         assert_eq!(words(&[], Some((1, 2))), ["n1:0+2"]);
     }
 
     #[test]
-    fn what_people_must_know_to_read_a_clock_comes_with_it() {
+    fn entries_come_with_their_legends() {
         let keys = |past: &[(u8, u64)], (actor, count): (u8, u64)| -> Vec<&'static str> {
             let mut vector = VersionVector::new();
             past.iter().for_each(|(actor, count)| vector.include(Dot { actor: NodeId(*actor), count: *count }));
             let own = Dot { actor: NodeId(actor), count };
-            entries(&vector, Some(own)).into_iter().filter_map(|entry| entry.key).collect()
+            vector_entries(&vector, Some(own)).into_iter().filter_map(|entry| entry.legend).collect()
         };
-        assert_eq!(keys(&[(1, 1)], (1, 2)), [SEEN]);
-        assert_eq!(keys(&[(1, 1)], (2, 2)), [SEEN, APART_FROM_SEEN]);
+        assert_eq!(keys(&[(1, 1)], (1, 2)), [VECTOR_LEGEND]);
+        assert_eq!(keys(&[(1, 1)], (2, 2)), [VECTOR_LEGEND, DOTTED_LEGEND]);
     }
 
     #[test]
-    fn clocks_before_the_beginning_have_a_sign() {
-        assert_eq!([clock(-1_500_000), clock(3_020_999)], ["−1.500 s", "3.020 s"]);
+    fn negative_clock_readings_have_a_sign() {
+        assert_eq!([format_wall_clock(-1_500_000), format_wall_clock(3_020_999)], ["−1.500 s", "3.020 s"]);
     }
 }

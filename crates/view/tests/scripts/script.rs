@@ -1,13 +1,13 @@
-//! Reads a golden script, acts it out, and writes it down again with what really happened.
+//! Runs a golden script and renders it again with the actual output of each command.
 
 mod stage;
 mod transcript;
 
-use stage::Stage;
+use stage::ScriptRunner;
 
-/// Acts a script out. Gives the script with its outputs as they are now.
-pub(crate) fn act(script: &str) -> Result<String, String> {
-    let mut stage = Stage::default();
+/// Runs a script and returns it with the expected outputs replaced by the actual ones.
+pub(crate) fn run_script(script: &str) -> Result<String, String> {
+    let mut stage = ScriptRunner::default();
     let mut acted = String::new();
     let mut lines = script.lines().enumerate().peekable();
     while let Some((number, line)) = lines.next() {
@@ -16,7 +16,7 @@ pub(crate) fn act(script: &str) -> Result<String, String> {
         if line.starts_with('#') || line.trim().is_empty() {
             continue;
         }
-        let output = stage.perform(line).map_err(|problem| format!("line {}, `{line}`: {problem}", number + 1))?;
+        let output = stage.execute(line).map_err(|problem| format!("line {}, `{line}`: {problem}", number + 1))?;
         if lines.next_if(|(_, next)| *next == "----").is_none() {
             return Err(format!("line {}, `{line}`: a line of ---- must follow", number + 1));
         }
@@ -27,14 +27,15 @@ pub(crate) fn act(script: &str) -> Result<String, String> {
             acted.push('\n');
         }
     }
-    // The monitors look on. A story that is about a broken rule or disk says what it breaks.
+    // The invariant monitors run throughout. A script about a disabled rule or a faulty disk must list the invariants
+    // that it violates.
     let said = script.lines().find_map(|line| line.strip_prefix("# Breaks "));
     let said: Vec<&str> = said.map_or(Vec::new(), |ids| ids.trim_end_matches('.').split(", ").collect());
-    let broken = stage.broken();
+    let broken = stage.violations();
     if broken == said { Ok(acted) } else { Err(format!("it breaks {broken:?}, and says {said:?}")) }
 }
 
-/// The first line in which two texts differ, with a few lines around it.
+/// The first line at which two texts differ, with a few lines of context.
 pub(crate) fn first_difference(expected: &str, found: &str) -> String {
     let same = expected.lines().zip(found.lines()).take_while(|(a, b)| a == b).count();
     let around = |text: &str, sign: char| {

@@ -7,31 +7,31 @@ use std::sync::Arc;
 
 use netsplit::check::{Datum, EventLine};
 
-use super::Found;
+use super::ParsedRecord;
 use super::format::is_blank;
-use super::other::{Object, WHOLE_OPERATION};
-use super::records::{Kind, Wrong};
+use super::non_event::{NonEvent, WHOLE_OPERATION_ERROR};
+use super::records::{EventParseError, ParseErrorKind};
 
-/// Values that nest deeper are refused, as in JSON.
+/// More deeply nested values are rejected, as in JSON.
 const DEPTH_MAX: u8 = 32;
 
 /// Parses the map at the start of a text. Also returns its length in bytes.
-pub(super) fn object(text: &str) -> Result<(Found, usize), Wrong> {
-    let mut reader = Reader::new(text);
-    reader.tags()?;
+pub(super) fn parse_object(text: &str) -> Result<(ParsedRecord, usize), EventParseError> {
+    let mut reader = EdnParser::new(text);
+    reader.skip_tags()?;
     if reader.peek() != Some(b'{') {
-        return Err(reader.wrong("each event is a map"));
+        return Err(reader.error("each event is a map"));
     }
-    reader.at += 1;
+    reader.offset += 1;
     let mut fields = Vec::with_capacity(8);
-    while !reader.closes(b'}')? {
-        let name = reader.name()?;
-        reader.blanks()?;
-        fields.push((name, reader.form()?));
+    while !reader.eat_closing(b'}')? {
+        let name = reader.parse_key()?;
+        reader.skip_whitespace()?;
+        fields.push((name, reader.parse_form()?));
     }
     let named = fields.iter().map(|(name, value)| (&**name, value.clone()));
-    let what = match EventLine::of(named) {
-        Ok(event) => return Ok((Some(event), reader.at)),
+    let what = match EventLine::from_fields(named) {
+        Ok(event) => return Ok((Some(event), reader.offset)),
         Err(what) => what.to_string(),
     };
     let names: Vec<&str> = fields.iter().map(|(name, _)| &**name).collect();
@@ -39,74 +39,78 @@ pub(super) fn object(text: &str) -> Result<(Found, usize), Wrong> {
         Datum::Text(kind) if &**name == "type" => Some(&**kind),
         _ => None,
     });
-    match Object::of(&names, kind) {
-        Object::Marker => Ok((None, reader.at)),
-        Object::WholeOperation => Err(Wrong { at: 0, kind: Kind::Form, what: WHOLE_OPERATION.to_owned() }),
-        Object::Damaged => Err(Wrong { at: 0, kind: Kind::Data, what }),
+    match NonEvent::classify(&names, kind) {
+        NonEvent::Marker => Ok((None, reader.offset)),
+        NonEvent::WholeOperation => Err(EventParseError {
+            at: 0,
+            kind: ParseErrorKind::UnsupportedLayout,
+            what: WHOLE_OPERATION_ERROR.to_owned(),
+        }),
+        NonEvent::Malformed => Err(EventParseError { at: 0, kind: ParseErrorKind::Data, what }),
     }
 }
 
 /// The length of the whitespace, comments and discarded forms at the start of a text.
-pub(super) fn blanks(text: &str) -> Result<usize, Wrong> {
-    let mut reader = Reader::new(text);
-    reader.blanks()?;
-    Ok(reader.at)
+pub(super) fn whitespace_len(text: &str) -> Result<usize, EventParseError> {
+    let mut reader = EdnParser::new(text);
+    reader.skip_whitespace()?;
+    Ok(reader.offset)
 }
 
 /// Parses the value at the start of a text. Also returns the rest.
-pub(super) fn value(text: &str) -> Result<(Datum, &str), String> {
-    let mut reader = Reader::new(text);
+pub(super) fn parse_value(text: &str) -> Result<(Datum, &str), String> {
+    let mut reader = EdnParser::new(text);
     let mut read = || {
-        reader.blanks()?;
-        if reader.peek().is_none() { Ok(Datum::Nil) } else { reader.form() }
+        reader.skip_whitespace()?;
+        if reader.peek().is_none() { Ok(Datum::Nil) } else { reader.parse_form() }
     };
-    let value = read().map_err(|wrong: Wrong| wrong.what)?;
-    Ok((value, &text[reader.at..]))
+    let value = read().map_err(|wrong: EventParseError| wrong.what)?;
+    Ok((value, &text[reader.offset..]))
 }
 
-struct Reader<'t> {
+struct EdnParser<'t> {
     text: &'t str,
-    at: usize,
+    offset: usize,
     /// How many forms are open around the current position.
     depth: u8,
 }
 
-impl<'t> Reader<'t> {
+impl<'t> EdnParser<'t> {
     fn new(text: &'t str) -> Self {
-        Self { text, at: 0, depth: 0 }
+        Self { text, offset: 0, depth: 0 }
     }
 
     fn peek(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+        self.text.as_bytes().get(self.offset).copied()
     }
 
     fn rest(&self) -> &'t str {
-        &self.text[self.at..]
+        &self.text[self.offset..]
     }
 
-    fn wrong(&self, what: impl Into<String>) -> Wrong {
-        let kind = if self.at >= self.text.len() { Kind::Cut } else { Kind::Syntax };
-        Wrong { at: self.at, kind, what: what.into() }
+    fn error(&self, what: impl Into<String>) -> EventParseError {
+        let kind = if self.offset >= self.text.len() { ParseErrorKind::Truncated } else { ParseErrorKind::Syntax };
+        EventParseError { at: self.offset, kind, what: what.into() }
     }
 
     /// Skips whitespace, comments, and the forms that `#_` discards: one for each of them.
-    fn blanks(&mut self) -> Result<(), Wrong> {
+    fn skip_whitespace(&mut self) -> Result<(), EventParseError> {
         let mut left_out = 0_usize;
         loop {
             // Most often, there is a single space.
             while matches!(self.peek(), Some(b' ' | b',' | b'\n')) {
-                self.at += 1;
+                self.offset += 1;
             }
             let rest = self.rest();
             if rest.starts_with(';') {
-                self.at += rest.find('\n').unwrap_or(rest.len());
+                self.offset += rest.find('\n').unwrap_or(rest.len());
             } else if rest.starts_with("#_") {
-                self.at += 2;
+                self.offset += 2;
                 left_out += 1;
             } else if rest.starts_with(is_blank) {
-                self.at += rest.len() - rest.trim_start_matches(is_blank).len();
+                self.offset += rest.len() - rest.trim_start_matches(is_blank).len();
             } else if left_out > 0 {
-                self.form()?;
+                self.parse_form()?;
                 left_out -= 1;
             } else {
                 return Ok(());
@@ -115,15 +119,15 @@ impl<'t> Reader<'t> {
     }
 
     /// Skips the bracket that closes a list, a set or a map, if it comes next. Returns whether it did.
-    fn closes(&mut self, closing: u8) -> Result<bool, Wrong> {
-        self.blanks()?;
+    fn eat_closing(&mut self, closing: u8) -> Result<bool, EventParseError> {
+        self.skip_whitespace()?;
         match self.peek() {
-            Some(letter) if letter == closing => {
-                self.at += 1;
+            Some(ch) if ch == closing => {
+                self.offset += 1;
                 Ok(true)
             }
-            None => Err(self.wrong(format!("`{}` is missing", closing as char))),
-            Some(b')' | b']' | b'}') => Err(self.wrong(format!("`{}` is missing before this", closing as char))),
+            None => Err(self.error(format!("`{}` is missing", closing as char))),
+            Some(b')' | b']' | b'}') => Err(self.error(format!("`{}` is missing before this", closing as char))),
             Some(_) => Ok(false),
         }
     }
@@ -131,73 +135,73 @@ impl<'t> Reader<'t> {
     /// Takes everything up to the next space or bracket.
     fn token(&mut self) -> &'t str {
         let rest = self.rest();
-        let is_end = |letter: char| is_blank(letter) || matches!(letter, '(' | ')' | '[' | ']' | '{' | '}' | '"' | ';');
+        let is_end = |ch: char| is_blank(ch) || matches!(ch, '(' | ')' | '[' | ']' | '{' | '}' | '"' | ';');
         let token = &rest[..rest.find(is_end).unwrap_or(rest.len())];
-        self.at += token.len();
+        self.offset += token.len();
         token
     }
 
-    /// Skips the tag of a record, such as `#jepsen.history.Op`.
-    fn tags(&mut self) -> Result<(), Wrong> {
+    /// Skips the tag of a record, such as `#jepsen.history.PreparedOp`.
+    fn skip_tags(&mut self) -> Result<(), EventParseError> {
         while self.peek() == Some(b'#') && !self.rest().starts_with("#{") {
             self.token();
-            self.blanks()?;
+            self.skip_whitespace()?;
         }
         Ok(())
     }
 
-    /// The name of an entry in a map.
-    fn name(&mut self) -> Result<Arc<str>, Wrong> {
-        match self.form()? {
+    /// Parses the key of a map entry.
+    fn parse_key(&mut self) -> Result<Arc<str>, EventParseError> {
+        match self.parse_form()? {
             Datum::Text(name) => Ok(name),
             other => Ok(other.to_string().into()),
         }
     }
 
-    fn form(&mut self) -> Result<Datum, Wrong> {
+    fn parse_form(&mut self) -> Result<Datum, EventParseError> {
         if self.depth > DEPTH_MAX {
-            return Err(self.wrong(format!("a value is nested more than {DEPTH_MAX} deep")));
+            return Err(self.error(format!("a value is nested more than {DEPTH_MAX} deep")));
         }
         self.depth += 1;
-        let form = self.any()?;
+        let form = self.parse_form_inner()?;
         self.depth -= 1;
         Ok(form)
     }
 
-    fn any(&mut self) -> Result<Datum, Wrong> {
+    fn parse_form_inner(&mut self) -> Result<Datum, EventParseError> {
         match self.peek() {
-            None => Err(self.wrong("a value is missing")),
-            Some(b'"') => self.string(),
-            Some(b'[') => self.members(b']').map(Datum::list),
-            Some(b'(') => self.members(b')').map(Datum::list),
-            Some(b'{') => self.map(),
-            Some(b'#') => self.tagged(),
-            Some(b'\\') => Ok(self.letter()),
+            None => Err(self.error("a value is missing")),
+            Some(b'"') => self.parse_string(),
+            Some(b'[') => self.parse_elements(b']').map(Datum::list),
+            Some(b'(') => self.parse_elements(b')').map(Datum::list),
+            Some(b'{') => self.parse_map(),
+            Some(b'#') => self.parse_tagged(),
+            Some(b'\\') => Ok(self.parse_char()),
             Some(b'^') => {
-                self.at += 1;
-                self.blanks()?;
-                self.form()?;
-                self.blanks()?;
-                self.form()
+                self.offset += 1;
+                self.skip_whitespace()?;
+                self.parse_form()?;
+                self.skip_whitespace()?;
+                self.parse_form()
             }
-            Some(b')' | b']' | b'}' | b';') => Err(self.wrong("a value is missing before this")),
-            Some(_) => self.atom(),
+            Some(b')' | b']' | b'}' | b';') => Err(self.error("a value is missing before this")),
+            Some(_) => self.parse_atom(),
         }
     }
 
-    fn members(&mut self, closing: u8) -> Result<Vec<Datum>, Wrong> {
-        self.at += 1;
+    fn parse_elements(&mut self, closing: u8) -> Result<Vec<Datum>, EventParseError> {
+        self.offset += 1;
         let mut members = Vec::new();
-        while !self.closes(closing)? {
-            members.push(self.form()?);
+        while !self.eat_closing(closing)? {
+            members.push(self.parse_form()?);
         }
         Ok(members)
     }
 
-    fn map(&mut self) -> Result<Datum, Wrong> {
-        let members = self.members(b'}')?;
+    fn parse_map(&mut self) -> Result<Datum, EventParseError> {
+        let members = self.parse_elements(b'}')?;
         if members.len() % 2 == 1 {
-            return Err(self.wrong("the last name of the map before this has no value"));
+            return Err(self.error("the last name of the map before this has no value"));
         }
         let name = |name: &Datum| match name {
             Datum::Text(name) => name.clone(),
@@ -209,76 +213,76 @@ impl<'t> Reader<'t> {
     }
 
     /// Parses a form that begins with `#`: a set, a regular expression, a symbolic value such as `##NaN`, or a tagged value.
-    fn tagged(&mut self) -> Result<Datum, Wrong> {
-        self.at += 1;
+    fn parse_tagged(&mut self) -> Result<Datum, EventParseError> {
+        self.offset += 1;
         match self.peek() {
             Some(b'{') => {
-                let mut members = self.members(b'}')?;
+                let mut members = self.parse_elements(b'}')?;
                 members.sort_unstable();
                 Ok(Datum::list(members))
             }
-            Some(b'"') => self.string(),
+            Some(b'"') => self.parse_string(),
             Some(b'#') => Ok(self.token().into()),
             _ => {
                 self.token();
-                self.blanks()?;
-                self.form()
+                self.skip_whitespace()?;
+                self.parse_form()
             }
         }
     }
 
     /// Parses a character, such as `\a` or `\newline`.
-    fn letter(&mut self) -> Datum {
-        let begin = self.at + 1;
-        self.at = begin + self.text[begin..].chars().next().map_or(0, char::len_utf8);
+    fn parse_char(&mut self) -> Datum {
+        let begin = self.offset + 1;
+        self.offset = begin + self.text[begin..].chars().next().map_or(0, char::len_utf8);
         self.token();
-        self.text[begin..self.at].into()
+        self.text[begin..self.offset].into()
     }
 
-    fn string(&mut self) -> Result<Datum, Wrong> {
-        self.at += 1;
+    fn parse_string(&mut self) -> Result<Datum, EventParseError> {
+        self.offset += 1;
         let mut text = String::new();
         loop {
             let rest = self.rest();
             let Some(end) = rest.find(['"', '\\']) else {
-                self.at = self.text.len();
-                return Err(self.wrong("a text does not end"));
+                self.offset = self.text.len();
+                return Err(self.error("a text does not end"));
             };
-            self.at += end + 1;
+            self.offset += end + 1;
             if rest.as_bytes()[end] == b'"' {
                 // Most strings contain no escapes.
                 return Ok(if text.is_empty() { rest[..end].into() } else { Datum::from(&*(text + &rest[..end])) });
             }
             text.push_str(&rest[..end]);
-            text.push(self.escaped()?);
+            text.push(self.parse_escape()?);
         }
     }
 
     /// Parses what follows the backslash of an escape.
-    fn escaped(&mut self) -> Result<char, Wrong> {
-        let letter = self.peek();
-        let plain = match letter {
+    fn parse_escape(&mut self) -> Result<char, EventParseError> {
+        let ch = self.peek();
+        let plain = match ch {
             Some(b'n') => '\n',
             Some(b't') => '\t',
             Some(b'r') => '\r',
             Some(b'b') => '\u{8}',
             Some(b'f') => '\u{c}',
-            Some(letter @ (b'"' | b'\\' | b'/')) => letter as char,
+            Some(ch @ (b'"' | b'\\' | b'/')) => ch as char,
             Some(b'u') => {
                 let digits = self.rest().get(1..5).and_then(|digits| u32::from_str_radix(digits, 16).ok());
-                let letter = digits.and_then(char::from_u32);
-                self.at += 5;
-                return letter.ok_or_else(|| self.wrong("`\\u` needs four digits of a letter"));
+                let ch = digits.and_then(char::from_u32);
+                self.offset += 5;
+                return ch.ok_or_else(|| self.error("`\\u` needs four digits of a letter"));
             }
-            _ => return Err(self.wrong("nothing is written so in a text")),
+            _ => return Err(self.error("nothing is written so in a text")),
         };
-        self.at += 1;
+        self.offset += 1;
         Ok(plain)
     }
 
     /// Parses a keyword, a number, `nil`, a boolean or a symbol.
-    fn atom(&mut self) -> Result<Datum, Wrong> {
-        let begin = self.at;
+    fn parse_atom(&mut self) -> Result<Datum, EventParseError> {
+        let begin = self.offset;
         let token = self.token();
         if let Some(name) = token.strip_prefix(':') {
             return Ok(name.trim_start_matches(':').into());
@@ -291,7 +295,7 @@ impl<'t> Reader<'t> {
         }
         // Big integers end in N, exact decimals in M.
         let digits = token.strip_suffix(['N', 'M']).unwrap_or(token);
-        let is_number = digits.trim_start_matches(['+', '-']).starts_with(|letter: char| letter.is_ascii_digit());
+        let is_number = digits.trim_start_matches(['+', '-']).starts_with(|ch: char| ch.is_ascii_digit());
         if !is_number {
             return Ok(token.into());
         }
@@ -300,7 +304,7 @@ impl<'t> Reader<'t> {
         }
         match digits.parse::<f64>() {
             Ok(number) => Datum::deserialize(number.into_deserializer()).map_err(|error: serde::de::value::Error| {
-                Wrong { at: begin, kind: Kind::Syntax, what: error.to_string() }
+                EventParseError { at: begin, kind: ParseErrorKind::Syntax, what: error.to_string() }
             }),
             // A ratio such as 1/2 is only compared, so its text is enough.
             Err(_) => Ok(token.into()),

@@ -1,19 +1,19 @@
 //! Detects the format of a history by its first event, and finds where an event begins in a line.
 
-use super::{Bad, Found, records::Records, text};
-use crate::args::FormatWord;
+use super::{LineError, ParsedRecord, records::RecordParser, text};
+use crate::args::HistoryFormat;
 
-impl FormatWord {
-    /// The format of a text.
+impl HistoryFormat {
+    /// Detects the format of a text.
     ///
-    /// What begins like data is data. Otherwise prose, a logger's words or numbers of lines are before the first event, or
-    /// between events: the first line that has one tells the format.
-    pub(super) fn of(text: &str) -> Self {
-        let begins = text.trim_start_matches(|letter| is_blank(letter) || letter == '[');
+    /// If the text starts like JSON or EDN, that decides. Otherwise prose, log prefixes or line numbers come before or
+    /// between the events, and the first line that contains an event decides.
+    pub(super) fn detect(text: &str) -> Self {
+        let begins = text.trim_start_matches(|ch| is_blank(ch) || ch == '[');
         let first = begins.chars().next();
         match first {
             None | Some(']') => return Self::Json,
-            Some('{') => return Self::of_object(begins),
+            Some('{') => return Self::detect_from_object(begins),
             Some(';' | '(') => return Self::Edn,
             Some('#') if is_tagged(begins) => return Self::Edn,
             Some(_) => {}
@@ -24,11 +24,11 @@ impl FormatWord {
             if text::event_in(line).is_some() {
                 return Self::Text;
             }
-            let object = if line.trim_start().starts_with('{') { Some(0) } else { Self::object_in(line) };
+            let object = if line.trim_start().starts_with('{') { Some(0) } else { Self::find_object_start(line) };
             if let Some(begin) = object {
-                let format = Self::of_object(text[at + begin..].trim_start());
-                // A log also prints objects that are no events.
-                if is_like_an_event(&line[begin..]) {
+                let format = Self::detect_from_object(text[at + begin..].trim_start());
+                // A log can also contain objects that are not events.
+                if looks_like_event(&line[begin..]) {
                     return format;
                 }
                 other = other.or(Some(format));
@@ -38,21 +38,21 @@ impl FormatWord {
         other.unwrap_or(Self::Text)
     }
 
-    fn object_in(line: &str) -> Option<usize> {
-        [Self::Json, Self::Edn].iter().find_map(|format| format.begin(line))
+    fn find_object_start(line: &str) -> Option<usize> {
+        [Self::Json, Self::Edn].iter().find_map(|format| format.object_start(line))
     }
 
-    /// The format of a text that begins with an object: the names in JSON's are strings.
-    fn of_object(text: &str) -> Self {
-        match text.trim_start_matches(|letter| is_blank(letter) || letter == '{').chars().next() {
+    /// Detects the format of a text that starts with an object: JSON's keys are strings.
+    fn detect_from_object(text: &str) -> Self {
+        match text.trim_start_matches(|ch| is_blank(ch) || ch == '{').chars().next() {
             _ if text.starts_with('#') => Self::Edn,
             None | Some('"' | '\u{201c}' | '}') => Self::Json,
             Some(_) => Self::Edn,
         }
     }
 
-    /// Where an object begins in a line that begins with something else.
-    pub(super) fn begin(self, line: &str) -> Option<usize> {
+    /// The offset of the first object in a line that starts with something else.
+    pub(super) fn object_start(self, line: &str) -> Option<usize> {
         let is_begin = |at: &usize| {
             let mut rest = line[*at..].trim_start_matches(['{', ' ', '\t']).chars();
             match self {
@@ -76,31 +76,33 @@ impl FormatWord {
         }
     }
 
-    /// What a text in this format has, each with its line.
-    pub(super) fn events<'t>(self, text: &'t str) -> Box<dyn Iterator<Item = Result<(usize, Found), Bad>> + 't> {
+    /// Parses a text in this format into records, each with its line number.
+    pub(super) fn events<'t>(
+        self,
+        text: &'t str,
+    ) -> Box<dyn Iterator<Item = Result<(usize, ParsedRecord), LineError>> + 't> {
         match self {
-            Self::Json => Box::new(Records::json(text)),
-            Self::Edn => Box::new(Records::edn(text)),
+            Self::Json => Box::new(RecordParser::json(text)),
+            Self::Edn => Box::new(RecordParser::edn(text)),
             Self::Text => Box::new(text::Lines::new(text)),
         }
     }
 }
 
-/// Whether a text begins with a record of EDN, such as `#jepsen.history.Op{`, or with `#_`.
+/// Whether a text begins with a record of EDN, such as `#jepsen.history.PreparedOp{`, or with `#_`.
 pub(super) fn is_tagged(text: &str) -> bool {
     let Some(tag) = text.strip_prefix('#') else { return false };
-    let rest =
-        tag.trim_start_matches(|letter: char| letter.is_alphanumeric() || matches!(letter, '.' | '-' | '_' | '/'));
+    let rest = tag.trim_start_matches(|ch: char| ch.is_alphanumeric() || matches!(ch, '.' | '-' | '_' | '/'));
     tag.starts_with('_') || (rest.len() < tag.len() && rest.trim_start().starts_with(['{', '[', '(', '#']))
 }
 
-/// Whether a line has the words of an event, whole or damaged.
-pub(super) fn is_like_an_event(line: &str) -> bool {
+/// Whether a line contains the field names of an event, even a malformed one.
+pub(super) fn looks_like_event(line: &str) -> bool {
     let line = line.to_ascii_lowercase();
     line.contains("process") && ["\"type", ":type"].iter().any(|name| line.contains(name))
 }
 
-/// Whether a character may be between two events: whitespace, the commas of a list, and the marks of some editors and programs.
-pub(super) fn is_blank(letter: char) -> bool {
-    letter.is_whitespace() || matches!(letter, ',' | '\u{feff}' | '\u{1e}')
+/// Whether a character may appear between events: whitespace, a comma, a byte order mark or a record separator.
+pub(super) fn is_blank(ch: char) -> bool {
+    ch.is_whitespace() || matches!(ch, ',' | '\u{feff}' | '\u{1e}')
 }

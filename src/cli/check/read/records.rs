@@ -1,119 +1,119 @@
-//! Parses events that are JSON objects or EDN maps: one a line, over several lines, or in a list. Passes over what is written for
-//! people around them.
+//! Parses events that are JSON objects or EDN maps: one per line, spread over several lines, or in a list. Skips any
+//! prose around them.
 
-use super::format::{is_blank, is_like_an_event, is_tagged};
-use super::{Bad, Found, edn, json};
-use crate::args::FormatWord;
+use super::format::{is_blank, is_tagged, looks_like_event};
+use super::{LineError, ParsedRecord, edn, json};
+use crate::args::HistoryFormat;
 
 /// An error in an event.
-pub(super) struct Wrong {
+pub(super) struct EventParseError {
     /// Its position in bytes, from the start of the event.
     pub(super) at: usize,
-    pub(super) kind: Kind,
+    pub(super) kind: ParseErrorKind,
     pub(super) what: String,
 }
 
 /// The kind of an error.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ParseErrorKind {
     /// The event is cut off.
-    Cut,
+    Truncated,
     /// The syntax is wrong.
     Syntax,
     /// The syntax is right, but it is not an event.
     Data,
-    /// It has another form, which the error explains.
-    Form,
+    /// It uses an unsupported record layout, which the message explains.
+    UnsupportedLayout,
 }
 
 /// Parses the object at the start of a text. Also returns its length in bytes.
-type ReadObject = fn(&str) -> Result<(Found, usize), Wrong>;
+type ReadObject = fn(&str) -> Result<(ParsedRecord, usize), EventParseError>;
 
-/// The events of a text, one after the other.
-pub(super) struct Records<'t> {
+/// An iterator over the JSON or EDN events in a text.
+pub(super) struct RecordParser<'t> {
     text: &'t str,
-    /// How far it has been read, in bytes, and the line there.
-    at: usize,
+    /// The current byte offset, and its line number.
+    offset: usize,
     line: usize,
     /// The line where a list begins that is not closed yet.
-    list: Option<usize>,
+    open_list_line: Option<usize>,
     /// The end of the object around that list, if there is one.
-    around: Option<usize>,
+    wrapper_end: Option<usize>,
     /// The line of the last event; 0 before the first.
-    last: usize,
-    format: FormatWord,
+    last_event_line: usize,
+    format: HistoryFormat,
     read: ReadObject,
     /// The length of what may come before an event: whitespace, and comments if the format has them.
-    skip: fn(&str) -> Result<usize, Wrong>,
+    skip: fn(&str) -> Result<usize, EventParseError>,
 }
 
-impl<'t> Records<'t> {
+impl<'t> RecordParser<'t> {
     pub(super) fn json(text: &'t str) -> Self {
         let skip = |rest: &str| Ok(rest.len() - rest.trim_start_matches(is_blank).len());
         Self {
             text,
-            at: 0,
+            offset: 0,
             line: 1,
-            list: None,
-            around: None,
-            last: 0,
-            format: FormatWord::Json,
-            read: json::object,
+            open_list_line: None,
+            wrapper_end: None,
+            last_event_line: 0,
+            format: HistoryFormat::Json,
+            read: json::parse_object,
             skip,
         }
     }
 
     pub(super) fn edn(text: &'t str) -> Self {
-        Self { format: FormatWord::Edn, read: edn::object, skip: edn::blanks, ..Self::json(text) }
+        Self { format: HistoryFormat::Edn, read: edn::parse_object, skip: edn::whitespace_len, ..Self::json(text) }
     }
 
-    fn pass(&mut self, bytes: usize) {
-        let passed = &self.text.as_bytes()[self.at..self.at + bytes];
+    fn advance(&mut self, bytes: usize) {
+        let passed = &self.text.as_bytes()[self.offset..self.offset + bytes];
         self.line += passed.iter().filter(|byte| **byte == b'\n').count();
-        self.at += bytes;
+        self.offset += bytes;
     }
 
-    /// The next event, or what else is there.
-    fn find(&mut self) -> Result<Option<(usize, Found)>, Bad> {
+    /// Parses the next record, which may or may not be an event.
+    fn next_record(&mut self) -> Result<Option<(usize, ParsedRecord)>, LineError> {
         loop {
-            let skipped = (self.skip)(&self.text[self.at..]).map_err(|wrong| self.bad(&wrong))?;
-            self.pass(skipped);
-            let rest = &self.text[self.at..];
-            match (rest.as_bytes().first(), self.list) {
+            let skipped = (self.skip)(&self.text[self.offset..]).map_err(|wrong| self.locate_error(&wrong))?;
+            self.advance(skipped);
+            let rest = &self.text[self.offset..];
+            match (rest.as_bytes().first(), self.open_list_line) {
                 (None, None) => return Ok(None),
                 (None, Some(line)) => {
-                    return Err(Bad::at(line, "the list that begins here is not closed: the file is cut off"));
+                    return Err(LineError::at(line, "the list that begins here is not closed: the file is cut off"));
                 }
                 (Some(b'[' | b'('), None) if begins_list(rest) => {
-                    self.list = Some(self.line);
-                    self.pass(1);
+                    self.open_list_line = Some(self.line);
+                    self.advance(1);
                 }
                 (Some(b']' | b')'), Some(_)) => {
-                    self.list = None;
-                    let end = self.around.take().unwrap_or(self.at + 1);
-                    self.pass(end - self.at);
+                    self.open_list_line = None;
+                    let end = self.wrapper_end.take().unwrap_or(self.offset + 1);
+                    self.advance(end - self.offset);
                 }
                 (Some(b']' | b')'), None) => {
-                    return Err(Bad::at(
+                    return Err(LineError::at(
                         self.line,
                         "a list ends here that does not begin in this file: if its start was cut off, complete it, or remove \
                          the bracket",
                     ));
                 }
-                _ if self.begins_object(rest) => return self.object(),
+                _ if self.begins_object(rest) => return self.parse_object(),
                 _ => {
                     let line = rest.lines().next().unwrap_or(rest);
-                    let object = self.format.begin(line);
-                    if object.is_none() && is_like_an_event(line) {
-                        return Err(self.bad(&Wrong {
+                    let object = self.format.object_start(line);
+                    if object.is_none() && looks_like_event(line) {
+                        return Err(self.locate_error(&EventParseError {
                             at: 0,
-                            kind: Kind::Syntax,
+                            kind: ParseErrorKind::Syntax,
                             what: "an event begins with `{`".to_owned(),
                         }));
                     }
                     let passed = self.line;
-                    self.pass(object.unwrap_or(line.len()));
-                    if object.is_none() && passed != self.last {
+                    self.advance(object.unwrap_or(line.len()));
+                    if object.is_none() && passed != self.last_event_line {
                         return Ok(Some((passed, None)));
                     }
                 }
@@ -121,37 +121,37 @@ impl<'t> Records<'t> {
         }
     }
 
-    /// Whether an object begins here, or what can only be a part of one. Otherwise it is written for people.
+    /// Whether an object starts here, or something that can only be part of one. Anything else is prose.
     fn begins_object(&self, rest: &str) -> bool {
         match rest.as_bytes().first() {
             Some(b'{' | b'}') => true,
             Some(b'[' | b'(') => begins_list(rest),
-            Some(b'#') => self.format == FormatWord::Edn && is_tagged(rest),
+            Some(b'#') => self.format == HistoryFormat::Edn && is_tagged(rest),
             _ => false,
         }
     }
 
-    fn object(&mut self) -> Result<Option<(usize, Found)>, Bad> {
-        let (found, length) = (self.read)(&self.text[self.at..]).map_err(|wrong| self.bad(&wrong))?;
+    fn parse_object(&mut self) -> Result<Option<(usize, ParsedRecord)>, LineError> {
+        let (found, length) = (self.read)(&self.text[self.offset..]).map_err(|wrong| self.locate_error(&wrong))?;
         if found.is_none()
-            && self.last == 0
-            && self.list.is_none()
-            && let Some(begin) = self.list_in(&self.text[self.at..self.at + length])
+            && self.last_event_line == 0
+            && self.open_list_line.is_none()
+            && let Some(begin) = self.find_event_list(&self.text[self.offset..self.offset + length])
         {
-            self.around = Some(self.at + length);
-            self.pass(begin);
-            return self.find();
+            self.wrapper_end = Some(self.offset + length);
+            self.advance(begin);
+            return self.next_record();
         }
         let line = self.line;
-        self.pass(length);
+        self.advance(length);
         if found.is_some() {
-            self.last = self.line;
+            self.last_event_line = self.line;
         }
         Ok(Some((line, found)))
     }
 
     /// Where a list of events begins in an object that has the whole history in one of its fields.
-    fn list_in(&self, object: &str) -> Option<usize> {
+    fn find_event_list(&self, object: &str) -> Option<usize> {
         let lists = object.match_indices('[').map(|(at, _)| at).filter(|at| begins_list(&object[*at..]));
         let has_event = |at: &usize| {
             let first = object[at + 1..].trim_start_matches(is_blank);
@@ -161,45 +161,50 @@ impl<'t> Records<'t> {
     }
 
     /// An error with its line and column in the file.
-    fn bad(&self, wrong: &Wrong) -> Bad {
-        let Wrong { at, kind, what } = wrong;
-        let before = &self.text.as_bytes()[..(self.at + at).min(self.text.len())];
-        let line = self.line + before[self.at..].iter().filter(|byte| **byte == b'\n').count();
+    fn locate_error(&self, wrong: &EventParseError) -> LineError {
+        let EventParseError { at, kind, what } = wrong;
+        let before = &self.text.as_bytes()[..(self.offset + at).min(self.text.len())];
+        let line = self.line + before[self.offset..].iter().filter(|byte| **byte == b'\n').count();
         let column = before.iter().rev().take_while(|byte| **byte != b'\n').count();
-        let name = if self.format == FormatWord::Edn { "EDN" } else { "JSON" };
+        let name = if self.format == HistoryFormat::Edn { "EDN" } else { "JSON" };
         match kind {
-            Kind::Cut if line == self.line => Bad::at(
+            ParseErrorKind::Truncated if line == self.line => LineError::at(
                 line,
                 &format!(
                     "the line is cut off after column {column} ({what}): complete it, or remove it if the file was cut \
                      off here"
                 ),
             ),
-            Kind::Cut => Bad::at(
+            ParseErrorKind::Truncated => LineError::at(
                 self.line,
                 &format!(
                     "the event that begins here is not whole by line {line} ({what}): complete it, or remove it if the \
                      file was cut off here"
                 ),
             ),
-            Kind::Syntax
-                if self.text[self.at..].lines().next().is_some_and(|line| line.contains(['\u{201c}', '\u{201d}'])) =>
+            ParseErrorKind::Syntax
+                if self.text[self.offset..]
+                    .lines()
+                    .next()
+                    .is_some_and(|line| line.contains(['\u{201c}', '\u{201d}'])) =>
             {
-                Bad::at(line, "the quotes are those of printed text: replace them by \", as programs write them")
+                LineError::at(line, "the quotes are those of printed text: replace them by \", as programs write them")
             }
-            Kind::Syntax => Bad::at(line, &format!("column {}: this is not {name} ({what})", column + 1)),
-            Kind::Data => Bad::at(
+            ParseErrorKind::Syntax => {
+                LineError::at(line, &format!("column {}: this is not {name} ({what})", column + 1))
+            }
+            ParseErrorKind::Data => LineError::at(
                 self.line,
                 &format!(
                     "this is no event ({what}): it needs `process`, `type` (invoke, ok, fail or info), `f` and `value`"
                 ),
             ),
-            Kind::Form => Bad::at(self.line, what),
+            ParseErrorKind::UnsupportedLayout => LineError::at(self.line, what),
         }
     }
 }
 
-/// How many lists in the first object are looked at for events.
+/// How many lists in the first object are searched for events.
 const LISTS_MAX: usize = 64;
 
 /// Whether what begins with a bracket is a list of objects, and not a word in brackets.
@@ -208,10 +213,10 @@ fn begins_list(text: &str) -> bool {
     inner.is_empty() || inner.starts_with(['{', ']', ')', '[', '(', ';']) || is_tagged(inner)
 }
 
-impl Iterator for Records<'_> {
-    type Item = Result<(usize, Found), Bad>;
+impl Iterator for RecordParser<'_> {
+    type Item = Result<(usize, ParsedRecord), LineError>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        self.find().transpose()
+        self.next_record().transpose()
     }
 }

@@ -1,11 +1,11 @@
-//! Parses events as Jepsen prints them for people: process, type, operation, value and error, one a line. They are like this in
-//! `history.txt`. In a log a time and a logger's name stand before them, and in what was copied from a pager a number.
+//! Parses Jepsen's human-readable format, as in `history.txt`: process, type, operation, value and error, one event per
+//! line. In a log, each line is prefixed by a time and a logger name, and in text copied from a pager by a line number.
 
 use netsplit::check::{Datum, EventLine};
 
-use super::{Bad, Found, edn};
+use super::{LineError, ParsedRecord, edn};
 
-const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
+const EVENT_TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 
 /// The events of a text, line by line.
 pub(super) struct Lines<'t> {
@@ -19,7 +19,7 @@ impl<'t> Lines<'t> {
 }
 
 impl Iterator for Lines<'_> {
-    type Item = Result<(usize, Found), Bad>;
+    type Item = Result<(usize, ParsedRecord), LineError>;
 
     fn next(&mut self) -> Option<Self::Item> {
         let (at, line) = self.lines.find(|(_, line)| !line.trim().is_empty())?;
@@ -27,7 +27,7 @@ impl Iterator for Lines<'_> {
             Some(event) => parse(event).map(Some),
             None => Ok(None),
         };
-        Some(found.map(|found| (at + 1, found)).map_err(|what| Bad::at(at + 1, &what)))
+        Some(found.map(|found| (at + 1, found)).map_err(|what| LineError::at(at + 1, &what)))
     }
 }
 
@@ -44,22 +44,22 @@ fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// The event in a line, from its process on; `None` if there is none.
+/// The event in a line, starting at its process, or `None` if there is none.
 ///
-/// Its type gives it away, with the process before it. A log has prose before and between events, so a name counts as a process only
-/// where nothing but a line's number is before it.
+/// An event is recognized by its type, preceded by a process. Logs have prose before and between events, so a name only
+/// counts as a process if nothing but a line number precedes it.
 pub(super) fn event_in(line: &str) -> Option<&str> {
     let mut words = words(line).peekable();
     let (mut at, mut process) = words.next()?;
     let mut is_early = true;
     while let Some((begin, kind)) = words.next() {
-        // Here begins an object, which may have anything in it.
+        // An object starts here, and it may contain anything.
         if process.starts_with(['{', '"']) || process.contains("{:") {
             return None;
         }
         let is_keyword = kind.starts_with(':');
-        let is_type = |word: &str| TYPES.iter().any(|known| known.eq_ignore_ascii_case(word));
-        let found = match who(process) {
+        let is_type = |word: &str| EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(word));
+        let found = match process_start(process) {
             // Another keyword in the place of the type is a mistake, which is reported when the event is parsed.
             Some(begins) if is_keyword => {
                 let goes_on = words.peek().is_some_and(|(_, next)| next.starts_with(':'));
@@ -67,7 +67,7 @@ pub(super) fn event_in(line: &str) -> Option<&str> {
             }
             Some(begins) => (is_early && is_type(kind)).then_some(begins),
             None if is_early && is_name(process) => {
-                (TYPES.contains(&kind) || is_keyword && is_type(&kind[1..])).then_some(0)
+                (EVENT_TYPES.contains(&kind) || is_keyword && is_type(&kind[1..])).then_some(0)
             }
             None => None,
         };
@@ -81,16 +81,16 @@ pub(super) fn event_in(line: &str) -> Option<&str> {
 }
 
 fn is_number(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|letter| letter.is_ascii_digit())
+    !word.is_empty() && word.bytes().all(|ch| ch.is_ascii_digit())
 }
 
 fn is_name(word: &str) -> bool {
-    word.trim_start_matches(':').chars().all(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_' | '.'))
+    word.trim_start_matches(':').chars().all(|ch| ch.is_alphanumeric() || matches!(ch, '-' | '_' | '.'))
 }
 
-/// Where a process begins in a word that ends with one: a number, or the nemesis. A search in files puts the file's name and
-/// the line's number before it, with colons.
-fn who(word: &str) -> Option<usize> {
+/// The offset of the process, a number or `nemesis`, in a word that ends with one. Tools such as grep prefix it with
+/// the file name and line number, separated by colons.
+fn process_start(word: &str) -> Option<usize> {
     if word.trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
         return Some(0);
     }
@@ -99,16 +99,17 @@ fn who(word: &str) -> Option<usize> {
 }
 
 fn parse(event: &str) -> Result<EventLine, String> {
-    let (process, rest) = split(event);
-    let (kind, rest) = split(rest);
-    let (f, rest) = split(rest);
+    let (process, rest) = split_first_word(event);
+    let (kind, rest) = split_first_word(rest);
+    let (f, rest) = split_first_word(rest);
     let number = process.parse::<i64>().map_or_else(|_| process.into(), Datum::from);
     let mut fields = vec![("process", number), ("type", kind.into())];
     if !process.trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
-        let (value, error) = edn::value(rest).map_err(|what| format!("the value of `{f}` is not EDN ({what})"))?;
+        let (value, error) =
+            edn::parse_value(rest).map_err(|what| format!("the value of `{f}` is not EDN ({what})"))?;
         fields.extend([("f", f.into()), ("value", value), ("error", reason(error))]);
     }
-    EventLine::of(fields).map_err(|what| {
+    EventLine::from_fields(fields).map_err(|what| {
         format!(
             "this is no event ({what}): a line is one JSON object, one EDN map, or process, type, operation and value as \
              in `0 :invoke :write 1`"
@@ -117,7 +118,7 @@ fn parse(event: &str) -> Result<EventLine, String> {
 }
 
 /// The first word of a text, and the rest.
-fn split(text: &str) -> (&str, &str) {
+fn split_first_word(text: &str) -> (&str, &str) {
     let text = text.trim_start();
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }

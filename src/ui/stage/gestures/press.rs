@@ -4,33 +4,33 @@
 use leptos::prelude::*;
 use netsplit_session::lesson;
 use netsplit_sim::base::NodeId;
-use netsplit_view::layout::Hit;
+use netsplit_view::layout::StageHit;
 use web_sys::MouseEvent;
 
-use super::{Doing, Gestures, Opened, selected};
-use crate::ui::details::Part;
+use super::{Gesture, Gestures, OpenMenu, hit_to_selection};
+use crate::ui::details::DetailsTab;
 use crate::ui::interventions;
-use crate::ui::lab::{Selected, Tool};
+use crate::ui::run_state::{Selected, StageTool};
 
 /// How long a press must last to open the menu, in milliseconds.
-const LONG_PRESS: u64 = 550;
+const LONG_PRESS_MS: u64 = 550;
 
 impl Gestures {
     /// A right click opens the menu of the element there.
     pub(crate) fn context_menu(self, event: &MouseEvent) {
-        let at = self.point(event);
-        if let Some(hit) = self.placing.now().hit(at) {
+        let at = self.pointer_position(event);
+        if let Some(hit) = self.layout_state.current().hit_test(at) {
             event.prevent_default();
-            self.doing.set(Doing::Nothing);
-            self.open_menu(selected(hit));
+            self.gesture.set(Gesture::Idle);
+            self.open_menu(hit_to_selection(hit));
         }
     }
 
     /// Handles a click on an element, by the pointer or a screen reader.
     pub(crate) fn click(self, on: Selected, event: &MouseEvent) {
         event.stop_propagation();
-        if self.swallow.get_value() {
-            self.swallow.set_value(false);
+        if self.ignores_next_click.get_value() {
+            self.ignores_next_click.set_value(false);
             return;
         }
         self.press(on);
@@ -41,25 +41,25 @@ impl Gestures {
         if let Some(who) = self.moving.get_untracked() {
             self.moving.set(None);
             if let Some(place) = self.anchor(on) {
-                self.put(who, place);
+                self.move_to_click(who, place);
             }
             return;
         }
-        let was_chosen = self.lab.selected.get_untracked() == Some(on);
-        self.lab.selected.set(Some(on));
+        let was_chosen = self.run_state.selected.get_untracked() == Some(on);
+        self.run_state.selected.set(Some(on));
         let details = self.details.filter(|details| details.is_open.get_untracked());
-        match (self.lab.tool.get_untracked(), on) {
+        match (self.run_state.tool.get_untracked(), on) {
             // Whatever the active tool is: no other tool acts on links.
-            (_, Selected::Link(from, to)) if untrack(|| self.lab.allows(lesson::Tool::Links)) => {
-                interventions::toggle_link(self.lab, from, to)
+            (_, Selected::Link(from, to)) if untrack(|| self.run_state.allows(lesson::Tool::Links)) => {
+                interventions::toggle_link(self.run_state, from, to)
             }
-            (Tool::Write, Selected::Node(node)) => interventions::write_through(self.lab, node),
-            (Tool::Crash, Selected::Node(node)) => interventions::toggle_crash(self.lab, node),
-            (Tool::Freeze, Selected::Node(node)) => interventions::toggle_freeze(self.lab, node),
-            (Tool::Clock, Selected::Node(node)) => interventions::step_clock(self.lab, node, 500_000),
+            (StageTool::Write, Selected::Node(node)) => interventions::write_through(self.run_state, node),
+            (StageTool::Crash, Selected::Node(node)) => interventions::toggle_crash(self.run_state, node),
+            (StageTool::Freeze, Selected::Node(node)) => interventions::toggle_freeze(self.run_state, node),
+            (StageTool::Clock, Selected::Node(node)) => interventions::step_clock(self.run_state, node, 500_000),
             // With *Details* open, the first press looks inside.
             _ if !was_chosen && details.is_some() => {
-                details.inspect(|details| details.show(Part::Chosen));
+                details.inspect(|details| details.show(DetailsTab::Inspector));
                 self.focus.set(Some(on));
             }
             _ => {
@@ -70,16 +70,16 @@ impl Gestures {
         }
     }
 
-    pub(super) fn expect_long_press(self, on: Option<Hit>) {
+    pub(super) fn start_long_press_timer(self, on: Option<StageHit>) {
         let Some(hit) = on else { return };
-        let press = self.presses.get_value();
-        let wait = std::time::Duration::from_millis(LONG_PRESS);
+        let press = self.press_generation.get_value();
+        let wait = std::time::Duration::from_millis(LONG_PRESS_MS);
         set_timeout(
             move || {
-                if self.presses.try_get_value() == Some(press) {
-                    self.swallow.set_value(true);
-                    self.doing.set(Doing::Nothing);
-                    self.open_menu(selected(hit));
+                if self.press_generation.try_get_value() == Some(press) {
+                    self.ignores_next_click.set_value(true);
+                    self.gesture.set(Gesture::Idle);
+                    self.open_menu(hit_to_selection(hit));
                 }
             },
             wait,
@@ -88,26 +88,26 @@ impl Gestures {
 
     pub(crate) fn open_menu(self, on: Selected) {
         // On the first screen there is one thing to do.
-        if self.lab.is_plain.get_untracked() {
+        if self.run_state.is_simplified.get_untracked() {
             return;
         }
-        self.lab.selected.set(Some(on));
+        self.run_state.selected.set(Some(on));
         self.focus.set(Some(on));
-        self.menu.set(Some(Opened { on, has_regions: false }));
+        self.menu.set(Some(OpenMenu { target: on, has_regions: false }));
     }
 
     pub(crate) fn has_menu(self, on: Selected) -> bool {
-        self.menu.get().is_some_and(|menu| menu.on == on)
+        self.menu.get().is_some_and(|menu| menu.target == on)
     }
 
     /// An element has received the focus.
     pub(crate) fn focus(self, on: Selected) {
         self.focus.set(Some(on));
-        self.show(on);
+        self.pan_to(on);
     }
 
     /// Whether Tab reaches this element: only the one that had the focus last, or else the first node, is a tab stop.
-    pub(crate) fn is_stop(self, on: Selected) -> bool {
+    pub(crate) fn is_tab_stop(self, on: Selected) -> bool {
         match self.focus.get() {
             Some(focus) => focus == on,
             None => on == Selected::Node(NodeId(1)),

@@ -85,26 +85,26 @@ const NAMES: [&str; 15] = [
 ];
 
 /// A field as its index in [`NAMES`]; `None` for an unknown one.
-struct Field(Option<usize>);
+struct FieldIndex(Option<usize>);
 
 /// Strips what Clojure puts before a name: the colon of a keyword, and its namespace.
-fn plain(name: &str) -> &str {
+fn strip_keyword(name: &str) -> &str {
     let name = name.trim().trim_start_matches(':');
     name.rsplit_once('/').map_or(name, |(_, name)| if name.is_empty() { "/" } else { name })
 }
 
-impl Field {
-    fn of(name: &str) -> Self {
-        let name = plain(name);
+impl FieldIndex {
+    fn from_name(name: &str) -> Self {
+        let name = strip_keyword(name);
         Self(NAMES.iter().position(|known| known.eq_ignore_ascii_case(name)))
     }
 }
 
 /// The fields read so far.
 #[derive(Default)]
-struct Draft([Option<Datum>; NAMES.len()]);
+struct EventBuilder([Option<Datum>; NAMES.len()]);
 
-impl Draft {
+impl EventBuilder {
     fn set(&mut self, field: usize, value: Datum) -> Result<(), BadEvent> {
         match self.0[field].replace(value) {
             None => Ok(()),
@@ -121,8 +121,8 @@ impl Draft {
             key: key.unwrap_or_default(),
             value: value.unwrap_or_default(),
             client: client.unwrap_or_default(),
-            absent: flag("absent", absent)?.unwrap_or(false),
-            swapped: flag("swapped", swapped)?,
+            absent: parse_flag("absent", absent)?.unwrap_or(false),
+            swapped: parse_flag("swapped", swapped)?,
             error: error.unwrap_or_default(),
             time: times.into_iter().flatten().next().unwrap_or_default(),
             index: index.unwrap_or_default(),
@@ -131,7 +131,7 @@ impl Draft {
 }
 
 fn event_type(value: Datum) -> Result<EventType, BadEvent> {
-    let word = if let Datum::Text(word) = &value { plain(word) } else { "" };
+    let word = if let Datum::Text(word) = &value { strip_keyword(word) } else { "" };
     let types =
         [("invoke", EventType::Invoke), ("ok", EventType::Ok), ("fail", EventType::Fail), ("info", EventType::Info)];
     let found = types.iter().find(|(name, _)| name.eq_ignore_ascii_case(word));
@@ -142,12 +142,12 @@ fn event_type(value: Datum) -> Result<EventType, BadEvent> {
 /// The operation's name. Anything but a text is no error here: the nemesis needs no operation, and the reader checks the others.
 fn operation(value: Option<Datum>) -> Option<String> {
     match value {
-        Some(Datum::Text(word)) => Some(plain(&word).to_ascii_lowercase()),
+        Some(Datum::Text(word)) => Some(strip_keyword(&word).to_ascii_lowercase()),
         _ => None,
     }
 }
 
-fn flag(field: &'static str, value: Option<Datum>) -> Result<Option<bool>, BadEvent> {
+fn parse_flag(field: &'static str, value: Option<Datum>) -> Result<Option<bool>, BadEvent> {
     match value {
         None | Some(Datum::Nil) => Ok(None),
         Some(Datum::Bool(is_so)) => Ok(Some(is_so)),
@@ -160,10 +160,10 @@ impl EventLine {
     ///
     /// # Errors
     /// When a field is missing, occurs twice or has the wrong type.
-    pub fn of<'n>(fields: impl IntoIterator<Item = (&'n str, Datum)>) -> Result<Self, BadEvent> {
-        let mut draft = Draft::default();
+    pub fn from_fields<'n>(fields: impl IntoIterator<Item = (&'n str, Datum)>) -> Result<Self, BadEvent> {
+        let mut draft = EventBuilder::default();
         for (name, value) in fields {
-            if let Field(Some(field)) = Field::of(name) {
+            if let FieldIndex(Some(field)) = FieldIndex::from_name(name) {
                 draft.set(field, value)?;
             }
         }
@@ -173,13 +173,13 @@ impl EventLine {
 
 impl<'de> Deserialize<'de> for EventLine {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(Fields)
+        deserializer.deserialize_map(EventVisitor)
     }
 }
 
-struct Fields;
+struct EventVisitor;
 
-impl<'de> Visitor<'de> for Fields {
+impl<'de> Visitor<'de> for EventVisitor {
     type Value = EventLine;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -187,8 +187,8 @@ impl<'de> Visitor<'de> for Fields {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<EventLine, A::Error> {
-        let mut draft = Draft::default();
-        while let Some(Field(field)) = entries.next_key()? {
+        let mut draft = EventBuilder::default();
+        while let Some(FieldIndex(field)) = entries.next_key()? {
             match field {
                 Some(field) => draft.set(field, entries.next_value()?).map_err(A::Error::custom)?,
                 None => drop(entries.next_value::<IgnoredAny>()?),
@@ -198,22 +198,22 @@ impl<'de> Visitor<'de> for Fields {
     }
 }
 
-impl<'de> Deserialize<'de> for Field {
+impl<'de> Deserialize<'de> for FieldIndex {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_identifier(Name)
+        deserializer.deserialize_identifier(FieldNameVisitor)
     }
 }
 
-struct Name;
+struct FieldNameVisitor;
 
-impl Visitor<'_> for Name {
-    type Value = Field;
+impl Visitor<'_> for FieldNameVisitor {
+    type Value = FieldIndex;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("the name of a field")
     }
 
-    fn visit_str<E: Error>(self, name: &str) -> Result<Field, E> {
-        Ok(Field::of(name))
+    fn visit_str<E: Error>(self, name: &str) -> Result<FieldIndex, E> {
+        Ok(FieldIndex::from_name(name))
     }
 }

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use super::super::{Access, Answer, Ask, Datum};
-use super::{BadLine, Reading};
+use super::super::{Access, Datum, OpRequest, OpResponse};
+use super::{BadLine, HistoryDialect};
 use crate::Model;
 
 /// The operations of a model, for the message about an unknown one.
-const fn known(model: Model) -> &'static str {
+const fn known_operations(model: Model) -> &'static str {
     match model {
         Model::Any => "read, write, cas, append, add, delete (and get, put)",
         Model::Register => "read, write (and get, put)",
@@ -19,8 +19,8 @@ const fn known(model: Model) -> &'static str {
     }
 }
 
-/// The advice on which model has an operation.
-pub(super) fn elsewhere(f: &str) -> &'static str {
+/// A hint for the error message about which `--model` supports the operation `f`.
+pub(super) fn model_hint(f: &str) -> &'static str {
     match f {
         "add" | "include" | "broadcast" => "Elements are added with --model set, amounts with --model counter",
         "remove" | "exclude" => "--model set has it",
@@ -35,52 +35,57 @@ pub(super) fn elsewhere(f: &str) -> &'static str {
     }
 }
 
-pub(super) fn ask(model: Model, f: &str, value: &Datum) -> Result<Ask, BadLine> {
+pub(super) fn parse_request(model: Model, f: &str, value: &Datum) -> Result<OpRequest, BadLine> {
     if f == "txn" && appends_to_lists(value) {
         return Err(BadLine::ListAppend);
     }
     let given = || match value {
-        Datum::Nil => Err(bad(f, value, "a value, and not null")),
+        Datum::Nil => Err(bad_value(f, value, "a value, and not null")),
         value => Ok(value.clone()),
     };
     let has_registers = matches!(model, Model::Any | Model::Register | Model::CasRegister | Model::Append);
     match (f, model) {
-        ("read" | "get", Model::Set) => Ok(Ask::Read),
-        ("read" | "get", _) if has_registers => Ok(Ask::Read),
-        ("write" | "put", _) if has_registers => given().map(Ask::Write),
-        ("cas", Model::Any | Model::CasRegister) => swap(f, value),
-        ("append", Model::Any | Model::Append) => given().map(Ask::Append),
-        ("delete", Model::Any) => Ok(Ask::Delete),
+        ("read" | "get", Model::Set) => Ok(OpRequest::Read),
+        ("read" | "get", _) if has_registers => Ok(OpRequest::Read),
+        ("write" | "put", _) if has_registers => given().map(OpRequest::Write),
+        ("cas", Model::Any | Model::CasRegister) => parse_cas(f, value),
+        ("append", Model::Any | Model::Append) => given().map(OpRequest::Append),
+        ("delete", Model::Any) => Ok(OpRequest::Delete),
         ("add", Model::Any) => match value {
-            Datum::Int(amount) => Ok(Ask::Add(*amount)),
-            _ => Err(bad(f, value, "a whole number (with --model set, any member)")),
+            Datum::Int(amount) => Ok(OpRequest::Add(*amount)),
+            _ => Err(bad_value(f, value, "a whole number (with --model set, any member)")),
         },
-        ("add" | "include" | "broadcast", Model::Set) => given().map(Ask::Include),
-        ("remove" | "exclude", Model::Set) => given().map(Ask::Exclude),
-        ("acquire", Model::Mutex) => Ok(Ask::Acquire),
-        ("release", Model::Mutex) => Ok(Ask::Release),
-        ("keep_alive", Model::Mutex) => Ok(Ask::KeepAlive),
+        ("add" | "include" | "broadcast", Model::Set) => given().map(OpRequest::Include),
+        ("remove" | "exclude", Model::Set) => given().map(OpRequest::Exclude),
+        ("acquire", Model::Mutex) => Ok(OpRequest::Acquire),
+        ("release", Model::Mutex) => Ok(OpRequest::Release),
+        ("keep_alive", Model::Mutex) => Ok(OpRequest::KeepAlive),
         ("save" | "write", Model::Mutex) => match value {
-            Datum::Int(token) => Ok(Ask::Save(*token)),
-            _ => Err(bad(f, value, "the token, a whole number")),
+            Datum::Int(token) => Ok(OpRequest::Save(*token)),
+            _ => Err(bad_value(f, value, "the token, a whole number")),
         },
-        ("txn", Model::MultiRegister) => accesses(f, value).map(Ask::Transact),
-        _ => Err(BadLine::UnknownOperation { f: f.to_owned(), known: known(model) }),
+        ("txn", Model::MultiRegister) => parse_accesses(f, value).map(OpRequest::Transact),
+        _ => Err(BadLine::UnknownOperation { f: f.to_owned(), known: known_operations(model) }),
     }
 }
 
-/// The answer of a transaction. If the end has no value, the results of its reads are unknown. A `null` as the result of a read
-/// is an unknown value in Jepsen's dialect, and an absent key in the others.
-pub(super) fn transacted(f: &str, ask: &Ask, value: &Datum, reading: Reading) -> Result<Answer, BadLine> {
+/// The response of a transaction. If the completion has no value, the results of its reads are unknown. A `null` as the
+/// result of a read is an unknown value in Jepsen's dialect, and an absent key in the others.
+pub(super) fn parse_transaction_response(
+    f: &str,
+    ask: &OpRequest,
+    value: &Datum,
+    dialect: HistoryDialect,
+) -> Result<OpResponse, BadLine> {
     match (ask, value) {
-        (Ask::Transact(asked), Datum::Nil) => Ok(Answer::Transacted(asked.clone())),
-        _ if reading == Reading::Jepsen => accesses(f, value).map(Answer::Transacted),
+        (OpRequest::Transact(asked), Datum::Nil) => Ok(OpResponse::Transacted(asked.clone())),
+        _ if dialect == HistoryDialect::Jepsen => parse_accesses(f, value).map(OpResponse::Transacted),
         _ => {
-            let told = |access: &Access| match access {
+            let resolve_null = |access: &Access| match access {
                 Access::Read(name, None) => Access::Read(name.clone(), Some(Datum::Nil)),
                 other => other.clone(),
             };
-            Ok(Answer::Transacted(accesses(f, value)?.iter().map(told).collect()))
+            Ok(OpResponse::Transacted(parse_accesses(f, value)?.iter().map(resolve_null).collect()))
         }
     }
 }
@@ -116,21 +121,21 @@ fn appends_to_lists(value: &Datum) -> bool {
     steps.iter().any(is_append)
 }
 
-fn bad(f: &str, value: &Datum, needed: &'static str) -> BadLine {
+fn bad_value(f: &str, value: &Datum, needed: &'static str) -> BadLine {
     BadLine::Value { f: f.to_owned(), value: value.clone(), needed }
 }
 
-fn swap(f: &str, value: &Datum) -> Result<Ask, BadLine> {
+fn parse_cas(f: &str, value: &Datum) -> Result<OpRequest, BadLine> {
     match value {
         Datum::List(pair) if pair.len() == 2 => {
-            Ok(Ask::CompareAndSet { expect: pair[0].clone(), value: pair[1].clone() })
+            Ok(OpRequest::CompareAndSet { expect: pair[0].clone(), value: pair[1].clone() })
         }
-        _ => Err(bad(f, value, "a list of two: what is expected, and what is new")),
+        _ => Err(bad_value(f, value, "a list of two: what is expected, and what is new")),
     }
 }
 
-fn accesses(f: &str, value: &Datum) -> Result<Arc<[Access]>, BadLine> {
-    let shape = || bad(f, value, "a list such as [[\"read\", \"x\", null], [\"write\", \"y\", 1]]");
+fn parse_accesses(f: &str, value: &Datum) -> Result<Arc<[Access]>, BadLine> {
+    let shape = || bad_value(f, value, "a list such as [[\"read\", \"x\", null], [\"write\", \"y\", 1]]");
     let Datum::List(list) = value else { return Err(shape()) };
     let access = |entry: &Datum| {
         let Datum::List(parts) = entry else { return Err(shape()) };

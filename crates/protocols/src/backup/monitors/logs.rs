@@ -1,60 +1,67 @@
-//! The logs on the disks (B1), and whose writes backups take (B5).
+//! Checks that each durable log is a prefix of a primary's log, and that no backup accepts writes from a stale epoch.
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{NodeId, SharedMap, SharedVec};
 
-use super::Look;
-use crate::backup::node::{Entry, Following, Part, Position};
+use super::MonitorInput;
+use crate::backup::node::{BackupRole, Entry, Following, LogPosition};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Logs {
+pub(super) struct LogMonitor {
     /// The logs as they were at the last check.
-    known: Vec<SharedVec<Entry>>,
-    /// Where there are epochs: every entry that was ever on a disk, by its epoch and index, with the epoch of the entry before it.
-    entries: SharedMap<Position, (u64, Entry)>,
+    last_checked: Vec<SharedVec<Entry>>,
+    /// When epochs are in use: every entry that was ever durable, by position, with the epoch of the entry before it.
+    entries: SharedMap<LogPosition, (u64, Entry)>,
 }
 
-impl Logs {
-    pub(super) fn see(&mut self, look: &Look<'_>, report: &mut Report) {
-        self.known.resize(look.world.nodes().count(), SharedVec::default());
-        if look.config.has_failover() || !look.config.keeps_data {
-            for (node, slot) in look.world.nodes() {
-                self.see_epochs(node, &slot.disk().durable().log, report);
+impl LogMonitor {
+    pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+        self.last_checked.resize(input.world.nodes().count(), SharedVec::default());
+        if input.config.has_failover() || !input.config.keeps_data {
+            for (node, slot) in input.world.nodes() {
+                self.check_log_matching(node, &slot.disk().durable().log, report);
             }
-        } else if let Some((_, primary)) = look.world.nodes().next() {
-            let whole = &primary.disk().durable().log;
-            for (node, slot) in look.world.nodes().skip(1) {
-                self.see_backup(node, &slot.disk().durable().log, whole, report);
+        } else if let Some((_, primary)) = input.world.nodes().next() {
+            let primary_log = &primary.disk().durable().log;
+            for (node, slot) in input.world.nodes().skip(1) {
+                self.check_prefix(node, &slot.disk().durable().log, primary_log, report);
             }
         }
-        for (node, server) in look.servers() {
-            if let Part::Backup(Following { primary: Some(primary), epoch: of, .. }) = server.part() {
-                let known = server.epoch();
-                let seen = || {
+        for (node, process) in input.running_nodes() {
+            if let BackupRole::Backup(Following { primary: Some(primary), epoch: of, .. }) = process.role() {
+                let known = process.epoch();
+                let detail = || {
                     format!("{node} knows epoch {known}, but accepts writes from {primary}, the primary of epoch {of}")
                 };
-                report.must(*of >= known, Invariant::OlderEpochsEnd, seen);
+                report.require(*of >= known, Invariant::OlderEpochsEnd, detail);
             }
         }
     }
 
-    /// Without failover, the logs of backups only grow, so each entry is compared once, unless a disk is erased.
-    fn see_backup(&mut self, node: NodeId, log: &SharedVec<Entry>, whole: &SharedVec<Entry>, report: &mut Report) {
-        let known = self.known[node.slot()].len().min(log.len()).min(whole.len());
+    /// Checks that a backup's log is a prefix of the primary's. Without failover logs only grow, so each entry is
+    /// compared once, unless a disk is erased.
+    fn check_prefix(
+        &mut self,
+        node: NodeId,
+        log: &SharedVec<Entry>,
+        primary_log: &SharedVec<Entry>,
+        report: &mut ViolationLog,
+    ) {
+        let known = self.last_checked[node.slot()].len().min(log.len()).min(primary_log.len());
         if known == log.len() {
             return;
         }
-        let first = log.iter_from(known).zip(whole.iter_from(known)).position(|(own, other)| own != other);
-        let is_beginning = first.is_none() && log.len() <= whole.len();
-        let seen = || format!("the log of {node} is not the beginning of the primary's");
-        report.must(is_beginning, Invariant::BackupsFollow, seen);
-        self.known[node.slot()] = log.clone();
+        let first = log.iter_from(known).zip(primary_log.iter_from(known)).position(|(own, other)| own != other);
+        let is_prefix = first.is_none() && log.len() <= primary_log.len();
+        let detail = || format!("the log of {node} is not the beginning of the primary's");
+        report.require(is_prefix, Invariant::BackupsFollow, detail);
+        self.last_checked[node.slot()] = log.clone();
     }
 
-    /// With failover, an entry's index and epoch determine it, and the one before it. So a log is the beginning of that of the epoch
-    /// in which it ends.
-    fn see_epochs(&mut self, node: NodeId, log: &SharedVec<Entry>, report: &mut Report) {
-        let known = &self.known[node.slot()];
+    /// Checks log matching: an entry's epoch and index determine the entry and its predecessor. Each log is therefore a
+    /// prefix of the log of the primary of its last epoch.
+    fn check_log_matching(&mut self, node: NodeId, log: &SharedVec<Entry>, report: &mut ViolationLog) {
+        let known = &self.last_checked[node.slot()];
         if known.len() == log.len() && known.last().map(|it| it.epoch) == log.last().map(|it| it.epoch) {
             return;
         }
@@ -66,12 +73,12 @@ impl Logs {
         for (at, entry) in log.iter_from(same).enumerate() {
             let index = (same + at) as u64 + 1;
             let here = (before, entry.clone());
-            let place = Position { epoch: entry.epoch, index };
-            let first = self.entries.get_or_insert_with(place, || here.clone());
-            let seen = || format!("{node} has another entry {index} of epoch {} than others had", entry.epoch);
-            report.must(*first == here, Invariant::BackupsFollow, seen);
+            let position = LogPosition { epoch: entry.epoch, index };
+            let first = self.entries.get_or_insert_with(position, || here.clone());
+            let detail = || format!("{node} has another entry {index} of epoch {} than others had", entry.epoch);
+            report.require(*first == here, Invariant::BackupsFollow, detail);
             before = entry.epoch;
         }
-        self.known[node.slot()] = log.clone();
+        self.last_checked[node.slot()] = log.clone();
     }
 }

@@ -1,46 +1,47 @@
-//! Arbiters: servers that grant epochs and hold no data, such as a Sentinel, an arbiter of a replica set, or the store that keeps the lock of a
-//! failover manager. They remember up to where writes were confirmed, so that nobody who lacks one takes over.
+//! Arbiters: nodes that vote on epochs but hold no data, such as a Redis Sentinel, a MongoDB arbiter, or the store that
+//! holds a failover manager's lock. They remember the commit position, so that a node that lacks a committed write
+//! cannot take over.
 
 use netsplit_sim::base::NodeSet;
 use netsplit_sim::protocol::Effects;
 
 use super::disk::BackupChange;
-use super::{Backup, BackupMessage, Copy, Part, Position};
+use super::{Backup, BackupMessage, BackupRole, EntryBatch, LogPosition};
 
 impl Backup {
-    /// The servers that hold data.
+    /// The nodes that hold data: all members except the arbiters.
     #[must_use]
-    pub fn holders(&self) -> NodeSet {
-        self.config.holders(self.members)
+    pub fn data_nodes(&self) -> NodeSet {
+        self.config.data_nodes(self.members)
     }
 
     #[must_use]
     pub fn is_arbiter(&self) -> bool {
-        self.members.contains(self.id) && !self.holders().contains(self.id)
+        self.members.contains(self.id) && !self.data_nodes().contains(self.id)
     }
 
-    /// The place in the log with which it compares a candidate's.
+    /// The log position that a candidate must have reached to get this node's vote.
     #[must_use]
-    pub fn compares(&self) -> Position {
-        if self.is_arbiter() { self.told } else { self.end() }
+    pub fn voting_position(&self) -> LogPosition {
+        if self.is_arbiter() { self.reported_commit } else { self.last_position() }
     }
 
-    /// Sends the arbiters a heartbeat, which says up to where writes are confirmed.
-    pub(super) fn tell_arbiters(&self, out: &mut Effects<Self>) {
-        let Part::Primary(leadership) = &self.part else { return };
-        let end = self.position_at(self.confirmed);
+    /// Sends the arbiters a heartbeat that carries the commit position.
+    pub(super) fn heartbeat_arbiters(&self, out: &mut Effects<Self>) {
+        let BackupRole::Primary(leadership) = &self.role else { return };
+        let end = self.position_at(self.commit_index);
         for arbiter in leadership.backups.iter().filter(|backup| !backup.holds) {
-            let copy = Copy { after: end.index, previous: end.epoch, entries: Vec::new(), ..self.copy(0, 0) };
-            out.send(arbiter.node, self.knowing(BackupMessage::Copy(copy)));
+            let batch = EntryBatch { after: end.index, previous: end.epoch, entries: Vec::new(), ..self.batch(0, 0) };
+            out.send(arbiter.node, self.with_in_sync_set(BackupMessage::Copy(batch)));
         }
     }
 
-    /// An arbiter has heard up to where writes are confirmed.
-    pub(super) fn on_confirmed(&mut self, copy: &Copy, out: &mut Effects<Self>) {
-        let end = Position { epoch: copy.previous, index: copy.after };
-        if end > self.told {
-            self.told = end;
-            self.promise(BackupChange::Told(end), out);
+    /// On an arbiter: records the commit position from a heartbeat, and acknowledges it.
+    pub(super) fn on_arbiter_heartbeat(&mut self, batch: &EntryBatch, out: &mut Effects<Self>) {
+        let end = LogPosition { epoch: batch.previous, index: batch.after };
+        if end > self.reported_commit {
+            self.reported_commit = end;
+            self.persist_promise(BackupChange::Told(end), out);
         }
         self.acknowledge(out);
     }

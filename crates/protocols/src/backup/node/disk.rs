@@ -1,4 +1,4 @@
-//! What a server writes to its disk, and which writes are durable.
+//! What a node writes to its disk, and which of those writes are durable.
 
 use std::collections::VecDeque;
 
@@ -6,39 +6,41 @@ use netsplit_sim::base::{NodeId, PersistToken, SharedMap, SharedVec};
 use netsplit_sim::protocol::Effects;
 
 use super::note::BackupNote;
-use super::{Backup, Entry, InSync, Position};
+use super::{Backup, Entry, InSyncSet, LogPosition};
 
 /// What survives a crash.
 #[derive(Clone, Debug, Default)]
 pub struct BackupDurable {
     pub log: SharedVec<Entry>,
-    /// Set before the first start, and lost when the disk is erased. With failover, a server has it again as soon as it follows
-    /// a primary.
+    /// Whether the disk is initialized. Set before the first start and lost when the disk is erased. With failover, a
+    /// node regains it when it follows a primary.
     pub is_founded: bool,
     /// The latest epoch that it has granted, followed or led.
     pub epoch: u64,
-    /// Who may lead that epoch.
+    /// The node to which that epoch was granted.
     pub holder: Option<NodeId>,
     /// The latest in-sync set that it knows.
-    pub in_sync: InSync,
-    /// Of an arbiter: up to where writes were confirmed, as a primary told it.
-    pub told: Position,
+    pub in_sync: InSyncSet,
+    /// On an arbiter: the commit position last reported by a primary.
+    pub told: LogPosition,
 }
 
 /// One write to the disk.
 #[derive(Clone, Debug)]
 pub enum BackupChange {
     Append(Vec<Entry>),
-    /// Drops the entries after the first `keep` ones.
+    /// Truncates the log to its first `keep` entries.
     Cut {
         keep: u64,
     },
+    /// Records a new epoch and the node it was granted to.
     Epoch {
         epoch: u64,
         holder: NodeId,
     },
-    InSync(InSync),
-    Told(Position),
+    InSync(InSyncSet),
+    /// On an arbiter: records the commit position reported by the primary.
+    Told(LogPosition),
 }
 
 impl BackupDurable {
@@ -55,23 +57,25 @@ impl BackupDurable {
     }
 }
 
-/// The writes that a process has asked for.
+/// Tracks the disk writes that this process has issued and which of them are durable.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Writes {
-    asked: PersistToken,
+pub(super) struct DiskWrites {
+    last_token: PersistToken,
     /// How many entries are durable, and will still be once the pending writes are done.
     durable: u64,
     /// Pending writes, each with the number of entries that are durable once it is done.
     pending: VecDeque<(PersistToken, u64)>,
-    /// The latest write of what the server has promised: an epoch, an in-sync set, or what an arbiter compares candidates with.
-    epoch: PersistToken,
+    /// The latest write of voting state: an epoch, an in-sync set, or an arbiter's commit position.
+    last_promise: PersistToken,
 }
 
-impl Writes {
+impl DiskWrites {
+    /// The state at startup: `entries` log entries are durable and no write is pending.
     pub(super) fn all_durable(entries: u64) -> Self {
         Self { durable: entries, ..Self::default() }
     }
 
+    /// How many log entries are durable.
     pub(super) fn durable(&self) -> u64 {
         self.durable
     }
@@ -81,26 +85,26 @@ impl Writes {
         self.pending.back().map(|(token, _)| *token)
     }
 
-    /// The latest write of a promise, if it is pending: no message may be sent on the strength of it before.
-    pub(super) fn epoch(&self) -> Option<PersistToken> {
-        self.pending.iter().any(|(token, _)| *token == self.epoch).then_some(self.epoch)
+    /// The latest write of voting state, if still pending. Messages that depend on that state must wait for it.
+    pub(super) fn pending_promise(&self) -> Option<PersistToken> {
+        self.pending.iter().any(|(token, _)| *token == self.last_promise).then_some(self.last_promise)
     }
 
-    /// A write begins, after which the disk holds this many entries.
+    /// Registers a write after which the disk will hold this many entries.
     fn begin(&mut self, entries: u64) -> PersistToken {
-        self.asked.0 += 1;
-        self.pending.push_back((self.asked, entries));
-        self.asked
+        self.last_token.0 += 1;
+        self.pending.push_back((self.last_token, entries));
+        self.last_token
     }
 
-    fn cut(&mut self, keep: u64) {
+    fn truncate(&mut self, keep: u64) {
         self.durable = self.durable.min(keep);
         for (_, entries) in &mut self.pending {
             *entries = (*entries).min(keep);
         }
     }
 
-    pub(super) fn done(&mut self, token: PersistToken) {
+    pub(super) fn mark_durable(&mut self, token: PersistToken) {
         while let Some((_, entries)) = self.pending.pop_front_if(|(written, _)| *written <= token) {
             self.durable = entries;
         }
@@ -114,48 +118,48 @@ impl Backup {
             entry.apply(&mut self.values);
             self.log.push(entry.clone());
         }
-        let token = self.writes.begin(self.last_index());
+        let token = self.disk_writes.begin(self.last_index());
         out.persist(token, BackupChange::Append(entries));
     }
 
     /// Drops the entries after the first `keep` ones, which the primary of a newer epoch does not have.
-    pub(super) fn cut(&mut self, keep: u64, out: &mut Effects<Self>) {
+    pub(super) fn truncate_log(&mut self, keep: u64, out: &mut Effects<Self>) {
         let (first, last) = (keep + 1, self.last_index());
-        out.note(BackupNote::Cut { first, last, confirmed: self.confirmed.saturating_sub(keep) });
+        out.note(BackupNote::Cut { first, last, confirmed: self.commit_index.saturating_sub(keep) });
         self.log.truncate(keep as usize);
-        self.confirmed = self.confirmed.min(keep);
-        self.recompute();
-        self.writes.cut(keep);
-        let token = self.writes.begin(keep);
+        self.commit_index = self.commit_index.min(keep);
+        self.replay_log();
+        self.disk_writes.truncate(keep);
+        let token = self.disk_writes.begin(keep);
         out.persist(token, BackupChange::Cut { keep });
     }
 
-    /// Starts without the data of before.
-    pub(super) fn forget(&mut self, out: &mut Effects<Self>) {
+    /// Discards the log, for a restart without persistence.
+    pub(super) fn discard_log(&mut self, out: &mut Effects<Self>) {
         out.note(BackupNote::StartedEmpty);
         self.log = SharedVec::default();
-        self.recompute();
-        self.writes.cut(0);
-        let token = self.writes.begin(0);
+        self.replay_log();
+        self.disk_writes.truncate(0);
+        let token = self.disk_writes.begin(0);
         out.persist(token, BackupChange::Cut { keep: 0 });
     }
 
     /// Writes the latest epoch and its holder to the disk.
     pub(super) fn enter_epoch(&mut self, epoch: u64, holder: NodeId, out: &mut Effects<Self>) -> PersistToken {
-        (self.epoch, self.holder, self.is_founded) = (epoch, Some(holder), true);
-        self.promise(BackupChange::Epoch { epoch, holder }, out)
+        (self.epoch, self.epoch_holder, self.is_initialized) = (epoch, Some(holder), true);
+        self.persist_promise(BackupChange::Epoch { epoch, holder }, out)
     }
 
-    /// Writes to the disk what the next messages rest on.
-    pub(super) fn promise(&mut self, change: BackupChange, out: &mut Effects<Self>) -> PersistToken {
-        let token = self.writes.begin(self.last_index());
-        self.writes.epoch = token;
+    /// Persists voting state that later messages must wait for.
+    pub(super) fn persist_promise(&mut self, change: BackupChange, out: &mut Effects<Self>) -> PersistToken {
+        let token = self.disk_writes.begin(self.last_index());
+        self.disk_writes.last_promise = token;
         out.persist(token, change);
         token
     }
 
-    /// Computes the values from the log.
-    pub(super) fn recompute(&mut self) {
+    /// Rebuilds the key-value state by replaying the log.
+    pub(super) fn replay_log(&mut self) {
         let mut values = SharedMap::default();
         self.log.iter().for_each(|entry| entry.apply(&mut values));
         self.values = values;

@@ -1,5 +1,5 @@
-//! The log of a server: its entries, positions in it, and what a place in it says of the rest. Two entries with the same
-//! index and epoch are the same, and so is everything before them, since an epoch has one primary.
+//! A node's log: its entries and positions. Since an epoch has one primary, two entries with the same index and epoch
+//! are identical, and so is everything before them.
 
 use netsplit_sim::base::{RequestId, SharedMap};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
@@ -12,24 +12,25 @@ use super::Backup;
 pub struct Entry {
     /// The epoch of the primary that appended it; 0 for preloaded data.
     pub epoch: u64,
-    pub content: Content,
+    pub content: EntryContent,
     /// The client's attempt that proposed it, if one did.
     pub request: Option<RequestId>,
 }
 
+/// What a log entry contains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Content {
-    /// Opens an epoch. Once it is confirmed, so is everything before it.
+pub enum EntryContent {
+    /// The no-op that a new primary appends to open its epoch. Once it is committed, so is everything before it.
     Opening,
     /// Data that a scenario puts on the disks beforehand.
     Data(Vec<(Key, Value)>),
     Operation(Operation),
 }
 
-/// A place in a log: the epoch of an entry, and its index. Of two logs the one with the later last place has all that was
-/// confirmed up to the other's.
+/// A log position: an entry's epoch and index, compared in that order. Of two logs, the one that ends at the later
+/// position has everything that was committed up to the end of the other.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Position {
+pub struct LogPosition {
     pub epoch: u64,
     pub index: u64,
 }
@@ -39,37 +40,37 @@ impl Entry {
     #[must_use]
     pub fn writes(&self, key: &Key, value: &Value) -> bool {
         match &self.content {
-            Content::Opening => false,
-            Content::Data(data) => data.iter().any(|(held, it)| held == key && it == value),
-            Content::Operation(operation) => operation.key == *key && operation.update.written() == Some(value),
+            EntryContent::Opening => false,
+            EntryContent::Data(data) => data.iter().any(|(held, it)| held == key && it == value),
+            EntryContent::Operation(operation) => operation.key == *key && operation.update.written() == Some(value),
         }
     }
 
     /// Applies it to a store.
     pub(super) fn apply(&self, values: &mut SharedMap<Key, Value>) {
         match &self.content {
-            Content::Opening => {}
-            Content::Data(data) => {
+            EntryContent::Opening => {}
+            EntryContent::Data(data) => {
                 for (key, value) in data {
                     values.insert(key.clone(), value.clone());
                 }
             }
-            Content::Operation(Operation { key, update }) => {
-                let (next, _) = update.applied(values.get(key));
-                next.put(values, key);
+            EntryContent::Operation(Operation { key, update }) => {
+                let (next, _) = update.apply(values.get(key));
+                next.apply_to(values, key);
             }
         }
     }
 
     /// The entry of preloaded data.
     pub(super) fn data(data: &[(Key, Value)]) -> Self {
-        Self { epoch: 0, content: Content::Data(data.to_vec()), request: None }
+        Self { epoch: 0, content: EntryContent::Data(data.to_vec()), request: None }
     }
 
-    /// What it does, if a client asked for it.
+    /// The client's update, if this entry holds one.
     #[must_use]
     pub fn update(&self) -> Option<&Update> {
-        if let Content::Operation(operation) = &self.content { Some(&operation.update) } else { None }
+        if let EntryContent::Operation(operation) = &self.content { Some(&operation.update) } else { None }
     }
 }
 
@@ -79,19 +80,19 @@ impl Backup {
         self.log.len() as u64
     }
 
-    /// The place of an entry, or of the last one before it if the log is shorter.
-    pub(super) fn position_at(&self, index: u64) -> Position {
+    /// The position of the entry at `index`, or of the last entry if the log is shorter.
+    pub(super) fn position_at(&self, index: u64) -> LogPosition {
         let index = index.min(self.last_index());
-        Position { epoch: self.epoch_at(index).unwrap_or(0), index }
+        LogPosition { epoch: self.epoch_at(index).unwrap_or(0), index }
     }
 
-    /// The place of the last entry.
+    /// The position of the last entry.
     #[must_use]
-    pub fn end(&self) -> Position {
+    pub fn last_position(&self) -> LogPosition {
         self.position_at(self.last_index())
     }
 
-    /// The epoch of the entry at an index, if there is one. The place before the first entry has epoch 0.
+    /// The epoch of the entry at an index, if there is one. Index 0, before the first entry, has epoch 0.
     pub(super) fn epoch_at(&self, index: u64) -> Option<u64> {
         match index.checked_sub(1) {
             None => Some(0),
@@ -99,9 +100,9 @@ impl Backup {
         }
     }
 
-    /// The last index before the entries of the epoch that the entry at an index belongs to. So each epoch in which two logs
-    /// differ costs one message, not each entry.
-    pub(super) fn before_epoch_at(&self, index: u64) -> u64 {
+    /// The last index before the epoch of the entry at `index` begins. Backing up a whole epoch at a time costs one
+    /// message per conflicting epoch rather than one per entry.
+    pub(super) fn index_before_epoch(&self, index: u64) -> u64 {
         let Some(epoch) = self.epoch_at(index) else { return self.last_index() };
         let mut before = index;
         while before > 0 && self.epoch_at(before) == Some(epoch) {

@@ -1,6 +1,7 @@
-//! The in-sync set: a write waits for all backups that keep up, and only these may take over. The primary drops who is behind for too long,
-//! and takes back who has caught up. Those who grant epochs must know the set before the primary goes by a smaller one, so that nobody takes
-//! over who lacks a confirmed write (Kafka's `min.insync.replicas` and KIP-497).
+//! The in-sync replica set (ISR): a write waits for every backup in the set, and only those may take over. The primary
+//! removes a backup that lags for too long and adds it back when it has caught up. A quorum of voters must store a
+//! smaller set before the primary relies on it, so that no node that lacks a committed write can take over (Kafka's
+//! `min.insync.replicas` and KIP-497).
 
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::Effects;
@@ -8,124 +9,133 @@ use serde::{Deserialize, Serialize};
 
 use super::breaks::Break;
 use super::disk::BackupChange;
-use super::leadership::Copied;
+use super::leadership::BackupProgress;
 use super::note::BackupNote;
-use super::{Backup, BackupMessage, Part};
+use super::{Backup, BackupMessage, BackupRole};
 use crate::raft::node::quorum::Quorum;
 
-/// An in-sync set. The later epoch counts, and in it the larger number.
+/// One version of the in-sync replica set. Versions are ordered by epoch, then by number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct InSync {
-    /// The epoch whose primary has chosen it; 0 before the first one.
+pub struct InSyncSet {
+    /// The epoch of the primary that chose it; 0 before the first primary.
     pub epoch: u64,
+    /// The version number within the epoch, from 1.
     pub number: u64,
     pub nodes: NodeSet,
 }
 
-/// At everybody.
+/// At every node.
 impl Backup {
-    /// Who may take over, as far as this server knows: before the first primary, all who hold data.
+    /// The in-sync replicas as far as this node knows. Before the first primary, all data nodes.
     #[must_use]
     pub fn in_sync(&self) -> NodeSet {
-        if self.in_sync.number == 0 { self.holders() } else { self.in_sync.nodes }
+        if self.in_sync.number == 0 { self.data_nodes() } else { self.in_sync.nodes }
     }
 
-    /// A message that may rest on the set, with the set.
-    pub(super) fn knowing(&self, message: BackupMessage) -> BackupMessage {
+    /// Attaches the in-sync set to a message, if such a set is in use.
+    pub(super) fn with_in_sync_set(&self, message: BackupMessage) -> BackupMessage {
         match self.config.has_in_sync_set() {
             true => BackupMessage::Knowing { set: self.in_sync, message: Box::new(message) },
             false => message,
         }
     }
 
-    pub(super) fn on_knowing(&mut self, from: NodeId, set: InSync, message: &BackupMessage, out: &mut Effects<Self>) {
+    /// Handles the in-sync set attached to `message`.
+    pub(super) fn on_in_sync_set(
+        &mut self,
+        from: NodeId,
+        set: InSyncSet,
+        message: &BackupMessage,
+        out: &mut Effects<Self>,
+    ) {
         match message {
-            // Whoever has granted a newer epoch takes no set from an older primary.
-            BackupMessage::Copy(copy) if copy.epoch >= self.epoch => self.learn(set, out),
-            BackupMessage::Grant { .. } => self.learn(set, out),
+            // A node that has granted a newer epoch ignores sets from a stale primary.
+            BackupMessage::Copy(copy) if copy.epoch >= self.epoch => self.adopt_in_sync_set(set, out),
+            BackupMessage::Grant { .. } => self.adopt_in_sync_set(set, out),
             BackupMessage::Have { epoch, .. } | BackupMessage::Differs { epoch, .. } if *epoch == self.epoch => {
-                if let Part::Primary(leadership) = &mut self.part
-                    && let Some(backup) = leadership.backup(from)
+                if let BackupRole::Primary(leadership) = &mut self.role
+                    && let Some(backup) = leadership.progress_mut(from)
                 {
-                    backup.knows = backup.knows.max(set);
+                    backup.stored_in_sync = backup.stored_in_sync.max(set);
                 }
-                self.agree();
+                self.maybe_agree_in_sync_set();
             }
             _ => {}
         }
     }
 
-    /// Writes a newer set to the disk.
-    fn learn(&mut self, set: InSync, out: &mut Effects<Self>) {
+    /// Adopts and persists a set if it is newer than the current one.
+    fn adopt_in_sync_set(&mut self, set: InSyncSet, out: &mut Effects<Self>) {
         if set > self.in_sync {
             self.in_sync = set;
-            self.promise(BackupChange::InSync(set), out);
+            self.persist_promise(BackupChange::InSync(set), out);
         }
     }
 }
 
 /// At the primary.
 impl Backup {
-    /// A new primary starts with those of the set who have answered it.
-    pub(super) fn open_in_sync(&mut self, by: NodeSet, out: &mut Effects<Self>) {
+    /// Chooses a new primary's first set: itself and the in-sync replicas that voted for it.
+    pub(super) fn init_in_sync_set(&mut self, by: NodeSet, out: &mut Effects<Self>) {
         if self.config.has_in_sync_set() {
-            self.choose(self.in_sync().intersection(by).with(self.id), out);
+            self.propose_in_sync_set(self.in_sync().intersection(by).with(self.id), out);
         }
     }
 
-    fn choose(&mut self, nodes: NodeSet, out: &mut Effects<Self>) {
+    fn propose_in_sync_set(&mut self, nodes: NodeSet, out: &mut Effects<Self>) {
         let number = if self.in_sync.epoch == self.epoch { self.in_sync.number + 1 } else { 1 };
         out.note(BackupNote::InSync { nodes });
-        self.learn(InSync { epoch: self.epoch, number, nodes }, out);
+        self.adopt_in_sync_set(InSyncSet { epoch: self.epoch, number, nodes }, out);
     }
 
-    /// Whether enough granters have the set on disk.
-    pub(super) fn agree(&mut self) {
-        let own = self.writes.epoch().is_none();
+    /// Marks the latest set as agreed once a quorum of voters has it on disk.
+    pub(super) fn maybe_agree_in_sync_set(&mut self) {
+        let own = self.disk_writes.pending_promise().is_none();
         let (set, id) = (self.in_sync, self.id);
         let granters = self.granters();
         let is_asked = !self.config.breaks(Break::ShrinkUnasked);
-        let Part::Primary(leadership) = &mut self.part else { return };
-        let know = leadership.backups.iter().filter(|backup| backup.knows >= set).map(|backup| backup.node);
+        let BackupRole::Primary(leadership) = &mut self.role else { return };
+        let know = leadership.backups.iter().filter(|backup| backup.stored_in_sync >= set).map(|backup| backup.node);
         let know: NodeSet = know.chain(own.then_some(id)).collect();
         if Quorum::of(granters).is_reached_by(know) || !is_asked {
-            leadership.agreed = Some(set);
+            leadership.agreed_in_sync = Some(set);
         }
     }
 
-    /// Drops who has been behind for too long, and takes back who has everything. One change at a time.
-    pub(super) fn review_in_sync(&mut self, out: &mut Effects<Self>) {
-        let (Some(within), Part::Primary(leadership)) = (self.config.in_sync_within, &self.part) else { return };
-        if leadership.agreed != Some(self.in_sync) {
+    /// Removes backups that have lagged for too long and adds those that have caught up. A change starts only once the
+    /// previous one is agreed.
+    pub(super) fn update_in_sync_set(&mut self, out: &mut Effects<Self>) {
+        let (Some(within), BackupRole::Primary(leadership)) = (self.config.in_sync_within, &self.role) else { return };
+        if leadership.agreed_in_sync != Some(self.in_sync) {
             return;
         }
         let (now, set) = (self.now, self.in_sync.nodes);
-        let least = self.confirmed.max(leadership.opening);
-        let keeps_up = |backup: &&Copied| {
+        let least = self.commit_index.max(leadership.opening_index);
+        let keeps_up = |backup: &&BackupProgress| {
             let has_all = backup.known >= least || backup.acknowledged.is_none() && set.contains(backup.node);
-            backup.holds && has_all && now.since(backup.caught_up) <= within
+            backup.holds && has_all && now.since(backup.caught_up_at) <= within
         };
         let nodes = leadership.backups.iter().filter(keeps_up).map(|backup| backup.node).collect::<NodeSet>();
         let nodes = nodes.with(self.id);
         if nodes != set {
-            self.choose(nodes, out);
+            self.propose_in_sync_set(nodes, out);
         }
     }
 
-    /// The backups for which a write waits: those of the set that is agreed on, and of the one that is to follow it. None while there are
-    /// too few, or no set is agreed on.
+    /// The backups that a write waits for: the union of the agreed in-sync set and the proposed one. `None` if either
+    /// is too small or no set is agreed yet.
     #[must_use]
-    pub fn awaited(&self) -> Option<NodeSet> {
-        let Part::Primary(leadership) = &self.part else { return None };
-        let agreed = leadership.agreed.filter(|set| set.epoch == self.epoch)?;
+    pub fn awaited_backups(&self) -> Option<NodeSet> {
+        let BackupRole::Primary(leadership) = &self.role else { return None };
+        let agreed = leadership.agreed_in_sync.filter(|set| set.epoch == self.epoch)?;
         let least = usize::from(self.config.wait_for_replica_count) + 1;
         let is_enough = agreed.nodes.len() >= least && self.in_sync.nodes.len() >= least;
         is_enough.then(|| agreed.nodes.union(self.in_sync.nodes).without(self.id))
     }
 
-    /// How many entries all of them have.
-    pub(super) fn held_in_sync(&self) -> u64 {
-        let (Some(awaited), Part::Primary(leadership)) = (self.awaited(), &self.part) else { return 0 };
+    /// The highest index that all awaited backups have acknowledged.
+    pub(super) fn in_sync_match_index(&self) -> u64 {
+        let (Some(awaited), BackupRole::Primary(leadership)) = (self.awaited_backups(), &self.role) else { return 0 };
         let known = leadership.backups.iter().filter(|backup| awaited.contains(backup.node)).map(|backup| backup.known);
         known.min().unwrap_or(u64::MAX)
     }

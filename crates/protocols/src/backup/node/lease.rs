@@ -1,30 +1,31 @@
-//! The primary's lease: while those who grant epochs have promised, by their clocks, to grant none to anybody else, it may confirm
-//! writes. The lease starts when the heartbeat was sent that they acknowledged (C. Gray and D. Cheriton, "Leases", 1989).
+//! The primary's lease: it may acknowledge writes as long as the voters have promised, by their own clocks, to grant no
+//! other node an epoch. The lease starts at the send time of the heartbeat they acknowledged (C. Gray and D. Cheriton,
+//! "Leases", 1989).
 
 use netsplit_sim::base::{Monotonic, NodeId, SimDuration};
 
 use super::breaks::Break;
-use super::{Backup, Part};
+use super::{Backup, BackupRole};
 use crate::raft::node::quorum::Quorum;
 
 /// The state of a primary's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lease {
-    /// Nobody can take its place without failover, and without fencing it does not ask.
+    /// No lease is needed, because failover or fencing is off.
     NotNeeded,
     /// Valid until then, on the primary's clock.
     Until(Monotonic),
     /// It has run out.
     Expired,
-    /// There was none in this epoch, or it was given up; or this is no primary.
+    /// It has had no lease in this epoch, has given it up, or is not the primary.
     None,
 }
 
 impl Backup {
-    /// The state of this server's lease at a reading of its own clock.
+    /// The state of this node's lease at a reading of its own clock.
     #[must_use]
     pub fn lease(&self, now: Monotonic) -> Lease {
-        let Part::Primary(leadership) = &self.part else { return Lease::None };
+        let BackupRole::Primary(leadership) = &self.role else { return Lease::None };
         if !self.config.has_failover() || !self.config.fencing {
             return Lease::NotNeeded;
         }
@@ -40,35 +41,35 @@ impl Backup {
         }
     }
 
-    /// Whose lease this server has acknowledged, if that binds it at a reading of its own clock, and for how much longer.
+    /// The other node whose lease this node is still honouring at `now` on its own clock, and for how much longer.
     #[must_use]
     pub fn promised(&self, now: Monotonic) -> Option<(NodeId, SimDuration)> {
-        let left = self.bound_until.since(now);
-        self.bound_to.filter(|of| *of != self.id && !left.is_zero()).map(|of| (of, left))
+        let left = self.promised_until.since(now);
+        self.promised_to.filter(|holder| *holder != self.id && !left.is_zero()).map(|holder| (holder, left))
     }
 
-    /// Whether it may confirm writes, and answer reads that must see the latest.
-    pub(super) fn may_confirm(&self) -> bool {
+    /// Whether it may acknowledge writes and serve strong reads: it holds a lease or needs none.
+    pub(super) fn may_acknowledge(&self) -> bool {
         let has_lease = matches!(self.lease(self.now), Lease::NotNeeded | Lease::Until(_));
         has_lease || self.config.breaks(Break::GoOnWithoutLease)
     }
 
-    /// Whose lease this server has acknowledged, and how much longer it therefore grants nobody else an epoch. A primary is bound
-    /// by its own lease.
-    pub(super) fn bound(&self) -> Option<(NodeId, SimDuration)> {
+    /// The leaseholder that currently stops this node from granting an epoch to any other, and for how much longer. A
+    /// primary is held by its own lease.
+    pub(super) fn active_promise(&self) -> Option<(NodeId, SimDuration)> {
         if self.config.breaks(Break::GrantDuringLease) {
             return None;
         }
-        let (of, until) = match &self.part {
-            Part::Primary(_) => match self.lease(self.now) {
+        let (holder, until) = match &self.role {
+            BackupRole::Primary(_) => match self.lease(self.now) {
                 Lease::Until(until) => (self.id, until),
-                // It does not take itself for dead.
-                Lease::NotNeeded if self.config.has_failover() => (self.id, self.now + self.config.promise()),
+                // Without fencing, a running primary never considers itself failed.
+                Lease::NotNeeded if self.config.has_failover() => (self.id, self.now + self.config.promise_duration()),
                 Lease::NotNeeded | Lease::Expired | Lease::None => return None,
             },
-            Part::Backup(_) | Part::Candidate(_) => (self.bound_to?, self.bound_until),
+            BackupRole::Backup(_) | BackupRole::Candidate(_) => (self.promised_to?, self.promised_until),
         };
         let left = until.since(self.now);
-        (!left.is_zero()).then_some((of, left))
+        (!left.is_zero()).then_some((holder, left))
     }
 }

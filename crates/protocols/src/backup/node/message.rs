@@ -1,71 +1,75 @@
-//! The messages between servers.
+//! The messages between nodes.
 
 use netsplit_sim::base::Monotonic;
 use serde::{Deserialize, Serialize};
 
-use super::{Entry, InSync, Position};
+use super::{Entry, InSyncSet, LogPosition};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BackupMessage {
-    /// Entries of the primary's log. Without entries, the message asks how many the backup has, and shows that the primary lives.
-    Copy(Copy),
-    /// A backup's acknowledgement.
+    /// Replicates entries of the primary's log. With no entries it is a heartbeat that asks for the backup's log
+    /// length.
+    Copy(EntryBatch),
+    /// A backup's acknowledgement of replicated entries.
     Have {
         epoch: u64,
         /// How many entries of the primary's log are durable on its disk.
         through: u64,
-        /// When the latest copy was sent that it has received, on the primary's clock: a lease runs from then on.
+        /// The send time of the latest batch it received, on the primary's clock. The lease counts from then.
         sent_at: Monotonic,
     },
-    /// A backup's log is not the primary's at the place after which the copies belong, or does not reach it.
+    /// A backup rejects a batch: its log differs from the primary's at the preceding index, or does not reach it.
     Differs {
         epoch: u64,
-        /// The primary should go on after this entry.
+        /// The primary should resend the entries after this index.
         after: u64,
         sent_at: Monotonic,
     },
-    /// The sender knows a newer epoch than that of a copy, and does not take it.
+    /// Rejects a batch from a stale epoch, and names the newer epoch that the sender knows.
     Newer { epoch: u64 },
-    /// A server asks for an epoch.
-    Stand(Stand),
-    /// The answer to that.
+    /// A candidate requests an epoch, like Raft's `RequestVote`.
+    Stand(EpochRequest),
+    /// A voter's response to an epoch request.
     Grant {
         /// The epoch that was asked for.
         epoch: u64,
         is_granted: bool,
-        /// Where the log of the asking server ended.
-        end: Position,
-        /// The latest epoch that the answering server knows.
+        /// The candidate's last log position, echoed from the request.
+        end: LogPosition,
+        /// The latest epoch that the voter knows.
         known: u64,
     },
-    /// A primary that hands over asks its successor to stand. It never leads this epoch again.
+    /// In a switchover, the primary tells its successor to campaign. It never leads this epoch again.
     TakeOver { epoch: u64 },
-    /// An operator wants the sender to be the primary. The present one should hand over.
+    /// Asks the current primary to hand over to the sender, which an operator is promoting.
     HandOver { epoch: u64 },
-    /// Another message, with the latest in-sync set that the sender has on disk; of a primary, that it wants to have there.
-    Knowing { set: InSync, message: Box<BackupMessage> },
+    /// Wraps another message with the sender's latest in-sync set: durable if the sender is a backup, possibly only
+    /// proposed if it is the primary.
+    Knowing { set: InSyncSet, message: Box<BackupMessage> },
 }
 
+/// A batch of log entries from the primary, like Raft's `AppendEntries`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Copy {
+pub struct EntryBatch {
     /// The primary's epoch.
     pub epoch: u64,
-    /// How many entries come before these.
+    /// The index of the entry just before the batch.
     pub after: u64,
-    /// The epoch of the last of those.
+    /// The epoch of the entry just before the batch.
     pub previous: u64,
     pub entries: Vec<Entry>,
-    /// How many entries of its log the primary knows to be confirmed.
+    /// The primary's commit index.
     pub confirmed: u64,
     /// When it was sent, on the primary's clock.
     pub sent_at: Monotonic,
 }
 
+/// A candidate's request to become the primary of an epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stand {
+pub struct EpochRequest {
     pub epoch: u64,
     /// Where the candidate's log ends.
-    pub end: Position,
-    /// The epoch whose primary has handed over, and given up its lease.
+    pub end: LogPosition,
+    /// In a switchover: the epoch whose primary has given up its lease for this candidate.
     pub released: Option<u64>,
 }

@@ -1,10 +1,10 @@
-//! The decisions of a server, as the trace records them.
+//! A node's decisions, as recorded in the trace.
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 use serde::{Deserialize, Serialize};
 
-use super::Position;
+use super::LogPosition;
 use super::grant::GrantRefusal;
 use crate::raft::node::OrderRefusal;
 
@@ -23,50 +23,52 @@ pub enum BackupNote {
         first: u64,
         last: u64,
     },
-    /// The disk was erased: the server neither answers nor votes until it has followed a primary; without failover, the primary
-    /// refuses all requests from now on.
+    /// The disk was erased. The node neither serves requests nor votes until it has followed a primary; without
+    /// failover, the primary rejects all requests from now on.
     Erased,
-    /// Enough backups have all entries up to this one.
+    /// The commit index advanced: enough backups have every entry up to `index`.
     Confirmed {
         index: u64,
     },
-    /// The primary has waited too long for its backups, and confirms alone.
+    /// The primary timed out waiting for backups and fell back to asynchronous replication.
     GoesOnAlone {
         index: u64,
     },
     /// Enough backups have caught up: writes wait for them again.
     WaitsAgain,
-    /// The primary refuses a request, since it has no lease.
+    /// The primary rejected a request because it has no lease.
     NoLease {
         request: RequestId,
     },
-    /// A copy lacks what a client has seen.
+    /// This replica is behind the session token of a read.
     LacksSeen {
         request: RequestId,
-        seen: Position,
+        /// The log position in the client's session token.
+        seen: LogPosition,
     },
-    /// The server asks for an epoch.
+    /// The node started campaigning for an epoch.
     Stands {
         epoch: u64,
     },
-    /// The server leads an epoch, granted by these.
+    /// The node became the primary of an epoch.
     Leads {
         epoch: u64,
+        /// The voters that granted the epoch.
         by: NodeSet,
     },
-    /// A new primary has opened its epoch with an entry of its own.
+    /// A new primary appended the no-op that opens its epoch.
     Opened {
         index: u64,
         epoch: u64,
     },
-    /// The server gives up leading an epoch, or asking for one.
+    /// The node stopped leading or campaigning.
     SteppedDown {
         /// The newer epoch.
         epoch: u64,
         /// Its primary, if it is known.
         primary: Option<NodeId>,
     },
-    /// A backup has heard the primary of a newer epoch.
+    /// A backup started following the primary of an epoch.
     Follows {
         epoch: u64,
         primary: NodeId,
@@ -80,14 +82,14 @@ pub enum BackupNote {
         epoch: u64,
         why: GrantRefusal,
     },
-    /// The server drops entries that the new primary does not have.
+    /// The node truncated its log, dropping entries that the new primary does not have.
     Cut {
         first: u64,
         last: u64,
-        /// How many of them, from the first on, it knows to have been confirmed.
+        /// How many of the dropped entries, counting from `first`, it knew to be committed.
         confirmed: u64,
     },
-    /// The primary takes no writes any more, and hands over as soon as its successor has everything.
+    /// A switchover began: the primary stops accepting writes, and hands over once its successor has caught up.
     HandsOver {
         to: NodeId,
     },
@@ -95,17 +97,17 @@ pub enum BackupNote {
         to: NodeId,
     },
     OrderRefused {
-        order: Order,
+        order: AdminCommand,
         why: OrderRefusal,
     },
-    /// The primary refuses a write, since too few backups have answered lately.
+    /// The primary rejected a write because too few backups have responded recently or are in sync.
     OutOfTouch {
         request: RequestId,
     },
-    /// From now on, writes wait for these servers.
+    /// The primary proposed a new in-sync replica set.
     InSync {
         nodes: NodeSet,
     },
-    /// The server has kept no data through a restart.
+    /// The node restarted without its data, because persistence is off.
     StartedEmpty,
 }

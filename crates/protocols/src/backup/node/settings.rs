@@ -1,19 +1,21 @@
 //! The settings of primary/backup replication, each described once.
 
 use netsplit_sim::base::{Drift, SimDuration};
-use netsplit_sim::protocol::settings::{Cost, Field, Number, Section, Setting, Settings, Unit, Value, Word};
-use netsplit_sim::protocol::{Class, Otherwise, Role, WhenCut};
+use netsplit_sim::protocol::settings::{
+    ChoiceOption, Consequence, Field, NumberLimits, Section, Setting, SettingType, Settings, Unit,
+};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise, Role};
 use netsplit_sim::{chosen, field, length, maybe_length, number};
 
 use super::breaks::{Break, RULES};
-use super::config_and_defaults::{BackupConfig, Failover, Reads};
+use super::config_and_defaults::{BackupConfig, Failover, ReadRouting};
 
 impl Settings for BackupConfig {
     const NAME: &'static str = "a primary with backups";
     const ABOUT: &'static str =
         "One primary takes all writes, and backups follow its log, as with PostgreSQL, MySQL and Redis.";
     const SECTIONS: &'static [Section<Self>] = &[
-        Section { name: "Copies", settings: &COPIES },
+        Section { name: "Copies", settings: &REPLICATION },
         Section { name: "Reads", settings: &READS },
         Section { name: "Failover", settings: &FAILOVER },
     ];
@@ -27,8 +29,9 @@ impl Settings for BackupConfig {
         must(!self.copy_interval.is_zero(), "copy_interval", "must be longer than 0, or time would stand still");
         let are_there = self.wait_for_replica_count < nodes.max(1);
         must(are_there, "wait_for_replica_count", "must be less than the number of nodes: the primary is not a backup");
-        let holders = nodes.saturating_sub(self.arbiters);
-        let hold_data = self.arbiters == 0 || self.wait_for_replica_count < holders && self.least_in_touch < holders;
+        let data_nodes = nodes.saturating_sub(self.arbiters);
+        let hold_data =
+            self.arbiters == 0 || self.wait_for_replica_count < data_nodes && self.least_in_touch < data_nodes;
         must(hold_data, "arbiters", "hold no data: there are not as many other servers as a write waits for");
         must(self.arbiters == 0 || self.has_failover(), "arbiters", "have nothing to grant without failover");
         let is_kept = !self.has_in_sync_set() || self.has_failover();
@@ -61,29 +64,30 @@ impl Settings for BackupConfig {
         self.has_failover()
     }
 
-    /// Only the primary takes writes, but another one may take over without the last of them. Only the primary's reads are as if there
-    /// were one copy: of two backups, one may have a write before the other, even if the write waits for both.
+    /// Only the primary accepts writes, but another node may take over without the latest ones. Only reads at the
+    /// primary are linearizable: one backup may have a write before another, even if the write waits for both.
     fn class(&self, nodes: u8) -> Option<Class> {
-        let when_cut = if self.loses_confirmed_when_cut(nodes) { WhenCut::Answer } else { WhenCut::Refuse };
-        let otherwise = if self.reads == Reads::Primary { Otherwise::Wait } else { Otherwise::BeFast };
+        let when_cut =
+            if self.partition_can_lose_acked_writes(nodes) { OnPartition::Answer } else { OnPartition::Refuse };
+        let otherwise = if self.reads == ReadRouting::Primary { Otherwise::Wait } else { Otherwise::BeFast };
         self.break_it.is_empty().then_some(Class::new(when_cut, otherwise))
     }
 
-    fn cost(rule: &str) -> Cost {
+    fn cost(rule: &str) -> Consequence {
         match Break::named(rule) {
-            Some(Break::CopyBeforePersisting | Break::AcceptOlderEpochs) => Cost::Apart,
-            _ => Cost::Writes,
+            Some(Break::CopyBeforePersisting | Break::AcceptOlderEpochs) => Consequence::Apart,
+            _ => Consequence::Writes,
         }
     }
 }
 
-const COPIES: [Setting<BackupConfig>; 7] = [
+const REPLICATION: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "copy_interval",
         name: "Missing copies are sent every",
         phrase: "The primary sends what backups lack every {}.",
         sentence: "How often the primary sends its backups what they lack. This is also its heartbeat.",
-        value: Value::Number(Number::TIMER, length!(copy_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(copy_interval)),
     },
     Setting {
         key: "wait_for_replica_count",
@@ -92,7 +96,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
         sentence: "How many backups must have a write on disk before it is confirmed. 0 is asynchronous, all of them \
                    is synchronous, anything between is semi-synchronous. MySQL: \
                    `rpl_semi_sync_source_wait_for_replica_count`; PostgreSQL: `ANY k` in `synchronous_standby_names`.",
-        value: Value::Number(Number::count(0, 8, "backups"), number!(wait_for_replica_count)),
+        value: SettingType::Number(NumberLimits::count(0, 8, "backups"), number!(wait_for_replica_count)),
     },
     Setting {
         key: "semi_sync_timeout",
@@ -101,7 +105,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
         sentence: "How long the primary waits for its backups before it confirms writes alone, until enough of them \
                    have caught up. If left out, it never gives up, like PostgreSQL. MySQL: \
                    `rpl_semi_sync_source_timeout`.",
-        value: Value::Number(Number::TIMER, maybe_length!(semi_sync_timeout)),
+        value: SettingType::Number(NumberLimits::TIMER, maybe_length!(semi_sync_timeout)),
     },
     Setting {
         key: "least_in_touch",
@@ -109,14 +113,14 @@ const COPIES: [Setting<BackupConfig>; 7] = [
         phrase: "The primary takes writes with at least {}.",
         sentence: "How many backups must have answered lately for the primary to take writes. It does not wait for \
                    them, so this bounds what a failover loses. Redis: `min-replicas-to-write`.",
-        value: Value::Number(Number::count(0, 8, "backups in touch"), number!(least_in_touch)),
+        value: SettingType::Number(NumberLimits::count(0, 8, "backups in touch"), number!(least_in_touch)),
     },
     Setting {
         key: "in_touch_within",
         name: "In touch means within",
         phrase: "A backup is in touch if it has answered within {}.",
         sentence: "How long ago the answer of a backup may be. Redis: `min-replicas-max-lag`.",
-        value: Value::Number(Number::TIMER, length!(in_touch_within)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(in_touch_within)),
     },
     Setting {
         key: "in_sync_within",
@@ -126,7 +130,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
                    in sync, only these may take over, and \"A write waits for\" is the least number of them. If left out, a \
                    write waits for exactly that number. Kafka: `replica.lag.time.max.ms`, and \
                    `min.insync.replicas` is one more, as it counts the primary.",
-        value: Value::Number(Number::TIMER, maybe_length!(in_sync_within)),
+        value: SettingType::Number(NumberLimits::TIMER, maybe_length!(in_sync_within)),
     },
     Setting {
         key: "keeps_data",
@@ -134,7 +138,7 @@ const COPIES: [Setting<BackupConfig>; 7] = [
         phrase: "Data survive a restart.",
         sentence: "Whether a server has its data again after a restart. Without, the primary starts empty, and its backups \
                    copy that. Redis: `appendonly no` and no snapshots.",
-        value: Value::Switch(field!(keeps_data)),
+        value: SettingType::Switch(field!(keeps_data)),
     },
 ];
 
@@ -144,26 +148,26 @@ const READS: [Setting<BackupConfig>; 3] = [
         name: "Reads",
         phrase: "Reads are answered by {}.",
         sentence: "Who answers reads that do not choose a level themselves.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word {
+                ChoiceOption {
                     key: "any_copy",
                     name: "any copy",
                     sentence: "Any server answers from its own copy, which may be old.",
                 },
-                Word {
+                ChoiceOption {
                     key: "primary",
                     name: "the primary",
                     sentence: "Only the primary answers. Backups send the client to it.",
                 },
-                Word {
+                ChoiceOption {
                     key: "session_token",
                     name: "any copy, with a session token",
                     sentence: "Any copy answers that has everything the client has seen or written. The client carries \
                                a token that says how much that is.",
                 },
             ],
-            chosen!(reads: Reads [AnyCopy, Primary, SessionToken]),
+            chosen!(reads: ReadRouting [AnyCopy, Primary, SessionToken]),
         ),
     },
     Setting {
@@ -172,7 +176,7 @@ const READS: [Setting<BackupConfig>; 3] = [
         phrase: "A copy that is behind a session's token waits {}.",
         sentence: "How long a copy that lacks something the session token asks for waits for it before it sends the \
                    client to the primary.",
-        value: Value::Number(WAIT, length!(session_wait)),
+        value: SettingType::Number(WAIT_RANGE, length!(session_wait)),
     },
     Setting {
         key: "shows_unconfirmed",
@@ -180,12 +184,13 @@ const READS: [Setting<BackupConfig>; 3] = [
         phrase: "Readers see writes that are not confirmed yet.",
         sentence: "Whether readers at the primary see a write before enough backups have it. A failover may take it back. \
                    MongoDB: read concern `local`.",
-        value: Value::Switch(field!(shows_unconfirmed)),
+        value: SettingType::Switch(field!(shows_unconfirmed)),
     },
 ];
 
-/// A wait that may be none.
-const WAIT: Number = Number { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(3_600).0 };
+/// The range of a wait time that may be zero.
+const WAIT_RANGE: NumberLimits =
+    NumberLimits { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(3_600).0 };
 
 const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
@@ -193,11 +198,11 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         name: "Failover",
         phrase: "Failover is {}.",
         sentence: "When a backup takes the primary's place.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "off", name: "off", sentence: "Never: n1 stays the primary." },
-                Word { key: "manual", name: "by hand", sentence: "When an operator asks for it." },
-                Word {
+                ChoiceOption { key: "off", name: "off", sentence: "Never: n1 stays the primary." },
+                ChoiceOption { key: "manual", name: "by hand", sentence: "When an operator asks for it." },
+                ChoiceOption {
                     key: "automatic",
                     name: "by time",
                     sentence: "When it has not heard from a primary for the failover timeout, or when an operator asks \
@@ -213,7 +218,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "A backup stands after {} to {} without a primary.",
         sentence: "How long a backup must hear nothing from a primary before it asks for the next epoch. Drawn at \
                    random each time.",
-        value: Value::Span(Number::TIMER, field!(failover_timeout)),
+        value: SettingType::Span(NumberLimits::TIMER, field!(failover_timeout)),
     },
     Setting {
         key: "witness",
@@ -221,8 +226,8 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "Server number {} alone grants epochs (empty: a majority does).",
         sentence: "The one server that grants epochs, for example 3 for n3. It holds a copy like the others. If left \
                    out, a majority of the servers grants them.",
-        value: Value::Number(
-            Number::count(1, 9, ""),
+        value: SettingType::Number(
+            NumberLimits::count(1, 9, ""),
             Field { get: |it| it.witness.map(u64::from), set: |it, node| it.witness = node.map(|node| node as u8) },
         ),
     },
@@ -232,14 +237,17 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "A primary's lease lasts {}.",
         sentence: "How long a primary may confirm writes after sending a message that those who grant epochs \
                    acknowledged. Until then they grant no new epoch.",
-        value: Value::Number(Number::TIMER, length!(lease_length)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(lease_length)),
     },
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
         phrase: "It counts on clocks that drift by at most {}.",
         sentence: "How fast or slow a clock may run for a lease to be safe.",
-        value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
+        value: SettingType::Number(
+            NumberLimits::fraction(Drift::MAX_PPM.unsigned_abs() as u64),
+            number!(drift_bound_ppm),
+        ),
     },
     Setting {
         key: "fencing",
@@ -247,7 +255,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "A primary stops when its lease ends (fencing).",
         sentence: "Whether a primary needs a lease to confirm writes and to answer reads that must be the latest. Without, as \
                    with Redis and its Sentinels, an old primary goes on until it hears of the new one.",
-        value: Value::Switch(field!(fencing)),
+        value: SettingType::Switch(field!(fencing)),
     },
     Setting {
         key: "arbiters",
@@ -255,7 +263,7 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "The last {} only vote.",
         sentence: "How many servers, the last ones, grant epochs and hold no data: a Sentinel, MongoDB's arbiter, or the \
                    store in which Patroni keeps its lock.",
-        value: Value::Number(Number::count(0, 8, "servers"), number!(arbiters)),
+        value: SettingType::Number(NumberLimits::count(0, 8, "servers"), number!(arbiters)),
     },
     Setting {
         key: "promotes_any_log",
@@ -263,6 +271,6 @@ const FAILOVER: [Setting<BackupConfig>; 8] = [
         phrase: "A backup that is behind may take over.",
         sentence: "Whether a backup that lacks confirmed writes may take over. They are lost then, and the cluster goes on. \
                    Kafka: `unclean.leader.election.enable`.",
-        value: Value::Switch(field!(promotes_any_log)),
+        value: SettingType::Switch(field!(promotes_any_log)),
     },
 ];

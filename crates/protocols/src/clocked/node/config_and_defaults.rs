@@ -1,4 +1,4 @@
-//! The configuration of leader groups with clocks, and what follows from it.
+//! The configuration of clocked groups, and the properties derived from it.
 
 use netsplit_sim::base::{SimDuration, TimeSpan};
 use netsplit_sim::protocol::Key;
@@ -8,28 +8,30 @@ use super::breaks::{Break, Breaks};
 use crate::raft::node::{self as raft, RaftConfig};
 
 /// How many groups a cluster has at most.
-pub const MOST_GROUPS: u8 = 3;
+pub const MAX_GROUPS: u8 = 3;
 
-/// Every server of a cluster has the same settings.
+/// The settings of a clocked cluster, shared by all its nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ClockedConfig {
-    /// Over how many groups the keys are spread. Every server is a member of each.
+    /// The number of groups that keys are sharded over. Every node is a member of every group.
     pub groups: u8,
-    pub clocks: Clocks,
-    /// What is assumed of wall clocks. With intervals: how far one is from true time at most. With hybrid clocks: how far two are
-    /// from each other at most.
+    pub clocks: ClockKind,
+    /// The assumed clock error. With intervals: the maximum offset from true time. With hybrid clocks: the maximum skew
+    /// between two nodes.
     pub bound: SimDuration,
-    /// With intervals: how often a server asks the time master, which is the last server. If not set, each trusts its wall clock.
+    /// With intervals: how often a node synchronises with the time master, which is the last node. If unset, each node
+    /// trusts its wall clock.
     pub sync_interval: Option<SimDuration>,
     /// The drift, in parts per million, that is allowed for between two synchronisations.
     pub drift_bound_ppm: u32,
-    /// With hybrid clocks: how often a server compares its clock with the others', to stop if it is far off; never if not set.
+    /// With hybrid clocks: how often a node compares its clock with the others', so that it can stop if it is too far
+    /// off. Never if unset.
     pub compare_interval: Option<SimDuration>,
-    pub reads: Reads,
-    /// How far back a read of the past looks.
+    pub reads: ReadTime,
+    /// How far in the past a stale read's timestamp is.
     pub read_age: SimDuration,
-    /// How far ahead a leader reserves stamps for itself.
+    /// How far ahead a leader's lease reserves timestamps.
     pub lease_length: SimDuration,
     pub election_timeout: TimeSpan,
     pub heartbeat_interval: SimDuration,
@@ -37,25 +39,25 @@ pub struct ClockedConfig {
     pub break_it: Breaks,
 }
 
-/// How a server deals with the error of its clock.
+/// How a node deals with clock error.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Clocks {
-    /// Time is an interval, and writes wait it out.
+pub enum ClockKind {
+    /// Time is an interval, as in TrueTime, and writes wait out its uncertainty.
     #[default]
     Intervals,
-    /// Time is a hybrid logical clock, and reads start again if they are in doubt.
+    /// Time is a hybrid logical clock, and a read restarts if it finds a value in its uncertainty window.
     Hybrid,
 }
 
-/// Which moment a read is about.
+/// The timestamp at which reads are served.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Reads {
-    /// The present, which only the leader knows.
+pub enum ReadTime {
+    /// A strong read at the current time, served by the leader.
     #[default]
     Now,
-    /// `read_age` ago, which any copy knows that has reached it.
+    /// A stale read as of `read_age` ago, served by any replica whose safe time has reached it.
     Past,
 }
 
@@ -65,12 +67,12 @@ impl Default for ClockedConfig {
         let ms = SimDuration::from_millis;
         Self {
             groups: 2,
-            clocks: Clocks::Intervals,
+            clocks: ClockKind::Intervals,
             bound: ms(7),
             sync_interval: None,
             drift_bound_ppm: 200,
             compare_interval: None,
-            reads: Reads::Now,
+            reads: ReadTime::Now,
             read_age: ms(500),
             lease_length: ms(2_000),
             election_timeout: TimeSpan { min: ms(400), max: ms(800) },
@@ -89,33 +91,35 @@ impl ClockedConfig {
 
     #[must_use]
     pub fn is_hybrid(&self) -> bool {
-        self.clocks == Clocks::Hybrid
+        self.clocks == ClockKind::Hybrid
     }
 
-    /// Whether a write is confirmed only once its stamp has certainly passed.
+    /// Whether a write is acknowledged only once its timestamp has definitely passed.
     #[must_use]
     pub fn has_commit_wait(&self) -> bool {
         !self.is_hybrid() && !self.breaks(Break::NoCommitWait)
     }
 
-    /// Whether servers take their time from the time master.
+    /// Whether nodes synchronise with a time master.
     #[must_use]
-    pub fn has_master(&self) -> bool {
+    pub fn has_time_master(&self) -> bool {
         !self.is_hybrid() && self.sync_interval.is_some()
     }
 
-    /// The place of a key's group, from 0: the sum of its bytes, modulo the number of groups. So `x`, `y` and `z` follow each other.
+    /// The zero-based index of a key's group: the sum of its bytes modulo the number of groups. `x`, `y` and `z` land
+    /// in consecutive groups.
     #[must_use]
     pub fn group_of(&self, key: &Key) -> usize {
         key.as_bytes().iter().map(|byte| usize::from(*byte)).sum::<usize>() % self.group_count()
     }
 
     pub(super) fn group_count(&self) -> usize {
-        usize::from(self.groups.clamp(1, MOST_GROUPS))
+        usize::from(self.groups.clamp(1, MAX_GROUPS))
     }
 
-    /// The settings of each group's Raft. Its own lease is not used, so a server may vote right after its start.
-    pub(super) fn raft(&self) -> RaftConfig {
+    /// The configuration of each group's Raft instance. Raft's own lease is not used, so a node may vote right after it
+    /// starts.
+    pub(super) fn raft_config(&self) -> RaftConfig {
         RaftConfig {
             election_timeout: self.election_timeout,
             heartbeat_interval: self.heartbeat_interval,

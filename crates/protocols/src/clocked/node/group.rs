@@ -1,83 +1,91 @@
-//! One group at one server: its Raft, whose effects are passed on, and the versions that its committed log comes to.
+//! One node's replica of a group: its Raft instance, whose effects are forwarded, and the versions built from its
+//! committed log.
 
 use std::collections::VecDeque;
 
 use netsplit_sim::base::{NodeId, PersistToken, SharedMap, TimerId};
-use netsplit_sim::protocol::{Effect, Effects, Input, Key, Next, Protocol, Reply, Update, Value};
+use netsplit_sim::protocol::{Effect, Effects, Input, Key, Protocol, RegisterChange, Reply, Update, Value};
 
-use super::item::{Item, NOBODY};
-use super::lease::Tenure;
-use super::message::{Body, Closed, GroupId};
+use super::item::{GroupCommand, NO_REQUEST};
+use super::lease::HeldLeaderLease;
+use super::message::{ClockedBody, ClosedTimestamp, GroupId};
 use super::note::ClockedNote;
 use super::reads::WaitingRead;
-use super::time::{DAWN, Stamp};
-use super::writes::Write;
-use super::{Clocked, TIMERS_OF_GROUP};
+use super::time::{MIN_TIMESTAMP, Timestamp};
+use super::writes::PendingWrite;
+use super::{Clocked, TIMERS_PER_GROUP};
 use crate::raft::node::{Index, Raft, RaftNote, RaftRole};
 
-/// The value of each key after each write to it; `None` after a deletion.
+/// A multi-version store: the value of each key after each write to it, by timestamp. `None` marks a deletion.
 #[derive(Clone, Debug, Default)]
-pub struct Versions(SharedMap<(Key, Stamp), Option<Value>>);
+pub struct VersionStore(SharedMap<(Key, Timestamp), Option<Value>>);
 
-/// After every stamp that a clock gives.
-pub(super) const DUSK: Stamp = Stamp { l: netsplit_sim::base::Wall(i64::MAX), c: u32::MAX };
+/// Later than any timestamp that a clock produces.
+pub(super) const MAX_TIMESTAMP: Timestamp = Timestamp { l: netsplit_sim::base::Wall(i64::MAX), c: u32::MAX };
 
-impl Versions {
-    /// The last write to a key up to a stamp, and the value after it. Before the first one, the key has the value `first`.
+impl VersionStore {
+    /// The timestamp and value of a key's latest version at or before `timestamp`. Before any write, the key has its
+    /// `initial` value.
     #[must_use]
-    pub fn at<'a>(&'a self, key: &Key, stamp: Stamp, first: Option<&'a Value>) -> (Stamp, Option<&'a Value>) {
-        let found = self.0.floor(&(key.clone(), stamp)).filter(|((other, _), _)| other == key);
-        found.map_or((DAWN, first), |((_, stamp), value)| (*stamp, value.as_ref()))
+    pub fn at<'a>(
+        &'a self,
+        key: &Key,
+        timestamp: Timestamp,
+        initial: Option<&'a Value>,
+    ) -> (Timestamp, Option<&'a Value>) {
+        let found = self.0.floor(&(key.clone(), timestamp)).filter(|((other, _), _)| other == key);
+        found.map_or((MIN_TIMESTAMP, initial), |((_, timestamp), value)| (*timestamp, value.as_ref()))
     }
 
-    /// Applies a write. One that changes nothing leaves a version too: a read that begins after it must get a later stamp.
-    pub fn write(&mut self, (key, update): (&Key, &Update), stamp: Stamp, first: Option<&Value>) -> Reply {
-        let (_, current) = self.at(key, DUSK, first);
-        let (next, reply) = update.applied(current);
+    /// Applies a write. Even one that changes nothing creates a version, because a read that begins after it must get a
+    /// later timestamp.
+    pub fn write(&mut self, (key, update): (&Key, &Update), timestamp: Timestamp, initial: Option<&Value>) -> Reply {
+        let (_, current) = self.at(key, MAX_TIMESTAMP, initial);
+        let (next, reply) = update.apply(current);
         let value = match next {
-            Next::Same => current.cloned(),
-            Next::Now(value) => Some(value),
-            Next::Gone => None,
+            RegisterChange::Same => current.cloned(),
+            RegisterChange::Now(value) => Some(value),
+            RegisterChange::Gone => None,
         };
-        self.0.insert((key.clone(), stamp), value);
+        self.0.insert((key.clone(), timestamp), value);
         reply
     }
 }
 
-/// A server's part in one group.
+/// One node's replica of a Raft group.
 #[derive(Clone, Debug)]
-pub struct Group {
+pub struct GroupReplica {
     pub(super) id: GroupId,
     pub(super) raft: Raft,
-    /// Disk writes that are not durable yet: the server's token for each, and Raft's.
+    /// Disk writes that are not durable yet, as pairs of the node's token and Raft's token.
     unsynced: VecDeque<(PersistToken, PersistToken)>,
     applied: Index,
-    versions: Versions,
-    /// Its safe time: it has every write with a stamp up to here.
-    pub(super) safe: Stamp,
-    /// A promise whose entries it has not applied yet.
-    closing: Option<Closed>,
+    versions: VersionStore,
+    /// The safe time: this replica has every write up to this timestamp.
+    pub(super) safe_time: Timestamp,
+    /// A closed timestamp from the leader whose log entries are not applied yet.
+    pending_closed: Option<ClosedTimestamp>,
     /// The end of the last lease that it has applied, and the index of that entry.
-    pub(super) lease: (Stamp, Index),
-    /// What it keeps as the leader.
-    pub(super) tenure: Option<Tenure>,
-    /// Writes that it has stamped and not confirmed, in the order of their stamps.
-    pub(super) writes: Vec<Write>,
+    pub(super) lease: (Timestamp, Index),
+    /// The leader-only lease state.
+    pub(super) held_lease: Option<HeldLeaderLease>,
+    /// Writes that have a timestamp but are not acknowledged yet, in timestamp order.
+    pub(super) writes: Vec<PendingWrite>,
     pub(super) reads: Vec<WaitingRead>,
 }
 
-impl Group {
+impl GroupReplica {
     pub(super) fn new(id: GroupId, raft: Raft) -> Self {
         Self {
             id,
             raft,
             unsynced: VecDeque::new(),
             applied: Index(0),
-            versions: Versions::default(),
-            safe: DAWN,
-            closing: None,
-            lease: (DAWN, Index(0)),
-            tenure: None,
+            versions: VersionStore::default(),
+            safe_time: MIN_TIMESTAMP,
+            pending_closed: None,
+            lease: (MIN_TIMESTAMP, Index(0)),
+            held_lease: None,
             writes: Vec::new(),
             reads: Vec::new(),
         }
@@ -93,108 +101,110 @@ impl Group {
         &self.raft
     }
 
-    /// Whether Raft has made it the leader. To serve, it also needs a lease.
+    /// Whether this replica is the Raft leader. To serve requests, it also needs a lease.
     #[must_use]
     pub fn leads(&self) -> bool {
         matches!(self.raft.role(), RaftRole::Leader(_))
     }
 
-    /// The stamp up to which it has every write.
+    /// The timestamp up to which this replica has every write.
     #[must_use]
-    pub fn safe_time(&self) -> Stamp {
-        self.safe
+    pub fn safe_time(&self) -> Timestamp {
+        self.safe_time
     }
 
-    /// The writes that it has stamped and not confirmed.
+    /// The writes that have a timestamp but are not acknowledged yet.
     #[must_use]
-    pub fn writes(&self) -> &[Write] {
+    pub fn writes(&self) -> &[PendingWrite] {
         &self.writes
     }
 
-    /// The last write to a key up to a stamp, and the value after it. The first data are in Raft's snapshot.
+    /// The timestamp and value of a key's latest version at or before `timestamp`. Initial data comes from Raft's
+    /// snapshot.
     #[must_use]
-    pub fn version(&self, key: &Key, stamp: Stamp) -> (Stamp, Option<&Value>) {
-        self.versions.at(key, stamp, self.raft.store().get(key))
+    pub fn version(&self, key: &Key, timestamp: Timestamp) -> (Timestamp, Option<&Value>) {
+        self.versions.at(key, timestamp, self.raft.store().get(key))
     }
 
     pub(super) fn leader(&self) -> Option<NodeId> {
         self.raft.observe().leader
     }
 
-    /// Takes a leader's promise. While one waits for its entries it is not replaced, or a busy copy would never reach any.
-    pub(super) fn close(&mut self, closed: Closed) {
+    /// Advances the safe time to a closed timestamp once its entries are applied. A pending one is not replaced, or a
+    /// replica under constant load would never reach any.
+    pub(super) fn accept_closed_timestamp(&mut self, closed: ClosedTimestamp) {
         if closed.index <= self.applied {
-            self.safe = self.safe.max(closed.stamp);
+            self.safe_time = self.safe_time.max(closed.stamp);
         } else {
-            self.closing.get_or_insert(closed);
+            self.pending_closed.get_or_insert(closed);
         }
     }
 
     /// Raft's token for a disk write that has become durable, if the write is of this group.
-    pub(super) fn synced(&mut self, token: PersistToken) -> Option<PersistToken> {
+    pub(super) fn take_synced_token(&mut self, token: PersistToken) -> Option<PersistToken> {
         self.unsynced.pop_front_if(|(own, _)| *own == token).map(|(_, of_raft)| of_raft)
     }
 }
 
 impl Clocked {
-    /// Gives a group's Raft an input, passes its effects on, and applies what it has committed.
-    pub(super) fn drive(&mut self, at: usize, input: Input<Raft>, out: &mut Effects<Self>) {
+    /// Feeds an input to a group's Raft instance, applies what it has committed, and forwards its effects.
+    pub(super) fn step_raft(&mut self, group_index: usize, input: Input<Raft>, out: &mut Effects<Self>) {
         let mut effects = Effects::default();
-        self.groups[at].raft.handle(self.now, input, &mut effects);
-        self.apply(at, out);
-        self.follow_role(at, out);
+        self.groups[group_index].raft.handle(self.now, input, &mut effects);
+        self.apply_committed(group_index, out);
+        self.sync_lease_with_role(group_index, out);
         for effect in effects.drain() {
-            self.pass_on(at, effect, out);
+            self.forward_effect(group_index, effect, out);
         }
     }
 
-    fn pass_on(&mut self, at: usize, effect: Effect<Raft>, out: &mut Effects<Self>) {
-        let group = &mut self.groups[at];
-        let (id, timer) = (group.id, |id: TimerId| TimerId(at as u8 * TIMERS_OF_GROUP + id.0));
+    fn forward_effect(&mut self, group_index: usize, effect: Effect<Raft>, out: &mut Effects<Self>) {
+        let group = &mut self.groups[group_index];
+        let (id, timer) = (group.id, |id: TimerId| TimerId(group_index as u8 * TIMERS_PER_GROUP + id.0));
         match effect {
             Effect::Send { to, body, after } => {
                 let after = group.unsynced.iter().find(|(_, of_raft)| Some(*of_raft) == after).map(|(own, _)| *own);
-                let closed = self.promise(at);
-                self.send(after, to, Body::Raft { group: id, message: body, closed }, out);
+                let closed = self.close_timestamp(group_index);
+                self.send(after, to, ClockedBody::Raft { group: id, message: body, closed }, out);
             }
             Effect::SetTimer { id, span } => out.set_timer(timer(id), span),
             Effect::CancelTimer(id) => out.cancel_timer(timer(id)),
             Effect::Persist { token, change } => {
                 self.last_token.0 += 1;
                 group.unsynced.push_back((self.last_token, token));
-                out.persist(self.last_token, (at, change));
+                out.persist(self.last_token, (group_index, change));
             }
             Effect::Note(mut note) => {
                 if let RaftNote::Appended { request, .. } = &mut note {
-                    request.take_if(|request| *request == NOBODY);
+                    request.take_if(|request| *request == NO_REQUEST);
                 }
                 out.note(ClockedNote::Raft { group: id, note });
             }
-            // Raft would answer before the stamp has passed.
+            // Raft would reply before commit-wait is over.
             Effect::Reply { .. } => {}
-            // Waits are numbered by the entries and terms of one log.
+            // Wait ids are log indexes and terms, which would collide between groups.
             _ if !id.is_only() => {}
             Effect::Await { wait, request, members, need } => {
-                out.wait(wait, request.filter(|request| *request != NOBODY), members, need);
+                out.wait(wait, request.filter(|request| *request != NO_REQUEST), members, need);
             }
             Effect::Answered { member, through } => out.answered(member, through),
             Effect::AnsweredOne { member, wait } => out.answered_one(member, wait),
-            Effect::Settle(wait) => out.settle(wait),
+            Effect::Settle(wait) => out.end_wait(wait),
         }
     }
 
-    fn apply(&mut self, at: usize, out: &mut Effects<Self>) {
-        while self.groups[at].applied < self.groups[at].raft.commit_index() {
-            let group = &mut self.groups[at];
+    fn apply_committed(&mut self, group_index: usize, out: &mut Effects<Self>) {
+        while self.groups[group_index].applied < self.groups[group_index].raft.commit_index() {
+            let group = &mut self.groups[group_index];
             group.applied = group.applied.next();
-            match group.raft.log().get(group.applied).and_then(Item::of) {
-                Some(Item::Write { request, stamp, operation }) => {
-                    let first = group.raft.store().get(&operation.key);
-                    let reply = group.versions.write((&operation.key, &operation.update), stamp, first);
-                    group.safe = group.safe.max(stamp);
-                    self.copied(at, (request, stamp), reply, out);
+            match group.raft.log().get(group.applied).and_then(GroupCommand::from_entry) {
+                Some(GroupCommand::Write { request, stamp: timestamp, operation }) => {
+                    let initial = group.raft.store().get(&operation.key);
+                    let reply = group.versions.write((&operation.key, &operation.update), timestamp, initial);
+                    group.safe_time = group.safe_time.max(timestamp);
+                    self.on_write_committed(group_index, (request, timestamp), reply, out);
                 }
-                Some(Item::Lease { until }) => {
+                Some(GroupCommand::Lease { until }) => {
                     group.lease = (until, group.applied);
                     if group.own_lease().is_some() {
                         out.note(ClockedNote::Leased { group: group.id, until });
@@ -203,9 +213,9 @@ impl Clocked {
                 None => {}
             }
         }
-        let group = &mut self.groups[at];
-        if let Some(closed) = group.closing.take() {
-            group.close(closed);
+        let group = &mut self.groups[group_index];
+        if let Some(closed) = group.pending_closed.take() {
+            group.accept_closed_timestamp(closed);
         }
     }
 }

@@ -1,128 +1,139 @@
-//! Leases, as stretches of stamps (Spanner, 4.1.1). A leader reserves one by an entry of the log, and gives out stamps only inside it.
-//! The next leader finds that entry and begins above it, once it has passed. So the stamps of a group rise whatever clocks do.
+//! Leader leases as disjoint ranges of timestamps (Spanner, section 4.1.1). A leader reserves a range with a log entry
+//! and assigns timestamps only inside it. The next leader finds that entry, waits for the range to pass and starts
+//! above it. A group's timestamps therefore increase whatever the clocks do.
 
 use netsplit_sim::base::{LocalTime, NodeId};
-use netsplit_sim::protocol::{Effects, Input, Order};
+use netsplit_sim::protocol::{AdminCommand, Effects, Input};
 
 use super::Clocked;
 use super::breaks::Break;
-use super::group::Group;
-use super::item::Item;
-use super::message::Closed;
-use super::time::{DAWN, Stamp, above, shifted, signed, stamp_at};
+use super::group::GroupReplica;
+use super::item::GroupCommand;
+use super::message::ClosedTimestamp;
+use super::time::{MIN_TIMESTAMP, Timestamp, add_micros, signed_micros, timestamp_after, timestamp_at};
 use crate::raft::node::{Index, Term};
 
-/// What a leader keeps from the moment at which it knows the whole committed log.
+/// A leader's lease state, kept from the moment it has committed an entry of its own term.
 #[derive(Clone, Debug)]
-pub(super) struct Tenure {
+pub(super) struct HeldLeaderLease {
     term: Term,
-    /// The end of the lease before its own.
-    inherited: Stamp,
-    /// The highest stamp that it has given out, read at, or promised to be complete. The next write gets a higher one.
-    pub(super) floor: Stamp,
-    /// Lease entries up to this index are not its own, or it has given them up.
+    /// The end of the previous leader's lease.
+    previous_lease_end: Timestamp,
+    /// The highest timestamp it has assigned, read at or closed. The next write gets a higher one.
+    pub(super) highest_used: Timestamp,
+    /// Lease entries up to this index belong to earlier leaders or have been given up.
     void_through: Index,
-    /// The last lease entry that it has appended.
-    asked: Index,
+    /// The index of the last lease entry it appended.
+    requested_index: Index,
 }
 
-impl Group {
-    /// As the leader: the end of the lease before its own, which it must wait for.
+impl GroupReplica {
+    /// On the leader: the end of the previous leader's lease, which it must wait out.
     #[must_use]
-    pub fn inherited(&self) -> Option<Stamp> {
-        self.tenure.as_ref().map(|tenure| tenure.inherited)
+    pub fn previous_lease_end(&self) -> Option<Timestamp> {
+        self.held_lease.as_ref().map(|held| held.previous_lease_end)
     }
 
     /// The end of the committed lease that it may use.
-    pub(super) fn own_lease(&self) -> Option<Stamp> {
+    pub(super) fn own_lease(&self) -> Option<Timestamp> {
         let (until, index) = self.lease;
-        self.tenure.as_ref().filter(|tenure| index > tenure.void_through).map(|_| until)
+        self.held_lease.as_ref().filter(|held| index > held.void_through).map(|_| until)
     }
 }
 
 impl Clocked {
-    /// The end of its lease in a group, if that has certainly not come at a reading of its clocks.
+    /// The end of this node's lease in a group, if it has definitely not expired at the clock reading `now`.
     #[must_use]
-    pub fn lease(&self, group: &Group, now: LocalTime) -> Option<Stamp> {
+    pub fn lease(&self, group: &GroupReplica, now: LocalTime) -> Option<Timestamp> {
         let latest = self.interval(now)?.latest;
         group.own_lease().filter(|until| latest < until.l)
     }
 
-    /// Uses a stamp as the leader, so that no later write gets it or a lower one. Returns false if its lease does not cover that.
-    pub(super) fn reserve(&mut self, at: usize, stamp: Stamp) -> bool {
-        let is_covered = self.lease(&self.groups[at], self.now).is_some_and(|until| stamp < until);
-        let tenure = self.groups[at].tenure.as_mut().filter(|_| is_covered);
-        tenure.map(|tenure| tenure.floor = tenure.floor.max(stamp)).is_some()
+    /// On the leader: reserves a timestamp, so that every later write gets a higher one. Returns false if the lease
+    /// does not cover it.
+    pub(super) fn reserve_timestamp(&mut self, group_index: usize, timestamp: Timestamp) -> bool {
+        let is_covered = self.lease(&self.groups[group_index], self.now).is_some_and(|until| timestamp < until);
+        let held = self.groups[group_index].held_lease.as_mut().filter(|_| is_covered);
+        held.map(|held| held.highest_used = held.highest_used.max(timestamp)).is_some()
     }
 
-    /// The lowest stamp that the next write can get.
-    pub(super) fn next_stamp(&mut self, at: usize) -> Option<Stamp> {
-        let floor = self.groups[at].tenure.as_ref()?.floor;
-        Some(self.fresh_stamp()?.max(above(floor)))
+    /// The lowest timestamp that the next write can get.
+    pub(super) fn next_timestamp(&mut self, group_index: usize) -> Option<Timestamp> {
+        let floor = self.groups[group_index].held_lease.as_ref()?.highest_used;
+        Some(self.current_timestamp()?.max(timestamp_after(floor)))
     }
 
-    /// Closes the past as the leader, so that copies may answer reads of it. No write is held up by that: its stamp is later anyway.
-    pub(super) fn promise(&mut self, at: usize) -> Option<Closed> {
-        let stamp = stamp_at(shifted(self.interval(self.now)?.earliest, -1));
-        self.reserve(at, stamp).then(|| Closed { index: self.groups[at].raft.log().last_index(), stamp })
+    /// On the leader: closes a timestamp just in the past, so that followers may serve reads up to it. This delays no
+    /// write, since new writes get later timestamps anyway.
+    pub(super) fn close_timestamp(&mut self, group_index: usize) -> Option<ClosedTimestamp> {
+        let timestamp = timestamp_at(add_micros(self.interval(self.now)?.earliest, -1));
+        self.reserve_timestamp(group_index, timestamp)
+            .then(|| ClosedTimestamp { index: self.groups[group_index].raft.log().last_index(), stamp: timestamp })
     }
 
-    /// Begins or ends a tenure, as Raft's role says.
-    pub(super) fn follow_role(&mut self, at: usize, out: &mut Effects<Self>) {
-        let group = &mut self.groups[at];
+    /// Creates or drops the leader's lease state to match the Raft role.
+    pub(super) fn sync_lease_with_role(&mut self, group_index: usize, out: &mut Effects<Self>) {
+        let group = &mut self.groups[group_index];
         let (term, commit, leads) = (group.raft.term(), group.raft.commit_index(), group.leads());
-        if group.tenure.take_if(|tenure| !leads || tenure.term != term).is_some() {
-            // The next leader may still commit what is not copied yet, so these clients get no answer.
-            group.writes.retain(|write| write.is_copied());
-            return self.refuse_reads(at, out);
+        if group.held_lease.take_if(|held| !leads || held.term != term).is_some() {
+            // The next leader may still commit the writes that are not replicated yet, so their clients get no reply.
+            group.writes.retain(|write| write.is_replicated());
+            return self.reject_waiting_reads(group_index, out);
         }
-        if leads && group.tenure.is_none() && group.raft.log().term_at(commit) == Some(term) {
-            let inherited = if self.config.breaks(Break::IgnoreOldLease) { DAWN } else { group.lease.0 };
-            group.tenure = Some(Tenure { term, inherited, floor: inherited, void_through: commit, asked: commit });
-        }
-    }
-
-    /// Asks for a lease once the one before has passed, and again whenever half of it is used up.
-    pub(super) fn renew(&mut self, at: usize, out: &mut Effects<Self>) {
-        let group = &self.groups[at];
-        let (Some(tenure), Some(now)) = (&group.tenure, self.interval(self.now)) else { return };
-        let length = signed(self.config.lease_length);
-        let is_due = group.own_lease().is_none_or(|until| shifted(now.latest, length / 2) >= until.l);
-        if is_due && tenure.asked <= group.raft.commit_index() && now.earliest > tenure.inherited.l {
-            let until = stamp_at(shifted(now.latest.max(tenure.floor.l), length));
-            self.append_lease(at, until, out);
+        if leads && group.held_lease.is_none() && group.raft.log().term_at(commit) == Some(term) {
+            let inherited = if self.config.breaks(Break::IgnoreOldLease) { MIN_TIMESTAMP } else { group.lease.0 };
+            group.held_lease = Some(HeldLeaderLease {
+                term,
+                previous_lease_end: inherited,
+                highest_used: inherited,
+                void_through: commit,
+                requested_index: commit,
+            });
         }
     }
 
-    /// Hands a group over. The lease is cut back to what was used of it, so that the successor need not wait for the rest.
-    pub(super) fn hand_over(&mut self, at: usize, to: NodeId, out: &mut Effects<Self>) {
-        let group = &mut self.groups[at];
+    /// Requests a lease once the previous leader's has expired, and renews it whenever half of it is used up.
+    pub(super) fn renew_lease(&mut self, group_index: usize, out: &mut Effects<Self>) {
+        let group = &self.groups[group_index];
+        let (Some(held), Some(now)) = (&group.held_lease, self.interval(self.now)) else { return };
+        let length = signed_micros(self.config.lease_length);
+        let is_due = group.own_lease().is_none_or(|until| add_micros(now.latest, length / 2) >= until.l);
+        if is_due && held.requested_index <= group.raft.commit_index() && now.earliest > held.previous_lease_end.l {
+            let until = timestamp_at(add_micros(now.latest.max(held.highest_used.l), length));
+            self.append_lease(group_index, until, out);
+        }
+    }
+
+    /// Transfers leadership of a group. The lease is shortened to the highest timestamp used, so that the successor
+    /// need not wait for the rest.
+    pub(super) fn transfer_leadership(&mut self, group_index: usize, to: NodeId, out: &mut Effects<Self>) {
+        let group = &mut self.groups[group_index];
         let after_last = group.raft.log().last_index().next();
-        if let Some(tenure) = group.tenure.as_mut().filter(|_| to != self.id && self.members.contains(to)) {
-            let (until, before) = (tenure.floor, tenure.void_through);
-            tenure.void_through = after_last;
-            if !self.append_lease(at, until, out)
-                && let Some(tenure) = &mut self.groups[at].tenure
+        if let Some(held) = group.held_lease.as_mut().filter(|_| to != self.id && self.members.contains(to)) {
+            let (until, before) = (held.highest_used, held.void_through);
+            held.void_through = after_last;
+            if !self.append_lease(group_index, until, out)
+                && let Some(held) = &mut self.groups[group_index].held_lease
             {
-                tenure.void_through = before;
+                held.void_through = before;
             }
         }
-        self.drive(at, Input::Order(Order::Transfer { to }), out);
+        self.step_raft(group_index, Input::Order(AdminCommand::Transfer { to }), out);
     }
 
-    fn append_lease(&mut self, at: usize, until: Stamp, out: &mut Effects<Self>) -> bool {
-        let is_appended = self.append(at, &Item::Lease { until }, out);
-        let group = &mut self.groups[at];
-        if let Some(tenure) = group.tenure.as_mut().filter(|_| is_appended) {
-            tenure.asked = group.raft.log().last_index();
+    fn append_lease(&mut self, group_index: usize, until: Timestamp, out: &mut Effects<Self>) -> bool {
+        let is_appended = self.propose(group_index, &GroupCommand::Lease { until }, out);
+        let group = &mut self.groups[group_index];
+        if let Some(held) = group.held_lease.as_mut().filter(|_| is_appended) {
+            held.requested_index = group.raft.log().last_index();
         }
         is_appended
     }
 
-    /// Returns false if Raft has refused, as it does while it hands over.
-    pub(super) fn append(&mut self, at: usize, item: &Item, out: &mut Effects<Self>) -> bool {
-        let before = self.groups[at].raft.log().last_index();
-        self.drive(at, Input::Request(Box::new(item.request())), out);
-        self.groups[at].raft.log().last_index() > before
+    /// Proposes a command to Raft. Returns false if Raft rejects it, as it does during a leadership transfer.
+    pub(super) fn propose(&mut self, group_index: usize, command: &GroupCommand, out: &mut Effects<Self>) -> bool {
+        let before = self.groups[group_index].raft.log().last_index();
+        self.step_raft(group_index, Input::Request(Box::new(command.to_request())), out);
+        self.groups[group_index].raft.log().last_index() > before
     }
 }

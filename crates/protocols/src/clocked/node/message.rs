@@ -1,10 +1,10 @@
-//! The messages between servers: those of each group's Raft, reads on their way to a leader, and questions for the time.
+//! The messages between nodes: each group's Raft traffic, reads forwarded to a leader, and clock queries.
 
 use netsplit_sim::base::{Monotonic, RequestId, Wall};
 use netsplit_sim::protocol::{Key, Reply};
 use serde::{Deserialize, Serialize};
 
-use super::time::Stamp;
+use super::time::Timestamp;
 use crate::raft::node::{Index, RaftMessage};
 
 /// The number of a group, from 1; 0 if it is the only one.
@@ -13,12 +13,13 @@ use crate::raft::node::{Index, RaftMessage};
 pub struct GroupId(pub u8);
 
 impl GroupId {
-    /// Its place among the groups, from 0.
+    /// The group's zero-based index.
     #[must_use]
     pub fn slot(self) -> usize {
         usize::from(self.0.saturating_sub(1))
     }
 
+    /// Whether this is the cluster's only group.
     #[must_use]
     pub fn is_only(self) -> bool {
         self.0 == 0
@@ -28,50 +29,43 @@ impl GroupId {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClockedMessage {
     /// The sender's hybrid clock, if clocks are hybrid.
-    pub clock: Option<Stamp>,
-    pub body: Body,
+    pub clock: Option<Timestamp>,
+    pub body: ClockedBody,
 }
 
+/// The payload of a message between clocked nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Body {
-    Raft {
-        group: GroupId,
-        message: RaftMessage,
-        closed: Option<Closed>,
-    },
-    /// To the leader, from the server that a client has asked.
-    Read(Read),
-    /// The leader has met a value inside the window: the read must start again, as it is given here.
-    Uncertain(Read),
-    /// What the client is to be told.
-    Answer {
-        request: RequestId,
-        reply: Reply,
-    },
-    AskTime {
-        asked_at: Monotonic,
-    },
-    Time {
-        asked_at: Monotonic,
-        wall: Wall,
-    },
+pub enum ClockedBody {
+    /// A message of one group's Raft instance, with the leader's closed timestamp piggybacked.
+    Raft { group: GroupId, message: RaftMessage, closed: Option<ClosedTimestamp> },
+    /// A read forwarded to the leader by the node that the client contacted.
+    Read(SnapshotRead),
+    /// The leader found a value in the uncertainty window, so the read must restart with this new timestamp.
+    Uncertain(SnapshotRead),
+    /// The reply to relay to the client.
+    Answer { request: RequestId, reply: Reply },
+    /// Asks for the receiver's wall clock.
+    AskTime { asked_at: Monotonic },
+    /// The response to `AskTime`.
+    Time { asked_at: Monotonic, wall: Wall },
 }
 
-/// A leader's promise: every write with a stamp up to `stamp` is in the log up to `index`.
+/// A closed timestamp: the leader's promise that every write at or below `stamp` is in the log up to `index`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Closed {
+pub struct ClosedTimestamp {
     pub index: Index,
-    pub stamp: Stamp,
+    pub stamp: Timestamp,
 }
 
-/// A read of one moment.
+/// A read of one key at one timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Read {
+pub struct SnapshotRead {
     pub request: RequestId,
     pub key: Key,
-    pub stamp: Stamp,
-    /// The end of its uncertainty window: a value above `stamp` and up to here may be older than the read. Without one, `stamp`.
-    pub limit: Stamp,
-    /// Whether it must see everything that was confirmed before it began.
+    pub stamp: Timestamp,
+    /// The end of the uncertainty window: a version above `stamp` and up to here may have been written before the read
+    /// began. Equal to `stamp` if there is no window.
+    pub limit: Timestamp,
+    /// Whether it is a strong read, which must see every write acknowledged before it began.
     pub is_now: bool,
 }

@@ -1,44 +1,45 @@
-//! The decisions of a server and their reasons, as the trace records them.
+//! A node's decisions and their reasons, as recorded in the trace.
 
 use netsplit_sim::base::{NodeSet, RequestId, SimDuration};
 use netsplit_sim::protocol::{Key, Value};
 use serde::{Deserialize, Serialize};
 
-use super::message::{GroupId, Read};
-use super::time::Stamp;
+use super::message::{GroupId, SnapshotRead};
+use super::time::Timestamp;
 use crate::raft::node::{RaftNote, Term};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ClockedNote {
     /// A decision of one group's Raft.
     Raft { group: GroupId, note: RaftNote },
-    /// As a leader, it has given a write its stamp.
-    Stamped { request: RequestId, key: Key, term: Term, stamp: Stamp },
-    /// A majority has the write, and its stamp may not have passed for so long.
+    /// The leader assigned a timestamp to a write.
+    Stamped { request: RequestId, key: Key, term: Term, stamp: Timestamp },
+    /// A majority has the write, and commit-wait will last for about `left` longer.
     Waits { request: RequestId, left: SimDuration },
-    /// It has told the client that the write is done.
-    Confirmed { request: RequestId, key: Key, stamp: Stamp, copying: SimDuration, took: SimDuration },
-    /// It has answered a read.
+    /// The leader acknowledged a write. From timestamp assignment, replication took `copying` and the whole write
+    /// `took`.
+    Confirmed { request: RequestId, key: Key, stamp: Timestamp, copying: SimDuration, took: SimDuration },
+    /// The node served a read.
     Served {
-        read: Read,
-        /// The stamp of the last write that the read has seen.
-        version: Stamp,
+        read: SnapshotRead,
+        /// The timestamp of the version that the read returned.
+        version: Timestamp,
         value: Option<Value>,
-        /// Its term, if it has answered as the leader.
+        /// The node's term, if it served the read as the leader.
         term: Option<Term>,
     },
-    /// A read has met a write inside its uncertainty window.
-    Restarts { request: RequestId, from: Stamp, to: Stamp },
-    /// It has not reached the moment of a read, which it leaves to the leader.
-    Behind { request: RequestId, stamp: Stamp },
-    /// Its lease is committed.
-    Leased { group: GroupId, until: Stamp },
-    /// It has refused a request as a leader without a lease for its stamp.
+    /// A read found a write in its uncertainty window, and restarts at that write's timestamp.
+    Restarts { request: RequestId, from: Timestamp, to: Timestamp },
+    /// This replica's safe time is below a read's timestamp, so it forwards the read to the leader.
+    Behind { request: RequestId, stamp: Timestamp },
+    /// The leader's lease was committed.
+    Leased { group: GroupId, until: Timestamp },
+    /// The leader rejected a request because it has no lease covering the timestamp.
     NoLease { request: RequestId },
-    /// It has refused a read from a clock that is ahead of its own by more than the bound.
+    /// The node rejected a read from a clock that is ahead of its own by more than the bound.
     TooFarAhead { request: RequestId },
-    /// The time master has answered. These are the widths of its interval.
+    /// The node synchronised with the time master. `before` and `after` are the widths of its uncertainty interval.
     Synchronised { before: Option<SimDuration>, after: SimDuration },
-    /// It has stopped, since the clocks of these servers are far from its own.
+    /// The node stopped itself because the clocks of the nodes in `far` are too far from its own.
     Stops { far: NodeSet },
 }

@@ -1,12 +1,14 @@
-//! The settings of leader groups with clocks, each described once.
+//! The settings of clocked groups, each described once.
 
 use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::settings::{Cost, Number, Section, Setting, Settings, Unit, Value, Word};
-use netsplit_sim::protocol::{Class, Otherwise, Role, WhenCut};
+use netsplit_sim::protocol::settings::{
+    ChoiceOption, Consequence, NumberLimits, Section, Setting, SettingType, Settings, Unit,
+};
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise, Role};
 use netsplit_sim::{chosen, field, length, maybe_length, number};
 
 use super::breaks::RULES;
-use super::config_and_defaults::{ClockedConfig, Clocks, MOST_GROUPS, Reads};
+use super::config_and_defaults::{ClockKind, ClockedConfig, MAX_GROUPS, ReadTime};
 
 impl Settings for ClockedConfig {
     const NAME: &'static str = "leader groups with clocks";
@@ -22,12 +24,12 @@ impl Settings for ClockedConfig {
     const HAS_LEVELS: bool = true;
 
     fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
-        let mut found = self.raft().problems(nodes);
+        let mut found = self.raft_config().problems(nodes);
         let mut must = |holds: bool, key, problem| found.extend((!holds).then_some((key, problem)));
-        must((1..=MOST_GROUPS).contains(&self.groups), "groups", "must be 1, 2 or 3");
-        must(self.bound.0 <= BOUND.max, "bound", "must be a minute at most");
-        must(u64::from(self.drift_bound_ppm) <= DRIFT.max, "drift_bound", "must be 10 % at most");
-        let is_length = |length: SimDuration| (1..=Number::TIMER.max).contains(&length.0);
+        must((1..=MAX_GROUPS).contains(&self.groups), "groups", "must be 1, 2 or 3");
+        must(self.bound.0 <= CLOCK_BOUND_RANGE.max, "bound", "must be a minute at most");
+        must(u64::from(self.drift_bound_ppm) <= DRIFT_RANGE.max, "drift_bound", "must be 10 % at most");
+        let is_length = |length: SimDuration| (1..=NumberLimits::TIMER.max).contains(&length.0);
         let lengths = [
             ("sync_interval", self.sync_interval),
             ("compare_interval", self.compare_interval),
@@ -47,18 +49,19 @@ impl Settings for ClockedConfig {
     }
 
     fn class(&self, _: u8) -> Option<Class> {
-        let otherwise = if self.reads == Reads::Now { Otherwise::Wait } else { Otherwise::BeFast };
-        self.break_it.is_empty().then_some(Class::new(WhenCut::Refuse, otherwise))
+        let otherwise = if self.reads == ReadTime::Now { Otherwise::Wait } else { Otherwise::BeFast };
+        self.break_it.is_empty().then_some(Class::new(OnPartition::Refuse, otherwise))
     }
 
-    /// No stamp decides what a group stores: it only decides what a read sees.
-    fn cost(_: &str) -> Cost {
-        Cost::Reads
+    /// Timestamps never decide what a group stores, only what a read sees.
+    fn cost(_: &str) -> Consequence {
+        Consequence::Reads
     }
 }
 
-const BOUND: Number = Number { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(60).0 };
-const DRIFT: Number = Number::share(100_000);
+const CLOCK_BOUND_RANGE: NumberLimits =
+    NumberLimits { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(60).0 };
+const DRIFT_RANGE: NumberLimits = NumberLimits::fraction(100_000);
 
 const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
@@ -66,22 +69,22 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
         name: "Clocks",
         phrase: "Clocks are {}.",
         sentence: "Who pays for the error of the clocks.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word {
+                ChoiceOption {
                     key: "intervals",
                     name: "intervals: writes wait",
                     sentence: "A server knows the time as an interval. A write gets its end as a stamp, and is confirmed \
                                when the whole interval has passed that, as in Spanner.",
                 },
-                Word {
+                ChoiceOption {
                     key: "hybrid",
                     name: "hybrid: reads start again",
                     sentence: "A server's clock follows the latest stamp that it has heard. A read that meets a value up \
                                to the bound after its own stamp starts again, as in CockroachDB.",
                 },
             ],
-            chosen!(clocks: Clocks [Intervals, Hybrid]),
+            chosen!(clocks: ClockKind [Intervals, Hybrid]),
         ),
     },
     Setting {
@@ -90,7 +93,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
         phrase: "Servers assume that they are off by at most {}.",
         sentence: "What servers assume, true or not. With intervals: how far a wall clock is from true time. With hybrid \
                    clocks: how far two are from each other. CockroachDB: `--max-offset`.",
-        value: Value::Number(BOUND, length!(bound)),
+        value: SettingType::Number(CLOCK_BOUND_RANGE, length!(bound)),
     },
     Setting {
         key: "sync_interval",
@@ -98,14 +101,14 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
         phrase: "A time master is asked every {} (empty: never).",
         sentence: "With intervals: how often a server asks the last server for the time. Its interval is then that of the \
                    master, plus the round trip, plus the drift since. If left out, it is the bound around its own wall clock.",
-        value: Value::Number(Number::TIMER, maybe_length!(sync_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, maybe_length!(sync_interval)),
     },
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
         phrase: "In between, an interval grows by {} on each side.",
         sentence: "How fast an interval grows on each side between two answers of the time master.",
-        value: Value::Number(DRIFT, number!(drift_bound_ppm)),
+        value: SettingType::Number(DRIFT_RANGE, number!(drift_bound_ppm)),
     },
     Setting {
         key: "compare_interval",
@@ -113,7 +116,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
         phrase: "Hybrid clocks are compared every {} (empty: never).",
         sentence: "With hybrid clocks: how often a server asks the others for the time. It stops itself if half of all servers \
                    are more than 80 % of the bound away. If left out, it never does.",
-        value: Value::Number(Number::TIMER, maybe_length!(compare_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, maybe_length!(compare_interval)),
     },
 ];
 
@@ -123,16 +126,20 @@ const READS: [Setting<ClockedConfig>; 2] = [
         name: "Reads",
         phrase: "A read is about {}.",
         sentence: "Which moment a read is about, unless it chooses a level itself.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "now", name: "now", sentence: "The present. The leader of the key's group answers." },
-                Word {
+                ChoiceOption {
+                    key: "now",
+                    name: "now",
+                    sentence: "The present. The leader of the key's group answers.",
+                },
+                ChoiceOption {
                     key: "past",
                     name: "a moment in the past",
                     sentence: "Any copy answers that has all writes up to that moment; others ask the leader.",
                 },
             ],
-            chosen!(reads: Reads [Now, Past]),
+            chosen!(reads: ReadTime [Now, Past]),
         ),
     },
     Setting {
@@ -140,7 +147,7 @@ const READS: [Setting<ClockedConfig>; 2] = [
         name: "The past is",
         phrase: "The past is {} ago.",
         sentence: "How far back a read of the past looks.",
-        value: Value::Number(Number::TIMER, length!(read_age)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(read_age)),
     },
 ];
 
@@ -151,27 +158,27 @@ const GROUPS: [Setting<ClockedConfig>; 4] = [
         phrase: "Keys are spread over {}.",
         sentence: "Each group has a log and a leader of its own: at first n1, n2 and n3. The keys x, y and z go to the \
                    groups in turn.",
-        value: Value::Number(Number::count(1, MOST_GROUPS as u64, "groups"), number!(groups)),
+        value: SettingType::Number(NumberLimits::count(1, MAX_GROUPS as u64, "groups"), number!(groups)),
     },
     Setting {
         key: "lease_length",
         name: "Lease",
         phrase: "A leader's lease lasts {}.",
         sentence: "How far ahead a leader reserves stamps for itself. The next leader waits until they have passed.",
-        value: Value::Number(Number::TIMER, length!(lease_length)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(lease_length)),
     },
     Setting {
         key: "election_timeout",
         name: "Election timeout",
         phrase: "An election starts after {} to {} without a leader.",
         sentence: "How long a member of a group hears no leader before it stands. Drawn at random each time.",
-        value: Value::Span(Number::TIMER, field!(election_timeout)),
+        value: SettingType::Span(NumberLimits::TIMER, field!(election_timeout)),
     },
     Setting {
         key: "heartbeat_interval",
         name: "Heartbeat",
         phrase: "A leader sends a heartbeat every {}.",
         sentence: "How often a leader tells its group that it lives, and up to which stamp the log is complete.",
-        value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(heartbeat_interval)),
     },
 ];

@@ -1,5 +1,5 @@
-//! What a server knows of the time: an interval around true time, or a hybrid clock. Also its questions to other clocks, by which it
-//! synchronises with the time master or finds out that its own clock is far off.
+//! A node's knowledge of time: a TrueTime-style interval around true time, or a hybrid logical clock. Also the clock
+//! queries by which it synchronises with the time master or detects that its own clock is too far off.
 
 use std::fmt;
 
@@ -9,45 +9,48 @@ use netsplit_sim::protocol::Effects;
 use serde::{Deserialize, Serialize};
 
 use super::breaks::Break;
-use super::message::Body;
+use super::message::ClockedBody;
 use super::note::ClockedNote;
 use super::{CLOCK_TIMER, Clocked};
 
-/// The place of a write or a read in the order of all: a time, and a count among those of the same microsecond.
-pub type Stamp = Hlc;
+/// The timestamp of a write or read: a wall time, and a logical counter within the same microsecond.
+pub type Timestamp = Hlc;
 
-/// Before every stamp that a clock gives.
-pub const DAWN: Stamp = Stamp { l: Wall(i64::MIN), c: 0 };
+/// Earlier than any timestamp that a clock produces.
+pub const MIN_TIMESTAMP: Timestamp = Timestamp { l: Wall(i64::MIN), c: 0 };
 
-/// Clocks are read in whole microseconds, so a length between two readings may be off by this many.
-const ROUNDING: i64 = 2;
+/// Clocks are read in whole microseconds, so the difference between two readings may be off by this many.
+const ROUNDING_ERROR_US: i64 = 2;
 
-/// The first stamp of a microsecond.
-pub(super) fn stamp_at(time: Wall) -> Stamp {
-    Stamp { l: time, c: 0 }
+/// The first timestamp of a microsecond.
+pub(super) fn timestamp_at(time: Wall) -> Timestamp {
+    Timestamp { l: time, c: 0 }
 }
 
-/// The least stamp above another.
-pub(super) fn above(stamp: Stamp) -> Stamp {
-    stamp.c.checked_add(1).map_or_else(|| stamp_at(shifted(stamp.l, 1)), |c| Stamp { c, ..stamp })
+/// The smallest timestamp above the given one.
+pub(super) fn timestamp_after(timestamp: Timestamp) -> Timestamp {
+    timestamp
+        .c
+        .checked_add(1)
+        .map_or_else(|| timestamp_at(add_micros(timestamp.l, 1)), |c| Timestamp { c, ..timestamp })
 }
 
-pub(super) fn shifted(time: Wall, by_us: i64) -> Wall {
+pub(super) fn add_micros(time: Wall, by_us: i64) -> Wall {
     Wall(time.0.saturating_add(by_us))
 }
 
-pub(super) fn signed(length: SimDuration) -> i64 {
+pub(super) fn signed_micros(length: SimDuration) -> i64 {
     i64::try_from(length.0).unwrap_or(i64::MAX)
 }
 
-/// A stamp in words: "1.250000 s", and "1.250000 s +2" for a later one of the same microsecond.
+/// Displays a timestamp as "1.250000 s", or as "1.250000 s +2" with a logical counter.
 #[derive(Clone, Copy, Debug)]
-pub struct Told(pub Stamp);
+pub struct DisplayTimestamp(pub Timestamp);
 
-impl fmt::Display for Told {
+impl fmt::Display for DisplayTimestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Stamp { l: Wall(time), c } = self.0;
-        if self.0 == DAWN {
+        let Timestamp { l: Wall(time), c } = self.0;
+        if self.0 == MIN_TIMESTAMP {
             return f.write_str("the beginning");
         }
         let (sign, us) = (if time < 0 { "−" } else { "" }, time.unsigned_abs());
@@ -56,7 +59,7 @@ impl fmt::Display for Told {
     }
 }
 
-/// Two times, both included.
+/// A closed interval of wall-clock time, like TrueTime's `TTinterval`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Interval {
     pub earliest: Wall,
@@ -70,137 +73,152 @@ impl Interval {
     }
 }
 
-/// The state of a server's clock. None of it survives a crash.
+/// The state of a node's clock. None of it survives a crash.
 #[derive(Clone, Debug)]
-pub(super) struct Time {
+pub(super) struct ClockState {
     hybrid: HybridClock,
-    /// The last answer of the time master.
-    synced: Option<Synced>,
-    /// Answers to questions up to this reading are of no use: they are older than the last one, or of an earlier process.
-    answered: Monotonic,
-    /// The servers whose clocks were found far from this one since the last question.
-    far: NodeSet,
+    /// The last response from the time master.
+    last_sync: Option<SyncSample>,
+    /// Responses to queries sent up to this reading are ignored: they are older than the last one used, or belong to an
+    /// earlier process.
+    ignore_through: Monotonic,
+    /// The nodes whose clocks were found to be too far from this one in the current round of queries.
+    skewed_peers: NodeSet,
 }
 
-/// The master read its interval at some time between question and answer (Cristian, "Probabilistic clock synchronization", 1989).
+/// One synchronisation with the time master, which read its clock at some point between `asked_at` and `heard_at`
+/// (Cristian, "Probabilistic clock synchronization", 1989).
 #[derive(Clone, Copy, Debug)]
-struct Synced {
-    told: Interval,
+struct SyncSample {
+    master_interval: Interval,
     asked_at: Monotonic,
     heard_at: Monotonic,
 }
 
-impl Time {
+impl ClockState {
     pub(super) fn new(bound: SimDuration) -> Self {
-        Self { hybrid: HybridClock::new(Some(bound)), synced: None, answered: Monotonic(0), far: NodeSet::EMPTY }
+        Self {
+            hybrid: HybridClock::new(Some(bound)),
+            last_sync: None,
+            ignore_through: Monotonic(0),
+            skewed_peers: NodeSet::EMPTY,
+        }
     }
 }
 
 impl Clocked {
-    /// What it knows of the time at a reading of its clocks. With intervals, true time lies in here; none before the time master has
-    /// answered. With hybrid clocks, it reaches from its own clock to the latest that another one may show.
+    /// The node's uncertainty interval at a reading of its clocks. With intervals, it contains true time, and is `None`
+    /// until the time master has responded. With hybrid clocks, it runs from the node's own clock to the latest that
+    /// another node's may show.
     #[must_use]
     pub fn interval(&self, now: LocalTime) -> Option<Interval> {
-        let bound = signed(self.config.bound);
+        let bound = signed_micros(self.config.bound);
         if self.config.is_hybrid() {
             let earliest = now.wall.max(self.time.hybrid.last().l);
-            return Some(Interval { earliest, latest: shifted(earliest, bound) });
+            return Some(Interval { earliest, latest: add_micros(earliest, bound) });
         }
-        if self.master().is_none_or(|master| master == self.id) {
-            return Some(Interval { earliest: shifted(now.wall, -bound), latest: shifted(now.wall, bound) });
+        if self.time_master().is_none_or(|master| master == self.id) {
+            return Some(Interval { earliest: add_micros(now.wall, -bound), latest: add_micros(now.wall, bound) });
         }
-        let Synced { told, asked_at, heard_at } = self.time.synced?;
+        let SyncSample { master_interval, asked_at, heard_at } = self.time.last_sync?;
         let drift = if self.config.breaks(Break::IgnoreDrift) { 0 } else { i128::from(self.config.drift_bound_ppm) };
         let passed = |since, rate: i128| (i128::from(now.monotonic.since(since).0) * 1_000_000 / rate.max(1)) as i64;
         Some(Interval {
-            earliest: shifted(told.earliest, passed(heard_at, 1_000_000 + drift) - ROUNDING),
-            latest: shifted(told.latest, passed(asked_at, 1_000_000 - drift) + 1 + ROUNDING),
+            earliest: add_micros(master_interval.earliest, passed(heard_at, 1_000_000 + drift) - ROUNDING_ERROR_US),
+            latest: add_micros(master_interval.latest, passed(asked_at, 1_000_000 - drift) + 1 + ROUNDING_ERROR_US),
         })
     }
 
-    /// The server whose wall clock all others rely on, if they do.
+    /// The node whose wall clock all others synchronise with, if there is one.
     #[must_use]
-    pub fn master(&self) -> Option<NodeId> {
-        self.members.iter().last().filter(|_| self.config.has_master())
+    pub fn time_master(&self) -> Option<NodeId> {
+        self.members.iter().last().filter(|_| self.config.has_time_master())
     }
 
-    /// Whether a stamp is certainly in the past.
-    pub(super) fn has_passed(&self, stamp: Stamp) -> bool {
-        self.interval(self.now).is_some_and(|now| now.earliest > stamp.l)
+    /// Whether a timestamp is definitely in the past, like TrueTime's `TT.after`.
+    pub(super) fn has_passed(&self, timestamp: Timestamp) -> bool {
+        self.interval(self.now).is_some_and(|now| now.earliest > timestamp.l)
     }
 
-    /// The stamp of something that begins now. With intervals it is not before true time.
-    pub(super) fn fresh_stamp(&mut self) -> Option<Stamp> {
+    /// The timestamp for an operation that begins now. With intervals it is not before true time.
+    pub(super) fn current_timestamp(&mut self) -> Option<Timestamp> {
         if self.config.is_hybrid() {
             return Some(self.time.hybrid.tick(self.now.wall));
         }
-        self.interval(self.now).map(|now| stamp_at(now.latest))
+        self.interval(self.now).map(|now| timestamp_at(now.latest))
     }
 
-    /// What a message tells of its sender's hybrid clock.
-    pub(super) fn clock_to_send(&mut self) -> Option<Stamp> {
+    /// The hybrid clock reading to attach to an outgoing message; `None` with intervals.
+    pub(super) fn clock_to_send(&mut self) -> Option<Timestamp> {
         self.config.is_hybrid().then(|| self.time.hybrid.tick(self.now.wall))
     }
 
-    /// Follows the hybrid clock of a sender. Returns false, and does not, if that is further ahead than the bound allows.
-    pub(super) fn follow_clock(&mut self, sent: Option<Stamp>) -> bool {
+    /// Advances the hybrid clock to a sender's. Returns false, and leaves it unchanged, if the sender is further ahead
+    /// than the bound allows.
+    pub(super) fn receive_clock(&mut self, sent: Option<Timestamp>) -> bool {
         sent.is_none_or(|sent| self.time.hybrid.receive(self.now.wall, sent).is_ok())
     }
 
-    /// The monotonic clock stands still while a server is down. The first question waits a microsecond, so that none of an earlier
-    /// process has the same reading.
+    /// Schedules the first clock query. The monotonic clock stands still while a node is down, so the query waits a
+    /// microsecond to differ from any sent by an earlier process.
     pub(super) fn start_clock(&mut self, out: &mut Effects<Self>) {
-        self.time.answered = self.now.monotonic;
+        self.time.ignore_through = self.now.monotonic;
         out.set_timer_exactly(CLOCK_TIMER, SimDuration(1));
     }
 
-    /// Asks the time master, again and again until it answers; or all others, to compare.
-    pub(super) fn ask_clocks(&mut self, out: &mut Effects<Self>) {
-        let (whom, again) = match (self.master(), self.config.compare_interval) {
+    /// Queries the time master, retrying until it responds. With hybrid clocks, queries all other nodes to measure
+    /// skew.
+    pub(super) fn query_clocks(&mut self, out: &mut Effects<Self>) {
+        let (peers, period) = match (self.time_master(), self.config.compare_interval) {
             (Some(master), _) if master != self.id => (NodeSet::EMPTY.with(master), self.config.election_timeout.min),
             (None, Some(interval)) if self.config.is_hybrid() => (self.members.without(self.id), interval),
             _ => return,
         };
-        self.time.far = NodeSet::EMPTY;
-        for to in whom.iter() {
-            self.send(None, to, Body::AskTime { asked_at: self.now.monotonic }, out);
+        self.time.skewed_peers = NodeSet::EMPTY;
+        for to in peers.iter() {
+            self.send(None, to, ClockedBody::AskTime { asked_at: self.now.monotonic }, out);
         }
-        out.set_timer_exactly(CLOCK_TIMER, again);
+        out.set_timer_exactly(CLOCK_TIMER, period);
     }
 
-    pub(super) fn tell_time(&mut self, to: NodeId, asked_at: Monotonic, out: &mut Effects<Self>) {
-        self.send(None, to, Body::Time { asked_at, wall: self.now.wall }, out);
+    pub(super) fn on_time_request(&mut self, to: NodeId, asked_at: Monotonic, out: &mut Effects<Self>) {
+        self.send(None, to, ClockedBody::Time { asked_at, wall: self.now.wall }, out);
     }
 
-    pub(super) fn on_time(&mut self, from: NodeId, (asked_at, wall): (Monotonic, Wall), out: &mut Effects<Self>) {
-        if asked_at <= self.time.answered {
+    pub(super) fn on_time_response(
+        &mut self,
+        from: NodeId,
+        (asked_at, wall): (Monotonic, Wall),
+        out: &mut Effects<Self>,
+    ) {
+        if asked_at <= self.time.ignore_through {
             return;
         }
-        let Some(again) = self.config.sync_interval.filter(|_| self.config.has_master()) else {
-            return self.compare(from, (asked_at, wall), out);
+        let Some(period) = self.config.sync_interval.filter(|_| self.config.has_time_master()) else {
+            return self.check_skew(from, (asked_at, wall), out);
         };
-        let (before, bound) = (self.interval(self.now), signed(self.config.bound));
-        let told = Interval { earliest: shifted(wall, -bound), latest: shifted(wall, bound) };
-        self.time.answered = asked_at;
-        self.time.synced = Some(Synced { told, asked_at, heard_at: self.now.monotonic });
+        let (before, bound) = (self.interval(self.now), signed_micros(self.config.bound));
+        let master_interval = Interval { earliest: add_micros(wall, -bound), latest: add_micros(wall, bound) };
+        self.time.ignore_through = asked_at;
+        self.time.last_sync = Some(SyncSample { master_interval, asked_at, heard_at: self.now.monotonic });
         if let Some(after) = self.interval(self.now) {
             out.note(ClockedNote::Synchronised { before: before.map(Interval::width), after: after.width() });
         }
-        out.set_timer_exactly(CLOCK_TIMER, again);
+        out.set_timer_exactly(CLOCK_TIMER, period);
     }
 
-    /// Another clock counts as far only if it is so wherever in the round trip it was read. The server stops once those that are not
-    /// far, itself included, can be no majority.
-    fn compare(&mut self, other: NodeId, (asked_at, wall): (Monotonic, Wall), out: &mut Effects<Self>) {
+    /// Checks the skew to another node. Its clock counts as too far off only if that holds wherever in the round trip
+    /// it was read. This node stops once the remaining nodes, itself included, cannot form a majority.
+    fn check_skew(&mut self, other: NodeId, (asked_at, wall): (Monotonic, Wall), out: &mut Effects<Self>) {
         let least_ahead = wall.0.saturating_sub(self.now.wall.0);
-        let most_ahead = least_ahead.saturating_add(signed(self.now.monotonic.since(asked_at)));
+        let most_ahead = least_ahead.saturating_add(signed_micros(self.now.monotonic.since(asked_at)));
         let apart = least_ahead.max(most_ahead.saturating_neg());
-        if apart > signed(self.config.bound) / 5 * 4 {
-            self.time.far.insert(other);
+        if apart > signed_micros(self.config.bound) / 5 * 4 {
+            self.time.skewed_peers.insert(other);
         }
-        if 2 * self.time.far.len() >= self.members.len() {
+        if 2 * self.time.skewed_peers.len() >= self.members.len() {
             self.has_stopped = true;
-            out.note(ClockedNote::Stops { far: self.time.far });
+            out.note(ClockedNote::Stops { far: self.time.skewed_peers });
         }
     }
 }

@@ -1,78 +1,82 @@
-//! D7: every disk goes through the writes of a key's owner in the order in which the owner took them (record-level timeline consistency:
-//! B. Cooper and others, "PNUTS", 2008). Disks are what counts, since no replica shows what it does not have on disk.
+//! Checks that every disk applies a key's writes in the order in which the key's owner accepted them (per-record
+//! timeline consistency: B. Cooper et al., "PNUTS", 2008). Only disks matter, since no replica returns what it does not
+//! have on disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{NodeId, SharedMap};
-use netsplit_sim::data::Stamp;
+use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::Key;
 
-use super::look::Look;
+use super::input::MonitorInput;
 use crate::leaderless::node::{LeaderlessNote, Versions};
 
-/// The owners' writes, and how far each disk has come.
+/// Tracks the order of the owners' writes, and how far each disk has got in it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Owners {
-    /// For each key, the place of each write in the order in which its owner took them, from 1. Preloaded data has none.
-    order: BTreeMap<(Key, Stamp), u64>,
-    taken: u64,
+pub(super) struct OwnerOrderMonitor {
+    /// The sequence number, from 1, of each write in the order its owner accepted it. Preloaded data has none.
+    order: BTreeMap<(Key, LwwTimestamp), u64>,
+    writes_accepted: u64,
     disks: BTreeMap<NodeId, SharedMap<Key, Versions>>,
+    /// The sequence number of the write that each node's disk holds for each key.
     reached: BTreeMap<(NodeId, Key), u64>,
-    /// Keys of which nothing is said any more: a deletion was purged, and whoever missed it may bring back what was deleted.
-    forgotten: BTreeSet<Key>,
-    /// Nor of any key, once a disk was erased.
-    is_over: bool,
+    /// Keys that are no longer checked: a tombstone was purged, so a replica that missed it may resurrect the value.
+    purged_keys: BTreeSet<Key>,
+    /// Whether a disk was erased, after which no key is checked.
+    is_disabled: bool,
 }
 
-impl Owners {
-    pub(super) fn see(&mut self, look: &Look<'_>, report: &mut Report) {
-        self.is_over |= !look.wiped.is_empty();
-        if self.is_over || !look.world.protocol().one_owner {
+impl OwnerOrderMonitor {
+    pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+        self.is_disabled |= !input.wiped.is_empty();
+        if self.is_disabled || !input.world.protocol().one_owner {
             return;
         }
-        for (node, note) in look.notes() {
+        for (node, note) in input.notes() {
             match note {
-                LeaderlessNote::Wrote { key, stamps: Some((stamp, _)), .. } if owner(look, key) == Some(node) => {
-                    self.taken += 1;
-                    self.order.insert((key.clone(), *stamp), self.taken);
+                LeaderlessNote::Wrote { key, stamps: Some((timestamp, _)), .. } if owner(input, key) == Some(node) => {
+                    self.writes_accepted += 1;
+                    self.order.insert((key.clone(), *timestamp), self.writes_accepted);
                 }
                 LeaderlessNote::Purged { key } => {
-                    self.forgotten.insert(key.clone());
+                    self.purged_keys.insert(key.clone());
                 }
                 _ => {}
             }
         }
-        for (node, slot) in look.touched() {
+        for (node, slot) in input.touched() {
             let disk = &slot.disk().durable().cells;
             let before = self.disks.insert(node, disk.clone()).unwrap_or_default();
             for (key, versions) in disk.unshared(&before) {
                 if let Versions::Lww(register) = versions
                     && let Some(newest) = register.newest()
-                    && !self.forgotten.contains(key)
+                    && !self.purged_keys.contains(key)
                 {
-                    self.goes_on(node, key, newest.stamp, report);
+                    self.check_order(node, key, newest.stamp, report);
                 }
             }
         }
     }
 
-    fn goes_on(&mut self, node: NodeId, key: &Key, stamp: Stamp, report: &mut Report) {
-        let is_preloaded = stamp.wall.0 == i64::MIN;
-        let place = self.order.get(&(key.clone(), stamp)).copied();
-        report.must(is_preloaded || place.is_some(), Invariant::OwnersOrder, || {
-            format!("{node} holds a write of {key} that {} took, which does not own it", stamp.writer)
+    /// Checks that the write now on a node's disk came from the key's owner, and is not earlier than the one it
+    /// replaces.
+    fn check_order(&mut self, node: NodeId, key: &Key, timestamp: LwwTimestamp, report: &mut ViolationLog) {
+        let is_preloaded = timestamp.wall.0 == i64::MIN;
+        let sequence = self.order.get(&(key.clone(), timestamp)).copied();
+        report.require(is_preloaded || sequence.is_some(), Invariant::OwnersOrder, || {
+            format!("{node} holds a write of {key} that {} took, which does not own it", timestamp.writer)
         });
-        let place = place.unwrap_or(0);
+        let sequence = sequence.unwrap_or(0);
         let reached = self.reached.entry((node, key.clone())).or_insert(0);
-        report.must(place >= *reached, Invariant::OwnersOrder, || {
+        report.require(sequence >= *reached, Invariant::OwnersOrder, || {
             format!("{node} goes back to a write of {key} that its owner took before the one it had")
         });
-        *reached = place;
+        *reached = sequence;
     }
 }
 
-/// The owner of a key, as any running process can tell.
-fn owner(look: &Look<'_>, key: &Key) -> Option<NodeId> {
-    look.world.nodes().find_map(|(_, slot)| slot.process()?.owner(key))
+/// The owner of a key, according to any running node.
+fn owner(input: &MonitorInput<'_>, key: &Key) -> Option<NodeId> {
+    input.world.nodes().find_map(|(_, slot)| slot.process()?.owner(key))
 }

@@ -3,62 +3,63 @@
 //! found by the next one. One byte budget limits all exchanges of a node together.
 
 use netsplit_sim::base::{Monotonic, NodeId, PPM, SimDuration, TimeSpan};
-use netsplit_sim::data::{Branch, Wire};
+use netsplit_sim::data::{Branch, WireSize};
 use netsplit_sim::protocol::{Effects, Key};
 
 use super::breaks::Break;
-use super::replica::{Arrival, Then};
+use super::replica::{AfterMerge, Arrival};
 use super::version::Versions;
-use super::{ANTI_ENTROPY_TIMER, AntiEntropy, Leaderless, LeaderlessMessage, LeaderlessNote, Way};
+use super::{ANTI_ENTROPY_TIMER, AntiEntropy, ArrivalPath, Leaderless, LeaderlessMessage, LeaderlessNote};
 
-/// The byte budget for comparisons, as a token bucket that holds one interval's worth.
+/// The byte budget for anti-entropy, as a token bucket that holds one interval's worth.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Allowance {
-    /// Bytes, times a million, so that microseconds refill it in whole numbers.
+pub(super) struct RepairBudget {
+    /// The bytes spent, times a million, so that each microsecond refills a whole number.
     spent: u128,
-    at: Monotonic,
+    updated_at: Monotonic,
 }
 
-impl Allowance {
-    fn spent_at(self, now: Monotonic, comparing: &AntiEntropy) -> u128 {
-        self.spent.saturating_sub(u128::from(comparing.bytes_per_second) * u128::from(now.since(self.at).0))
+impl RepairBudget {
+    fn spent_at(self, now: Monotonic, settings: &AntiEntropy) -> u128 {
+        self.spent.saturating_sub(u128::from(settings.bytes_per_second) * u128::from(now.since(self.updated_at).0))
     }
 }
 
 impl Leaderless {
     pub(super) fn start_anti_entropy(&self, out: &mut Effects<Self>) {
-        if let Some(comparing) = &self.config.anti_entropy {
+        if let Some(settings) = &self.config.anti_entropy {
             // Randomise the first comparison, so that replicas do not stay in step.
-            out.set_timer(ANTI_ENTROPY_TIMER, TimeSpan { min: SimDuration(1), max: comparing.interval });
+            out.set_timer(ANTI_ENTROPY_TIMER, TimeSpan { min: SimDuration(1), max: settings.interval });
         }
     }
 
     pub(super) fn on_anti_entropy_due(&mut self, out: &mut Effects<Self>) {
-        let Some(comparing) = &self.config.anti_entropy else { return };
-        out.set_timer_exactly(ANTI_ENTROPY_TIMER, comparing.interval);
+        let Some(settings) = &self.config.anti_entropy else { return };
+        out.set_timer_exactly(ANTI_ENTROPY_TIMER, settings.interval);
         let others: Vec<NodeId> = self.alive().without(self.id).iter().collect();
         if others.is_empty() {
             return;
         }
-        let with = others[usize::from(self.compare_next) % others.len()];
-        self.compare_next = self.compare_next.wrapping_add(1);
-        self.store.settle(with);
+        let with = others[usize::from(self.anti_entropy_round) % others.len()];
+        self.anti_entropy_round = self.anti_entropy_round.wrapping_add(1);
+        self.store.update_tree_hashes(with);
         if let Some(tree) = self.store.tree(with) {
             out.send(with, LeaderlessMessage::Compare { hashes: vec![(Branch::ROOT, tree.root())] });
         }
     }
 
-    /// Handles a comparison: answers which of these branches differ here.
+    /// Handles a comparison request: replies with the branches that differ here.
     pub(super) fn on_compare(&mut self, from: NodeId, hashes: &[(Branch, u64)], out: &mut Effects<Self>) {
-        self.store.settle(from);
+        self.store.update_tree_hashes(from);
         if let Some(tree) = self.store.tree(from) {
             out.send(from, LeaderlessMessage::Differ { branches: tree.differing(hashes) });
         }
     }
 
-    /// Handles the answer: compares the children of branches that differ, and sends the versions in leaves that differ.
+    /// Handles the response: compares the children of branches that differ, and sends the versions in leaves that
+    /// differ.
     pub(super) fn on_differ(&mut self, from: NodeId, branches: &[Branch], out: &mut Effects<Self>) {
-        self.store.settle(from);
+        self.store.update_tree_hashes(from);
         let Some(tree) = self.store.tree(from) else { return };
         let (below, leaves) = tree.descend(branches);
         if !below.is_empty() {
@@ -66,34 +67,30 @@ impl Leaderless {
         }
         if !leaves.is_empty() {
             let differing = leaves.len() as u32;
-            let (leaves, cells) = self.fill(from, &leaves, |_| true);
+            let (leaves, cells) = self.take_leaves_within_budget(from, &leaves, |_| true);
             let sent = cells.iter().map(|(key, _)| key.clone()).collect();
             out.note(LeaderlessNote::TreesDiffer { with: from, leaves: differing, sent });
             if !leaves.is_empty() {
-                out.send_after(
-                    self.must_be_durable(),
-                    from,
-                    LeaderlessMessage::Sync { leaves, cells, is_answer: false },
-                );
+                out.send_after(self.reply_barrier(), from, LeaderlessMessage::Sync { leaves, cells, is_answer: false });
             }
         }
     }
 
     /// The versions in these leaves that pass the filter, as far as the budget goes. Leaves are sent whole, and the first one
     /// even if it exceeds the budget. Once the budget is used up nothing is sent; the next exchange finds the difference again.
-    fn fill(
+    fn take_leaves_within_budget(
         &mut self,
         with: NodeId,
         leaves: &[u32],
         is_wanted: impl Fn(&(Key, Versions)) -> bool,
     ) -> (Vec<u32>, Vec<(Key, Versions)>) {
         let (mut sent, mut cells) = (Vec::new(), Vec::new());
-        let Some(comparing) = &self.config.anti_entropy else { return (sent, cells) };
+        let Some(settings) = &self.config.anti_entropy else { return (sent, cells) };
         let now = self.now.monotonic;
-        let limit = u128::from(comparing.bytes_per_second) * u128::from(comparing.interval.0);
-        let mut spent = self.allowance.spent_at(now, comparing);
+        let limit = u128::from(settings.bytes_per_second) * u128::from(settings.interval.0);
+        let mut spent = self.repair_budget.spent_at(now, settings);
         for leaf in leaves {
-            let mut held = self.in_leaf(with, *leaf);
+            let mut held = self.versions_in_leaf(with, *leaf);
             held.retain(&is_wanted);
             let after = spent + held.iter().map(|cell| u128::from(cell.wire_size())).sum::<u128>() * u128::from(PPM);
             if after > limit && (!sent.is_empty() || spent >= limit) {
@@ -103,19 +100,19 @@ impl Leaderless {
             sent.push(*leaf);
             cells.extend(held);
         }
-        self.allowance = Allowance { spent, at: now };
+        self.repair_budget = RepairBudget { spent, updated_at: now };
         (sent, cells)
     }
 
-    /// What this node holds of another's keys, for a node whose disk was erased: those after `after`, as far as the byte budget
-    /// goes. Also returns whether that is the end. If anti-entropy is off, the default budget applies.
-    pub(super) fn part_for(&mut self, other: NodeId, after: Option<&Key>) -> (Vec<(Key, Versions)>, bool) {
-        let comparing = self.config.anti_entropy.clone().unwrap_or_default();
+    /// The next page for a node that is catching up: this node's versions of its keys after `after`, as far as the byte
+    /// budget goes. Also returns whether this is the last page. If anti-entropy is off, the default budget applies.
+    pub(super) fn catch_up_page(&mut self, other: NodeId, after: Option<&Key>) -> (Vec<(Key, Versions)>, bool) {
+        let settings = self.config.anti_entropy.clone().unwrap_or_default();
         let now = self.now.monotonic;
-        let limit = u128::from(comparing.bytes_per_second) * u128::from(comparing.interval.0);
-        let mut spent = self.allowance.spent_at(now, &comparing);
+        let limit = u128::from(settings.bytes_per_second) * u128::from(settings.interval.0);
+        let mut spent = self.repair_budget.spent_at(now, &settings);
         let (mut cells, mut is_last) = (Vec::new(), true);
-        let is_wanted = |key: &Key| after.is_none_or(|after| key > after) && self.home(key).contains(&other);
+        let is_wanted = |key: &Key| after.is_none_or(|after| key > after) && self.preference_list(key).contains(&other);
         for (key, versions) in self.store.iter().filter(|(key, _)| is_wanted(key)) {
             if spent >= limit {
                 is_last = false;
@@ -125,17 +122,17 @@ impl Leaderless {
             spent += u128::from(cell.wire_size()) * u128::from(PPM);
             cells.push(cell);
         }
-        self.allowance = Allowance { spent, at: now };
+        self.repair_budget = RepairBudget { spent, updated_at: now };
         (cells, is_last)
     }
 
-    fn in_leaf(&self, with: NodeId, leaf: u32) -> Vec<(Key, Versions)> {
+    fn versions_in_leaf(&self, with: NodeId, leaf: u32) -> Vec<(Key, Versions)> {
         let Some(tree) = self.store.tree(with) else { return Vec::new() };
         let shared = self.store.shared_with(with).filter(|(key, _)| tree.leaf_of(key.as_bytes()) == leaf);
         shared.map(|(key, versions)| (key.clone(), versions.clone())).collect()
     }
 
-    /// Handles the versions in some leaves. Unless they are an answer, sends back what the other lacks.
+    /// Merges the versions of some leaves. Unless they are themselves a response, sends back what the sender lacks.
     pub(super) fn on_sync(
         &mut self,
         from: NodeId,
@@ -145,9 +142,12 @@ impl Leaderless {
         out: &mut Effects<Self>,
     ) {
         for (key, versions) in &cells {
-            if self.is_home(key) {
+            if self.is_replica_of(key) {
                 let (key, versions) = (key.clone(), versions.clone());
-                self.receive(Arrival { from, key, versions, way: Way::AntiEntropy, then: Then::Nothing }, out);
+                self.receive(
+                    Arrival { from, key, versions, path: ArrivalPath::AntiEntropy, after_merge: AfterMerge::Nothing },
+                    out,
+                );
             }
         }
         if is_answer {
@@ -155,11 +155,11 @@ impl Leaderless {
         }
         let (has_tombstones, now) = (!self.config.breaks(Break::TreeWithoutTombstones), self.now.wall);
         let is_lacking =
-            |cell: &(Key, Versions)| !cells.contains(cell) && (has_tombstones || cell.1.deleted_for(now).is_none());
-        let (leaves, ours) = self.fill(from, leaves, is_lacking);
+            |cell: &(Key, Versions)| !cells.contains(cell) && (has_tombstones || cell.1.tombstone_age(now).is_none());
+        let (leaves, ours) = self.take_leaves_within_budget(from, leaves, is_lacking);
         if !ours.is_empty() {
-            let answer = LeaderlessMessage::Sync { leaves, cells: ours, is_answer: true };
-            out.send_after(self.must_be_durable(), from, answer);
+            let response = LeaderlessMessage::Sync { leaves, cells: ours, is_answer: true };
+            out.send_after(self.reply_barrier(), from, response);
         }
     }
 }

@@ -1,19 +1,19 @@
-//! Catching up after a disk was erased. The replica has acknowledged writes that it no longer holds, so its copy must not count:
-//! with N=3 and W=2 an acknowledged write may be left on one replica, and a read of the two others would miss it. So the replica
-//! answers no read of a key before it has received everything that N-W+1 of the key's other replicas hold. An acknowledged write
-//! is on W replicas, so on at least W-1 of the N-1 others, and no N-W+1 of these can all miss it. Others that are catching up
-//! themselves do not count, since they may lack the same write; if too few remain, the replica must have heard from all others.
-//! It waits for those that are down. Anti-entropy is not needed for any of this. A cluster's first start is exempt: nothing can
-//! have been lost yet.
+//! Catching up after a disk was erased. The replica has acknowledged writes that it no longer holds, so it must not
+//! count towards read quorums: with N=3 and W=2 an acknowledged write may be left on one replica, and a read of the
+//! other two would miss it. So the replica serves no read of a key until it has received everything that N-W+1 of the
+//! key's other replicas hold. An acknowledged write is on W replicas, hence on at least W-1 of the N-1 others, and no
+//! N-W+1 of those can all miss it. Replicas that are catching up themselves do not count, since they may lack the same
+//! write; if too few remain, the replica must hear from all others. It waits for those that are down. None of this
+//! needs anti-entropy. A cluster's first start is exempt, since nothing can have been lost yet.
 //!
-//! Meanwhile the replica stores and acknowledges writes, and these count for W: while it answers no reads, a read reaches R of
-//! the N-1 others, W-1 of which have the write, and the two overlap as before, since R+W>N. It also sends what it holds to others
-//! that catch up: a write that it has acknowledged may exist nowhere else.
+//! Meanwhile the replica stores and acknowledges writes, and these count towards W: while it serves no reads, a read
+//! reaches R of the N-1 others, W-1 of which have the write, and the two sets still overlap because R+W>N. It also
+//! sends its data to other replicas that are catching up, since a write it has acknowledged may exist nowhere else.
 //!
-//! Writes to which the replica assigns dots, or which it counts itself (siblings, counters, sets, texts), need more, since a dot
-//! that is assigned twice hides one of two writes. Which dots it has assigned, nobody else may know: their keys may have been
-//! deleted and purged since, or their messages may still be under way. So with each new disk it gets a new name to assign dots
-//! under ([`NodeId::name_after`]), as the virtual nodes of Riak do.
+//! Writes for which the replica assigns dots or keeps its own count (siblings, counters, sets, texts) need more, since
+//! a reused dot hides one of two writes. No other node may know which dots it has assigned: their keys may have been
+//! deleted and purged, or their messages may still be in flight. So each new disk gets a new actor id
+//! ([`NodeId::actor_id_after`]), as Riak's virtual nodes do.
 
 use std::collections::BTreeMap;
 
@@ -21,162 +21,174 @@ use netsplit_sim::base::{NodeId, NodeSet, RequestId, Wall};
 use netsplit_sim::protocol::{Effects, Key, Request, Update};
 
 use super::breaks::Break;
-use super::coordinate::Phase;
-use super::persist::Memory;
-use super::replica::{Arrival, Then};
-use super::update::needs_copy;
+use super::coordinate::RequestPhase;
+use super::persist::DiskState;
+use super::replica::{AfterMerge, Arrival};
+use super::update::needs_local_versions;
 use super::version::Versions;
-use super::{CATCH_UP_TIMER, Fanout, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote, READ_WAIT, Way};
+use super::{
+    ArrivalPath, CATCH_UP_TIMER, Fanout, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote, READ_WAIT,
+};
 
 /// What a replica has received from the others since it restarted with an erased disk.
 #[derive(Clone, Debug)]
 pub struct CatchingUp {
-    /// When it started to catch up, by its wall clock. Identifies answers to an earlier attempt.
+    /// When it started to catch up, by its wall clock. Used to ignore responses to an earlier attempt.
     since: Wall,
     /// The other replicas of its keys: one set for each distinct preference list that contains it.
-    circles: Vec<NodeSet>,
-    /// All nodes that may hold something of its keys; with sloppy quorums, every other member.
-    asked: NodeSet,
-    /// The progress with nodes that have sent a part of what they hold.
-    parts: BTreeMap<NodeId, Part>,
-    heard: NodeSet,
-    whole: NodeSet,
-    is_told: bool,
+    peer_sets: Vec<NodeSet>,
+    /// All nodes that may hold any of its keys; with sloppy quorums, every other member.
+    sources: NodeSet,
+    /// The progress of the transfers that have begun but not finished.
+    transfers: BTreeMap<NodeId, CatchUpTransfer>,
+    /// The nodes that have sent everything they hold.
+    finished: NodeSet,
+    /// Those of `finished` that were not catching up themselves.
+    authoritative: NodeSet,
+    /// Whether the trace already records that it has caught up.
+    is_noted: bool,
 }
 
-/// How much one node has sent.
+/// The progress of the transfer from one node.
 #[derive(Clone, Debug)]
-struct Part {
+struct CatchUpTransfer {
     /// The last key received.
     after: Option<Key>,
-    /// Whether the other was not catching up itself.
-    is_whole: bool,
+    /// Whether the sender was not catching up itself during any page so far.
+    is_authoritative: bool,
 }
 
 impl CatchingUp {
     /// The replicas that have sent everything they hold.
     #[must_use]
-    pub fn heard(&self) -> NodeSet {
-        self.heard
+    pub fn finished_sources(&self) -> NodeSet {
+        self.finished
     }
 
-    /// Those of them that were not catching up themselves.
+    /// The replicas that have sent everything and were not catching up themselves.
     #[must_use]
-    pub fn whole(&self) -> NodeSet {
-        self.whole
+    pub fn authoritative_sources(&self) -> NodeSet {
+        self.authoritative
     }
 
-    /// Whether this node's copy of a key counts again, given the key's other replicas.
-    fn counts(&self, others: NodeSet, w: u8) -> bool {
+    /// Whether this node may serve reads of a key again, given the key's other replicas and the write quorum.
+    fn is_caught_up_with(&self, others: NodeSet, w: u8) -> bool {
         let need = (others.len() + 2).saturating_sub(usize::from(w));
-        others.intersection(self.whole).len() >= need || self.has_heard_all(others)
+        others.intersection(self.authoritative).len() >= need || self.has_heard_all(others)
     }
 
     fn has_heard_all(&self, others: NodeSet) -> bool {
-        others.difference(self.heard).is_empty()
+        others.difference(self.finished).is_empty()
     }
 
-    fn after(&self, node: NodeId) -> Option<&Key> {
-        self.parts.get(&node).and_then(|part| part.after.as_ref())
+    fn last_key_from(&self, node: NodeId) -> Option<&Key> {
+        self.transfers.get(&node).and_then(|part| part.after.as_ref())
     }
 }
 
 impl Leaderless {
-    /// The progress of catching up; none if its disk was not erased, or once all others were heard.
+    /// The progress of catching up; `None` if its disk was not erased, or once all sources have finished.
     #[must_use]
     pub fn catching_up(&self) -> Option<&CatchingUp> {
         self.catching_up.as_deref()
     }
 
-    /// Whether its copy of a key counts for reads: not after its disk was erased, until it has caught up.
+    /// Whether it may serve reads of a key. False after its disk was erased, until it has caught up.
     #[must_use]
-    pub fn copy_counts(&self, key: &Key) -> bool {
-        self.catching_up.as_ref().is_none_or(|it| !self.is_home(key) || it.counts(self.others_of(key), self.config.w))
+    pub fn can_serve_reads(&self, key: &Key) -> bool {
+        self.catching_up
+            .as_ref()
+            .is_none_or(|it| !self.is_replica_of(key) || it.is_caught_up_with(self.other_replicas(key), self.config.w))
     }
 
-    /// Whether there are keys for which it does not answer reads yet.
+    /// Whether it still declines reads of some keys because it is catching up.
     #[must_use]
-    pub fn is_silent(&self) -> bool {
-        self.catching_up.as_ref().is_some_and(|it| it.circles.iter().any(|others| !it.counts(*others, self.config.w)))
+    pub fn declines_reads(&self) -> bool {
+        self.catching_up
+            .as_ref()
+            .is_some_and(|it| it.peer_sets.iter().any(|others| !it.is_caught_up_with(*others, self.config.w)))
     }
 
     /// The other replicas of a key.
-    fn others_of(&self, key: &Key) -> NodeSet {
-        self.home(key).iter().copied().collect::<NodeSet>().without(self.id)
+    fn other_replicas(&self, key: &Key) -> NodeSet {
+        self.preference_list(key).iter().copied().collect::<NodeSet>().without(self.id)
     }
 
-    /// Whether it can change its copy of a key, and assign a dot to that: its copy counts, and it has a name for its present disk.
+    /// Whether it can update a key and assign a dot: it has caught up on the key, and has an actor id for its current
+    /// disk.
     #[must_use]
     pub fn can_change(&self, key: &Key) -> bool {
-        self.name.is_some() && self.copy_counts(key)
+        self.actor_id.is_some() && self.can_serve_reads(key)
     }
 
-    fn can_see_to(&self, key: &Key, update: &Update) -> bool {
-        match needs_copy(self.config.conflicts_of(key), update) {
-            true if self.names_writes(key) => self.can_change(key),
+    /// Whether it has caught up far enough to coordinate this update.
+    fn can_coordinate(&self, key: &Key, update: &Update) -> bool {
+        match needs_local_versions(self.config.conflicts_of(key), update) {
+            true if self.assigns_dots(key) => self.can_change(key),
             needs_copy => {
-                let asks = needs_copy || update.is_read() || self.config.asks_first(key) || self.config.has_owner(key);
-                !asks || self.copy_counts(key)
+                let asks =
+                    needs_copy || update.is_read() || self.config.queries_timestamp(key) || self.config.has_owner(key);
+                !asks || self.can_serve_reads(key)
             }
         }
     }
 
     pub(super) fn start_catching_up(&mut self, out: &mut Effects<Self>) {
-        if self.memory != Memory::Erased || self.config.breaks(Break::AnswerAfterErasure) {
+        if self.disk_state != DiskState::Erased || self.config.breaks(Break::AnswerAfterErasure) {
             return;
         }
-        let mut circles: Vec<NodeSet> = self
-            .homes
+        let mut peer_sets: Vec<NodeSet> = self
+            .preference_lists
             .iter()
             .filter(|home| home.contains(&self.id) && home.len() > 1)
             .map(|home| home.iter().copied().collect::<NodeSet>().without(self.id))
             .collect();
-        netsplit_sim::base::sort(&mut circles);
-        circles.dedup();
-        if circles.is_empty() {
-            // No other node has a copy of its keys.
+        netsplit_sim::base::sort(&mut peer_sets);
+        peer_sets.dedup();
+        if peer_sets.is_empty() {
+            // No other node replicates its keys.
             return;
         }
-        let sharers = circles.iter().fold(NodeSet::EMPTY, |all, others| all.union(*others));
+        let sharers = peer_sets.iter().fold(NodeSet::EMPTY, |all, others| all.union(*others));
         self.catching_up = Some(Box::new(CatchingUp {
             since: self.now.wall,
-            circles,
-            asked: if self.config.sloppy { self.members.without(self.id) } else { sharers },
-            parts: BTreeMap::new(),
-            heard: NodeSet::EMPTY,
-            whole: NodeSet::EMPTY,
-            is_told: false,
+            peer_sets,
+            sources: if self.config.sloppy { self.members.without(self.id) } else { sharers },
+            transfers: BTreeMap::new(),
+            finished: NodeSet::EMPTY,
+            authoritative: NodeSet::EMPTY,
+            is_noted: false,
         }));
         out.note(LeaderlessNote::Erased);
         self.on_catch_up_due(out);
     }
 
-    /// Asks all nodes except those that have sent everything and were not catching up themselves. This also repeats what was
-    /// lost.
+    /// Requests data from every source that has not yet sent everything as an authoritative one. This also retries lost
+    /// requests.
     pub(super) fn on_catch_up_due(&mut self, out: &mut Effects<Self>) {
         let Some(it) = &self.catching_up else { return };
-        for node in it.asked.difference(it.whole).iter() {
-            out.send(node, LeaderlessMessage::CatchUp { since: it.since, after: it.after(node).cloned() });
+        for node in it.sources.difference(it.authoritative).iter() {
+            out.send(node, LeaderlessMessage::CatchUp { since: it.since, after: it.last_key_from(node).cloned() });
         }
         out.set_timer_exactly(CATCH_UP_TIMER, self.config.request_timeout);
     }
 
     /// Handles a request of a replica whose disk was erased.
     pub(super) fn on_catch_up(&mut self, from: NodeId, since: Wall, after: Option<Key>, out: &mut Effects<Self>) {
-        let (cells, is_last) = self.part_for(from, after.as_ref());
+        let (cells, is_last) = self.catch_up_page(from, after.as_ref());
         if cells.is_empty() && !is_last {
             // The byte budget is used up. The replica will ask again.
             return;
         }
         let lacks = |it: &CatchingUp| {
-            it.circles.iter().any(|others| others.contains(from) && !it.counts(*others, self.config.w))
+            it.peer_sets.iter().any(|others| others.contains(from) && !it.is_caught_up_with(*others, self.config.w))
         };
         let is_whole = !self.catching_up.as_deref().is_some_and(lacks);
         let part = LeaderlessMessage::CatchUpPart { since, after, cells, is_last, is_whole };
-        out.send_after(self.must_be_durable(), from, part);
+        out.send_after(self.reply_barrier(), from, part);
     }
 
-    /// Handles a part of what another node holds.
+    /// Handles one page of another node's data.
     pub(super) fn on_catch_up_part(
         &mut self,
         from: NodeId,
@@ -185,42 +197,42 @@ impl Leaderless {
         (is_last, is_whole): (bool, bool),
         out: &mut Effects<Self>,
     ) {
-        let is_next = |it: &CatchingUp| it.since == since && it.after(from) == after.as_ref();
+        let is_next = |it: &CatchingUp| it.since == since && it.last_key_from(from) == after.as_ref();
         if !self.catching_up.as_deref().is_some_and(is_next) {
             return;
         }
         let last = cells.last().map(|(key, _)| key.clone());
         for (key, versions) in cells {
-            let (way, then) = (Way::CatchingUp, Then::Nothing);
-            self.receive(Arrival { from, key, versions, way, then }, out);
+            let (way, then) = (ArrivalPath::CatchingUp, AfterMerge::Nothing);
+            self.receive(Arrival { from, key, versions, path: way, after_merge: then }, out);
         }
         if self.config.causal {
-            self.let_in(out);
+            self.release_held_back(out);
         }
         let has_all = is_last && !self.held_back().any(|(whose, ..)| whose == from);
         let Some(it) = self.catching_up.as_mut() else { return };
-        let is_whole = is_whole && it.parts.remove(&from).is_none_or(|part| part.is_whole);
+        let is_whole = is_whole && it.transfers.remove(&from).is_none_or(|part| part.is_authoritative);
         if has_all {
-            it.heard.insert(from);
+            it.finished.insert(from);
             if is_whole {
-                it.whole.insert(from);
+                it.authoritative.insert(from);
             }
-            self.see_whether_it_has_caught_up(out);
+            self.maybe_finish_catching_up(out);
         } else if !is_last {
-            it.parts.insert(from, Part { after: last.clone(), is_whole });
+            it.transfers.insert(from, CatchUpTransfer { after: last.clone(), is_authoritative: is_whole });
             out.send(from, LeaderlessMessage::CatchUp { since, after: last });
         }
     }
 
-    fn see_whether_it_has_caught_up(&mut self, out: &mut Effects<Self>) {
-        let is_silent = self.is_silent();
+    fn maybe_finish_catching_up(&mut self, out: &mut Effects<Self>) {
+        let declines_reads = self.declines_reads();
         let Some(it) = self.catching_up.as_mut() else { return };
-        if !is_silent && !std::mem::replace(&mut it.is_told, true) {
-            out.note(LeaderlessNote::CaughtUp { with: it.heard });
+        if !declines_reads && !std::mem::replace(&mut it.is_noted, true) {
+            out.note(LeaderlessNote::CaughtUp { with: it.finished });
         }
-        if it.has_heard_all(it.asked) {
+        if it.has_heard_all(it.sources) {
             self.catching_up = None;
-            self.memory = Memory::CaughtUp;
+            self.disk_state = DiskState::CaughtUp;
             out.cancel_timer(CATCH_UP_TIMER);
             self.persist(LeaderlessChange::CaughtUp, out);
         }
@@ -230,34 +242,34 @@ impl Leaderless {
 impl Leaderless {
     /// Returns the request if this replica can handle it. Otherwise forwards it to another replica of the key, or declines it if
     /// another node has forwarded it here.
-    pub(super) fn unless_catching_up(
+    pub(super) fn divert_if_catching_up(
         &mut self,
         request: Box<Request>,
-        asker: Option<NodeId>,
+        forwarder: Option<NodeId>,
         out: &mut Effects<Self>,
     ) -> Option<Box<Request>> {
-        if self.can_see_to(&request.operation.key, &request.operation.update) {
+        if self.can_coordinate(&request.operation.key, &request.operation.update) {
             return Some(request);
         }
-        match asker {
+        match forwarder {
             Some(node) => out.send(node, LeaderlessMessage::NotYet { request: request.id }),
-            None => self.hand_on(None, request, out),
+            None => self.forward_to_next_replica(None, request, out),
         }
         None
     }
 
     /// Forwards a request to the key's next replica that seems alive, after the one that declined it.
-    fn hand_on(&mut self, after: Option<NodeId>, request: Box<Request>, out: &mut Effects<Self>) {
-        if let Some(owner) = self.must_take(&request) {
-            return self.refuse_without_owner(owner, &request, None, out);
+    fn forward_to_next_replica(&mut self, after: Option<NodeId>, request: Box<Request>, out: &mut Effects<Self>) {
+        if let Some(owner) = self.required_coordinator(&request) {
+            return self.reject_owner_unavailable(owner, &request, None, out);
         }
-        let home = self.home(&request.operation.key);
+        let home = self.preference_list(&request.operation.key);
         let passed = home.iter().position(|node| Some(*node) == after).map_or(0, |at| at + 1);
         let next = home[passed..].iter().copied().find(|node| *node != self.id && self.is_alive(*node));
         if let Some(next) = next {
             return self.forward(next, request, out);
         }
-        self.refuse_for_want(&request, None, NodeSet::EMPTY, 1, out);
+        self.reject_too_few_alive(&request, None, NodeSet::EMPTY, 1, out);
     }
 
     /// Handles a declined request: the other node's disk was erased, and it is catching up.
@@ -265,30 +277,33 @@ impl Leaderless {
         let Some(open) = self.open.get_mut(&request) else { return };
         let wait = open.wait;
         match &mut open.phase {
-            Phase::Forwarded { to, request: handed_on, .. } if *to == from => {
-                let handed_on = handed_on.clone();
+            RequestPhase::Forwarded { to, request: forwarded, .. } if *to == from => {
+                let forwarded = forwarded.clone();
                 self.open.remove(&request);
-                out.settle(wait);
-                self.hand_on(Some(from), handed_on, out);
+                out.end_wait(wait);
+                self.forward_to_next_replica(Some(from), forwarded, out);
             }
-            Phase::Read { declined, .. } => {
+            RequestPhase::Read { declined, .. } => {
                 if declined.insert(from) {
-                    self.go_on_without(request, out);
+                    self.continue_read_after_decline(request, out);
                 }
             }
-            Phase::Forwarded { .. } | Phase::Write { .. } | Phase::WriteBack { .. } | Phase::Behind { .. } => {}
+            RequestPhase::Forwarded { .. }
+            | RequestPhase::Write { .. }
+            | RequestPhase::WriteBack { .. }
+            | RequestPhase::Behind { .. } => {}
         }
     }
 
-    /// Continues a read after a replica has declined to answer: asks another one if only R were asked, and fails the read if
+    /// Continues a read after a replica has declined it: asks another one if only R were asked, and fails the read if
     /// too few are left.
-    fn go_on_without(&mut self, id: RequestId, out: &mut Effects<Self>) {
+    fn continue_read_after_decline(&mut self, id: RequestId, out: &mut Effects<Self>) {
         let Some(open) = self.open.get(&id) else { return };
-        let living = self.living(&self.targets(&open.key));
+        let alive = self.alive_targets(&self.targets(&open.key));
         let is_sparing = self.config.read_fanout == Fanout::Quorum && !open.is_answered;
         let Some(open) = self.open.get_mut(&id) else { return };
-        let Phase::Read { asked, replies, declined, need, .. } = &mut open.phase else { return };
-        if let Some(spare) = living.difference(*asked).iter().next().filter(|_| is_sparing) {
+        let RequestPhase::Read { asked, replies, declined, need, .. } = &mut open.phase else { return };
+        if let Some(spare) = alive.difference(*asked).iter().next().filter(|_| is_sparing) {
             asked.insert(spare);
             out.send(spare, LeaderlessMessage::Get { request: id, key: open.key.clone() });
         }
@@ -301,7 +316,7 @@ impl Leaderless {
         } else if able.len() < need {
             self.give_up(id, out);
         } else {
-            out.settle(open.wait);
+            out.end_wait(open.wait);
             let others = need - replied.len().min(need);
             let wait = self.begin_wait(READ_WAIT, id, (able.difference(replied), others), out);
             if let Some(open) = self.open.get_mut(&id) {

@@ -8,19 +8,19 @@
 use netsplit_sim::base::{NodeId, RequestId};
 use netsplit_sim::protocol::{Context, Effects, Key, Reply, Request};
 
-use super::coordinate::{Coordination, Phase};
-use super::past::{Past, Seen, Session};
-use super::replica::{Arrival, Then};
-use super::{Leaderless, LeaderlessMessage, LeaderlessNote, PAST_WAIT, Versions, Way};
+use super::causal_deps::{CausalDeps, CausalSession, KeyDep};
+use super::coordinate::{Coordination, RequestPhase};
+use super::replica::{AfterMerge, Arrival};
+use super::{ArrivalPath, CAUSAL_DEPS_WAIT, Leaderless, LeaderlessMessage, LeaderlessNote, Versions};
 
 /// Received versions whose dependencies are missing here.
 #[derive(Clone, Debug)]
 pub(super) struct HeldBack {
     arrival: Arrival,
     /// Whether the missing dependencies have not been requested yet.
-    is_new: bool,
-    /// Whether a note says already that they are held back.
-    is_told: bool,
+    needs_fetch: bool,
+    /// Whether the trace already records that they are held back.
+    is_noted: bool,
 }
 
 impl Leaderless {
@@ -29,62 +29,62 @@ impl Leaderless {
         self.held_back.iter().map(|held| (held.arrival.from, &held.arrival.key, &held.arrival.versions))
     }
 
-    /// The dependencies that are missing here, apart from those that arrive together with `beside`.
-    pub(super) fn lacks(&self, past: &Past, beside: &Past) -> Vec<Key> {
-        past.iter()
-            .filter(|(key, seen)| !self.is_here(key, seen, beside.get(key)))
+    /// The keys whose dependencies are met neither by the store nor by the versions `arriving` at the same time.
+    pub(super) fn missing_deps(&self, deps: &CausalDeps, arriving: &CausalDeps) -> Vec<Key> {
+        deps.iter()
+            .filter(|(key, dep)| !self.is_dep_met(key, dep, arriving.get(key)))
             .map(|(key, _)| key.clone())
             .collect()
     }
 
     /// Whether a dependency on a key is met here. One that is older than the grace period of tombstones counts as met: the key
     /// may have been deleted since, and the tombstone purged.
-    fn is_here(&self, key: &Key, seen: &Seen, beside: Option<&Seen>) -> bool {
+    fn is_dep_met(&self, key: &Key, dep: &KeyDep, arriving: Option<&KeyDep>) -> bool {
         let age = |at: netsplit_sim::base::Wall| u64::try_from(self.now.wall.0.saturating_sub(at.0)).unwrap_or(0);
-        if seen.at.is_none_or(|at| age(at) >= self.config.tombstone_grace.0) {
+        if dep.at.is_none_or(|at| age(at) >= self.config.tombstone_grace.0) {
             return true;
         }
-        let mut here = self.store.get(key).map(Versions::seen).unwrap_or_default();
-        if let Some(more) = beside {
+        let mut here = self.store.get(key).map(Versions::as_dep).unwrap_or_default();
+        if let Some(more) = arriving {
             here.join(more);
         }
-        here.includes(seen)
+        here.includes(dep)
     }
 
     /// Holds received versions back until their dependencies are checked. If the same versions are offered again, they replace
     /// the earlier ones.
     pub(super) fn hold_back(&mut self, arrival: Arrival) {
         let is_same = |held: &HeldBack| held.arrival.is_replaced_by(&arrival);
-        let is_told = self.held_back.iter().any(|held| is_same(held) && held.is_told);
+        let is_noted = self.held_back.iter().any(|held| is_same(held) && held.is_noted);
         self.held_back.retain(|held| !is_same(held));
-        self.held_back.push(HeldBack { arrival, is_new: true, is_told });
+        self.held_back.push(HeldBack { arrival, needs_fetch: true, is_noted });
     }
 
     /// Applies every held-back version whose dependencies are met now, and resumes the requests that waited for them.
-    pub(super) fn let_in(&mut self, out: &mut Effects<Self>) {
+    pub(super) fn release_held_back(&mut self, out: &mut Effects<Self>) {
         let ready = self.take_ready();
         if !ready.is_empty() {
             // Versions may depend on each other, so they are written to disk atomically.
-            self.writes.begin_together();
+            self.disk_writes.begin_batch();
             for arrival in ready {
-                self.take_up(arrival, out);
+                self.apply_arrival(arrival, out);
             }
-            self.end_together(out);
+            self.end_batch(out);
         }
-        self.ask_for_missing(out);
-        self.go_on_with_requests(out);
+        self.fetch_missing_deps(out);
+        self.resume_deferred_requests(out);
     }
 
     /// The largest set of held-back versions whose dependencies are all here or in the set itself.
     fn take_ready(&mut self) -> Vec<Arrival> {
         let mut waits = vec![false; self.held_back.len()];
         loop {
-            let mut beside = Past::default();
+            let mut arriving = CausalDeps::default();
             for (held, _) in self.held_back.iter().zip(&waits).filter(|(_, waits)| !**waits) {
-                beside.add(&held.arrival.key, &held.arrival.versions.seen());
+                arriving.add(&held.arrival.key, &held.arrival.versions.as_dep());
             }
             let is_lacking = |held: &HeldBack| {
-                held.arrival.versions.past().is_some_and(|past| !self.lacks(past, &beside).is_empty())
+                held.arrival.versions.causal_deps().is_some_and(|deps| !self.missing_deps(deps, &arriving).is_empty())
             };
             let now: Vec<bool> =
                 self.held_back.iter().zip(&waits).map(|(held, waits)| *waits || is_lacking(held)).collect();
@@ -104,49 +104,53 @@ impl Leaderless {
         ready
     }
 
-    /// Requests missing dependencies from the sender of the versions, which should have them; after a failed attempt, from
-    /// everybody.
-    fn ask_for_missing(&mut self, out: &mut Effects<Self>) {
+    /// Requests missing dependencies from the sender of the versions, which should have them; after a failed attempt,
+    /// from all nodes.
+    fn fetch_missing_deps(&mut self, out: &mut Effects<Self>) {
         let mut held_back = std::mem::take(&mut self.held_back);
-        for held in held_back.iter_mut().filter(|held| held.is_new) {
-            held.is_new = false;
+        for held in held_back.iter_mut().filter(|held| held.needs_fetch) {
+            held.needs_fetch = false;
             let Arrival { from, key, versions, .. } = &held.arrival;
-            let keys = versions.past().map(|past| self.lacks(past, &Past::default())).unwrap_or_default();
-            let whom = (!held.is_told).then_some(*from);
-            if !std::mem::replace(&mut held.is_told, true) {
+            let keys =
+                versions.causal_deps().map(|deps| self.missing_deps(deps, &CausalDeps::default())).unwrap_or_default();
+            let source = (!held.is_noted).then_some(*from);
+            if !std::mem::replace(&mut held.is_noted, true) {
                 out.note(LeaderlessNote::HeldBack { key: key.clone(), from: *from, lacks: keys.clone() });
             }
-            self.ask_for(whom, &keys, out);
+            self.fetch_keys(source, &keys, out);
         }
         self.held_back = held_back;
     }
 
-    /// Requests missing dependencies again.
-    pub(super) fn ask_again(&mut self) {
+    /// Marks all missing dependencies to be requested again.
+    pub(super) fn retry_missing_deps(&mut self) {
         for held in &mut self.held_back {
-            held.is_new = true;
+            held.needs_fetch = true;
         }
     }
 
     /// Requests keys from one node, or from all that seem alive.
-    fn ask_for(&self, whom: Option<NodeId>, keys: &[Key], out: &mut Effects<Self>) {
-        let whom = whom.filter(|node| *node != self.id);
-        for node in self.alive().without(self.id).iter().filter(|node| whom.is_none_or(|whom| whom == *node)) {
+    fn fetch_keys(&self, source: Option<NodeId>, keys: &[Key], out: &mut Effects<Self>) {
+        let source = source.filter(|node| *node != self.id);
+        for node in self.alive().without(self.id).iter().filter(|node| source.is_none_or(|source| source == *node)) {
             out.send(node, LeaderlessMessage::Lacks { keys: keys.to_vec() });
         }
     }
 
-    pub(super) fn on_lacks(&self, from: NodeId, keys: &[Key], out: &mut Effects<Self>) {
+    pub(super) fn on_deps_request(&self, from: NodeId, keys: &[Key], out: &mut Effects<Self>) {
         let held = |key: &Key| self.store.get(key).map(|versions| (key.clone(), versions.clone()));
         let cells: Vec<(Key, Versions)> = keys.iter().filter_map(held).collect();
         if !cells.is_empty() {
-            out.send_after(self.must_be_durable(), from, LeaderlessMessage::Causes { cells });
+            out.send_after(self.reply_barrier(), from, LeaderlessMessage::Causes { cells });
         }
     }
 
-    pub(super) fn on_causes(&mut self, from: NodeId, cells: Vec<(Key, Versions)>, out: &mut Effects<Self>) {
+    pub(super) fn on_deps_response(&mut self, from: NodeId, cells: Vec<(Key, Versions)>, out: &mut Effects<Self>) {
         for (key, versions) in cells {
-            self.receive(Arrival { from, key, versions, way: Way::Causes, then: Then::Nothing }, out);
+            self.receive(
+                Arrival { from, key, versions, path: ArrivalPath::Causes, after_merge: AfterMerge::Nothing },
+                out,
+            );
         }
     }
 }
@@ -154,9 +158,9 @@ impl Leaderless {
 impl Leaderless {
     /// The dependencies of a request that are missing here: for a read, what its client has seen of the key; for a write,
     /// everything that its client has seen.
-    fn lacks_for(&self, request: &Request) -> Vec<Key> {
-        let session = Session::of(&request.context);
-        let mut lacks = self.lacks(&session.past, &Past::default());
+    fn missing_deps_for(&self, request: &Request) -> Vec<Key> {
+        let session = CausalSession::from_context(&request.context);
+        let mut lacks = self.missing_deps(&session.past, &CausalDeps::default());
         if request.operation.update.is_read() {
             lacks.retain(|key| *key == request.operation.key);
         }
@@ -164,54 +168,61 @@ impl Leaderless {
     }
 
     /// Returns the request if its dependencies are met. Otherwise it waits for them without having any effect, until its timeout.
-    pub(super) fn unless_behind(
+    pub(super) fn defer_if_deps_missing(
         &mut self,
         request: Box<Request>,
-        asker: Option<NodeId>,
+        forwarder: Option<NodeId>,
         out: &mut Effects<Self>,
     ) -> Option<Box<Request>> {
-        let lacks = if self.config.causal { self.lacks_for(&request) } else { Vec::new() };
+        let lacks = if self.config.causal { self.missing_deps_for(&request) } else { Vec::new() };
         if lacks.is_empty() {
             return Some(request);
         }
-        let wait = self.begin_wait(PAST_WAIT, request.id, (self.alive(), 1), out);
-        self.ask_for(None, &lacks, out);
+        let wait = self.begin_wait(CAUSAL_DEPS_WAIT, request.id, (self.alive(), 1), out);
+        self.fetch_keys(None, &lacks, out);
         out.note(LeaderlessNote::Behind { request: request.id, lacks });
         let (id, key) = (request.id, request.operation.key.clone());
         let context = Context::default();
-        let phase = Phase::Behind { request };
-        self.watch(Coordination { request: id, key, asker, is_answered: false, phase, context, wait }, out);
+        let phase = RequestPhase::Behind { request };
+        self.track_request(
+            Coordination { request: id, key, asker: forwarder, is_answered: false, phase, context, wait },
+            out,
+        );
         None
     }
 
-    fn go_on_with_requests(&mut self, out: &mut Effects<Self>) {
+    fn resume_deferred_requests(&mut self, out: &mut Effects<Self>) {
         let is_ready = |open: &Coordination| match &open.phase {
-            Phase::Behind { request } => self.lacks_for(request).is_empty(),
-            Phase::Write { .. } | Phase::Read { .. } | Phase::WriteBack { .. } | Phase::Forwarded { .. } => false,
+            RequestPhase::Behind { request } => self.missing_deps_for(request).is_empty(),
+            RequestPhase::Write { .. }
+            | RequestPhase::Read { .. }
+            | RequestPhase::WriteBack { .. }
+            | RequestPhase::Forwarded { .. } => false,
         };
         let ready: Vec<RequestId> = self.open.values().filter(|open| is_ready(open)).map(|open| open.request).collect();
         for id in ready {
             let Some(open) = self.open.remove(&id) else { continue };
-            out.settle(open.wait);
-            if let Phase::Behind { request } = open.phase {
-                self.see_to(request, open.asker, out);
+            out.end_wait(open.wait);
+            if let RequestPhase::Behind { request } = open.phase {
+                self.coordinate(request, open.asker, out);
             }
         }
     }
 
-    /// The context for a client that has read or written these versions of a key.
-    pub(super) fn past_after(&self, context: &Context, key: &Key, versions: &Versions, has_read: bool) -> Context {
-        let mut session = Session::of(context);
-        session.sees(key, versions, has_read);
-        session.context()
+    /// The causal context for a client that has read or written these versions of a key.
+    pub(super) fn context_after(&self, context: &Context, key: &Key, versions: &Versions, has_read: bool) -> Context {
+        let mut session = CausalSession::from_context(context);
+        session.observe(key, versions, has_read);
+        session.to_context()
     }
 
-    /// The reply to a write. It has a context only with causal order. Otherwise it has none, as in Riak: a version vector cannot name
-    /// this write without all earlier ones of its replica, and the client may not have seen those.
+    /// The reply to a write. It carries a context only with causal consistency. Otherwise it has none, as in Riak: a
+    /// version vector cannot cover this write without covering all earlier ones of the same replica, which the client
+    /// may not have seen.
     pub(super) fn reply_to_write(&self, request: RequestId) -> Reply {
         let Some(open) = self.open.get(&request).filter(|_| self.config.causal) else { return Reply::done() };
-        let Phase::Write { versions, .. } = &open.phase else { return Reply::done() };
-        let context = self.past_after(&open.context, &open.key, versions, false);
+        let RequestPhase::Write { versions, .. } = &open.phase else { return Reply::done() };
+        let context = self.context_after(&open.context, &open.key, versions, false);
         Reply::Done { values: Vec::new(), context, swapped: true }
     }
 }

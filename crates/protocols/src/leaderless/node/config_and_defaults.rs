@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::breaks::{Break, Breaks};
 
-/// Every node of a cluster has the same settings.
+/// The settings of a leaderless cluster, shared by all its nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LeaderlessConfig {
@@ -16,7 +16,7 @@ pub struct LeaderlessConfig {
     pub r: u8,
     /// W: how many acknowledgements a write waits for.
     pub w: u8,
-    /// Sloppy quorums: whether other nodes stand in for replicas that seem dead, so that any N live nodes will do.
+    /// Sloppy quorums: whether fallback nodes replace suspected replicas, so that any N live nodes will do.
     pub sloppy: bool,
     /// Which node coordinates a request.
     pub coordinator: Coordinator,
@@ -28,17 +28,18 @@ pub struct LeaderlessConfig {
     pub conflicts: Conflicts,
     /// Keys with a conflict rule of their own.
     pub rules: Vec<KeyRule>,
-    /// Causal order across keys: whether a write carries its dependencies, and is applied only where they are met. Serialized by
-    /// the system's name instead of here (`lesson::System`), so that older settings can still be read.
+    /// Causal consistency across keys: whether a write carries its dependencies and is applied only where they are met.
+    /// Serialized as part of the system's name (`lesson::System`) rather than here, so that older settings can still be
+    /// read.
     #[serde(skip)]
     pub causal: bool,
     /// Read repair: whether a read updates stale replicas.
     pub read_repair: ReadRepair,
     /// Hinted handoff: whether other nodes keep the writes that a replica has missed.
     pub hinted_handoff: bool,
-    /// How often hints are handed over.
+    /// How often a node tries to deliver its hints.
     pub handoff_interval: SimDuration,
-    /// How long a hint is kept, by the keeper's wall clock; for ever if not set.
+    /// How long a hint is kept, by its holder's wall clock; forever if unset.
     pub hint_expiry: Option<SimDuration>,
     /// Anti-entropy; off if not set.
     pub anti_entropy: Option<AntiEntropy>,
@@ -52,14 +53,14 @@ pub struct LeaderlessConfig {
     pub detector: Detector,
     /// Rules that are switched off.
     pub break_it: Breaks,
-    /// For how long hints are written for a replica that is silent; always if not set.
+    /// How long a replica may be silent before no more hints are written for it; unlimited if unset.
     #[serde(default)]
     pub hint_window: Option<SimDuration>,
-    /// Whether a write first asks R replicas for the latest timestamp of its key, and takes a later one. Only for
-    /// last-writer-wins.
+    /// Whether a write first queries R replicas for the key's latest timestamp and picks a later one, as in ABD. Only
+    /// for last-writer-wins.
     #[serde(default)]
     pub ask_first: bool,
-    /// Whether the first replica of a key owns it and takes all its writes. Only for last-writer-wins.
+    /// Whether a key's first replica owns it and accepts all its writes. Only for last-writer-wins.
     #[serde(default)]
     pub one_owner: bool,
 }
@@ -76,10 +77,10 @@ pub struct KeyRule {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Coordinator {
-    /// A replica of the key, whose own copy counts at once. Any other node forwards the request to one.
+    /// A replica of the key, which counts itself towards the quorum. Any other node forwards the request to one.
     #[default]
     Replica,
-    /// The node that the client contacts. If it has a copy, that is treated like any other.
+    /// The node that the client contacts. If it is a replica of the key, it is treated like any other.
     Proxy,
 }
 
@@ -87,7 +88,7 @@ pub enum Coordinator {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fanout {
-    /// All N, and takes the first R answers (Dynamo).
+    /// All N, using the first R replies (Dynamo).
     #[default]
     All,
     /// R only, those that seem alive first (Cassandra).
@@ -111,7 +112,7 @@ pub enum Conflicts {
     Counter,
     /// An observed-remove set: an addition wins over a removal that has not seen it.
     Set,
-    /// A text for concurrent editing: each letter keeps its place, and deleted ones stay deleted.
+    /// A text CRDT (RGA) for concurrent editing: each character keeps its position, and deleted ones stay deleted.
     Text,
     /// A two-phase set: a removed element can never be added again.
     TwoPhaseSet,
@@ -133,9 +134,9 @@ impl Conflicts {
         Self::LwwSet,
     ];
 
-    /// Whether versions tell how much was seen of a key, which causal order across keys needs.
+    /// Whether versions carry a timestamp or version vector, which causal consistency across keys needs.
     #[must_use]
-    pub fn has_order(self) -> bool {
+    pub fn supports_causal_deps(self) -> bool {
         matches!(self, Self::LastWriterWins | Self::Siblings | Self::Union | Self::Highest)
     }
 
@@ -145,9 +146,9 @@ impl Conflicts {
         matches!(self, Self::Set | Self::TwoPhaseSet | Self::LwwSet)
     }
 
-    /// Whether a key has a data type that is updated and never overwritten.
+    /// Whether the key is a counter, set or text CRDT, which is updated and never overwritten.
     #[must_use]
-    pub fn is_typed(self) -> bool {
+    pub fn is_crdt(self) -> bool {
         self.is_set() || matches!(self, Self::Counter | Self::Text)
     }
 }
@@ -158,10 +159,10 @@ impl Conflicts {
 pub enum ReadRepair {
     /// No read repair.
     Off,
-    /// After the read is answered.
+    /// Asynchronously, after the reply to the read.
     #[default]
     Async,
-    /// Before the read is answered, until W replicas hold its result.
+    /// Before the reply to the read, until W replicas hold its result.
     Blocking,
 }
 
@@ -246,23 +247,26 @@ impl LeaderlessConfig {
         self.rules.iter().find(|rule| rule.key == *key).map_or(self.conflicts, |rule| rule.conflicts)
     }
 
-    /// Whether a write to a key asks for the latest timestamp first.
+    /// Whether a write to a key first queries a read quorum for the latest timestamp.
     #[must_use]
-    pub fn asks_first(&self, key: &Key) -> bool {
+    pub fn queries_timestamp(&self, key: &Key) -> bool {
         self.ask_first && self.conflicts_of(key) == Conflicts::LastWriterWins
     }
 
-    /// Whether a key has an owner that takes all its writes.
+    /// Whether a key has an owner that accepts all its writes.
     #[must_use]
     pub fn has_owner(&self, key: &Key) -> bool {
         self.one_owner && self.conflicts_of(key) == Conflicts::LastWriterWins
     }
 
-    /// Whether all answers are as if there were one copy, as long as the network is whole (Attiya, Bar-Noy and Dolev, 1995; Lynch
-    /// and Shvartsman, 1997). Quorums that overlap are not enough: what a read shows must also be found by all later ones, and a
-    /// later write must have a later timestamp, whatever the clocks say: it has asked for the latest, or one node takes them all.
+    /// Whether these settings give linearizability in the absence of partitions (Attiya, Bar-Noy and Dolev, 1995; Lynch
+    /// and Shvartsman, 1997).
+    ///
+    /// Overlapping quorums are not enough. What one read returns must also be found by all later reads, and a later
+    /// write must get a later timestamp whatever the clocks say, either by querying the latest timestamp first or
+    /// because one node accepts all writes.
     #[must_use]
-    pub fn is_like_one_copy(&self) -> bool {
+    pub fn is_linearizable(&self) -> bool {
         let is_found_again = self.read_repair == ReadRepair::Blocking || self.r == self.n;
         let has_one_clock = self.one_owner || self.n == 1 && self.coordinator == Coordinator::Replica;
         let is_in_order = self.conflicts == Conflicts::LastWriterWins && (self.ask_first || has_one_clock);

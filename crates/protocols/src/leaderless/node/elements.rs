@@ -1,42 +1,42 @@
-//! Conversions for the notes of a merge, which speak of contents whatever the data type; and the union of lists.
+//! Converts each data type's merge notes into notes about `Content`, and computes the union of lists.
 
 use netsplit_sim::data::{MergeNote, Slot};
 use netsplit_sim::protocol::{Element, Value};
 
-use super::version::{Content, Written};
+use super::version::{SiblingValue, VersionContent};
 
-pub(super) fn contents_of(notes: Vec<MergeNote<Written>>) -> Vec<MergeNote<Content>> {
+pub(super) fn to_content_notes(notes: Vec<MergeNote<SiblingValue>>) -> Vec<MergeNote<VersionContent>> {
     notes.into_iter().map(|note| note.map(|written| written.content)).collect()
 }
 
-/// The notes of a merge of texts, which count letters and do not name them.
-pub(super) fn letters_of(notes: Vec<MergeNote<char>>) -> Vec<MergeNote<Content>> {
-    let shown = |letter: char| Content::Value(Value::Text(letter.to_string().into()));
+/// Converts the merge notes of a text, which count characters rather than list them.
+pub(super) fn text_to_content_notes(notes: Vec<MergeNote<char>>) -> Vec<MergeNote<VersionContent>> {
+    let shown = |letter: char| VersionContent::Value(Value::Text(letter.to_string().into()));
     notes.into_iter().map(|note| note.map(shown)).collect()
 }
 
-/// The note of a merge in a last-writer-wins set: an addition is shown as the element, a removal as such. None where both sides
-/// have the element, or lack it.
-pub(super) fn stamped_element(note: MergeNote<Slot<Element, ()>>) -> Option<MergeNote<Content>> {
+/// Converts a merge note of a last-writer-wins set, showing an addition as the element and a removal as "element,
+/// removed". `None` if both sides agree on whether the element is present.
+pub(super) fn lww_set_to_content_note(note: MergeNote<Slot<Element, ()>>) -> Option<MergeNote<VersionContent>> {
     match &note {
         MergeNote::Took { value } => {
-            let element = Content::Value(value_of(value.key.clone()));
+            let element = VersionContent::Value(element_to_value(value.key.clone()));
             return value.value.is_some().then_some(MergeNote::Added { element });
         }
         MergeNote::Newer { kept, dropped, .. } if kept.value.value == dropped.value.value => return None,
         _ => {}
     }
     Some(note.map(|slot| match slot.value {
-        Some(()) => Content::Value(value_of(slot.key)),
-        None => Content::Value(Value::Text(format!("{}, removed", plain(&slot.key)).into())),
+        Some(()) => VersionContent::Value(element_to_value(slot.key)),
+        None => VersionContent::Value(Value::Text(format!("{}, removed", unquoted(&slot.key)).into())),
     }))
 }
 
-fn plain(element: &Element) -> String {
+fn unquoted(element: &Element) -> String {
     element.to_string().trim_matches('"').to_owned()
 }
 
-pub(super) fn value_of(element: Element) -> Value {
+pub(super) fn element_to_value(element: Element) -> Value {
     match element {
         Element::Int(number) => Value::Int(number),
         Element::Text(text) => Value::Text(text),
@@ -46,7 +46,7 @@ pub(super) fn value_of(element: Element) -> Value {
 
 /// The union of lists, sorted. A value that is not a list counts as one element.
 #[must_use]
-pub fn united(values: &[Value]) -> Value {
+pub fn union_of_lists(values: &[Value]) -> Value {
     let mut all: Vec<Element> = Vec::new();
     for value in values {
         match value {

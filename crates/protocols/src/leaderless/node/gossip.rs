@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration, TimeSpan};
-use netsplit_sim::data::Suspicion;
+use netsplit_sim::data::PhiAccrualDetector;
 use netsplit_sim::protocol::Effects;
 use serde::{Deserialize, Serialize};
 
@@ -15,29 +15,31 @@ use super::{GOSSIP_TIMER, Leaderless, LeaderlessChange, LeaderlessMessage, Leade
 /// How many intervals between heartbeats the failure detector remembers.
 const WINDOW: u16 = 32;
 
-/// A heartbeat: the later of two is the greater. A node whose disk was erased counts its starts anew, and others would take its
-/// heartbeats for old ones. It hears of that from them, and goes on from beyond what they know, as a node does that refutes a
-/// suspicion in SWIM (A. Das, I. Gupta, A. Motivala, 2002). No clock is asked, since one may have been set back.
+/// A gossip heartbeat; the later of two compares greater.
+///
+/// A node whose disk was erased restarts its count, so others would treat its heartbeats as stale. It learns of this
+/// through gossip and jumps past the highest value they know, like a node refuting a suspicion in SWIM (A. Das, I.
+/// Gupta, A. Motivala, 2002). No clock is used, since one may have been set back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Beat {
-    /// How often the node's process was started, or more.
+pub struct Heartbeat {
+    /// The incarnation number: at least the number of times the node's process was started.
     pub start: u64,
-    /// How many heartbeats it has had since.
+    /// The heartbeat counter within that incarnation.
     pub count: u64,
 }
 
-/// What a node has heard of the others.
+/// A node's gossip and failure detector state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Gossip {
-    own: Beat,
-    beats: BTreeMap<NodeId, Beat>,
-    news: BTreeMap<NodeId, Suspicion>,
+    own: Heartbeat,
+    heartbeats: BTreeMap<NodeId, Heartbeat>,
+    detectors: BTreeMap<NodeId, PhiAccrualDetector>,
     suspected: NodeSet,
 }
 
 impl Gossip {
-    pub(super) fn begin(&mut self, start: u64) {
-        self.own = Beat { start, count: 0 };
+    pub(super) fn start_incarnation(&mut self, start: u64) {
+        self.own = Heartbeat { start, count: 0 };
     }
 }
 
@@ -54,9 +56,9 @@ impl Leaderless {
         self.members.difference(self.gossip.suspected)
     }
 
-    /// How long ago the last heartbeat of a node was heard of.
+    /// The time since this node last learned of a new heartbeat from `node`.
     pub(super) fn silence(&self, node: NodeId) -> SimDuration {
-        let last = self.gossip.news.get(&node).and_then(Suspicion::last);
+        let last = self.gossip.detectors.get(&node).and_then(PhiAccrualDetector::last);
         last.map_or(SimDuration::ZERO, |last| self.now.monotonic.since(last))
     }
 
@@ -66,10 +68,10 @@ impl Leaderless {
         }
         let interval = self.config.gossip_interval;
         for node in self.members.without(self.id).iter() {
-            let mut suspicion = Suspicion::new(WINDOW, interval);
-            // After a restart, wait a full timeout before suspecting anybody.
-            suspicion.heard(self.now.monotonic);
-            self.gossip.news.insert(node, suspicion);
+            let mut suspicion = PhiAccrualDetector::new(WINDOW, interval);
+            // After a restart, wait a full timeout before suspecting any node.
+            suspicion.record_heartbeat(self.now.monotonic);
+            self.gossip.detectors.insert(node, suspicion);
         }
         out.set_timer(GOSSIP_TIMER, TimeSpan { min: SimDuration(1), max: interval });
     }
@@ -82,46 +84,47 @@ impl Leaderless {
         if others.is_empty() {
             return;
         }
-        let mut beats: Vec<(NodeId, Beat)> = self.gossip.beats.iter().map(|(node, beat)| (*node, *beat)).collect();
+        let mut beats: Vec<(NodeId, Heartbeat)> =
+            self.gossip.heartbeats.iter().map(|(node, heartbeat)| (*node, *heartbeat)).collect();
         beats.push((self.id, self.gossip.own));
         let behind = others.iter().filter(|node| **node < self.id).count();
         let turn = (behind as u64 + self.gossip.own.count) % others.len() as u64;
-        out.send_after(self.must_be_durable(), others[turn as usize], LeaderlessMessage::Gossip { beats });
+        out.send_after(self.reply_barrier(), others[turn as usize], LeaderlessMessage::Gossip { beats });
     }
 
-    pub(super) fn on_gossip(&mut self, beats: Vec<(NodeId, Beat)>, out: &mut Effects<Self>) {
-        for (node, beat) in beats {
+    pub(super) fn on_gossip(&mut self, beats: Vec<(NodeId, Heartbeat)>, out: &mut Effects<Self>) {
+        for (node, heartbeat) in beats {
             if node == self.id {
-                self.outdo(beat, out);
+                self.refute_stale_heartbeat(heartbeat, out);
                 continue;
             }
-            if self.gossip.beats.get(&node) >= Some(&beat) {
+            if self.gossip.heartbeats.get(&node) >= Some(&heartbeat) {
                 continue;
             }
-            self.gossip.beats.insert(node, beat);
-            if let Some(suspicion) = self.gossip.news.get_mut(&node) {
+            self.gossip.heartbeats.insert(node, heartbeat);
+            if let Some(suspicion) = self.gossip.detectors.get_mut(&node) {
                 if self.gossip.suspected.remove(node) {
                     // Start over: the silence of a suspected node is not a sample of normal heartbeat intervals.
-                    *suspicion = Suspicion::new(WINDOW, self.config.gossip_interval);
+                    *suspicion = PhiAccrualDetector::new(WINDOW, self.config.gossip_interval);
                     out.note(LeaderlessNote::Trusts { node });
                 }
-                suspicion.heard(self.now.monotonic);
+                suspicion.record_heartbeat(self.now.monotonic);
             }
         }
     }
 
-    /// Makes this node's next heartbeat later than one that others have heard of.
-    fn outdo(&mut self, heard: Beat, out: &mut Effects<Self>) {
+    /// Starts a higher incarnation if others know of a heartbeat from this node that is later than its current one.
+    fn refute_stale_heartbeat(&mut self, heard: Heartbeat, out: &mut Effects<Self>) {
         if heard > self.gossip.own {
             let start = heard.start.saturating_add(1);
-            self.gossip.begin(start);
+            self.gossip.start_incarnation(start);
             self.persist(LeaderlessChange::Started(start), out);
         }
     }
 
     fn suspect_silent(&mut self, out: &mut Effects<Self>) {
         let now = self.now.monotonic;
-        for (node, suspicion) in &self.gossip.news {
+        for (node, suspicion) in &self.gossip.detectors {
             let silence = suspicion.last().map_or(SimDuration::ZERO, |last| now.since(last));
             let is_silent = match self.config.detector {
                 Detector::Off => false,

@@ -1,6 +1,6 @@
-//! Hinted handoff (the paper, section 4.6): another node keeps a hint for a replica that missed a write, sends it the versions
-//! when it seems alive again, and drops the hint when the replica has them on disk or the hint has expired. A hint holds only
-//! the replica and the key; the versions sent are those that the keeper holds by then.
+//! Hinted handoff (the paper, section 4.6): another node keeps a hint for a replica that missed a write, sends it the
+//! versions when it seems alive again, and drops the hint when the replica has them on disk or the hint has expired. A
+//! hint names only the replica and the key; the versions sent are whatever the hint's holder has by then.
 
 use std::collections::BTreeMap;
 
@@ -10,60 +10,60 @@ use serde::{Deserialize, Serialize};
 
 use super::breaks::Break;
 use super::placement::Targets;
-use super::replica::{Arrival, Then};
+use super::replica::{AfterMerge, Arrival};
 use super::version::Versions;
-use super::{HANDOFF_TIMER, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote, Way};
+use super::{ArrivalPath, HANDOFF_TIMER, Leaderless, LeaderlessChange, LeaderlessMessage, LeaderlessNote};
 
 /// How many hints are offered to one replica at a time.
-const BATCH: usize = 16;
+const HANDOFF_BATCH_SIZE: usize = 16;
 
 /// The state of a hint, which is kept under its replica and key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hint {
-    /// When it was written, by the keeper's wall clock.
+    /// When it was written, by its holder's wall clock.
     pub since: Wall,
     /// Incremented when the key changes, so that an acknowledgement of older versions does not end the hint.
     pub generation: u64,
-    /// Whether a note tells of it. An edit of a text leaves a hint for each other replica, usually just until that has
-    /// acknowledged it; such hints are not noted.
+    /// Whether the trace records it. A text edit leaves a hint for every other replica, usually only until that replica
+    /// acknowledges it; such short-lived hints are not recorded.
     pub is_told: bool,
 }
 
 /// All hints of a node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Hints {
-    kept: BTreeMap<(NodeId, Key), Hint>,
-    is_timed: bool,
+    by_target: BTreeMap<(NodeId, Key), Hint>,
+    is_timer_set: bool,
 }
 
 impl Hints {
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Key, Hint)> {
-        self.kept.iter().map(|((home, key), hint)| (*home, key, *hint))
+        self.by_target.iter().map(|((home, key), hint)| (*home, key, *hint))
     }
 
     pub(super) fn recover(&mut self, kept: BTreeMap<(NodeId, Key), Hint>) {
-        self.kept = kept;
+        self.by_target = kept;
     }
 
-    pub(super) fn is_about(&self, key: &Key) -> bool {
-        self.kept.keys().any(|(_, other)| other == key)
+    pub(super) fn has_hint_for(&self, key: &Key) -> bool {
+        self.by_target.keys().any(|(_, other)| other == key)
     }
 }
 
 impl Leaderless {
     /// Writes a hint for a replica that missed a write.
-    pub(super) fn keep_hint(&mut self, home: NodeId, key: &Key, is_told: bool, out: &mut Effects<Self>) {
+    pub(super) fn store_hint(&mut self, home: NodeId, key: &Key, is_noted: bool, out: &mut Effects<Self>) {
         // A tombstone past its grace period was not stored, so there is nothing to hand over.
         if !self.config.hinted_handoff || home == self.id || self.store.get(key).is_none() {
             return;
         }
-        let name = (home, key.clone());
-        let known = self.hints.kept.get(&name).copied();
+        let hint_id = (home, key.clone());
+        let known = self.hints.by_target.get(&hint_id).copied();
         let hint = match known {
-            Some(hint) => Hint { generation: hint.generation + 1, is_told: hint.is_told || is_told, ..hint },
-            None => Hint { since: self.now.wall, generation: 1, is_told },
+            Some(hint) => Hint { generation: hint.generation + 1, is_told: hint.is_told || is_noted, ..hint },
+            None => Hint { since: self.now.wall, generation: 1, is_told: is_noted },
         };
-        self.hints.kept.insert(name, hint);
+        self.hints.by_target.insert(hint_id, hint);
         if hint.is_told && !known.is_some_and(|known| known.is_told) {
             out.note(LeaderlessNote::HintKept { home, key: key.clone() });
         }
@@ -77,22 +77,22 @@ impl Leaderless {
         }
     }
 
-    /// Writes the hints of a coordinator that has applied a write itself: for the replica that it stands in for, and for each
-    /// replica that neither takes part nor has a stand-in. If a stand-in has assigned the write's dot, it keeps hints for all
-    /// replicas: its next dot will imply this write, so all of them must get it.
-    pub(super) fn keep_hints_of_own(&mut self, key: &Key, targets: &Targets, out: &mut Effects<Self>) {
+    /// Writes the hints of a coordinator that has applied a write itself: for the replica it is a fallback for, and for
+    /// each replica that neither takes part nor has a fallback. If a fallback node assigned the write's dot, it keeps
+    /// hints for all replicas: its next dot will imply this write, so all of them must get it.
+    pub(super) fn store_coordinator_hints(&mut self, key: &Key, targets: &Targets, out: &mut Effects<Self>) {
         let own = targets.iter().find(|(node, _)| *node == self.id).and_then(|(_, hint_for)| *hint_for);
         let is_covered = |node: NodeId| targets.iter().any(|(other, hint)| *other == node || *hint == Some(node));
-        let is_stranger_naming = own.is_some() && self.names_writes(key);
-        let misses = |node: &NodeId| own == Some(*node) || is_stranger_naming || !is_covered(*node);
-        let homes: Vec<NodeId> = self.home(key).iter().copied().filter(misses).collect();
-        for node in homes {
-            self.keep_hint(node, key, true, out);
+        let is_fallback_dot = own.is_some() && self.assigns_dots(key);
+        let misses = |node: &NodeId| own == Some(*node) || is_fallback_dot || !is_covered(*node);
+        let replicas: Vec<NodeId> = self.preference_list(key).iter().copied().filter(misses).collect();
+        for node in replicas {
+            self.store_hint(node, key, true, out);
         }
     }
 
     /// Writes hints for the replicas that have not acknowledged a write.
-    pub(super) fn keep_hints_for_absent(
+    pub(super) fn store_hints_for_unacked(
         &mut self,
         key: &Key,
         targets: &Targets,
@@ -101,67 +101,67 @@ impl Leaderless {
         out: &mut Effects<Self>,
     ) {
         let absent = targets.iter().filter(|(node, _)| !acked.contains(*node) && *node != self.id);
-        let homes = absent.map(|(node, hint_for)| hint_for.unwrap_or(*node));
+        let replicas = absent.map(|(node, hint_for)| hint_for.unwrap_or(*node));
         // A replica that is away for longer gets the rest by anti-entropy.
         let is_awaited = |home: &NodeId| self.config.hint_window.is_none_or(|window| self.silence(*home) <= window);
-        let homes: Vec<NodeId> = homes.filter(is_awaited).collect();
-        if homes.is_empty() || !self.config.hinted_handoff {
+        let replicas: Vec<NodeId> = replicas.filter(is_awaited).collect();
+        if replicas.is_empty() || !self.config.hinted_handoff {
             return;
         }
-        self.take(self.id, key, &versions, Way::Write, out);
-        for home in homes {
-            self.keep_hint(home, key, true, out);
+        self.merge_versions(self.id, key, &versions, ArrivalPath::Write, out);
+        for home in replicas {
+            self.store_hint(home, key, true, out);
         }
     }
 
     pub(super) fn start_handoff(&mut self, out: &mut Effects<Self>) {
-        if !self.hints.kept.is_empty() && !self.hints.is_timed {
-            self.hints.is_timed = true;
+        if !self.hints.by_target.is_empty() && !self.hints.is_timer_set {
+            self.hints.is_timer_set = true;
             out.set_timer_exactly(HANDOFF_TIMER, self.config.handoff_interval);
         }
     }
 
     pub(super) fn on_handoff_due(&mut self, out: &mut Effects<Self>) {
-        self.hints.is_timed = false;
+        self.hints.is_timer_set = false;
         self.expire_hints(out);
-        self.tell_late_hints(out);
+        self.note_late_hints(out);
         for home in self.alive().without(self.id).iter() {
             let due: Vec<(Key, u64)> = self
                 .hints
                 .iter()
                 .filter(|(other, ..)| *other == home)
-                .take(BATCH)
+                .take(HANDOFF_BATCH_SIZE)
                 .map(|(_, key, hint)| (key.clone(), hint.generation))
                 .collect();
             for (key, generation) in due {
-                self.offer(home, key, generation, out);
+                self.send_handoff(home, key, generation, out);
             }
         }
         self.start_handoff(out);
     }
 
-    /// Notes the hints for edits of texts that are still undelivered after two handoff intervals.
-    fn tell_late_hints(&mut self, out: &mut Effects<Self>) {
-        let (now, patience) = (self.now.wall.0, self.config.handoff_interval.0.saturating_mul(2));
-        for ((home, key), hint) in &mut self.hints.kept {
+    /// Records in the trace the hints for text edits that are still undelivered after two handoff intervals.
+    fn note_late_hints(&mut self, out: &mut Effects<Self>) {
+        let (now, threshold) = (self.now.wall.0, self.config.handoff_interval.0.saturating_mul(2));
+        for ((home, key), hint) in &mut self.hints.by_target {
             let waits = u64::try_from(now.saturating_sub(hint.since.0)).unwrap_or(0);
-            if !hint.is_told && waits >= patience {
+            if !hint.is_told && waits >= threshold {
                 hint.is_told = true;
                 out.note(LeaderlessNote::HintKept { home: *home, key: key.clone() });
             }
         }
     }
 
-    fn offer(&mut self, home: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
+    fn send_handoff(&mut self, home: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
         let Some(versions) = self.store.get(&key).cloned() else {
             // The key is gone: its tombstone was purged.
             return self.drop_hint(home, &key, out);
         };
         if matches!(versions, Versions::Text(_)) {
-            self.send_letters(home, &key, out);
+            self.send_text_edits(home, &key, out);
         } else {
             let offer = LeaderlessMessage::Handoff { key: key.clone(), versions, generation };
-            out.send_after(self.must_be_durable(), self.receiver_of_hint(home), offer);
+            out.send_after(self.reply_barrier(), self.receiver_of_hint(home), offer);
         }
         if self.config.breaks(Break::ForgetHintWhenSent) {
             out.note(LeaderlessNote::HintForgotten { home, key: key.clone() });
@@ -196,35 +196,36 @@ impl Leaderless {
         generation: u64,
         out: &mut Effects<Self>,
     ) {
-        let then = Then::AcknowledgeHint { generation };
-        self.receive(Arrival { from, key, versions, way: Way::Handoff, then }, out);
+        let then = AfterMerge::AcknowledgeHint { generation };
+        self.receive(Arrival { from, key, versions, path: ArrivalPath::Handoff, after_merge: then }, out);
     }
 
     /// Handles the acknowledgement of a hint: ends it, unless the key has changed since.
     pub(super) fn on_handoff_ack(&mut self, from: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
-        let is_all = self.hints.kept.get(&(from, key.clone())).is_some_and(|hint| hint.generation == generation);
+        let is_all = self.hints.by_target.get(&(from, key.clone())).is_some_and(|hint| hint.generation == generation);
         if is_all {
-            self.deliver_hint(from, &key, out);
+            self.mark_hint_delivered(from, &key, out);
         }
     }
 
-    /// Ends a hint: its replica has everything on disk.
-    pub(super) fn deliver_hint(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
-        let Some(hint) = self.hints.kept.get(&(home, key.clone())) else { return };
+    /// Removes a hint whose replica has everything on disk.
+    pub(super) fn mark_hint_delivered(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
+        let Some(hint) = self.hints.by_target.get(&(home, key.clone())) else { return };
         if hint.is_told {
             out.note(LeaderlessNote::HintDelivered { home, key: key.clone() });
         }
         self.drop_hint(home, key, out);
     }
 
-    /// Removes a hint. With the last hint for a key, a stand-in also drops its copy, unless that contains changes that it has
-    /// counted itself: it must go on counting from there, or its next change would be taken for a known one.
+    /// Removes a hint. With the last hint for a key, a fallback node also drops its versions, unless they contain CRDT
+    /// updates of its own: it must keep counting from there, or its next update would be mistaken for a known one.
     fn drop_hint(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
-        self.hints.kept.remove(&(home, key.clone()));
+        self.hints.by_target.remove(&(home, key.clone()));
         self.persist_hint(home, key, None, out);
-        let is_dispensable = |versions: &Versions| !versions.count_by(self.actor());
-        if !self.is_home(key) && !self.hints.is_about(key) && self.store.get(key).is_some_and(is_dispensable) {
-            self.keep(key, None, None, out);
+        let is_dispensable = |versions: &Versions| !versions.has_updates_by(self.actor());
+        if !self.is_replica_of(key) && !self.hints.has_hint_for(key) && self.store.get(key).is_some_and(is_dispensable)
+        {
+            self.store_versions(key, None, None, out);
         }
     }
 }

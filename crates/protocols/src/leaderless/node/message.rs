@@ -5,22 +5,23 @@ use netsplit_sim::data::{Branch, TextChange, VersionVector};
 use netsplit_sim::protocol::{Key, Reply, Request};
 use serde::{Deserialize, Serialize};
 
-use super::gossip::Beat;
-use super::note::Way;
+use super::gossip::Heartbeat;
+use super::note::ArrivalPath;
 use super::version::Versions;
 
-/// A message. It always carries all versions of a key, never a single one, since a dot implies all earlier ones of its node.
+/// A message between leaderless nodes. It always carries all versions of a key, never a single one, since a dot implies
+/// all earlier ones of its node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LeaderlessMessage {
-    /// Stores versions at a replica, or at its stand-in.
+    /// Stores versions at a replica, or at its fallback node.
     Put {
         request: RequestId,
         key: Key,
         versions: Versions,
-        /// The replica that the receiver stands in for, and keeps a hint for.
+        /// The replica that the receiver is a fallback for, and keeps a hint for.
         hint_for: Option<NodeId>,
         /// Whether it is a write or a write-back.
-        way: Way,
+        way: ArrivalPath,
     },
     /// The versions of a `Put` are durable.
     PutAck { request: RequestId },
@@ -55,7 +56,7 @@ pub enum LeaderlessMessage {
     /// The reply to a forwarded request, for the client.
     Forwarded {
         request: RequestId,
-        /// What the client is told.
+        /// The reply to relay to the client.
         reply: Reply,
     },
     /// Anti-entropy: hashes of branches of the sender's Merkle tree, to be compared with the receiver's.
@@ -65,38 +66,38 @@ pub enum LeaderlessMessage {
         /// The branches that differ; none if all are equal.
         branches: Vec<Branch>,
     },
-    /// Everything that the sender holds in leaves that differ.
+    /// Anti-entropy: everything that the sender holds in leaves that differ.
     Sync {
         leaves: Vec<u32>,
-        /// In an answer, only what the receiver lacks.
+        /// The keys with their versions; in a response, only those the receiver lacks.
         cells: Vec<(Key, Versions)>,
-        /// Whether it answers a `Sync`.
+        /// Whether it is the response to a `Sync`.
         is_answer: bool,
     },
     /// The latest heartbeats that the sender has heard of.
-    Gossip { beats: Vec<(NodeId, Beat)> },
-    /// Edits of a text that the receiver is not known to have.
+    Gossip { beats: Vec<(NodeId, Heartbeat)> },
+    /// Text edits that the receiver is not known to have.
     Letters {
         key: Key,
         /// In causal order.
         changes: Vec<TextChange>,
     },
-    /// The edits of a text that are durable at the sender.
+    /// Acknowledges the text edits that are durable at the sender.
     LettersAck {
         key: Key,
         /// Their dots.
         seen: VersionVector,
     },
-    /// Requests missing dependencies: the versions of these keys.
+    /// Requests missing causal dependencies: the versions of these keys.
     Lacks { keys: Vec<Key> },
-    /// The response to `Lacks`: the keys that the sender holds.
+    /// The response to `Lacks`: the requested dependencies that the sender holds.
     Causes {
         /// With all versions of each key.
         cells: Vec<(Key, Versions)>,
     },
     /// Requests everything that the receiver holds of the sender's keys, since the sender's disk was erased.
     CatchUp {
-        /// When the sender began to catch up, by its wall clock. Tells this attempt from earlier ones.
+        /// When the sender began to catch up, by its wall clock. Distinguishes this attempt from earlier ones.
         since: Wall,
         /// The last key that was received; none at first.
         after: Option<Key>,

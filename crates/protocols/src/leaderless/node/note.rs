@@ -1,19 +1,19 @@
 //! The decisions of a node and their reasons, as the trace records them. Their texts are in the family's `picture::words`.
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
-use netsplit_sim::data::{MergeNote, Stamp};
+use netsplit_sim::data::{LwwTimestamp, MergeNote};
 use netsplit_sim::protocol::Key;
 use serde::{Deserialize, Serialize};
 
-use super::version::Content;
+use super::version::VersionContent;
 
-/// How versions came to a replica.
+/// The mechanism by which versions reached a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Way {
+pub enum ArrivalPath {
     /// A client's write.
     Write,
-    /// A read writes its result back before it answers.
+    /// A read wrote its result back before replying.
     WriteBack,
     /// A read has found the replica stale.
     ReadRepair,
@@ -32,7 +32,7 @@ pub enum Way {
 /// A decision of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LeaderlessNote {
-    /// A request is refused: too few replicas seem alive.
+    /// A request was rejected because too few replicas seem alive.
     TooFewAlive {
         request: RequestId,
         key: Key,
@@ -52,29 +52,30 @@ pub enum LeaderlessNote {
     Wrote {
         request: RequestId,
         key: Key,
-        /// The content written; none for a counter or a set, where the operation itself tells.
-        content: Option<Content>,
+        /// The content written; `None` for a counter or a set, where the operation itself describes the change.
+        content: Option<VersionContent>,
         /// With last-writer-wins, the write's timestamp, and that of the version that the coordinator held before.
-        stamps: Option<(Stamp, Option<Stamp>)>,
-        /// Whether the coordinator has a copy of the key, or has asked for one. Otherwise it knew nothing of earlier versions.
+        stamps: Option<(LwwTimestamp, Option<LwwTimestamp>)>,
+        /// Whether the coordinator stores the key or has queried its versions. Otherwise it knew nothing of earlier
+        /// versions.
         has_copy: bool,
     },
-    /// A write has enough acknowledgements, and the client is answered.
+    /// A write reached its quorum, and is acknowledged to the client.
     Enough {
         request: RequestId,
         acked: NodeSet,
-        /// The key's own replicas. Any other node stands in for one of them.
+        /// The key's preference list. Any other node in `acked` is a fallback.
         home: NodeSet,
     },
     /// Received versions were merged with those held, with a result worth noting.
     Merged {
         key: Key,
         from: NodeId,
-        way: Way,
+        way: ArrivalPath,
         /// How many versions are held now.
         held: u8,
         /// The results of the merge.
-        notes: Vec<MergeNote<Content>>,
+        notes: Vec<MergeNote<VersionContent>>,
     },
     /// Read repair: a read has found stale replicas, and sends them the merged versions.
     Repairs { key: Key, behind: NodeSet },
@@ -98,17 +99,17 @@ pub enum LeaderlessNote {
     Purged { key: Key },
     /// The failure detector suspects a node that was silent for too long.
     Suspects { node: NodeId },
-    /// A suspected node was heard of again.
+    /// A suspected node is considered alive again.
     Trusts { node: NodeId },
     /// Text was typed at this node.
     Typed {
         key: Key,
-        /// How many letters were typed.
+        /// How many characters were inserted.
         typed: u64,
-        /// How many were deleted.
+        /// How many characters were deleted.
         struck: u64,
     },
-    /// Typed text was refused: this node holds no such text.
+    /// A text edit was rejected: this node holds no such text.
     NoText { key: Key },
     /// Received versions are held back, since dependencies are missing here.
     HeldBack {
@@ -123,18 +124,18 @@ pub enum LeaderlessNote {
         /// The keys with missing dependencies.
         lacks: Vec<Key>,
     },
-    /// The replica's disk was erased. It answers no reads yet, and requests everything that the others hold of its keys.
+    /// The replica's disk was erased. It serves no reads yet, and requests everything that the others hold of its keys.
     Erased,
-    /// It has received enough from the others, and answers reads again.
+    /// The replica has caught up after its disk was erased, and serves reads again.
     CaughtUp {
         /// The nodes that have sent everything.
         with: NodeSet,
     },
-    /// Typed text was refused: the replica's disk was erased, and it is catching up.
+    /// A text edit was rejected: the replica's disk was erased, and it is catching up.
     NotYet {
         /// The key of the text.
         key: Key,
     },
-    /// A write is refused: the owner of its key seems dead, or does not know its latest write yet.
+    /// A write was rejected: the key's owner seems dead, or is still catching up.
     OwnerAway { request: RequestId, key: Key, owner: NodeId },
 }

@@ -1,5 +1,5 @@
-//! Persistence: the durable state, and which disk writes are pending. A replica sends no answer that depends on a write before
-//! that write is durable.
+//! Persistence: the durable state, and which disk writes are pending. A replica sends no response that depends on a
+//! write before that write is durable.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -7,34 +7,36 @@ use netsplit_sim::base::{NodeId, NodeSet, PersistToken, SharedMap};
 use netsplit_sim::protocol::{Effects, Key, Value};
 
 use super::breaks::Break;
+use super::causal_deps::CausalDeps;
 use super::hints::Hint;
-use super::past::Past;
-use super::placement::sharers_in;
-use super::replica::Own;
+use super::placement::peer_replicas;
+use super::replica::LocalResponse;
 use super::version::Versions;
 use super::{Conflicts, Leaderless};
 
 /// What survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderlessDurable {
-    /// How often its process was started, by which heartbeats are ordered across restarts. More if others knew of more.
+    /// The incarnation number, which orders heartbeats across restarts: how often the process was started, or more if
+    /// others knew a higher one.
     pub starts: u64,
-    /// Preloaded data that the node has not adopted yet.
+    /// Preloaded data that the node has not imported into its store yet.
     pub preloaded: Vec<(Key, Value)>,
+    /// The versions of each key.
     pub cells: SharedMap<Key, Versions>,
-    /// For each key, the count of the last dot that it assigned.
+    /// For each key, the counter of the last dot this node assigned, or the last timestamp it assigned as the owner.
     pub minted: SharedMap<Key, u64>,
     pub hints: BTreeMap<(NodeId, Key), Hint>,
     /// Whether the disk was ever erased.
-    pub memory: Memory,
+    pub memory: DiskState,
     /// How many disks the node had lost before it got this one.
     pub lost_disks: u8,
 }
 
-/// Whether a disk was erased since the cluster began. The default is `Erased`, since an erased disk holds nothing that could tell
-/// it from a new one: new ones are marked before the first start.
+/// Whether a disk was erased since the cluster began. The default is `Erased`, since an erased disk is
+/// indistinguishable from a blank one; new disks are marked before the first start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Memory {
+pub enum DiskState {
     /// It was erased, and the replica has not caught up.
     #[default]
     Erased,
@@ -47,16 +49,16 @@ pub enum Memory {
 /// One write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LeaderlessChange {
-    /// How often its process was started by now, as far as anybody knows.
+    /// Records a new incarnation number.
     Started(u64),
-    /// The preloaded data were adopted.
+    /// The preloaded data was imported into the store.
     Adopted,
     /// The versions of a key.
     Cell {
         key: Key,
         /// None if the key was purged.
         versions: Option<Versions>,
-        /// The count of the latest write's dot, if this replica has assigned it.
+        /// The counter of the latest write's dot, if this replica assigned it.
         minted: Option<u64>,
     },
     /// A hint is written or removed.
@@ -75,7 +77,7 @@ pub enum LeaderlessChange {
 impl LeaderlessDurable {
     pub(super) fn preload(&mut self, data: &[(Key, Value)]) {
         self.preloaded.extend_from_slice(data);
-        self.memory = Memory::Whole;
+        self.memory = DiskState::Whole;
     }
 
     pub(super) fn write(&mut self, change: LeaderlessChange) {
@@ -97,111 +99,111 @@ impl LeaderlessDurable {
             LeaderlessChange::Hint { home, key, hint: None } => {
                 self.hints.remove(&(home, key));
             }
-            LeaderlessChange::CaughtUp => self.memory = Memory::CaughtUp,
+            LeaderlessChange::CaughtUp => self.memory = DiskState::CaughtUp,
             LeaderlessChange::Together(changes) => changes.into_iter().for_each(|change| self.write(change)),
         }
     }
 }
 
-/// Pending disk writes, and the answers that wait for them.
+/// Pending disk writes, and the local responses that wait for them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Writes {
-    asked: PersistToken,
+pub(super) struct DiskWrites {
+    last_token: PersistToken,
     durable: PersistToken,
-    /// Requests for which this node's own copy will count once a write is durable, in the order of the writes.
-    owed: VecDeque<(PersistToken, Own)>,
+    /// This node's own responses to requests it coordinates, each waiting for a disk write, in write order.
+    deferred: VecDeque<(PersistToken, LocalResponse)>,
     /// The atomic batch that is being collected, if any.
-    together: Option<Vec<LeaderlessChange>>,
+    batch: Option<Vec<LeaderlessChange>>,
 }
 
-impl Writes {
+impl DiskWrites {
     pub(super) fn latest_pending(&self) -> Option<PersistToken> {
-        (self.asked > self.durable).then_some(self.asked)
+        (self.last_token > self.durable).then_some(self.last_token)
     }
 
     /// Starts an atomic batch: everything written from now on becomes durable together.
-    pub(super) fn begin_together(&mut self) {
-        self.together = Some(Vec::new());
+    pub(super) fn begin_batch(&mut self) {
+        self.batch = Some(Vec::new());
     }
 
-    pub(super) fn owe(&mut self, token: PersistToken, own: Own) {
-        self.owed.push_back((token, own));
+    pub(super) fn defer(&mut self, token: PersistToken, response: LocalResponse) {
+        self.deferred.push_back((token, response));
     }
 
-    fn next_owed(&mut self) -> Option<Own> {
-        let is_due = self.owed.front().is_some_and(|(token, _)| *token <= self.durable);
-        if is_due { self.owed.pop_front().map(|(_, own)| own) } else { None }
+    fn pop_ready(&mut self) -> Option<LocalResponse> {
+        let is_due = self.deferred.front().is_some_and(|(token, _)| *token <= self.durable);
+        if is_due { self.deferred.pop_front().map(|(_, response)| response) } else { None }
     }
 }
 
 impl Leaderless {
     pub(super) fn persist(&mut self, change: LeaderlessChange, out: &mut Effects<Self>) {
-        let Some(together) = &mut self.writes.together else {
-            self.writes.asked.0 += 1;
-            return out.persist(self.writes.asked, change);
+        let Some(batch) = &mut self.disk_writes.batch else {
+            self.disk_writes.last_token.0 += 1;
+            return out.persist(self.disk_writes.last_token, change);
         };
-        if together.is_empty() {
-            self.writes.asked.0 += 1;
+        if batch.is_empty() {
+            self.disk_writes.last_token.0 += 1;
         }
-        together.push(change);
+        batch.push(change);
     }
 
-    /// Writes the batch. Answers that wait for it have its token already.
-    pub(super) fn end_together(&mut self, out: &mut Effects<Self>) {
-        match self.writes.together.take() {
+    /// Writes the atomic batch. Responses that wait for it already have its token.
+    pub(super) fn end_batch(&mut self, out: &mut Effects<Self>) {
+        match self.disk_writes.batch.take() {
             Some(changes) if !changes.is_empty() => {
-                out.persist(self.writes.asked, LeaderlessChange::Together(changes));
+                out.persist(self.disk_writes.last_token, LeaderlessChange::Together(changes));
             }
             Some(_) | None => {}
         }
     }
 
     pub(super) fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
-        self.writes.durable = token;
-        while let Some(own) = self.writes.next_owed() {
-            self.count_own(own, out);
+        self.disk_writes.durable = token;
+        while let Some(response) = self.disk_writes.pop_ready() {
+            self.count_local_response(response, out);
         }
     }
 
     /// Restores the state from disk after a start.
     pub(super) fn recover(&mut self, durable: LeaderlessDurable, out: &mut Effects<Self>) {
-        if let Some(comparing) = &self.config.anti_entropy {
-            self.store.plant(comparing.depth);
+        if let Some(settings) = &self.config.anti_entropy {
+            self.store.init_trees(settings.depth);
         }
         let has_tombstones = !self.config.breaks(Break::TreeWithoutTombstones);
         for (key, versions) in durable.cells.iter() {
             let minted = durable.minted.get(key).copied();
-            let sharers = |key: &Key| sharers_in(&self.ring, &self.homes, self.id, key);
+            let sharers = |key: &Key| peer_replicas(&self.ring, &self.preference_lists, self.id, key);
             self.store.set(key, Some(versions.clone()), minted, sharers, has_tombstones);
         }
         for (key, minted) in durable.minted.iter().filter(|(key, _)| durable.cells.get(key).is_none()) {
             self.store.set(key, None, Some(*minted), |_| NodeSet::EMPTY, has_tombstones);
         }
-        self.memory = durable.memory;
-        self.name = self.id.name_after(durable.lost_disks);
+        self.disk_state = durable.memory;
+        self.actor_id = self.id.actor_id_after(durable.lost_disks);
         self.hints.recover(durable.hints);
-        self.gossip.begin(durable.starts + 1);
+        self.gossip.start_incarnation(durable.starts + 1);
         self.persist(LeaderlessChange::Started(durable.starts + 1), out);
         if !durable.preloaded.is_empty() {
-            self.adopt(&durable.preloaded, out);
+            self.import_preloaded(&durable.preloaded, out);
         }
     }
 
-    /// Adopts the preloaded data of keys that this node replicates, as if `n1` had written them before everything else.
-    fn adopt(&mut self, data: &[(Key, Value)], out: &mut Effects<Self>) {
+    /// Imports the preloaded data of keys that this node replicates, as if `n1` had written it before everything else.
+    fn import_preloaded(&mut self, data: &[(Key, Value)], out: &mut Effects<Self>) {
         for (key, value) in data {
-            if !self.is_home(key) {
+            if !self.is_replica_of(key) {
                 continue;
             }
             let conflicts = self.config.conflicts_of(key);
             let mut versions = Versions::preloaded(conflicts, self.config.breaks(Break::ServerVersionVectors), value);
             if self.config.causal {
-                versions = versions.resting(Past::default());
+                versions = versions.with_deps(CausalDeps::default());
             }
-            versions.merge(&self.copy_of(key));
-            let is_named = matches!(conflicts, Conflicts::Siblings | Conflicts::Union | Conflicts::Highest);
-            let minted = (is_named && self.id == NodeId(1)).then(|| self.store.minted(key).max(1));
-            self.keep(key, Some(versions), minted, out);
+            versions.merge(&self.versions_or_empty(key));
+            let has_dots = matches!(conflicts, Conflicts::Siblings | Conflicts::Union | Conflicts::Highest);
+            let minted = (has_dots && self.id == NodeId(1)).then(|| self.store.dot_counter(key).max(1));
+            self.store_versions(key, Some(versions), minted, out);
         }
         self.persist(LeaderlessChange::Adopted, out);
     }

@@ -5,27 +5,27 @@ use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 use netsplit_sim::protocol::{Effects, Key};
 
 use super::config_and_defaults::ReadRepair;
-use super::coordinate::Phase;
-use super::reads::{merged, who_holds};
-use super::replica::{Arrival, Then};
+use super::coordinate::RequestPhase;
+use super::reads::{merge_replies, replicas_holding};
+use super::replica::{AfterMerge, Arrival};
 use super::version::Versions;
-use super::{Leaderless, LeaderlessMessage, LeaderlessNote, Way};
+use super::{ArrivalPath, Leaderless, LeaderlessMessage, LeaderlessNote};
 
 impl Leaderless {
     /// Sends the merged versions to replicas that replied with older ones.
-    pub(super) fn mend_behind(&mut self, request: RequestId, out: &mut Effects<Self>) {
+    pub(super) fn repair_stale_replicas(&mut self, request: RequestId, out: &mut Effects<Self>) {
         if self.config.read_repair == ReadRepair::Off {
             return;
         }
         let Some(coordination) = self.open.get_mut(&request) else { return };
-        let Phase::Read { replies, .. } = &mut coordination.phase else { return };
+        let RequestPhase::Read { replies, .. } = &mut coordination.phase else { return };
         if replies.windows(2).all(|pair| pair[0].1 == pair[1].1) {
             // The common case: all replicas agree.
             return;
         }
-        let Some(found) = merged(replies) else { return };
+        let Some(found) = merge_replies(replies) else { return };
         let repliers: NodeSet = replies.iter().map(|(node, _)| *node).collect();
-        let behind = repliers.difference(who_holds(replies, &found));
+        let behind = repliers.difference(replicas_holding(replies, &found));
         if behind.is_empty() {
             return;
         }
@@ -43,6 +43,9 @@ impl Leaderless {
     }
 
     pub(super) fn on_repair(&mut self, from: NodeId, key: Key, versions: Versions, out: &mut Effects<Self>) {
-        self.receive(Arrival { from, key, versions, way: Way::ReadRepair, then: Then::Nothing }, out);
+        self.receive(
+            Arrival { from, key, versions, path: ArrivalPath::ReadRepair, after_merge: AfterMerge::Nothing },
+            out,
+        );
     }
 }

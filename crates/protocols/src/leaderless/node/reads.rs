@@ -1,6 +1,6 @@
-//! Reads: ask replicas what they hold, answer with all of the first R replies merged. With blocking read repair the answer is
-//! first written back until W replicas hold it, so that no later read finds less (Attiya, Bar-Noy and Dolev, "Sharing Memory
-//! Robustly in Message-Passing Systems", 1995).
+//! Reads: query the replicas and return the merge of the first R responses. With blocking read repair the result is
+//! first written back until W replicas hold it, so that no later read returns something older (Attiya, Bar-Noy and
+//! Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995).
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 use netsplit_sim::protocol::{Effects, Key, Level, Reply, Request, Update};
@@ -8,69 +8,72 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::breaks::Break;
 use super::config_and_defaults::{Coordinator, Fanout, ReadRepair};
-use super::coordinate::{Coordination, Phase};
+use super::coordinate::{Coordination, RequestPhase};
 use super::placement::Targets;
-use super::replica::{Arrival, Own, Then};
+use super::replica::{AfterMerge, Arrival, LocalResponse};
 use super::version::Versions;
-use super::{Leaderless, LeaderlessMessage, READ_WAIT, WRITE_BACK_WAIT, Way};
+use super::{ArrivalPath, Leaderless, LeaderlessMessage, READ_WAIT, WRITE_BACK_WAIT};
 
 impl Leaderless {
     pub(super) fn begin_read(
         &mut self,
         request: &Request,
-        asker: Option<NodeId>,
+        forwarder: Option<NodeId>,
         targets: &Targets,
         out: &mut Effects<Self>,
     ) {
-        let need = self.read_need(&request.operation.update);
-        if self.has_enough(request, asker, (targets, need), out) {
-            self.ask(request, asker, (targets, need, None), out);
+        let need = self.read_quorum(&request.operation.update);
+        if self.check_enough_alive(request, forwarder, (targets, need), out) {
+            self.query_replicas(request, forwarder, (targets, need, None), out);
         }
     }
 
     /// Asks R replicas for the latest timestamp of a key before a write to it begins. Then a later write has a later timestamp,
     /// whatever the clocks say (N. Lynch and A. Shvartsman, "Robust Emulation of Shared Memory Using Dynamic
     /// Quorum-Acknowledged Broadcasts", 1997).
-    pub(super) fn ask_first(
+    pub(super) fn begin_timestamp_query(
         &mut self,
         request: Box<Request>,
-        asker: Option<NodeId>,
+        forwarder: Option<NodeId>,
         targets: &Targets,
         out: &mut Effects<Self>,
     ) {
         let need = self.config.r;
-        if self.has_enough(&request, asker, (targets, need.max(self.write_need())), out) {
-            self.ask(&request, asker, (targets, need, Some(request.clone())), out);
+        if self.check_enough_alive(&request, forwarder, (targets, need.max(self.write_quorum())), out) {
+            self.query_replicas(&request, forwarder, (targets, need, Some(request.clone())), out);
         }
     }
 
-    /// Asks replicas what they hold, for a read or for a write that asks first.
-    fn ask(
+    /// Requests the replicas' versions of a key, for a read or for a write's timestamp query.
+    fn query_replicas(
         &mut self,
         request: &Request,
-        asker: Option<NodeId>,
+        forwarder: Option<NodeId>,
         (targets, need, write): (&Targets, u8, Option<Box<Request>>),
         out: &mut Effects<Self>,
     ) {
-        let asked = self.whom_to_ask(request.id, targets, need);
+        let asked = self.choose_read_replicas(request.id, targets, need);
         let is_own = asked.contains(self.id);
         let wait = self.begin_wait(READ_WAIT, request.id, (asked, usize::from(need) - usize::from(is_own)), out);
         for node in asked.without(self.id).iter() {
             out.send(node, LeaderlessMessage::Get { request: request.id, key: request.operation.key.clone() });
         }
-        let phase = Phase::Read { asked, replies: Vec::new(), declined: NodeSet::EMPTY, need, write };
+        let phase = RequestPhase::Read { asked, replies: Vec::new(), declined: NodeSet::EMPTY, need, write };
         let key = request.operation.key.clone();
         let context = request.context.clone();
-        self.watch(Coordination { request: request.id, key, asker, is_answered: false, phase, context, wait }, out);
+        self.track_request(
+            Coordination { request: request.id, key, asker: forwarder, is_answered: false, phase, context, wait },
+            out,
+        );
         if is_own {
             let held = self.store.get(&request.operation.key).cloned();
-            self.when_durable(Own::Reads(request.id, held), out);
+            self.count_when_durable(LocalResponse::Read(request.id, held), out);
         }
     }
 
     /// How many replies a read waits for: R, unless the read has a level of its own. A strong one waits for N-W+1, so that one of
     /// them has taken part in each acknowledged write.
-    fn read_need(&self, update: &Update) -> u8 {
+    fn read_quorum(&self, update: &Update) -> u8 {
         match update {
             Update::ReadAt(Level::Fast) => 1,
             Update::ReadAt(Level::Strong) => self.config.n + 1 - self.config.w,
@@ -80,10 +83,10 @@ impl Leaderless {
 
     /// The replicas to read from: all N, or only as many as are needed. A coordinator that is a replica comes first, then nodes
     /// that seem alive, in an order that varies between requests.
-    fn whom_to_ask(&self, request: RequestId, targets: &Targets, need: u8) -> NodeSet {
-        let everybody = targets.iter().map(|(node, _)| *node);
+    fn choose_read_replicas(&self, request: RequestId, targets: &Targets, need: u8) -> NodeSet {
+        let all = targets.iter().map(|(node, _)| *node);
         if self.config.read_fanout == Fanout::All {
-            return everybody.collect();
+            return all.collect();
         }
         let rank = |node: NodeId| {
             let is_own = self.config.coordinator == Coordinator::Replica || self.config.causal;
@@ -94,7 +97,7 @@ impl Leaderless {
             name[6] = node.0;
             (!is_first, !self.is_alive(node), xxh64(&name, 0))
         };
-        let mut ranked: Vec<NodeId> = everybody.collect();
+        let mut ranked: Vec<NodeId> = all.collect();
         netsplit_sim::base::sort_by_key(&mut ranked, |node| rank(*node));
         ranked.into_iter().take(usize::from(need)).collect()
     }
@@ -110,13 +113,14 @@ impl Leaderless {
         let (own, must_count_own) = (self.id, self.config.causal);
         let Some(coordination) = self.open.get_mut(&request) else { return };
         let (wait, is_answered) = (coordination.wait, coordination.is_answered);
-        let Phase::Read { asked, replies, declined, need, .. } = &mut coordination.phase else { return };
+        let RequestPhase::Read { asked, replies, declined, need, .. } = &mut coordination.phase else { return };
         if replies.iter().any(|(node, _)| *node == from) {
             // A duplicated message must not count twice.
             return;
         }
         replies.push((from, versions));
-        // Causal order needs the coordinator's own copy, which is known to hold what the client has seen.
+        // Causal consistency needs the coordinator's own response, since only it is known to have what the client has
+        // seen.
         let has_own = !must_count_own || replies.iter().any(|(node, _)| *node == own);
         let (is_enough, is_all) =
             (replies.len() >= usize::from(*need) && has_own, replies.len() == asked.difference(*declined).len());
@@ -126,48 +130,48 @@ impl Leaderless {
         if is_enough && !is_answered {
             self.end_read(request, out);
         } else if is_answered {
-            self.mend_behind(request, out);
+            self.repair_stale_replicas(request, out);
         }
-        // A write that has asked first is under way by now, and still waits for acknowledgements.
-        let is_over = |open: &Coordination| open.is_answered && matches!(open.phase, Phase::Read { .. });
+        // If this was a timestamp query, its write has begun by now and is still waiting for acknowledgements.
+        let is_over = |open: &Coordination| open.is_answered && matches!(open.phase, RequestPhase::Read { .. });
         if is_all && self.open.get(&request).is_some_and(|open| is_over(open)) {
             self.open.remove(&request);
         }
     }
 
-    /// Ends a read once R replicas have replied: merges their versions, and answers or writes back. A write that has asked first
-    /// begins.
+    /// Ends a read once R replicas have responded: merges their versions, then replies or writes back. After a
+    /// timestamp query, begins the write instead.
     fn end_read(&mut self, request: RequestId, out: &mut Effects<Self>) {
         let Some(coordination) = self.open.get_mut(&request) else { return };
-        let Phase::Read { replies, write, .. } = &mut coordination.phase else { return };
+        let RequestPhase::Read { replies, write, .. } = &mut coordination.phase else { return };
         if let Some(write) = write.take() {
-            let (found, wait, asker) = (merged(replies), coordination.wait, coordination.asker);
+            let (found, wait, forwarder) = (merge_replies(replies), coordination.wait, coordination.asker);
             self.open.remove(&request);
-            // The write waits as long for the others as the question did.
+            // The write gets a fresh timeout of its own.
             self.deadlines.retain(|(_, other)| *other != request);
-            out.settle(wait);
+            out.end_wait(wait);
             let targets = self.targets(&write.operation.key);
-            return self.begin_write(&write, asker, (targets, found), out);
+            return self.begin_write(&write, forwarder, (targets, found), out);
         }
         let Some(coordination) = self.open.get(&request) else { return };
-        let Phase::Read { replies, .. } = &coordination.phase else { return };
+        let RequestPhase::Read { replies, .. } = &coordination.phase else { return };
         let key = coordination.key.clone();
-        let Some(found) = merged(replies) else {
-            return self.answer(request, Reply::read(None), out);
+        let Some(found) = merge_replies(replies) else {
+            return self.reply_once(request, Reply::read(None), out);
         };
-        let holders: NodeSet = who_holds(replies, &found);
+        let holders: NodeSet = replicas_holding(replies, &found);
         let is_safe = holders.len() >= usize::from(self.config.w);
         if self.config.read_repair == ReadRepair::Blocking && !is_safe {
             return self.begin_write_back(request, &key, found, holders, out);
         }
-        self.answer(request, self.reply_with(coordination, &found), out);
-        self.mend_behind(request, out);
+        self.reply_once(request, self.read_reply(coordination, &found), out);
+        self.repair_stale_replicas(request, out);
     }
 
-    fn reply_with(&self, open: &Coordination, found: &Versions) -> Reply {
+    fn read_reply(&self, open: &Coordination, found: &Versions) -> Reply {
         let values = found.resolved(self.config.conflicts_of(&open.key));
         let context = match self.config.causal {
-            true => self.past_after(&open.context, &open.key, found, true),
+            true => self.context_after(&open.context, &open.key, found, true),
             false => found.context(),
         };
         Reply::Done { values, context, swapped: true }
@@ -182,7 +186,7 @@ impl Leaderless {
         out: &mut Effects<Self>,
     ) {
         let Some(mut coordination) = self.open.remove(&request) else { return };
-        out.settle(coordination.wait);
+        out.end_wait(coordination.wait);
         let mut targets = self.targets(key);
         targets.retain(|(node, _)| !holders.contains(*node));
         let behind: NodeSet = targets.iter().map(|(node, _)| *node).collect();
@@ -190,41 +194,41 @@ impl Leaderless {
         coordination.wait = self.begin_wait(WRITE_BACK_WAIT, request, (behind, usize::from(need) - holders.len()), out);
         for (node, hint_for) in targets.iter().copied().filter(|(node, _)| *node != self.id) {
             let (key, versions) = (key.clone(), found.clone());
-            out.send(node, LeaderlessMessage::Put { request, key, versions, hint_for, way: Way::WriteBack });
+            out.send(node, LeaderlessMessage::Put { request, key, versions, hint_for, way: ArrivalPath::WriteBack });
         }
         let is_own = behind.contains(self.id);
         if is_own && !self.config.causal {
-            self.take(self.id, key, &found, Way::WriteBack, out);
+            self.merge_versions(self.id, key, &found, ArrivalPath::WriteBack, out);
             let home = targets.iter().find(|(node, _)| *node == self.id).and_then(|(_, hint_for)| *hint_for);
             if let Some(home) = home {
-                self.keep_hint(home, key, true, out);
+                self.store_hint(home, key, true, out);
             }
         }
-        coordination.phase = Phase::WriteBack { holders, need, found: found.clone() };
+        coordination.phase = RequestPhase::WriteBack { holders, need, found: found.clone() };
         self.open.insert(request, coordination);
         if self.config.breaks(Break::AnswerBeforeWriteBack) {
             return self.end_write_back(request, out);
         }
         if is_own && self.config.causal {
-            let (from, key, then) = (self.id, key.clone(), Then::CountOwn(request));
-            self.receive(Arrival { from, key, versions: found, way: Way::WriteBack, then }, out);
+            let (from, key, then) = (self.id, key.clone(), AfterMerge::AcknowledgeLocally(request));
+            self.receive(Arrival { from, key, versions: found, path: ArrivalPath::WriteBack, after_merge: then }, out);
         } else if is_own {
-            self.when_durable(Own::Acknowledges(request), out);
+            self.count_when_durable(LocalResponse::Ack(request), out);
         }
     }
 
-    /// Answers a read once enough replicas hold its result.
+    /// Replies to a read once enough replicas hold its result.
     pub(super) fn end_write_back(&mut self, request: RequestId, out: &mut Effects<Self>) {
         let Some(coordination) = self.open.get(&request) else { return };
-        let Phase::WriteBack { found, .. } = &coordination.phase else { return };
-        let reply = self.reply_with(coordination, found);
-        self.answer(request, reply, out);
+        let RequestPhase::WriteBack { found, .. } = &coordination.phase else { return };
+        let reply = self.read_reply(coordination, found);
+        self.reply_once(request, reply, out);
         self.open.remove(&request);
     }
 }
 
 /// All replies merged; none if no replica has the key.
-pub(super) fn merged(replies: &[(NodeId, Option<Versions>)]) -> Option<Versions> {
+pub(super) fn merge_replies(replies: &[(NodeId, Option<Versions>)]) -> Option<Versions> {
     let mut held = replies.iter().filter_map(|(_, versions)| versions.as_ref());
     let mut found = held.next()?.clone();
     for versions in held {
@@ -234,6 +238,6 @@ pub(super) fn merged(replies: &[(NodeId, Option<Versions>)]) -> Option<Versions>
 }
 
 /// The replicas that replied with exactly these versions.
-pub(super) fn who_holds(replies: &[(NodeId, Option<Versions>)], found: &Versions) -> NodeSet {
+pub(super) fn replicas_holding(replies: &[(NodeId, Option<Versions>)], found: &Versions) -> NodeSet {
     replies.iter().filter(|(_, versions)| versions.as_ref() == Some(found)).map(|(node, _)| *node).collect()
 }

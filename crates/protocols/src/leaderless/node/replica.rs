@@ -4,91 +4,91 @@ use netsplit_sim::base::{NodeId, PersistToken, RequestId};
 use netsplit_sim::protocol::{Effects, Key};
 
 use super::breaks::Break;
-use super::placement::sharers_in;
+use super::placement::peer_replicas;
 use super::version::Versions;
-use super::{Leaderless, LeaderlessMessage, Way};
+use super::{ArrivalPath, Leaderless, LeaderlessMessage};
 
-/// Received versions.
+/// Versions of a key received from a node, with how they arrived and what to do after merging them.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arrival {
     pub(super) from: NodeId,
     pub(super) key: Key,
     pub(super) versions: Versions,
-    pub(super) way: Way,
-    pub(super) then: Then,
+    pub(super) path: ArrivalPath,
+    pub(super) after_merge: AfterMerge,
 }
 
-/// What follows once they are merged.
+/// What to do once received versions are merged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Then {
+pub(super) enum AfterMerge {
     /// No follow-up.
     Nothing,
-    /// Acknowledge a write or write-back, and keep a hint if this node stands in for another.
+    /// Acknowledge a write or write-back, and keep a hint if this node is a fallback for another.
     AcknowledgePut { request: RequestId, hint_for: Option<NodeId> },
-    /// Acknowledge a hint, so that its keeper can drop it.
+    /// Acknowledge a handoff, so that the sender can drop its hint.
     AcknowledgeHint { generation: u64 },
-    /// Count this node's own copy for a write-back that it coordinates.
-    CountOwn(RequestId),
+    /// Count this node towards the quorum of a write-back that it coordinates.
+    AcknowledgeLocally(RequestId),
 }
 
 impl Arrival {
     /// Whether a later arrival replaces this one: it is the same, or a newer offer of the same key by the same node.
     pub(super) fn is_replaced_by(&self, later: &Self) -> bool {
-        let is_offer = |then: Then| matches!(then, Then::Nothing | Then::AcknowledgeHint { .. });
-        let is_same_offer = is_offer(self.then) && is_offer(later.then) && self.way == later.way;
-        self.from == later.from && self.key == later.key && (is_same_offer || self.then == later.then)
+        let is_offer = |then: AfterMerge| matches!(then, AfterMerge::Nothing | AfterMerge::AcknowledgeHint { .. });
+        let is_same_offer = is_offer(self.after_merge) && is_offer(later.after_merge) && self.path == later.path;
+        self.from == later.from && self.key == later.key && (is_same_offer || self.after_merge == later.after_merge)
     }
 }
 
-/// How this node's own copy counts for a request that it coordinates, once it is durable.
+/// A coordinator's own response to a request, which counts towards the quorum once it is durable.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Own {
-    /// As an acknowledgement.
-    Acknowledges(RequestId),
-    /// As a reply, with the versions that were held when the read began: later ones may not be durable yet.
-    Reads(RequestId, Option<Versions>),
+pub(super) enum LocalResponse {
+    /// An acknowledgement of a write or write-back.
+    Ack(RequestId),
+    /// A read response, with the versions held when the read began: later ones may not be durable yet.
+    Read(RequestId, Option<Versions>),
 }
 
 impl Leaderless {
     /// Merges received versions, or with causal order first holds them back.
     pub(super) fn receive(&mut self, arrival: Arrival, out: &mut Effects<Self>) {
-        if self.config.causal { self.hold_back(arrival) } else { self.take_up(arrival, out) }
+        if self.config.causal { self.hold_back(arrival) } else { self.apply_arrival(arrival, out) }
     }
 
-    /// Merges received versions, and does what follows.
-    pub(super) fn take_up(&mut self, arrival: Arrival, out: &mut Effects<Self>) {
-        let Arrival { from, key, versions, way, then } = arrival;
-        self.take(from, &key, &versions, way, out);
+    /// Merges received versions, then carries out their follow-up action.
+    pub(super) fn apply_arrival(&mut self, arrival: Arrival, out: &mut Effects<Self>) {
+        let Arrival { from, key, versions, path: way, after_merge: then } = arrival;
+        self.merge_versions(from, &key, &versions, way, out);
         match then {
-            Then::Nothing => {}
-            Then::AcknowledgePut { request, hint_for } => {
+            AfterMerge::Nothing => {}
+            AfterMerge::AcknowledgePut { request, hint_for } => {
                 if let Some(home) = hint_for {
-                    self.keep_hint(home, &key, true, out);
+                    self.store_hint(home, &key, true, out);
                 }
-                out.send_after(self.must_be_durable(), from, LeaderlessMessage::PutAck { request });
+                out.send_after(self.reply_barrier(), from, LeaderlessMessage::PutAck { request });
             }
-            Then::AcknowledgeHint { generation } => {
-                out.send_after(self.must_be_durable(), from, LeaderlessMessage::HandoffAck { key, generation });
+            AfterMerge::AcknowledgeHint { generation } => {
+                out.send_after(self.reply_barrier(), from, LeaderlessMessage::HandoffAck { key, generation });
             }
-            Then::CountOwn(request) => self.when_durable(Own::Acknowledges(request), out),
+            AfterMerge::AcknowledgeLocally(request) => self.count_when_durable(LocalResponse::Ack(request), out),
         }
     }
 
     pub(super) fn on_get(&mut self, from: NodeId, request: RequestId, key: &Key, out: &mut Effects<Self>) {
-        if !self.copy_counts(key) {
+        if !self.can_serve_reads(key) {
             return out.send(from, LeaderlessMessage::NotYet { request });
         }
         let versions = self.store.get(key).cloned();
-        out.send_after(self.must_be_durable(), from, LeaderlessMessage::GetReply { request, versions });
+        out.send_after(self.reply_barrier(), from, LeaderlessMessage::GetReply { request, versions });
     }
 
     /// Merges versions into those held. Returns whether anything has changed.
-    pub(super) fn take(
+    pub(super) fn merge_versions(
         &mut self,
         from: NodeId,
         key: &Key,
         versions: &Versions,
-        way: Way,
+        way: ArrivalPath,
         out: &mut Effects<Self>,
     ) -> bool {
         let before = self.store.get(key);
@@ -96,46 +96,52 @@ impl Leaderless {
             // A replica that still has a tombstone past its grace period must not bring it back here.
             return false;
         }
-        let mut after = before.cloned().unwrap_or_else(|| self.nothing(key));
+        let mut after = before.cloned().unwrap_or_else(|| self.empty_versions(key));
         let notes = after.merge(versions);
-        let is_overwritten = (self.config.breaks(Break::RepairOverwrites) && way != Way::Write)
+        let is_overwritten = (self.config.breaks(Break::RepairOverwrites) && way != ArrivalPath::Write)
             || self.config.breaks(Break::LastArrivalWins);
         if is_overwritten {
             after = versions.clone();
         }
         let has_changed = before != Some(&after);
-        self.account(key, (from, way), (notes, &after), out);
+        self.note_merge(key, (from, way), (notes, &after), out);
         if has_changed {
-            self.keep(key, Some(after), None, out);
+            self.store_versions(key, Some(after), None, out);
         }
         has_changed
     }
 
     /// Stores the new versions of a key: in memory, in the Merkle trees and on disk.
-    pub(super) fn keep(&mut self, key: &Key, versions: Option<Versions>, minted: Option<u64>, out: &mut Effects<Self>) {
+    pub(super) fn store_versions(
+        &mut self,
+        key: &Key,
+        versions: Option<Versions>,
+        minted: Option<u64>,
+        out: &mut Effects<Self>,
+    ) {
         let has_tombstones = !self.config.breaks(Break::TreeWithoutTombstones);
-        let sharers = |key: &Key| sharers_in(&self.ring, &self.homes, self.id, key);
+        let sharers = |key: &Key| peer_replicas(&self.ring, &self.preference_lists, self.id, key);
         self.store.set(key, versions.clone(), minted, sharers, has_tombstones);
         self.persist(super::LeaderlessChange::Cell { key: key.clone(), versions, minted }, out);
     }
 
     /// The pending disk write that a reply must wait for, if any.
-    pub(super) fn must_be_durable(&self) -> Option<PersistToken> {
-        self.writes.latest_pending().filter(|_| !self.config.breaks(Break::AcknowledgeBeforePersisting))
+    pub(super) fn reply_barrier(&self) -> Option<PersistToken> {
+        self.disk_writes.latest_pending().filter(|_| !self.config.breaks(Break::AcknowledgeBeforePersisting))
     }
 
-    /// Counts this node's own copy for a request once it is durable.
-    pub(super) fn when_durable(&mut self, own: Own, out: &mut Effects<Self>) {
-        match self.must_be_durable() {
-            Some(token) => self.writes.owe(token, own),
-            None => self.count_own(own, out),
+    /// Counts the coordinator's own response once pending disk writes are durable.
+    pub(super) fn count_when_durable(&mut self, response: LocalResponse, out: &mut Effects<Self>) {
+        match self.reply_barrier() {
+            Some(token) => self.disk_writes.defer(token, response),
+            None => self.count_local_response(response, out),
         }
     }
 
-    pub(super) fn count_own(&mut self, own: Own, out: &mut Effects<Self>) {
-        match own {
-            Own::Acknowledges(request) => self.on_put_ack(self.id, request, out),
-            Own::Reads(request, versions) => self.on_get_reply(self.id, request, versions, out),
+    pub(super) fn count_local_response(&mut self, response: LocalResponse, out: &mut Effects<Self>) {
+        match response {
+            LocalResponse::Ack(request) => self.on_put_ack(self.id, request, out),
+            LocalResponse::Read(request, versions) => self.on_get_reply(self.id, request, versions, out),
         }
     }
 }

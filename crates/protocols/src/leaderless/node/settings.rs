@@ -2,8 +2,10 @@
 
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::pacelc::minority;
-use netsplit_sim::protocol::settings::{Cost, Field, Number, Section, Setting, Settings, Value, Word};
-use netsplit_sim::protocol::{Class, Key, Otherwise, Role, WhenCut};
+use netsplit_sim::protocol::settings::{
+    ChoiceOption, Consequence, Field, NumberLimits, Section, Setting, SettingType, Settings,
+};
+use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise, Role};
 use netsplit_sim::{chosen, field, length, maybe_length, number};
 
 use super::breaks::{Break, RULES};
@@ -42,7 +44,7 @@ impl Settings for LeaderlessConfig {
             let all = "needs every node to hold every key: N must be the number of nodes";
             must(self.n == nodes, "causal", all);
             let rules = self.rules.iter().map(|rule| rule.conflicts);
-            let is_ordered = rules.chain([self.conflicts]).all(Conflicts::has_order);
+            let is_ordered = rules.chain([self.conflicts]).all(Conflicts::supports_causal_deps);
             must(is_ordered, "causal", "keeps no order for counters, sets and texts");
             must(
                 !self.ask_first,
@@ -63,28 +65,28 @@ impl Settings for LeaderlessConfig {
             );
             must(!self.ask_first, "ask_first", "cannot be used with `one_owner`: the owner knows the latest timestamp");
         }
-        if let Some(comparing) = &self.anti_entropy {
-            must(!comparing.interval.is_zero(), "anti_entropy", "must be longer than 0, or time would stand still");
-            must(comparing.depth <= AntiEntropy::DEPTH_MAX, "anti_entropy", "has trees deeper than 10 levels");
+        if let Some(settings) = &self.anti_entropy {
+            must(!settings.interval.is_zero(), "anti_entropy", "must be longer than 0, or time would stand still");
+            must(settings.depth <= AntiEntropy::DEPTH_MAX, "anti_entropy", "has trees deeper than 10 levels");
         }
         let is_patient = self.detector != Detector::Timeout(SimDuration::ZERO);
         must(is_patient, "detector", "must be longer than 0, or every node is suspected");
         found
     }
 
-    fn cost(rule: &str) -> Cost {
-        Break::named(rule).map_or(Cost::Writes, cost)
+    fn cost(rule: &str) -> Consequence {
+        Break::named(rule).map_or(Consequence::Writes, cost)
     }
 
-    /// Both sides of a cut can change a key if as many of its copies as a write needs can be on each side, or if others stand in for
-    /// them. A key with an owner is changed on one side at most.
+    /// Both sides of a partition can write a key if a write quorum fits on each side, or if fallback nodes make one up.
+    /// A key with an owner can be written on at most one side.
     fn class(&self, nodes: u8) -> Option<Class> {
         let asks_first = self.ask_first && self.conflicts == Conflicts::LastWriterWins;
         let need = if asks_first { self.r.max(self.w) } else { self.w };
-        let has_copies = 2 * need <= self.n || self.sloppy && self.detector != Detector::Off;
-        let conflicts = has_copies && need <= minority(nodes) && !self.one_owner;
-        let when_cut = if conflicts { WhenCut::Answer } else { WhenCut::Refuse };
-        let otherwise = if self.is_like_one_copy() { Otherwise::Wait } else { Otherwise::BeFast };
+        let has_replicas = 2 * need <= self.n || self.sloppy && self.detector != Detector::Off;
+        let conflicts = has_replicas && need <= minority(nodes) && !self.one_owner;
+        let when_cut = if conflicts { OnPartition::Answer } else { OnPartition::Refuse };
+        let otherwise = if self.is_linearizable() { Otherwise::Wait } else { Otherwise::BeFast };
         self.break_it.is_empty().then_some(Class::new(when_cut, otherwise))
     }
 
@@ -93,7 +95,7 @@ impl Settings for LeaderlessConfig {
     }
 }
 
-const REPLICAS: Number = Number::count(1, 9, "");
+const REPLICA_COUNT_RANGE: NumberLimits = NumberLimits::count(1, 9, "");
 
 const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
@@ -101,21 +103,21 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
         name: "Replicas of a key, N",
         phrase: "Each key is on {} replicas (N).",
         sentence: "How many replicas hold each key: N.",
-        value: Value::Number(REPLICAS, number!(n)),
+        value: SettingType::Number(REPLICA_COUNT_RANGE, number!(n)),
     },
     Setting {
         key: "r",
         name: "A read waits for, R",
         phrase: "A read waits for {} of them (R).",
         sentence: "How many replicas a read waits for: R.",
-        value: Value::Number(REPLICAS, number!(r)),
+        value: SettingType::Number(REPLICA_COUNT_RANGE, number!(r)),
     },
     Setting {
         key: "w",
         name: "A write waits for, W",
         phrase: "A write waits for {} of them (W).",
         sentence: "How many replicas a write waits for: W.",
-        value: Value::Number(REPLICAS, number!(w)),
+        value: SettingType::Number(REPLICA_COUNT_RANGE, number!(w)),
     },
     Setting {
         key: "sloppy",
@@ -123,21 +125,21 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
         phrase: "Others stand in for replicas that seem dead (sloppy quorum).",
         sentence: "Whether other nodes stand in for replicas that seem dead, so that any W live nodes are enough for a \
                    write, and any R for a read.",
-        value: Value::Switch(field!(sloppy)),
+        value: SettingType::Switch(field!(sloppy)),
     },
     Setting {
         key: "coordinator",
         name: "Coordinator",
         phrase: "A request is handled by {}.",
         sentence: "Which node handles a request.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word {
+                ChoiceOption {
                     key: "replica",
                     name: "a replica of the key",
                     sentence: "One of the key's own replicas. Its own copy counts at once.",
                 },
-                Word {
+                ChoiceOption {
                     key: "proxy",
                     name: "the node that was asked",
                     sentence: "The node that the client asked, even if it holds no copy.",
@@ -151,10 +153,10 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
         name: "A read asks",
         phrase: "A read asks {}.",
         sentence: "How many replicas a read asks.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "all", name: "all N", sentence: "All N. The first R answers count." },
-                Word { key: "quorum", name: "R only", sentence: "Only R, preferring those that seem alive." },
+                ChoiceOption { key: "all", name: "all N", sentence: "All N. The first R answers count." },
+                ChoiceOption { key: "quorum", name: "R only", sentence: "Only R, preferring those that seem alive." },
             ],
             chosen!(read_fanout: Fanout [All, Quorum]),
         ),
@@ -164,48 +166,52 @@ const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
         name: "The coordinator waits",
         phrase: "The coordinator gives up after {}.",
         sentence: "How long the node that handles a request waits for the others.",
-        value: Value::Number(Number::TIMER, length!(request_timeout)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(request_timeout)),
     },
 ];
 
-/// The rules for versions that conflict, in the order of [`Conflicts`].
+/// The choices for conflict resolution, in the order of [`Conflicts`].
 #[doc(hidden)]
-pub const CONFLICTS: [Word; 9] = [
-    Word {
+pub const CONFLICTS: [ChoiceOption; 9] = [
+    ChoiceOption {
         key: "last_writer_wins",
         name: "last writer wins",
         sentence: "The write with the later timestamp stays. Timestamps come from the clocks of the servers that took \
                    the writes.",
     },
-    Word {
+    ChoiceOption {
         key: "siblings",
         name: "siblings: let the reader choose",
         sentence: "Versions that have not seen each other all stay, and a read returns all of them.",
     },
-    Word { key: "union", name: "siblings: merge lists", sentence: "Like siblings, but a read merges their lists." },
-    Word {
+    ChoiceOption {
+        key: "union",
+        name: "siblings: merge lists",
+        sentence: "Like siblings, but a read merges their lists.",
+    },
+    ChoiceOption {
         key: "highest",
         name: "siblings: the highest",
         sentence: "Like siblings, but a read takes the highest number.",
     },
-    Word { key: "counter", name: "a counter", sentence: "A counter: every addition counts." },
-    Word {
+    ChoiceOption { key: "counter", name: "a counter", sentence: "A counter: every addition counts." },
+    ChoiceOption {
         key: "set",
         name: "a set",
         sentence: "A set in which an addition wins over a removal that has not seen it.",
     },
-    Word {
+    ChoiceOption {
         key: "text",
         name: "a text",
         sentence: "A text that many people edit at once. Every letter keeps its place, and deleted letters stay \
                    deleted.",
     },
-    Word {
+    ChoiceOption {
         key: "two_phase_set",
         name: "a set: removed for good",
         sentence: "A two-phase set: an element that was removed once never comes back.",
     },
-    Word {
+    ChoiceOption {
         key: "lww_set",
         name: "a set: last writer wins",
         sentence: "A set in which the later timestamp decides for each element, whether it was an addition or a \
@@ -213,11 +219,11 @@ pub const CONFLICTS: [Word; 9] = [
     },
 ];
 
-const COMPARING: &str = "How replicas compare their copies, using hash trees.";
+const ANTI_ENTROPY_HELP: &str = "How replicas compare their copies, using hash trees.";
 #[doc(hidden)]
-pub const COMPARE_INTERVAL: &str = "How often a replica compares its copy with another one, in turn.";
+pub const ANTI_ENTROPY_INTERVAL_HELP: &str = "How often a replica compares its copy with another one, in turn.";
 #[doc(hidden)]
-pub const COMPARE_RATE: &str = "The most bytes of versions per second that a replica sends to all others \
+pub const ANTI_ENTROPY_RATE_HELP: &str = "The most bytes of versions per second that a replica sends to all others \
                                        together. A leaf of the tree is always sent whole.";
 
 const REPAIR: [Setting<LeaderlessConfig>; 14] = [
@@ -226,19 +232,19 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         name: "Conflicts",
         phrase: "Conflicts are settled by {}.",
         sentence: "What happens to versions that conflict.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &CONFLICTS,
             Field { get: |it| it.conflicts as usize, set: |it, at| it.conflicts = Conflicts::ALL[at] },
         ),
     },
-    Setting { key: "rules", name: "", phrase: "", sentence: "Keys with their own rule.", value: Value::Table },
+    Setting { key: "rules", name: "", phrase: "", sentence: "Keys with their own rule.", value: SettingType::Table },
     Setting {
         key: "causal",
         name: "Causal order",
         phrase: "A write shows only with all that its writer had seen (causal order).",
         sentence: "Whether a write records what its writer had seen, so that servers show it only together with all of \
                    that. This keeps causal order across keys.",
-        value: Value::Switch(field!(causal)),
+        value: SettingType::Switch(field!(causal)),
     },
     Setting {
         key: "ask_first",
@@ -246,7 +252,7 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         phrase: "A write first asks for the latest timestamp.",
         sentence: "Whether a write first asks R replicas for the latest timestamp and takes a later one, so that wrong \
                    clocks lose no write. Only where the last writer wins.",
-        value: Value::Switch(field!(ask_first)),
+        value: SettingType::Switch(field!(ask_first)),
     },
     Setting {
         key: "one_owner",
@@ -254,18 +260,18 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         phrase: "One owner takes all writes of a key.",
         sentence: "Whether the first of a key's replicas owns it and takes all its writes, so that none conflict. Who cannot \
                    reach the owner cannot write. Only where the last writer wins.",
-        value: Value::Switch(field!(one_owner)),
+        value: SettingType::Switch(field!(one_owner)),
     },
     Setting {
         key: "read_repair",
         name: "Read repair",
         phrase: "A read repairs old copies: {}.",
         sentence: "Whether a read updates replicas that are behind.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "off", name: "no", sentence: "Never." },
-                Word { key: "async", name: "after the answer", sentence: "After the read has been answered." },
-                Word {
+                ChoiceOption { key: "off", name: "no", sentence: "Never." },
+                ChoiceOption { key: "async", name: "after the answer", sentence: "After the read has been answered." },
+                ChoiceOption {
                     key: "blocking",
                     name: "before the answer",
                     sentence: "Before the read is answered: W replicas must hold the value first.",
@@ -279,36 +285,36 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         name: "Hints",
         phrase: "Others keep the writes that a replica misses (hints).",
         sentence: "Whether other nodes keep the writes that a replica has missed, to hand them over later.",
-        value: Value::Switch(field!(hinted_handoff)),
+        value: SettingType::Switch(field!(hinted_handoff)),
     },
     Setting {
         key: "handoff_interval",
         name: "Hints are offered every",
         phrase: "Hints are offered every {}.",
         sentence: "How often a node tries to hand over the hints it keeps.",
-        value: Value::Number(Number::TIMER, length!(handoff_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(handoff_interval)),
     },
     Setting {
         key: "hint_expiry",
         name: "Hints are kept for",
         phrase: "Hints are kept for {} (empty: for ever).",
         sentence: "How long a hint is kept. If left out, forever.",
-        value: Value::Number(Number { min: 1_000, ..Number::KEPT }, maybe_length!(hint_expiry)),
+        value: SettingType::Number(NumberLimits { min: 1_000, ..NumberLimits::RETENTION }, maybe_length!(hint_expiry)),
     },
     Setting {
         key: "hint_window",
         name: "Hints are collected for",
         phrase: "Hints are collected for {} (empty: for ever).",
         sentence: "How long after a replica went away hints are still collected for it. If left out, always.",
-        value: Value::Number(Number { min: 1_000, ..Number::KEPT }, maybe_length!(hint_window)),
+        value: SettingType::Number(NumberLimits { min: 1_000, ..NumberLimits::RETENTION }, maybe_length!(hint_window)),
     },
-    Setting { key: "anti_entropy", name: "", phrase: "", sentence: COMPARING, value: Value::Table },
+    Setting { key: "anti_entropy", name: "", phrase: "", sentence: ANTI_ENTROPY_HELP, value: SettingType::Table },
     Setting {
         key: "",
         name: "Replicas compare",
         phrase: "Replicas compare their copies (anti-entropy).",
-        sentence: COMPARING,
-        value: Value::Switch(Field {
+        sentence: ANTI_ENTROPY_HELP,
+        value: SettingType::Switch(Field {
             get: |it| it.anti_entropy.is_some(),
             set: |it, is_on| {
                 let before = it.anti_entropy.take();
@@ -320,12 +326,12 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         key: "",
         name: "Compare every",
         phrase: "They compare every {}.",
-        sentence: COMPARE_INTERVAL,
-        value: Value::Number(
-            Number::TIMER,
+        sentence: ANTI_ENTROPY_INTERVAL_HELP,
+        value: SettingType::Number(
+            NumberLimits::TIMER,
             Field {
                 get: |it| Some(it.anti_entropy.as_ref()?.interval.0),
-                set: |it, length| compare(it, length, |it, length| it.interval = SimDuration(length)),
+                set: |it, length| set_anti_entropy(it, length, |it, length| it.interval = SimDuration(length)),
             },
         ),
     },
@@ -333,19 +339,19 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
         key: "",
         name: "Send at most",
         phrase: "For that they send at most {}.",
-        sentence: COMPARE_RATE,
-        value: Value::Number(
-            Number::count(1, 1_000_000_000, "B/s"),
+        sentence: ANTI_ENTROPY_RATE_HELP,
+        value: SettingType::Number(
+            NumberLimits::count(1, 1_000_000_000, "B/s"),
             Field {
                 get: |it| Some(it.anti_entropy.as_ref()?.bytes_per_second.into()),
-                set: |it, rate| compare(it, rate, |it, rate| it.bytes_per_second = rate as u32),
+                set: |it, rate| set_anti_entropy(it, rate, |it, rate| it.bytes_per_second = rate as u32),
             },
         ),
     },
 ];
 
 /// Changes a setting of anti-entropy, which turns it on.
-fn compare(it: &mut LeaderlessConfig, number: Option<u64>, change: fn(&mut AntiEntropy, u64)) {
+fn set_anti_entropy(it: &mut LeaderlessConfig, number: Option<u64>, change: fn(&mut AntiEntropy, u64)) {
     if let Some(number) = number {
         change(it.anti_entropy.get_or_insert_with(AntiEntropy::default), number);
     }
@@ -357,18 +363,18 @@ const DELETIONS: [Setting<LeaderlessConfig>; 2] = [
         name: "Deletions are kept for",
         phrase: "A deletion is kept for {} (tombstone).",
         sentence: "How old a deletion must be before it is forgotten.",
-        value: Value::Number(Number::KEPT, length!(tombstone_grace)),
+        value: SettingType::Number(NumberLimits::RETENTION, length!(tombstone_grace)),
     },
     Setting {
         key: "compaction_interval",
         name: "Look for old deletions every",
         phrase: "Old ones are looked for every {}.",
         sentence: "How often replicas look for deletions that are old enough to be forgotten.",
-        value: Value::Number(Number::TIMER, length!(compaction_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(compaction_interval)),
     },
 ];
 
-const SUSPECTS: &str = "When a silent node is considered dead.";
+const DETECTOR_HELP: &str = "When a silent node is considered dead.";
 
 const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
     Setting {
@@ -376,36 +382,36 @@ const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
         name: "Nodes gossip every",
         phrase: "Nodes gossip every {}.",
         sentence: "How often a node tells another one which nodes it has heard from.",
-        value: Value::Number(Number::TIMER, length!(gossip_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(gossip_interval)),
     },
-    Setting { key: "detector", name: "", phrase: "", sentence: SUSPECTS, value: Value::Table },
+    Setting { key: "detector", name: "", phrase: "", sentence: DETECTOR_HELP, value: SettingType::Table },
     Setting {
         key: "",
         name: "Considered dead",
         phrase: "A silent node counts as dead: {}.",
-        sentence: SUSPECTS,
-        value: Value::Choice(
+        sentence: DETECTOR_HELP,
+        value: SettingType::Choice(
             &[
-                Word { key: "off", name: "never", sentence: "Every node counts as alive." },
-                Word {
+                ChoiceOption { key: "off", name: "never", sentence: "Every node counts as alive." },
+                ChoiceOption {
                     key: "timeout",
                     name: "after a silence",
                     sentence: "When nothing was heard from it for a set time.",
                 },
-                Word {
+                ChoiceOption {
                     key: "phi 5",
                     name: "suspicion 5",
                     sentence: "When a live node would be silent for this long only once in 100,000 times \
                                (phi-accrual).",
                 },
-                Word {
+                ChoiceOption {
                     key: "phi 8",
                     name: "suspicion 8",
                     sentence: "When a live node would be silent for this long only once in 100 million times \
                                (phi-accrual).",
                 },
             ],
-            Field { get: |it| detector_at(it.detector), set: set_detector },
+            Field { get: |it| detector_index(it.detector), set: set_detector },
         ),
     },
     Setting {
@@ -413,8 +419,8 @@ const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
         name: "After a silence of",
         phrase: "If silence decides, it must last {}.",
         sentence: "How long nothing must be heard from a node. Empty if silence alone does not decide.",
-        value: Value::Number(
-            Number::TIMER,
+        value: SettingType::Number(
+            NumberLimits::TIMER,
             Field {
                 get: |it| if let Detector::Timeout(silence) = it.detector { Some(silence.0) } else { None },
                 set: |it, silence| {
@@ -426,7 +432,7 @@ const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
 ];
 
 /// The index of a detector in the list of choices. For phi-accrual, the choice with the nearer threshold.
-fn detector_at(detector: Detector) -> usize {
+fn detector_index(detector: Detector) -> usize {
     match detector {
         Detector::Off => 0,
         Detector::Timeout(_) => 1,
@@ -436,14 +442,14 @@ fn detector_at(detector: Detector) -> usize {
 
 /// Sets the chosen detector. If it is in use already, its exact threshold stays.
 fn set_detector(it: &mut LeaderlessConfig, at: usize) {
-    if at != detector_at(it.detector) {
+    if at != detector_index(it.detector) {
         let silence = Detector::Timeout(SimDuration::from_millis(600));
         it.detector = [Detector::Off, silence, Detector::PhiMilli(5_000), Detector::PhiMilli(8_000)][at];
     }
 }
 
 /// The worst effect of switching a rule off.
-fn cost(rule: Break) -> Cost {
+fn cost(rule: Break) -> Consequence {
     match rule {
         Break::AcknowledgeBeforePersisting
         | Break::ServerVersionVectors
@@ -454,9 +460,9 @@ fn cost(rule: Break) -> Cost {
         | Break::NameBeforePersisting
         | Break::HintToAnyone
         | Break::WriteAtAnyReplica
-        | Break::ForgetHintWhenSent => Cost::Writes,
-        Break::AnswerBeforeQuorum | Break::AnswerBeforeWriteBack | Break::AnswerAfterErasure => Cost::Reads,
-        Break::TombstoneWithoutGrace => Cost::Deletions,
-        Break::TreeWithoutTombstones => Cost::Apart,
+        | Break::ForgetHintWhenSent => Consequence::Writes,
+        Break::AnswerBeforeQuorum | Break::AnswerBeforeWriteBack | Break::AnswerAfterErasure => Consequence::Reads,
+        Break::TombstoneWithoutGrace => Consequence::Deletions,
+        Break::TreeWithoutTombstones => Consequence::Apart,
     }
 }

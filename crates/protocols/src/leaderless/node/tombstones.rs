@@ -15,27 +15,27 @@ impl Leaderless {
     /// Whether this is a tombstone older than the grace period, by this replica's clock.
     pub(super) fn may_be_purged(&self, versions: &Versions) -> bool {
         let grace = self.config.tombstone_grace;
-        versions.deleted_for(self.now.wall).is_some_and(|age| age >= grace)
+        versions.tombstone_age(self.now.wall).is_some_and(|age| age >= grace)
     }
 
     pub(super) fn on_compaction_due(&mut self, out: &mut Effects<Self>) {
         let has_grace = !self.config.breaks(Break::TombstoneWithoutGrace);
         let is_due = |versions: &Versions| match has_grace {
             true => self.may_be_purged(versions),
-            false => versions.deleted_for(self.now.wall).is_some(),
+            false => versions.tombstone_age(self.now.wall).is_some(),
         };
-        // Keep tombstones that are still to be handed over by a hint.
+        // Keep tombstones that a hint still has to deliver.
         let due: Vec<Key> = self
             .store
             .iter()
-            .filter(|(key, versions)| is_due(versions) && !self.hints.is_about(key))
+            .filter(|(key, versions)| is_due(versions) && !self.hints.has_hint_for(key))
             .map(|(key, _)| key.clone())
             .collect();
         for key in due {
-            self.keep(&key, None, None, out);
+            self.store_versions(&key, None, None, out);
             out.note(LeaderlessNote::Purged { key });
         }
-        self.ask_again();
+        self.retry_missing_deps();
         self.start_compaction(out);
     }
 }

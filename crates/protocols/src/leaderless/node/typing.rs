@@ -1,6 +1,7 @@
-//! Text boxes at replicas. Typed text is applied here at once, without coordination, and sent to the key's other replicas: to
-//! each all edits that it is not known to have, so that they arrive in causal order. With hinted handoff, a hint for each replica
-//! makes sure that it gets them; otherwise anti-entropy finds what was lost. Where letters are placed is up to `data::rga`.
+//! Collaborative text. An edit is applied locally at once, without coordination, and sent to the key's other replicas.
+//! Each gets all the edits it is not known to have, so that they arrive in causal order. With hinted handoff, a hint
+//! for each replica ensures delivery; otherwise anti-entropy finds what was lost. `data::rga` decides where characters
+//! are placed.
 
 use std::sync::Arc;
 
@@ -8,8 +9,8 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::data::{Text, TextChange, VersionVector};
 use netsplit_sim::protocol::{Effects, Key, Typing};
 
-use super::elements::letters_of;
-use super::{Conflicts, Leaderless, LeaderlessMessage, LeaderlessNote, Versions, Way};
+use super::elements::text_to_content_notes;
+use super::{ArrivalPath, Conflicts, Leaderless, LeaderlessMessage, LeaderlessNote, Versions};
 
 impl Leaderless {
     pub(super) fn on_typed(&mut self, typing: Typing, out: &mut Effects<Self>) {
@@ -25,49 +26,54 @@ impl Leaderless {
         }
         let struck = before + typed - text.letters().len();
         out.note(LeaderlessNote::Typed { key: key.clone(), typed, struck });
-        self.keep(&key, Some(Versions::Text(Arc::new(text))), None, out);
-        let others: Vec<NodeId> = self.home(&key).iter().copied().filter(|home| *home != self.id).collect();
-        for home in others {
-            self.keep_hint(home, &key, !self.is_alive(home), out);
-            self.send_letters(home, &key, out);
+        self.store_versions(&key, Some(Versions::Text(Arc::new(text))), None, out);
+        let others: Vec<NodeId> =
+            self.preference_list(&key).iter().copied().filter(|replica| *replica != self.id).collect();
+        for replica in others {
+            self.store_hint(replica, &key, !self.is_alive(replica), out);
+            self.send_text_edits(replica, &key, out);
         }
     }
 
     /// The text under a key, empty at first; none if this node holds no text there.
     fn text_of(&self, key: &Key) -> Option<Arc<Text>> {
-        let is_here = self.config.conflicts_of(key) == Conflicts::Text && self.is_home(key);
-        if is_here { self.copy_of(key).text().cloned() } else { None }
+        let is_here = self.config.conflicts_of(key) == Conflicts::Text && self.is_replica_of(key);
+        if is_here { self.versions_or_empty(key).text().cloned() } else { None }
     }
 
     /// Sends another replica the edits that it is not known to have, once they are durable here.
-    pub(super) fn send_letters(&self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
+    pub(super) fn send_text_edits(&self, replica: NodeId, key: &Key, out: &mut Effects<Self>) {
         let Some(Versions::Text(text)) = self.store.get(key) else { return };
         let nothing = VersionVector::new();
-        let seen = self.heard.get(&(home, key.clone())).unwrap_or(&nothing);
+        let seen = self.acked_edits.get(&(replica, key.clone())).unwrap_or(&nothing);
         let changes: Vec<TextChange> = text.since(seen).cloned().collect();
-        out.send_after(self.must_be_named(key), home, LeaderlessMessage::Letters { key: key.clone(), changes });
+        out.send_after(
+            self.replication_barrier(key),
+            replica,
+            LeaderlessMessage::Letters { key: key.clone(), changes },
+        );
     }
 
-    pub(super) fn on_letters(&mut self, from: NodeId, key: Key, changes: Vec<TextChange>, out: &mut Effects<Self>) {
+    pub(super) fn on_text_edits(&mut self, from: NodeId, key: Key, changes: Vec<TextChange>, out: &mut Effects<Self>) {
         let Some(held) = self.text_of(&key) else { return };
         let mut text = Text::clone(&held);
         let notes = text.receive_all(changes).notes;
         let (has_changed, seen) = (text.seen() != held.seen(), text.seen().clone());
         let after = Versions::Text(Arc::new(text));
-        self.account(&key, (from, Way::Typing), (letters_of(notes), &after), out);
+        self.note_merge(&key, (from, ArrivalPath::Typing), (text_to_content_notes(notes), &after), out);
         if has_changed {
-            self.keep(&key, Some(after), None, out);
+            self.store_versions(&key, Some(after), None, out);
         }
-        out.send_after(self.must_be_durable(), from, LeaderlessMessage::LettersAck { key, seen });
+        out.send_after(self.reply_barrier(), from, LeaderlessMessage::LettersAck { key, seen });
     }
 
     /// Handles an acknowledgement of edits. Ends the hint once the other replica has all of them.
-    pub(super) fn on_letters_ack(&mut self, from: NodeId, key: Key, seen: &VersionVector, out: &mut Effects<Self>) {
-        let known = self.heard.entry((from, key.clone())).or_default();
+    pub(super) fn on_text_edits_ack(&mut self, from: NodeId, key: Key, seen: &VersionVector, out: &mut Effects<Self>) {
+        let known = self.acked_edits.entry((from, key.clone())).or_default();
         known.join(seen);
         let is_all = matches!(self.store.get(&key), Some(Versions::Text(text)) if known.includes(text.seen()));
         if is_all {
-            self.deliver_hint(from, &key, out);
+            self.mark_hint_delivered(from, &key, out);
         }
     }
 }

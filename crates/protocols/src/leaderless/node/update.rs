@@ -1,51 +1,52 @@
-//! Applies an operation to the versions that a replica holds. Operations that need the present value (add, append, include,
-//! exclude) are applied by a replica of the key to its own copy; whether two concurrent ones both count depends on the conflict
-//! rule.
+//! Applies an operation to the versions that a replica holds. Operations that need the current value (add, append,
+//! include, exclude) are applied by a replica of the key to its local versions; whether two concurrent ones both count
+//! depends on the conflict rule.
 
 use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, Wall};
-use netsplit_sim::data::{MergeNote, Stamp, VersionVector};
+use netsplit_sim::data::{LwwTimestamp, MergeNote, VersionVector};
 use netsplit_sim::protocol::{Context, Effects, Key, Refusal, Update, Value};
 
 use super::breaks::Break;
+use super::causal_deps::{CausalDeps, CausalSession, VersionsWithDeps};
 use super::config_and_defaults::Conflicts;
-use super::elements::{stamped_element, united, value_of};
-use super::past::{Past, Resting, Session};
-use super::version::{Content, Versions, Writer};
-use super::{Leaderless, LeaderlessNote, Way};
+use super::elements::{element_to_value, lww_set_to_content_note, union_of_lists};
+use super::version::{VersionContent, Versions, WriteMetadata};
+use super::{ArrivalPath, Leaderless, LeaderlessNote};
 
-/// The result of a write on a copy of a key's versions.
-pub(super) struct Changed {
+/// The result of applying a write to a key's versions.
+pub(super) struct AppliedWrite {
     pub(super) versions: Versions,
-    /// What this replica must remember, to name no other write so: the count of its dot, or the timestamp that an owner gave.
-    pub(super) minted: Option<u64>,
-    pub(super) notes: Vec<MergeNote<Content>>,
+    /// What this replica must persist so as never to reuse the write's identity: its dot's counter, or the timestamp an
+    /// owner assigned.
+    pub(super) dot_counter: Option<u64>,
+    pub(super) notes: Vec<MergeNote<VersionContent>>,
     /// The content written; none for a counter or a set.
-    pub(super) content: Option<Content>,
+    pub(super) content: Option<VersionContent>,
     /// With last-writer-wins, the write's timestamp, and that of the version that was here before.
-    pub(super) stamps: Option<(Stamp, Option<Stamp>)>,
+    pub(super) timestamps: Option<(LwwTimestamp, Option<LwwTimestamp>)>,
 }
 
-impl Changed {
-    /// A change of a counter or a set.
-    fn plainly(versions: Versions) -> Self {
-        Self { versions, minted: None, notes: Vec::new(), content: None, stamps: None }
+impl AppliedWrite {
+    /// The result of updating a counter or a set, which has no content or timestamp to report.
+    fn crdt_update(versions: Versions) -> Self {
+        Self { versions, dot_counter: None, notes: Vec::new(), content: None, timestamps: None }
     }
 }
 
-/// Whether only a replica of the key can apply an update, since it needs the present value, or a dot that must be unique.
-pub(super) fn needs_copy(conflicts: Conflicts, update: &Update) -> bool {
+/// Whether an update needs the key's stored versions: it depends on the current value, or needs a unique dot.
+pub(super) fn needs_local_versions(conflicts: Conflicts, update: &Update) -> bool {
     !update.is_read()
         && (conflicts != Conflicts::LastWriterWins || !matches!(update, Update::Write(_) | Update::Delete))
 }
 
-/// Whether a node that is not a replica of the key can apply an update while all replicas are away: one that does not depend on
-/// the present value. A counter or set keeps the changes of each node apart, so those made here are merged later.
-pub(super) fn works_without_copy(conflicts: Conflicts, update: &Update) -> bool {
+/// Whether a fallback node can apply an update while all the key's replicas are unreachable, because it does not depend
+/// on the current value. Counters and sets track each node's updates separately, so those made here are merged later.
+pub(super) fn works_on_fallback(conflicts: Conflicts, update: &Update) -> bool {
     match update {
         Update::Read | Update::ReadAt(_) => conflicts != Conflicts::Text,
-        Update::Write(_) | Update::Delete => !conflicts.is_typed(),
+        Update::Write(_) | Update::Delete => !conflicts.is_crdt(),
         Update::Add(_) => conflicts == Conflicts::Counter,
         Update::Include(_) => conflicts.is_set(),
         _ => false,
@@ -54,46 +55,46 @@ pub(super) fn works_without_copy(conflicts: Conflicts, update: &Update) -> bool 
 
 impl Leaderless {
     /// The versions that are held of a key, or empty ones.
-    pub(super) fn copy_of(&self, key: &Key) -> Versions {
-        self.store.get(key).cloned().unwrap_or_else(|| self.nothing(key))
+    pub(super) fn versions_or_empty(&self, key: &Key) -> Versions {
+        self.store.get(key).cloned().unwrap_or_else(|| self.empty_versions(key))
     }
 
     /// Whether replicas assign dots to the writes of this key: always, except with last-writer-wins.
-    pub(super) fn names_writes(&self, key: &Key) -> bool {
+    pub(super) fn assigns_dots(&self, key: &Key) -> bool {
         self.config.conflicts_of(key) != Conflicts::LastWriterWins
     }
 
-    pub(super) fn nothing(&self, key: &Key) -> Versions {
-        let nothing = Versions::none(self.config.conflicts_of(key), self.config.breaks(Break::ServerVersionVectors));
-        if self.config.causal { nothing.resting(Past::default()) } else { nothing }
+    pub(super) fn empty_versions(&self, key: &Key) -> Versions {
+        let empty = Versions::empty(self.config.conflicts_of(key), self.config.breaks(Break::ServerVersionVectors));
+        if self.config.causal { empty.with_deps(CausalDeps::default()) } else { empty }
     }
 
-    /// The name under which this node assigns dots, and counts what it adds to counters.
+    /// The actor id under which this node assigns dots and updates counters.
     pub(super) fn actor(&self) -> NodeId {
-        if self.config.breaks(Break::SharedActor) { NodeId(1) } else { self.name.unwrap_or(self.id) }
+        if self.config.breaks(Break::SharedActor) { NodeId(1) } else { self.actor_id.unwrap_or(self.id) }
     }
 
     /// A timestamp from the wall clock, later than any other that this node has assigned at the same reading.
-    fn next_stamp(&mut self, after: Option<Wall>) -> Stamp {
+    fn next_timestamp(&mut self, after: Option<Wall>) -> LwwTimestamp {
         let reading = after.map_or(self.now.wall.0, |after| self.now.wall.0.max(after.0.saturating_add(1)));
         // After a clock was set back, new writes get earlier timestamps and lose against older ones. That is how last-writer-wins
         // behaves.
-        let is_repeated = (reading..=reading.saturating_add(999)).contains(&self.last_stamp);
-        let wall = if is_repeated { self.last_stamp + 1 } else { reading };
-        self.last_stamp = wall;
-        Stamp { wall: Wall(wall), writer: self.id }
+        let is_repeated = (reading..=reading.saturating_add(999)).contains(&self.last_timestamp);
+        let wall = if is_repeated { self.last_timestamp + 1 } else { reading };
+        self.last_timestamp = wall;
+        LwwTimestamp { wall: Wall(wall), writer: self.id }
     }
 
-    /// Applies a write to a copy of the key's versions.
-    pub(super) fn change(
+    /// Applies a write to the given versions of a key, without storing the result.
+    pub(super) fn apply_update(
         &mut self,
         key: &Key,
         mut versions: Versions,
         update: &Update,
         context: &Context,
-    ) -> Result<Changed, Refusal> {
-        if let Versions::Resting(resting) = &versions {
-            return self.change_resting(key, &Resting::clone(resting), update, context);
+    ) -> Result<AppliedWrite, Refusal> {
+        if let Versions::Resting(with_deps) = &versions {
+            return self.apply_update_with_deps(key, &VersionsWithDeps::clone(with_deps), update, context);
         }
         let actor = self.actor();
         match (&mut versions, update) {
@@ -101,59 +102,59 @@ impl Leaderless {
             (_, Update::CompareAndSet { .. } | Update::Lock(_)) => return Err(Refusal::Unsupported),
             (Versions::Counter(counter), Update::Add(amount)) => {
                 Arc::make_mut(counter).add(actor, *amount);
-                return Ok(Changed::plainly(versions));
+                return Ok(AppliedWrite::crdt_update(versions));
             }
             (Versions::Set(_) | Versions::TwoPhaseSet(_) | Versions::LwwSet(_), _) => {
-                return self.change_set(versions, update);
+                return self.apply_set_update(versions, update);
             }
             (Versions::Counter(_) | Versions::Text(_) | Versions::Resting(_), _) => return Err(Refusal::WrongType),
             (Versions::Lww(_) | Versions::Siblings(_) | Versions::ServerVectors(_), _) => {}
         }
         let content = match update {
-            Update::Write(value) => Content::Value(value.clone()),
-            Update::Delete => Content::Deleted,
-            _ => Content::Value(value_after(&versions.resolved(self.config.conflicts_of(key)), update)?),
+            Update::Write(value) => VersionContent::Value(value.clone()),
+            Update::Delete => VersionContent::Deleted,
+            _ => VersionContent::Value(value_after(&versions.resolved(self.config.conflicts_of(key)), update)?),
         };
         let seen = match update {
-            Update::Write(_) => seen_by(context),
-            Update::Delete if context.0.is_some() => seen_by(context),
-            // An update of the present value, or a deletion without a context, has seen all versions here.
-            _ => seen_by(&versions.context()),
+            Update::Write(_) => decode_version_vector(context),
+            Update::Delete if context.0.is_some() => decode_version_vector(context),
+            // A read-modify-write update, or a deletion without a context, supersedes all versions here.
+            _ => decode_version_vector(&versions.context()),
         };
-        let minted = self.store.minted(key);
-        // With causal order, timestamps grow along dependencies, as Lamport's do. Otherwise a slow clock could order a write
-        // before what its writer had seen. A write that has asked first is later than all that it found, and one that the owner of
-        // a key takes is later than all before.
-        let must_be_later = self.config.causal || self.config.asks_first(key) || self.config.has_owner(key);
-        let after = versions.seen().at.filter(|_| must_be_later).max(self.last_given(key));
-        let writer = Writer { actor, minted, stamp: self.next_stamp(after), past: seen };
-        let stamps = match &versions {
+        let minted = self.store.dot_counter(key);
+        // With causal consistency, timestamps grow along dependencies, like Lamport clocks. Otherwise a slow clock
+        // could order a write before what its writer had seen. Likewise, a write that queried the latest timestamp is
+        // later than all it found, and an owner's write is later than all before.
+        let must_be_later = self.config.causal || self.config.queries_timestamp(key) || self.config.has_owner(key);
+        let after = versions.as_dep().at.filter(|_| must_be_later).max(self.last_owner_timestamp(key));
+        let writer = WriteMetadata { actor, minted, stamp: self.next_timestamp(after), past: seen };
+        let timestamps = match &versions {
             Versions::Lww(register) => Some((writer.stamp, register.newest().map(|newest| newest.stamp))),
             _ => None,
         };
         let (dot, notes) = versions.put(&writer, content.clone());
-        let minted = dot.map(|dot| dot.count).or(self.remembered(key, writer.stamp));
-        Ok(Changed { versions, minted, notes, content: Some(content), stamps })
+        let minted = dot.map(|dot| dot.count).or(self.owner_timestamp_to_persist(key, writer.stamp));
+        Ok(AppliedWrite { versions, dot_counter: minted, notes, content: Some(content), timestamps })
     }
 
-    /// Applies a write to versions with dependencies, and adds everything that its client has seen to these.
-    fn change_resting(
+    /// Applies a write to versions with dependencies, and adds everything its client has seen to those dependencies.
+    fn apply_update_with_deps(
         &mut self,
         key: &Key,
-        Resting { versions, past }: &Resting,
+        VersionsWithDeps { versions, past: deps }: &VersionsWithDeps,
         update: &Update,
         context: &Context,
-    ) -> Result<Changed, Refusal> {
-        let session = Session::of(context);
-        let mut changed = self.change(key, versions.clone(), update, &session.context_of(key))?;
-        let mut past = past.clone();
-        past.join(&session.past);
-        changed.versions = changed.versions.resting(past.without(key));
+    ) -> Result<AppliedWrite, Refusal> {
+        let session = CausalSession::from_context(context);
+        let mut changed = self.apply_update(key, versions.clone(), update, &session.context_for_key(key))?;
+        let mut deps = deps.clone();
+        deps.join(&session.past);
+        changed.versions = changed.versions.with_deps(deps.without(key));
         Ok(changed)
     }
 
     /// Adds an element to a set, or removes it.
-    fn change_set(&mut self, mut versions: Versions, update: &Update) -> Result<Changed, Refusal> {
+    fn apply_set_update(&mut self, mut versions: Versions, update: &Update) -> Result<AppliedWrite, Refusal> {
         let (element, is_added) = match update {
             Update::Include(element) => (element.clone(), true),
             Update::Exclude(element) => (element.clone(), false),
@@ -169,33 +170,33 @@ impl Leaderless {
             }
             Versions::TwoPhaseSet(set) if is_added => {
                 let is_there = Arc::make_mut(set).add(element.clone());
-                let stays_out = MergeNote::StaysRemoved { element: Content::Value(value_of(element)) };
+                let stays_out = MergeNote::StaysRemoved { element: VersionContent::Value(element_to_value(element)) };
                 note = (!is_there).then_some(stays_out);
             }
             Versions::TwoPhaseSet(set) => {
                 Arc::make_mut(set).remove(&element);
             }
             Versions::LwwSet(set) => {
-                let (set, stamp) = (Arc::make_mut(set), self.next_stamp(None));
+                let (set, stamp) = (Arc::make_mut(set), self.next_timestamp(None));
                 let done = if is_added { set.set(stamp, element, ()) } else { set.remove(stamp, element) };
                 // It is normal that a write wins, so note only one that has lost.
                 let is_lost = |note: &MergeNote<_>| matches!(note, MergeNote::Newer { has_come: false, .. });
-                note = done.filter(is_lost).and_then(stamped_element);
+                note = done.filter(is_lost).and_then(lww_set_to_content_note);
             }
             _ => return Err(Refusal::WrongType),
         }
-        Ok(Changed { notes: note.into_iter().collect(), ..Changed::plainly(versions) })
+        Ok(AppliedWrite { notes: note.into_iter().collect(), ..AppliedWrite::crdt_update(versions) })
     }
 
-    /// Notes the results of a merge, if they are worth it.
-    pub(super) fn account(
+    /// Records the outcome of a merge in the trace, if it is noteworthy.
+    pub(super) fn note_merge(
         &self,
         key: &Key,
-        (from, way): (NodeId, Way),
-        (notes, after): (Vec<MergeNote<Content>>, &Versions),
+        (from, way): (NodeId, ArrivalPath),
+        (notes, after): (Vec<MergeNote<VersionContent>>, &Versions),
         out: &mut Effects<Self>,
     ) {
-        let is_worth_it = if way == Way::Write { notes.iter().any(is_decision) } else { !notes.is_empty() };
+        let is_worth_it = if way == ArrivalPath::Write { notes.iter().any(is_conflict) } else { !notes.is_empty() };
         if is_worth_it {
             let held = u8::try_from(after.count()).unwrap_or(u8::MAX);
             out.note(LeaderlessNote::Merged { key: key.clone(), from, way, held, notes });
@@ -203,8 +204,8 @@ impl Leaderless {
     }
 }
 
-/// Whether a write met something other than what it was meant to replace.
-fn is_decision(note: &MergeNote<Content>) -> bool {
+/// Whether a merge note reports a conflict rather than a plain overwrite.
+fn is_conflict(note: &MergeNote<VersionContent>) -> bool {
     match note {
         MergeNote::Newer { has_come, .. } => !has_come,
         MergeNote::KeptBoth { .. }
@@ -225,22 +226,22 @@ fn is_decision(note: &MergeNote<Content>) -> bool {
 }
 
 /// The version vector in a client's context; empty if it cannot be decoded.
-fn seen_by(context: &Context) -> VersionVector {
+fn decode_version_vector(context: &Context) -> VersionVector {
     context.0.as_ref().and_then(|bytes| postcard::from_bytes(bytes).ok()).unwrap_or_default()
 }
 
-/// The new value after an update of the present one. With siblings, elements are included in or excluded from the union of their
-/// lists; an addition or an append starts from the greatest value.
-fn value_after(here: &[Value], update: &Update) -> Result<Value, Refusal> {
+/// The new value after a read-modify-write update. With siblings, elements are included in or excluded from the union
+/// of their lists; an addition or an append starts from the greatest value.
+fn value_after(current: &[Value], update: &Update) -> Result<Value, Refusal> {
     Ok(match update {
-        Update::Add(amount) => match here.iter().max() {
+        Update::Add(amount) => match current.iter().max() {
             None => Value::Int(*amount),
             Some(Value::Int(number)) => Value::Int(number.saturating_add(*amount)),
             Some(_) => return Err(Refusal::WrongType),
         },
-        Update::Append(element) => Value::appended(here.iter().max(), element)?,
+        Update::Append(element) => Value::appended(current.iter().max(), element)?,
         Update::Include(element) => {
-            let Value::List(mut list) = list_of(here)? else { return Err(Refusal::WrongType) };
+            let Value::List(mut list) = list_of(current)? else { return Err(Refusal::WrongType) };
             if !list.contains(element) {
                 list.push(element.clone());
                 netsplit_sim::base::sort(&mut list);
@@ -248,7 +249,7 @@ fn value_after(here: &[Value], update: &Update) -> Result<Value, Refusal> {
             Value::List(list)
         }
         Update::Exclude(element) => {
-            let Value::List(mut list) = list_of(here)? else { return Err(Refusal::WrongType) };
+            let Value::List(mut list) = list_of(current)? else { return Err(Refusal::WrongType) };
             list.retain(|other| other != element);
             Value::List(list)
         }
@@ -263,6 +264,10 @@ fn value_after(here: &[Value], update: &Update) -> Result<Value, Refusal> {
     })
 }
 
-fn list_of(here: &[Value]) -> Result<Value, Refusal> {
-    if here.iter().all(|value| matches!(value, Value::List(_))) { Ok(united(here)) } else { Err(Refusal::WrongType) }
+fn list_of(current: &[Value]) -> Result<Value, Refusal> {
+    if current.iter().all(|value| matches!(value, Value::List(_))) {
+        Ok(union_of_lists(current))
+    } else {
+        Err(Refusal::WrongType)
+    }
 }

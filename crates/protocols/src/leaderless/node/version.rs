@@ -9,30 +9,35 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, SimDuration, Wall};
 use netsplit_sim::data::{
-    Dot, LwwMap, LwwRegister, Merge, MergeNote, OptOrSet, PnCounter, ServerVectorSiblings, Siblings, Stamp, Text,
-    TwoPhaseSet, VersionVector,
+    Dot, LwwMap, LwwRegister, LwwTimestamp, Merge, MergeNote, OptOrSet, PnCounter, ServerVectorSiblings, Siblings,
+    Text, TwoPhaseSet, VersionVector,
 };
 use netsplit_sim::protocol::{Context, Element, Value};
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
+use super::causal_deps::VersionsWithDeps;
 use super::config_and_defaults::Conflicts;
-use super::elements::{contents_of, letters_of, stamped_element, united, value_of};
-use super::past::Resting;
+use super::elements::{
+    element_to_value, lww_set_to_content_note, text_to_content_notes, to_content_notes, union_of_lists,
+};
 
-/// Most versions take no more bytes than this when they are serialized.
-const FEW: usize = 128;
+#[doc(hidden)]
+pub use crate::compat::leaderless_node_version::*;
+
+/// The size of the stack buffer for hashing. Most serialized versions fit in it.
+const DIGEST_BUFFER_BYTES: usize = 128;
 
 /// The content of a write: a value or a tombstone. If both have the same timestamp, the tombstone wins, since it is the greater
 /// one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Content {
+pub enum VersionContent {
     Value(Value),
     /// A tombstone.
     Deleted,
 }
 
-impl Content {
+impl VersionContent {
     #[must_use]
     pub fn value(&self) -> Option<&Value> {
         match self {
@@ -42,7 +47,7 @@ impl Content {
     }
 }
 
-impl fmt::Display for Content {
+impl fmt::Display for VersionContent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Value(value) => value.fmt(f),
@@ -51,11 +56,11 @@ impl fmt::Display for Content {
     }
 }
 
-/// The content of a write, and when it was written by its coordinator's wall clock. The time only tells a tombstone's age, and
-/// resolves no conflicts.
+/// The content of a write, and when it was written by its coordinator's wall clock. The time only gives a tombstone's
+/// age, and resolves no conflicts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct Written {
-    pub content: Content,
+pub struct SiblingValue {
+    pub content: VersionContent,
     pub at: Wall,
 }
 
@@ -64,37 +69,37 @@ pub struct Written {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Versions {
     /// The write with the latest timestamp.
-    Lww(Arc<LwwRegister<Content>>),
+    Lww(Arc<LwwRegister<VersionContent>>),
     /// Concurrent writes, with dotted version vectors.
-    Siblings(Arc<Siblings<Written>>),
-    /// The same with plain version vectors, which lose some writes.
-    ServerVectors(Arc<ServerVectorSiblings<Written>>),
+    Siblings(Arc<Siblings<SiblingValue>>),
+    /// Concurrent writes, with plain per-node version vectors, which lose some writes.
+    ServerVectors(Arc<ServerVectorSiblings<SiblingValue>>),
     Counter(Arc<PnCounter>),
     Set(Arc<OptOrSet<Element>>),
     Text(Arc<Text>),
-    /// Versions of one of the first three kinds with their dependencies, for causal order across keys.
-    Resting(Arc<Resting>),
+    /// Versions of one of the first three kinds, with their causal dependencies on other keys.
+    Resting(Arc<VersionsWithDeps>),
     /// A set from which elements are removed for ever.
     TwoPhaseSet(Arc<TwoPhaseSet<Element>>),
     /// A set in which the latest timestamp decides for each element.
     LwwSet(Arc<LwwMap<Element, ()>>),
 }
 
-/// What a coordinator adds to a write.
+/// The metadata that a coordinator attaches to a write.
 #[derive(Clone, Debug)]
-pub struct Writer {
+pub struct WriteMetadata {
     /// The node that assigns the dot.
     pub actor: NodeId,
-    /// The count of its last dot for this key.
+    /// The counter of the actor's last dot for this key.
     pub minted: u64,
-    pub stamp: Stamp,
-    /// What the client had seen.
+    pub stamp: LwwTimestamp,
+    /// The write's causal context: the versions that the client had seen.
     pub past: VersionVector,
 }
 
 impl Versions {
-    /// Whether these versions count changes of a node, so that its next change must continue from there.
-    pub(super) fn count_by(&self, actor: NodeId) -> bool {
+    /// Whether this counter or set contains updates by `actor`, whose next update must continue from there.
+    pub(super) fn has_updates_by(&self, actor: NodeId) -> bool {
         match self {
             Self::Counter(counter) => {
                 let mut shares = counter.increments().shares().chain(counter.decrements().shares());
@@ -107,7 +112,7 @@ impl Versions {
 
     /// The versions of a key that was never written.
     #[must_use]
-    pub fn none(conflicts: Conflicts, has_server_vectors: bool) -> Self {
+    pub fn empty(conflicts: Conflicts, has_server_vectors: bool) -> Self {
         match conflicts {
             Conflicts::LastWriterWins => Self::Lww(Arc::default()),
             Conflicts::Counter => Self::Counter(Arc::default()),
@@ -125,9 +130,9 @@ impl Versions {
     /// The versions of preloaded data, as if written by `n1` before everything else.
     #[must_use]
     pub fn preloaded(conflicts: Conflicts, has_server_vectors: bool, value: &Value) -> Self {
-        let mut versions = Self::none(conflicts, has_server_vectors);
+        let mut versions = Self::empty(conflicts, has_server_vectors);
         let first = NodeId(1);
-        let stamp = Stamp { wall: Wall(i64::MIN), writer: first };
+        let timestamp = LwwTimestamp { wall: Wall(i64::MIN), writer: first };
         match (&mut versions, value) {
             (Self::Counter(counter), Value::Int(number)) => Arc::make_mut(counter).add(first, *number),
             (Self::Set(set), Value::List(elements)) => {
@@ -145,7 +150,7 @@ impl Versions {
             (Self::LwwSet(set), Value::List(elements)) => {
                 let set = Arc::make_mut(set);
                 for element in elements {
-                    set.set(stamp, element.clone(), ());
+                    set.set(timestamp, element.clone(), ());
                 }
             }
             (Self::Text(text), Value::Text(letters)) => drop(Arc::make_mut(text).splice(first, 0, 0, letters)),
@@ -159,8 +164,8 @@ impl Versions {
                 _,
             ) => {}
             (Self::Lww(_) | Self::Siblings(_) | Self::ServerVectors(_), value) => {
-                let writer = Writer { actor: first, minted: 0, stamp, past: VersionVector::new() };
-                versions.put(&writer, Content::Value(value.clone()));
+                let writer = WriteMetadata { actor: first, minted: 0, stamp: timestamp, past: VersionVector::new() };
+                versions.put(&writer, VersionContent::Value(value.clone()));
             }
         }
         versions
@@ -168,19 +173,23 @@ impl Versions {
 
     /// Applies a write. Returns its dot, if it gets one, and what became of the earlier versions. Counters, sets and texts ignore
     /// whole values.
-    pub fn put(&mut self, writer: &Writer, content: Content) -> (Option<Dot>, Vec<MergeNote<Content>>) {
-        let written = |content| Written { content, at: writer.stamp.wall };
+    pub fn put(
+        &mut self,
+        writer: &WriteMetadata,
+        content: VersionContent,
+    ) -> (Option<Dot>, Vec<MergeNote<VersionContent>>) {
+        let written = |content| SiblingValue { content, at: writer.stamp.wall };
         match self {
             Self::Lww(register) => (None, Arc::make_mut(register).write(writer.stamp, content).into_iter().collect()),
             Self::Siblings(siblings) => {
                 let known = siblings.context().joined(&writer.past).get(writer.actor);
                 let dot = Dot { actor: writer.actor, count: known.max(writer.minted) + 1 };
-                let notes = Arc::make_mut(siblings).put_named(dot, writer.past.clone(), written(content));
-                (Some(dot), contents_of(notes))
+                let notes = Arc::make_mut(siblings).put_with_dot(dot, writer.past.clone(), written(content));
+                (Some(dot), to_content_notes(notes))
             }
             Self::ServerVectors(siblings) => {
                 let notes = Arc::make_mut(siblings).put(writer.actor, &writer.past, written(content));
-                (None, contents_of(notes))
+                (None, to_content_notes(notes))
             }
             Self::Counter(_)
             | Self::Set(_)
@@ -192,27 +201,27 @@ impl Versions {
     }
 
     /// Merges what another replica holds. Versions of another type are ignored.
-    pub fn merge(&mut self, other: &Self) -> Vec<MergeNote<Content>> {
+    pub fn merge(&mut self, other: &Self) -> Vec<MergeNote<VersionContent>> {
         match (self, other) {
             (Self::Lww(ours), Self::Lww(theirs)) => join(ours, theirs),
-            (Self::Siblings(ours), Self::Siblings(theirs)) => contents_of(join(ours, theirs)),
-            (Self::ServerVectors(ours), Self::ServerVectors(theirs)) => contents_of(join(ours, theirs)),
+            (Self::Siblings(ours), Self::Siblings(theirs)) => to_content_notes(join(ours, theirs)),
+            (Self::ServerVectors(ours), Self::ServerVectors(theirs)) => to_content_notes(join(ours, theirs)),
             (Self::Counter(ours), Self::Counter(theirs)) => {
-                let shown = |number: i64| Content::Value(Value::Int(number));
+                let shown = |number: i64| VersionContent::Value(Value::Int(number));
                 join(ours, theirs).into_iter().map(|note| note.map(shown)).collect()
             }
             (Self::Set(ours), Self::Set(theirs)) => {
-                let shown = |element| Content::Value(value_of(element));
+                let shown = |element| VersionContent::Value(element_to_value(element));
                 join(ours, theirs).into_iter().map(|note| note.map(shown)).collect()
             }
             (Self::TwoPhaseSet(ours), Self::TwoPhaseSet(theirs)) => {
-                let shown = |element| Content::Value(value_of(element));
+                let shown = |element| VersionContent::Value(element_to_value(element));
                 join(ours, theirs).into_iter().map(|note| note.map(shown)).collect()
             }
             (Self::LwwSet(ours), Self::LwwSet(theirs)) => {
-                join(ours, theirs).into_iter().filter_map(stamped_element).collect()
+                join(ours, theirs).into_iter().filter_map(lww_set_to_content_note).collect()
             }
-            (Self::Text(ours), Self::Text(theirs)) => letters_of(Arc::make_mut(ours).merge(theirs)),
+            (Self::Text(ours), Self::Text(theirs)) => text_to_content_notes(Arc::make_mut(ours).merge(theirs)),
             (Self::Resting(ours), Self::Resting(theirs)) => Arc::make_mut(ours).merge(theirs),
             _ => Vec::new(),
         }
@@ -242,23 +251,25 @@ impl Versions {
             Self::Siblings(siblings) => siblings.versions().len(),
             Self::ServerVectors(siblings) => siblings.values().count(),
             Self::Counter(_) | Self::Set(_) | Self::Text(_) | Self::TwoPhaseSet(_) | Self::LwwSet(_) => 1,
-            Self::Resting(resting) => resting.versions.count(),
+            Self::Resting(with_deps) => with_deps.versions.count(),
         }
     }
 
-    /// What is held, version by version.
+    /// The content of each version.
     #[must_use]
-    pub fn contents(&self) -> Vec<Content> {
+    pub fn contents(&self) -> Vec<VersionContent> {
         match self {
             Self::Lww(register) => register.value().cloned().into_iter().collect(),
             Self::Siblings(siblings) => siblings.values().map(|written| written.content.clone()).collect(),
             Self::ServerVectors(siblings) => siblings.values().map(|written| written.content.clone()).collect(),
-            Self::Counter(counter) => vec![Content::Value(Value::Int(counter.value()))],
-            Self::Set(set) => vec![Content::Value(Value::List(set.iter().cloned().collect()))],
-            Self::Text(text) => vec![Content::Value(Value::Text(text.text().into()))],
-            Self::Resting(resting) => resting.versions.contents(),
-            Self::TwoPhaseSet(set) => vec![Content::Value(Value::List(set.iter().cloned().collect()))],
-            Self::LwwSet(set) => vec![Content::Value(Value::List(set.iter().map(|(it, ())| it.clone()).collect()))],
+            Self::Counter(counter) => vec![VersionContent::Value(Value::Int(counter.value()))],
+            Self::Set(set) => vec![VersionContent::Value(Value::List(set.iter().cloned().collect()))],
+            Self::Text(text) => vec![VersionContent::Value(Value::Text(text.text().into()))],
+            Self::Resting(with_deps) => with_deps.versions.contents(),
+            Self::TwoPhaseSet(set) => vec![VersionContent::Value(Value::List(set.iter().cloned().collect()))],
+            Self::LwwSet(set) => {
+                vec![VersionContent::Value(Value::List(set.iter().map(|(it, ())| it.clone()).collect()))]
+            }
         }
     }
 
@@ -266,11 +277,11 @@ impl Versions {
     #[must_use]
     pub fn resolved(&self, conflicts: Conflicts) -> Vec<Value> {
         let values: Vec<Value> = match self {
-            Self::Lww(register) => register.value().and_then(Content::value).cloned().into_iter().collect(),
+            Self::Lww(register) => register.value().and_then(VersionContent::value).cloned().into_iter().collect(),
             _ => self.contents().iter().filter_map(|content| content.value().cloned()).collect(),
         };
         match conflicts {
-            Conflicts::Union if values.len() > 1 => vec![united(&values)],
+            Conflicts::Union if values.len() > 1 => vec![union_of_lists(&values)],
             Conflicts::Highest => values.into_iter().max().into_iter().collect(),
             Conflicts::LastWriterWins
             | Conflicts::Siblings
@@ -289,7 +300,7 @@ impl Versions {
         let seen = match self {
             Self::Siblings(siblings) => siblings.context(),
             Self::ServerVectors(siblings) => siblings.context(),
-            Self::Resting(resting) => return resting.versions.context(),
+            Self::Resting(with_deps) => return with_deps.versions.context(),
             Self::Lww(_) | Self::Counter(_) | Self::Set(_) | Self::Text(_) | Self::TwoPhaseSet(_) | Self::LwwSet(_) => {
                 return Context::default();
             }
@@ -297,17 +308,17 @@ impl Versions {
         Context(postcard::to_allocvec(&seen).ok().map(Into::into))
     }
 
-    /// If only tombstones are held, the age of the youngest, by a wall clock.
+    /// If only tombstones are held, the age of the youngest at wall time `now`.
     #[must_use]
-    pub fn deleted_for(&self, now: Wall) -> Option<SimDuration> {
+    pub fn tombstone_age(&self, now: Wall) -> Option<SimDuration> {
         let since = match self {
             Self::Lww(register) => {
                 let newest = register.newest()?;
-                (newest.value == Content::Deleted).then_some(newest.stamp.wall)?
+                (newest.value == VersionContent::Deleted).then_some(newest.stamp.wall)?
             }
-            Self::Siblings(siblings) => youngest(siblings.values())?,
-            Self::ServerVectors(siblings) => youngest(siblings.values())?,
-            Self::Resting(resting) => return resting.versions.deleted_for(now),
+            Self::Siblings(siblings) => latest_tombstone_time(siblings.values())?,
+            Self::ServerVectors(siblings) => latest_tombstone_time(siblings.values())?,
+            Self::Resting(with_deps) => return with_deps.versions.tombstone_age(now),
             Self::Counter(_) | Self::Set(_) | Self::Text(_) | Self::TwoPhaseSet(_) | Self::LwwSet(_) => return None,
         };
         Some(SimDuration(u64::try_from(now.0.saturating_sub(since.0)).unwrap_or(0)))
@@ -320,12 +331,12 @@ impl Versions {
     #[must_use]
     pub fn digest(&self) -> u64 {
         match self {
-            // Two replicas may have reached the same letters by different orders of edits.
+            // Two replicas may have reached the same text through different orders of edits.
             Self::Text(text) => text.digest(),
             whole => {
                 // Most are short enough for a buffer on the stack.
-                let mut few = [0; FEW];
-                match postcard::to_slice(whole, &mut few) {
+                let mut buffer = [0; DIGEST_BUFFER_BYTES];
+                match postcard::to_slice(whole, &mut buffer) {
                     Ok(bytes) => xxh64(bytes, 0),
                     Err(_) => xxh64(&postcard::to_allocvec(whole).expect("versions can be written"), 0),
                 }
@@ -350,10 +361,10 @@ fn join<T: Merge + Clone + PartialEq>(ours: &mut Arc<T>, theirs: &Arc<T>) -> Vec
 }
 
 /// When the latest of these tombstones was written; none if there is a value among them.
-fn youngest<'a>(versions: impl Iterator<Item = &'a Written>) -> Option<Wall> {
+fn latest_tombstone_time<'a>(versions: impl Iterator<Item = &'a SiblingValue>) -> Option<Wall> {
     let mut latest = None;
     for written in versions {
-        if written.content != Content::Deleted {
+        if written.content != VersionContent::Deleted {
             return None;
         }
         latest = latest.max(Some(written.at));

@@ -1,71 +1,71 @@
-//! R6: no majority of the voters lacks a committed entry on disk. Tracks for each disk how long a prefix of the committed entries
-//! it holds.
+//! Checks that committed entries are never lost: no majority of the voters lacks one on disk. Tracks how long a prefix
+//! of the committed entries each disk holds.
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::sim::{NodeSlot, NodeStatus};
 
-use super::committed::Committed;
-use super::look::Look;
-use super::terms::Terms;
+use super::committed::CommittedLog;
+use super::input::MonitorInput;
+use super::terms::LogTerms;
 use crate::raft::node::{Index, Log, Raft, Term};
 
-const R3: Invariant = Invariant::LogMatching;
-const R6: Invariant = Invariant::CommittedNeverLost;
+const LOG_MATCHING: Invariant = Invariant::LogMatching;
+const COMMITTED_NEVER_LOST: Invariant = Invariant::CommittedNeverLost;
 
 /// The disks at the last check.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Disks {
-    disks: Vec<DiskSeen>,
+pub(super) struct DurabilityMonitor {
+    disks: Vec<DiskSummary>,
 }
 
 #[derive(Clone, Debug, Default)]
-struct DiskSeen {
-    terms: Terms,
+struct DiskSummary {
+    terms: LogTerms,
     /// It holds all committed entries up to this index.
-    holds: Index,
-    /// Its server is down and its disk erased. While that lasts, the server does not count as lacking entries: it cannot vote for
-    /// a candidate without them.
+    committed_prefix: Index,
+    /// Its node is down and the disk erased. While that lasts, the node does not count as lacking entries, since it
+    /// cannot vote for a candidate without them.
     is_erased: bool,
 }
 
-/// Whether a server is down and its disk holds nothing.
+/// Whether a node is down and its disk holds nothing.
 pub(super) fn is_erased(slot: &NodeSlot<Raft>) -> bool {
     let disk = slot.disk().durable();
     slot.status() == NodeStatus::Down && disk.term == Term(0) && disk.log.last_index() == Index(0)
 }
 
-impl Disks {
-    pub(super) fn see(&mut self, look: &Look<'_>, committed: &Committed, report: &mut Report) {
-        self.disks.resize_with(look.is.len(), DiskSeen::default);
+impl DurabilityMonitor {
+    pub(super) fn check(&mut self, input: &MonitorInput<'_>, committed: &CommittedLog, report: &mut ViolationLog) {
+        self.disks.resize_with(input.after.len(), DiskSummary::default);
         let mut is_due = committed.has_changed();
-        for (node, slot) in look.world.nodes() {
+        for (node, slot) in input.world.nodes() {
             let disk = &mut self.disks[node.slot()];
-            let before = (disk.holds, disk.is_erased);
-            disk.see(&slot.disk().durable().log, committed, report.is_broken(R3));
+            let before = (disk.committed_prefix, disk.is_erased);
+            disk.update(&slot.disk().durable().log, committed, report.is_broken(LOG_MATCHING));
             disk.is_erased = is_erased(slot);
-            is_due |= disk.holds < before.0 || disk.is_erased != before.1;
+            is_due |= disk.committed_prefix < before.0 || disk.is_erased != before.1;
         }
         if is_due {
-            self.check(committed, report);
+            self.check_majority_holds_committed(committed, report);
         }
     }
 
     /// The index up to which a node's disk holds all committed entries.
-    pub(super) fn holds(&self, node: NodeId) -> Index {
-        self.disks.get(node.slot()).map_or(Index(0), |disk| disk.holds)
+    pub(super) fn committed_prefix(&self, node: NodeId) -> Index {
+        self.disks.get(node.slot()).map_or(Index(0), |disk| disk.committed_prefix)
     }
 
-    fn check(&self, committed: &Committed, report: &mut Report) {
-        let (voters, quorum) = (committed.in_force().voters, committed.in_force().quorum());
+    fn check_majority_holds_committed(&self, committed: &CommittedLog, report: &mut ViolationLog) {
+        let (voters, quorum) = (committed.configuration().voters, committed.configuration().quorum());
         let is_erased = |voter: NodeId| self.disks.get(voter.slot()).is_some_and(|disk| disk.is_erased);
-        let lacks = |voter: NodeId, index: Index| self.holds(voter) < index && !is_erased(voter);
+        let lacks = |voter: NodeId, index: Index| self.committed_prefix(voter) < index && !is_erased(voter);
         let without = |index: Index| voters.iter().filter(|voter| lacks(*voter, index)).collect::<NodeSet>();
         let last = Index(committed.len() as u64);
         let lacking = without(last);
-        report.must(lacking.is_empty() || !quorum.is_reached_by(lacking), R6, || {
+        report.require(lacking.is_empty() || !quorum.is_reached_by(lacking), COMMITTED_NEVER_LOST, || {
             // The first index that a majority lacks directly follows the prefix of one of the voters.
-            let ends = voters.iter().map(|voter| self.holds(voter).next());
+            let ends = voters.iter().map(|voter| self.committed_prefix(voter).next());
             let first = ends.filter(|index| quorum.is_reached_by(without(*index))).min().unwrap_or(last);
             let lacking = without(first);
             format!("entry {first} is committed, and not on the disks of {lacking}, a majority of the voters {voters}")
@@ -73,14 +73,14 @@ impl Disks {
     }
 }
 
-impl DiskSeen {
-    fn see(&mut self, log: &Log, committed: &Committed, is_all_in_doubt: bool) {
+impl DiskSummary {
+    fn update(&mut self, log: &Log, committed: &CommittedLog, rescans_all: bool) {
         let kept = self.terms.update(log);
-        self.holds = if is_all_in_doubt { Index(0) } else { self.holds.min(kept) };
+        self.committed_prefix = if rescans_all { Index(0) } else { self.committed_prefix.min(kept) };
         let end = Index(committed.len() as u64);
-        self.holds = self.holds.max(log.base().index.min(end));
-        while self.holds < end && committed.is_held(log, self.holds.next()) {
-            self.holds = self.holds.next();
+        self.committed_prefix = self.committed_prefix.max(log.base().index.min(end));
+        while self.committed_prefix < end && committed.is_held(log, self.committed_prefix.next()) {
+            self.committed_prefix = self.committed_prefix.next();
         }
     }
 }

@@ -8,7 +8,7 @@ mod logs;
 
 use std::sync::Arc;
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{Endpoint, Moment, Monotonic, NodeId, NodeSet, RecordId};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{Kind, NodeSlot, NodeStatus, Payload, TraceRecord, World};
@@ -18,62 +18,66 @@ use crate::raft::node::{
     Command, Configuration, Entry, Index, Log, Raft, RaftConfig, RaftDurable, RaftMessage, RaftRole, Snapshot, Term,
 };
 
-/// The full history of a run.
+#[doc(hidden)]
+pub use crate::compat::raft_monitors_naive::*;
+
+/// Reference monitors that keep the full history of a run and recheck all of it after every event.
 #[derive(Clone, Debug, Default)]
-pub struct Naive {
-    states: Vec<State>,
+pub struct NaiveMonitors {
+    states: Vec<ClusterState>,
     records: Vec<TraceRecord<Raft>>,
-    report: Report,
+    report: ViolationLog,
     logs: Vec<Log>,
     snapshots: Vec<Arc<Snapshot>>,
-    committed: Vec<Entered>,
+    committed: Vec<NaiveCommittedEntry>,
 }
 
 /// The state of the cluster after one event.
 #[derive(Clone, Debug)]
-struct State {
+struct ClusterState {
     moment: Moment,
     config: RaftConfig,
     first_members: NodeSet,
     data: Vec<(Key, Value)>,
-    servers: Vec<Server>,
-    /// The index of the first record that was new then.
+    nodes: Vec<NodeCapture>,
+    /// The index of the first trace record that this event added.
     first_record: usize,
     committed_before: usize,
 }
 
+/// A full copy of one node's state after an event.
 #[derive(Clone, Debug)]
-struct Server {
+struct NodeCapture {
     node: NodeId,
     incarnation: u32,
     can_act: bool,
     process: Option<Raft>,
     disk: RaftDurable,
-    reading: Monotonic,
+    clock: Monotonic,
     /// The reading of its clock when its process started.
     started_at: Monotonic,
 }
 
 #[derive(Clone, Debug)]
-struct Entered {
+struct NaiveCommittedEntry {
     entry: Option<Entry>,
     term: Option<Term>,
     in_term: Term,
     is_contradicted: bool,
 }
 
-impl Entered {
-    fn is(&self, entry: &Entry) -> bool {
+impl NaiveCommittedEntry {
+    fn matches(&self, entry: &Entry) -> bool {
         self.entry.as_ref().map_or(self.term.is_none_or(|term| term == entry.term), |known| known == entry)
     }
 }
 
-impl Server {
+impl NodeCapture {
     fn is_erased(&self) -> bool {
         self.process.is_none() && self.disk.term == Term(0) && self.disk.log.last_index() == Index(0)
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.process.as_ref().is_some_and(|raft| matches!(raft.role(), RaftRole::Leader(_)))
     }
 
@@ -82,45 +86,45 @@ impl Server {
     }
 }
 
-impl Naive {
+impl NaiveMonitors {
     /// Stores the state after an event and checks everything.
-    pub fn see(&mut self, world: &World<Raft>) {
+    pub fn check(&mut self, world: &World<Raft>) {
         let first_record = self.records.len();
         self.records.extend(world.trace().iter_from(RecordId(first_record as u64)));
         let committed_before = self.committed.len();
-        let servers = world.nodes().map(|(node, slot)| self.server(node, slot, world, first_record)).collect();
-        self.states.push(State {
+        let captures = world.nodes().map(|(node, slot)| self.capture_node(node, slot, world, first_record)).collect();
+        self.states.push(ClusterState {
             moment: world.now(),
             config: world.protocol().clone(),
-            first_members: world.first_members(),
+            first_members: world.initial_members(),
             data: world.config().data.clone(),
-            servers,
+            nodes: captures,
             first_record,
             committed_before,
         });
         self.report.set_moment(world.now());
         let mut report = std::mem::take(&mut self.report);
-        self.remember();
-        self.commit(&mut report);
-        self.look_at_leaders(&mut report);
-        self.look_at_logs(&mut report);
-        self.look_at_clients(&mut report);
+        self.collect_logs_and_snapshots();
+        self.check_committed(&mut report);
+        self.check_leaders(&mut report);
+        self.check_logs(&mut report);
+        self.check_clients(&mut report);
         self.report = report;
     }
 
-    fn server(&self, node: NodeId, slot: &NodeSlot<Raft>, world: &World<Raft>, first: usize) -> Server {
+    fn capture_node(&self, node: NodeId, slot: &NodeSlot<Raft>, world: &World<Raft>, first: usize) -> NodeCapture {
         let started = self.records[first..].iter().rev().find_map(|record| match record.kind {
             Kind::Started { node: started, .. } if started == node => Some(slot.clock(record.moment.time).monotonic),
             _ => None,
         });
-        let before = self.states.last().and_then(|state| state.servers.get(node.slot()));
-        Server {
+        let before = self.states.last().and_then(|state| state.nodes.get(node.slot()));
+        NodeCapture {
             node,
             incarnation: slot.incarnation(),
             can_act: slot.status() == NodeStatus::Up && slot.inbox_len() == 0,
             process: slot.process().cloned(),
             disk: slot.disk().durable().clone(),
-            reading: slot.clock(world.now().time).monotonic,
+            clock: slot.clock(world.now().time).monotonic,
             started_at: started.or(before.map(|before| before.started_at)).unwrap_or_default(),
         }
     }
@@ -131,17 +135,17 @@ impl Naive {
         self.report.broken().iter().map(|broken| (broken.invariant, broken.at)).collect()
     }
 
-    fn now(&self) -> &State {
+    fn now(&self) -> &ClusterState {
         self.states.last().expect("a state has just been kept")
     }
 
-    /// Each server now, with its previous state if the same process was running then.
-    fn pairs(&self) -> impl Iterator<Item = (Option<&Server>, &Server)> {
+    /// Each node now, with its previous state if the same process was running then.
+    fn nodes_with_previous(&self) -> impl Iterator<Item = (Option<&NodeCapture>, &NodeCapture)> {
         let before = self.states.len().checked_sub(2).map(|at| &self.states[at]);
-        self.now().servers.iter().map(move |server| {
-            let was = before.and_then(|state| state.servers.get(server.node.slot()));
-            let same = |was: &&Server| was.incarnation == server.incarnation && was.process.is_some();
-            (was.filter(same).filter(|_| server.process.is_some()), server)
+        self.now().nodes.iter().map(move |capture| {
+            let was = before.and_then(|state| state.nodes.get(capture.node.slot()));
+            let same = |was: &&NodeCapture| was.incarnation == capture.incarnation && was.process.is_some();
+            (was.filter(same).filter(|_| capture.process.is_some()), capture)
         })
     }
 
@@ -149,7 +153,7 @@ impl Naive {
         &self.records[self.now().first_record..]
     }
 
-    /// The message between servers that a record stands for, be it the original or a duplicate.
+    /// The message between nodes that a record stands for, whether the original or a duplicate.
     fn message(&self, id: RecordId) -> Option<(NodeId, NodeId, &RaftMessage)> {
         let record = self.records.get(id.0 as usize)?;
         match &record.kind {
@@ -161,15 +165,15 @@ impl Naive {
         }
     }
 
-    /// The message between servers that a record says was handled.
+    /// The message between nodes whose delivery this record reports.
     fn handled(&self, record: &TraceRecord<Raft>) -> Option<(NodeId, NodeId, &RaftMessage)> {
         if matches!(record.kind, Kind::Delivered { .. }) { self.message(record.cause?) } else { None }
     }
 
-    fn remember(&mut self) {
+    fn collect_logs_and_snapshots(&mut self) {
         let (logs, snapshots) = (&mut self.logs, &mut self.snapshots);
         let state = self.states.last().expect("a state has just been kept");
-        for raft in state.servers.iter().filter_map(|server| server.process.as_ref()) {
+        for raft in state.nodes.iter().filter_map(|capture| capture.process.as_ref()) {
             if !logs.contains(raft.log()) {
                 logs.push(raft.log().clone());
             }
@@ -185,12 +189,12 @@ impl Naive {
         self.logs.iter().find(leads_there)?.get(index).cloned()
     }
 
-    /// R5: compares everything that servers consider committed with the list of committed entries, from the first on, and extends
-    /// the list.
-    fn commit(&mut self, report: &mut Report) {
+    /// State machine safety: compares everything that nodes consider committed with the list of committed entries, from
+    /// the first on, and extends the list.
+    fn check_committed(&mut self, report: &mut ViolationLog) {
         let state = self.now().clone();
-        for server in &state.servers {
-            let Some(raft) = &server.process else { continue };
+        for capture in &state.nodes {
+            let Some(raft) = &capture.process else { continue };
             let (log, base) = (raft.log(), raft.log().base());
             for at in 1..=raft.commit_index().min(log.last_index()).0 {
                 let index = Index(at);
@@ -199,22 +203,27 @@ impl Naive {
                     let entry = entry.or_else(|| self.entry_leading_to(base, index));
                     let covered_last = (index == base.index).then_some(base.term);
                     let term = entry.as_ref().map(|entry| entry.term).or(covered_last);
-                    self.committed.push(Entered { entry, term, in_term: raft.term(), is_contradicted: false });
+                    self.committed.push(NaiveCommittedEntry {
+                        entry,
+                        term,
+                        in_term: raft.term(),
+                        is_contradicted: false,
+                    });
                     continue;
                 };
                 let is_same = match &entry {
-                    Some(entry) => known.is(entry),
+                    Some(entry) => known.matches(entry),
                     None => index != base.index || known.term.is_none_or(|term| term == base.term),
                 };
                 known.is_contradicted |= !is_same;
-                report.must(is_same, Invariant::StateMachineSafety, String::new);
+                report.require(is_same, Invariant::StateMachineSafety, String::new);
             }
         }
     }
 
     /// The latest committed configuration.
-    fn in_force(&self) -> Configuration {
-        let configured = self.committed.iter().rev().find_map(|entered| match &entered.entry {
+    fn committed_configuration(&self) -> Configuration {
+        let configured = self.committed.iter().rev().find_map(|known| match &known.entry {
             Some(Entry { command: Command::Configure(next), .. }) => Some(**next),
             _ => None,
         });
@@ -223,8 +232,8 @@ impl Naive {
 
     /// Whether a log holds a committed entry, or covers it by a snapshot.
     fn is_held(&self, log: &Log, index: Index) -> bool {
-        let entered = &self.committed[index.0 as usize - 1];
-        index <= log.base().index || log.get(index).is_some_and(|entry| entered.is(entry))
+        let known = &self.committed[index.0 as usize - 1];
+        index <= log.base().index || log.get(index).is_some_and(|entry| known.matches(entry))
     }
 }
 

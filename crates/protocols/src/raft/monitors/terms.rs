@@ -7,12 +7,12 @@ use crate::raft::node::log::LogEnd;
 use crate::raft::node::{Index, Log, Term};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Terms {
+pub(super) struct LogTerms {
     base: LogEnd,
     terms: VecDeque<Term>,
 }
 
-impl Terms {
+impl LogTerms {
     pub(super) fn last_index(&self) -> Index {
         Index(self.base.index.0 + self.terms.len() as u64)
     }
@@ -53,7 +53,7 @@ impl Terms {
 
     /// The highest index with an entry of a term, or 0. Where terms never decrease along the log, the search stops at the first
     /// older one.
-    pub(super) fn greatest_of(&self, term: Term, is_in_order: bool) -> Index {
+    pub(super) fn last_index_of_term(&self, term: Term, is_in_order: bool) -> Index {
         for (at, &found) in self.terms.iter().enumerate().rev() {
             if found == term {
                 return Index(self.base.index.0 + at as u64 + 1);
@@ -80,24 +80,24 @@ mod tests {
     }
 
     #[test]
-    fn what_changed_is_found_from_the_end() {
-        let mut terms = Terms::default();
+    fn update_finds_the_unchanged_prefix() {
+        let mut terms = LogTerms::default();
         assert_eq!(terms.update(&log((0, 0), &[1, 1, 2])), Index(0));
         assert_eq!(terms.update(&log((0, 0), &[1, 1, 2])), Index(3));
         assert_eq!(terms.update(&log((0, 0), &[1, 1, 3, 3])), Index(2));
         assert_eq!(terms.update(&log((0, 0), &[1])), Index(1));
-        assert_eq!(terms.greatest_of(Term(1), true), Index(1));
+        assert_eq!(terms.last_index_of_term(Term(1), true), Index(1));
     }
 
     #[test]
-    fn a_snapshot_takes_the_beginning_and_a_wipe_all() {
-        let mut terms = Terms::default();
+    fn a_snapshot_drops_a_prefix_and_a_wipe_drops_everything() {
+        let mut terms = LogTerms::default();
         terms.update(&log((0, 0), &[1, 1, 2, 2]));
         assert_eq!(terms.update(&log((2, 3), &[2, 2])), Index(4));
-        assert_eq!(terms.greatest_of(Term(2), true), Index(5));
-        assert_eq!(terms.greatest_of(Term(1), true), Index(0), "it is covered");
+        assert_eq!(terms.last_index_of_term(Term(2), true), Index(5));
+        assert_eq!(terms.last_index_of_term(Term(1), true), Index(0), "it is covered");
         assert_eq!(terms.update(&log((7, 9), &[])), Index(9));
-        assert_eq!((terms.greatest_of(Term(7), true), terms.last_index()), (Index(9), Index(9)));
+        assert_eq!((terms.last_index_of_term(Term(7), true), terms.last_index()), (Index(9), Index(9)));
         assert_eq!(terms.update(&log((0, 0), &[])), Index(0));
     }
 }

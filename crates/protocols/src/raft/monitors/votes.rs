@@ -1,63 +1,63 @@
-//! The rules for granting votes: R8 (the candidate's log is at least as up to date), R10 (requesting pre-votes does not increment
-//! the term, and granting one changes nothing), R11 (no server votes within the minimum election timeout of hearing from a
-//! leader).
+//! Checks the rules for granting votes: the candidate's log is at least as up to date; requesting pre-votes does not
+//! increment the term, and granting one changes nothing; with leader stickiness, no node votes within the minimum
+//! election timeout of hearing from a leader.
 
 use std::collections::BTreeMap;
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{Monotonic, NodeId, RecordId};
 use netsplit_sim::sim::Kind;
 
-use super::look::{Look, Part, Seen};
-use super::mail::Letter;
+use super::input::{MonitorInput, NodeSummary, RoleSummary};
+use super::messages::RpcSummary;
 use crate::raft::node::log::LogEnd;
 use crate::raft::node::{Ballot, RaftNote, Term};
 
-const R8: Invariant = Invariant::ElectionAndCommitRules;
-const R10: Invariant = Invariant::PreVoteAndCheckQuorum;
-const R11: Invariant = Invariant::LeaseSafety;
+const ELECTION_AND_COMMIT_RULES: Invariant = Invariant::ElectionAndCommitRules;
+const PRE_VOTE_AND_CHECK_QUORUM: Invariant = Invariant::PreVoteAndCheckQuorum;
+const LEASE_SAFETY: Invariant = Invariant::LeaseSafety;
 
-/// When each server last heard from a leader of its term, by its own clock.
+/// Checks granted votes, tracking when each node last heard from a leader of its term by its own clock.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Votes {
-    heard: BTreeMap<NodeId, Monotonic>,
+pub(super) struct VoteMonitor {
+    heard_leader_at: BTreeMap<NodeId, Monotonic>,
 }
 
-impl Votes {
-    pub(super) fn see(&mut self, look: &Look<'_>, report: &mut Report) {
-        for (node, note, cause) in look.notes() {
+impl VoteMonitor {
+    pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+        for (node, note, cause) in input.notes() {
             match *note {
-                RaftNote::BecamePreCandidate { term } => check_asking(node, term, look, report),
+                RaftNote::BecamePreCandidate { term } => check_pre_vote_term(node, term, input, report),
                 RaftNote::PreVoteGranted { candidate, term } => {
-                    check_nothing_changed(node, candidate, look, report);
-                    self.check_vote(node, (candidate, term), cause, look, report);
+                    check_pre_vote_has_no_effect(node, candidate, input, report);
+                    self.check_vote(node, (candidate, term), cause, input, report);
                 }
                 RaftNote::VoteGranted { candidate, term } => {
-                    self.check_vote(node, (candidate, term), cause, look, report);
+                    self.check_vote(node, (candidate, term), cause, input, report);
                 }
                 _ => {}
             }
         }
-        self.listen(look);
+        self.record_leader_contact(input);
     }
 
-    /// Records when servers hear from a leader. A start counts too: before a crash, the server may have acknowledged a leader
-    /// that now relies on it for a lease.
-    fn listen(&mut self, look: &Look<'_>) {
-        if !look.config.leader_stickiness {
+    /// Records when nodes hear from a leader. A start counts too: before a crash, the node may have acknowledged a
+    /// leader that still relies on it for a lease.
+    fn record_leader_contact(&mut self, input: &MonitorInput<'_>) {
+        if !input.config.leader_stickiness {
             return;
         }
-        for record in look.records {
+        for record in input.records {
             if let Kind::Started { node, .. } = record.kind
-                && let Some(slot) = look.world.node(node)
+                && let Some(slot) = input.world.node(node)
             {
-                self.heard.insert(node, slot.clock(record.moment.time).monotonic);
+                self.heard_leader_at.insert(node, slot.clock(record.moment.time).monotonic);
             }
         }
-        for handled in look.handled {
-            let Letter::Lead { term, .. } = handled.letter else { continue };
-            if look.is.get(handled.to.slot()).is_some_and(|seen| seen.runs() && seen.term == term) {
-                self.heard.insert(handled.to, look.reading(handled.to));
+        for handled in input.handled {
+            let RpcSummary::FromLeader { term, .. } = handled.summary else { continue };
+            if input.after.get(handled.to.slot()).is_some_and(|summary| summary.is_running() && summary.term == term) {
+                self.heard_leader_at.insert(handled.to, input.clock(handled.to));
             }
         }
     }
@@ -67,32 +67,39 @@ impl Votes {
         voter: NodeId,
         (candidate, term): (NodeId, Term),
         cause: Option<RecordId>,
-        look: &Look<'_>,
-        report: &mut Report,
+        input: &MonitorInput<'_>,
+        report: &mut ViolationLog,
     ) {
-        let asked = look.handled.iter().find(|handled| Some(handled.record) == cause);
-        let Some(Letter::Ask { last, ballot, .. }) = asked.map(|handled| handled.letter) else { return };
-        let seen = &look.is[voter.slot()];
-        let own = seen.end;
-        report.must(is_up_to_date(last, own), R8, || {
+        let asked = input.handled.iter().find(|handled| Some(handled.record) == cause);
+        let Some(RpcSummary::RequestVote { last, ballot, .. }) = asked.map(|handled| handled.summary) else { return };
+        let summary = &input.after[voter.slot()];
+        let own = summary.end;
+        report.require(is_up_to_date(last, own), ELECTION_AND_COMMIT_RULES, || {
             format!(
                 "{voter} votes for {candidate} in term {term}: the candidate's log ends with term {} at index {}, its \
                  own with term {} at index {}",
                 last.term, last.index, own.term, own.index
             )
         });
-        if look.config.leader_stickiness && ballot != Ballot::Transfer {
-            self.check_patience(voter, (candidate, term), look, report);
+        if input.config.leader_stickiness && ballot != Ballot::Transfer {
+            self.check_leader_stickiness(voter, (candidate, term), input, report);
         }
     }
 
-    fn check_patience(&self, voter: NodeId, vote: (NodeId, Term), look: &Look<'_>, report: &mut Report) {
+    fn check_leader_stickiness(
+        &self,
+        voter: NodeId,
+        vote: (NodeId, Term),
+        input: &MonitorInput<'_>,
+        report: &mut ViolationLog,
+    ) {
         let (candidate, term) = vote;
-        let led = look.was[voter.slot()].leads() && look.is[voter.slot()].continues(&look.was[voter.slot()]);
-        report.must(!led, R11, || format!("{voter} leads, and votes for {candidate} in term {term}"));
-        let Some(&heard) = self.heard.get(&voter) else { return };
-        let (ago, patience) = (look.reading(voter).since(heard), look.config.election_timeout.min);
-        report.must(ago >= patience, R11, || {
+        let led = input.before[voter.slot()].is_leader()
+            && input.after[voter.slot()].is_same_process(&input.before[voter.slot()]);
+        report.require(!led, LEASE_SAFETY, || format!("{voter} leads, and votes for {candidate} in term {term}"));
+        let Some(&heard) = self.heard_leader_at.get(&voter) else { return };
+        let (ago, patience) = (input.clock(voter).since(heard), input.config.election_timeout.min);
+        report.require(ago >= patience, LEASE_SAFETY, || {
             format!("{voter} votes for {candidate} in term {term}, {ago} after it heard a leader or started, less than {patience}")
         });
     }
@@ -104,14 +111,14 @@ fn is_up_to_date(theirs: LogEnd, own: LogEnd) -> bool {
 }
 
 /// A pre-candidate asks for votes in the term after its own, and stays in its own.
-fn check_asking(node: NodeId, asked: Term, look: &Look<'_>, report: &mut Report) {
-    let (was, is) = (&look.was[node.slot()], &look.is[node.slot()]);
-    if !is.continues(was) {
+fn check_pre_vote_term(node: NodeId, asked: Term, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+    let (was, is) = (&input.before[node.slot()], &input.after[node.slot()]);
+    if !is.is_same_process(was) {
         return;
     }
-    let stays = is.part != Part::PreCandidate || is.term == was.term;
+    let stays = is.role != RoleSummary::PreCandidate || is.term == was.term;
     let holds = stays && asked.0 == was.term.0 + 1;
-    report.must(holds, R10, || {
+    report.require(holds, PRE_VOTE_AND_CHECK_QUORUM, || {
         format!(
             "{node} was in term {} and asks for pre-votes about term {asked}; it is in term {} now",
             was.term, is.term
@@ -119,10 +126,10 @@ fn check_asking(node: NodeId, asked: Term, look: &Look<'_>, report: &mut Report)
     });
 }
 
-fn check_nothing_changed(node: NodeId, candidate: NodeId, look: &Look<'_>, report: &mut Report) {
-    let (was, is) = (&look.was[node.slot()], &look.is[node.slot()]);
-    let state = |seen: &Seen| (seen.term, seen.vote, seen.part, seen.end, seen.commit);
-    report.must(!is.continues(was) || state(is) == state(was), R10, || {
+fn check_pre_vote_has_no_effect(node: NodeId, candidate: NodeId, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+    let (was, is) = (&input.before[node.slot()], &input.after[node.slot()]);
+    let state = |summary: &NodeSummary| (summary.term, summary.vote, summary.role, summary.end, summary.commit);
+    report.require(!is.is_same_process(was) || state(is) == state(was), PRE_VOTE_AND_CHECK_QUORUM, || {
         format!("{node} grants {candidate} a pre-vote, and is not as it was: term {} then, {} now", was.term, is.term)
     });
 }

@@ -11,33 +11,33 @@ use super::replication::entry_wait;
 use super::{Raft, RaftRole};
 
 impl Raft {
-    /// Commits what a majority of the voters holds on disk, as far as the commit rule allows. If its own disk comes first, it
-    /// must be among them.
+    /// Commits what a majority of the voters holds on disk, as far as the commit rule allows. With `own_disk_first`,
+    /// the leader must be among them.
     pub(super) fn maybe_commit(&mut self, out: &mut Effects<Self>) {
-        let (quorum, own) = (self.configuration().quorum(), (self.id, self.own_matched()));
+        let (quorum, own) = (self.configuration().quorum(), (self.id, self.own_match_index()));
         let RaftRole::Leader(leadership) = &self.role else { return };
-        let mut held = leadership.held(quorum, own);
+        let mut held = leadership.quorum_match_index(quorum, own);
         if self.config.own_disk_first {
             held = held.min(own.1);
         }
         let term_of_held =
             if self.config.breaks(Break::CommitOldTermsByCounting) { Some(self.term) } else { self.log.term_at(held) };
         if let Some(index) = newly_committed(self.term, self.commit_index, held, term_of_held) {
-            self.learn_commit(index, out);
+            self.advance_commit(index, out);
         }
     }
 
     /// How much of its own log a leader counts towards the majority: what is durable on its disk.
-    pub(super) fn own_matched(&self) -> Index {
+    pub(super) fn own_match_index(&self) -> Index {
         if self.config.breaks(Break::AcknowledgeBeforePersisting) {
             self.log.last_index()
         } else {
-            self.writes.durable_index()
+            self.disk_writes.durable_index()
         }
     }
 
     /// Advances the commit index and applies the newly committed entries.
-    pub(super) fn learn_commit(&mut self, index: Index, out: &mut Effects<Self>) {
+    pub(super) fn advance_commit(&mut self, index: Index, out: &mut Effects<Self>) {
         let index = index.min(self.log.last_index());
         if index <= self.commit_index {
             return;
@@ -51,7 +51,7 @@ impl Raft {
         if (before.next()..=index).contains(&self.configuration_index()) {
             self.membership_committed(out);
         }
-        self.answer_reads(out);
+        self.serve_ready_reads(out);
         self.maybe_compact(out);
     }
 
@@ -72,7 +72,7 @@ impl Raft {
                 reply
             }
             Command::Letters(letters) => {
-                self.apply_letters(letters);
+                self.apply_text_edit(letters);
                 Reply::done()
             }
             Command::Expire(lease) => {
@@ -81,11 +81,11 @@ impl Raft {
             }
         };
         if self.config.breaks(Break::TokensStartAgain) {
-            self.store.locks_mut().start_tokens_again();
+            self.store.locks_mut().reset_tokens_if_idle();
         }
         self.applied_index = index;
         if let RaftRole::Leader(leadership) = &mut self.role {
-            out.settle(entry_wait(index));
+            out.end_wait(entry_wait(index));
             if let Some(&(_, request)) = leadership.pending.front().filter(|(waiting, _)| *waiting == index) {
                 leadership.pending.pop_front();
                 out.reply(request, reply, None);
@@ -99,7 +99,7 @@ impl Raft {
         let mut index = self.commit_index;
         while index < self.log.last_index() {
             index = index.next();
-            out.settle(entry_wait(index));
+            out.end_wait(entry_wait(index));
         }
     }
 }

@@ -22,7 +22,7 @@ mod tests {
         text.split(',').map(|number| number.parse().expect("a number")).collect()
     }
 
-    /// What a leader does: asks the quorum, then the rule.
+    /// Computes the commit index as a leader does: from the quorum's match index, then the commit rule.
     fn commit(term: u64, log: &[u64], committed: u64, held: &[u64]) -> Option<u64> {
         let quorum = Quorum::of(NodeSet::first(held.len() as u8));
         let held = quorum.reached(|voter| held[voter.slot()]).unwrap_or_default();
@@ -32,7 +32,7 @@ mod tests {
     }
 
     #[test]
-    fn commits_as_written() {
+    fn commit_rule_matches_the_fixtures() {
         let mut cases = 0;
         let lines = include_str!("fixtures/commit_rule.txt").lines();
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -59,10 +59,10 @@ mod tests {
     }
 
     proptest! {
-        /// A leader's log holds no term above its own, and terms never fall along it: then the highest index that a
-        /// majority holds is the only one to look at.
+        /// A leader's log holds no term above its own, and terms never decrease along it. So only the highest index
+        /// that a majority holds needs to be checked.
         #[test]
-        fn the_rule_commits_what_counting_says(
+        fn commit_rule_matches_the_naive_definition(
             steps in prop::collection::vec(0_u64..2, 1..12),
             above in 0_u64..2,
             held in prop::collection::vec(0_u64..12, 1..7),

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::breaks::{Break, Breaks};
 
-/// Every server of a cluster has the same settings.
+/// The settings of a Raft cluster, shared by all its nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RaftConfig {
@@ -19,17 +19,17 @@ pub struct RaftConfig {
     pub noop_on_election: bool,
     /// How many entries one message may carry.
     pub max_entries_per_append: u32,
-    /// Pre-vote: a server asks whether it could win before it increments its term (thesis, 9.6). Only logs are compared.
+    /// Pre-vote: a node asks whether it could win before it increments its term (thesis, 9.6). Only logs are compared.
     #[serde(default)]
     pub pre_vote: bool,
-    /// Whether a server that heard a leader within the minimum election timeout ignores candidates that are members, as it
-    /// always does with others (thesis, 4.2.3).
+    /// Whether a node that heard from a leader within the minimum election timeout ignores candidates that are members,
+    /// as it always does with non-members (thesis, 4.2.3).
     #[serde(default)]
     pub leader_stickiness: bool,
     /// Whether a leader steps down when it has not heard a majority for the minimum election timeout (thesis, 6.2).
     #[serde(default)]
     pub check_quorum: bool,
-    /// How a leader answers reads.
+    /// How a leader serves reads.
     #[serde(default)]
     pub reads: ReadPath,
     #[serde(default)]
@@ -40,7 +40,7 @@ pub struct RaftConfig {
     /// The clock drift, in parts per million, up to which a lease is safe.
     #[serde(default = "drift_bound")]
     pub drift_bound_ppm: u32,
-    /// After how many applied entries a server takes a snapshot and drops its log up to there; never if not set.
+    /// After how many applied entries a node takes a snapshot and compacts its log; never if unset.
     #[serde(default)]
     pub snapshot_after: Option<u32>,
     /// Rules that are switched off, to see what breaks.
@@ -49,17 +49,17 @@ pub struct RaftConfig {
     /// What the state machine supports besides registers; none by default. Serialized by `System`, so that settings without it
     /// keep their old encoding.
     #[serde(skip)]
-    pub apps: Option<Apps>,
+    pub apps: Option<AppFeatures>,
     /// Whether a leader sends and commits only what is on its own disk, as hashicorp/raft does. The paper lets it write while it
     /// sends (thesis, 10.2.1), so that the others can commit without its disk.
     #[serde(default)]
     pub own_disk_first: bool,
-    /// Whether the servers hand out locks.
+    /// The lock service, if the cluster runs one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locks: Option<LockService>,
 }
 
-/// Locks with leases, and what they guard.
+/// The settings of a lock service: its lease length, and the storage that its locks guard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LockService {
@@ -74,23 +74,25 @@ impl Default for LockService {
     }
 }
 
-/// What apps need of the state machine besides registers: sets, and perhaps a text that people type in at the servers.
+/// State machine features beyond registers that the demo apps need: sets, and optionally a collaboratively edited text.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Apps {
+pub struct AppFeatures {
+    /// The key of the collaborative text, if there is one.
     pub text: Option<Key>,
 }
 
-/// How a leader answers reads (thesis, 6.4).
+/// How a leader serves reads (thesis, 6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadPath {
     /// Through the log, like a write.
     #[default]
     Log,
-    /// From its state machine, once a round of messages has shown that it still led when the read came (read-index).
+    /// From its state machine, once a heartbeat round has confirmed that it was still the leader when the read arrived
+    /// (read-index).
     ReadIndex,
-    /// From its state machine at once, while a majority has promised by its clocks to elect nobody else (lease).
+    /// From its state machine at once, while a majority has promised by its clocks to elect no other node (lease).
     Lease,
 }
 
@@ -100,20 +102,21 @@ pub enum FollowerReads {
     /// Redirects the client to the leader.
     #[default]
     Refuse,
-    /// Asks the leader for its read index, waits until it has applied as much, and answers (thesis, 6.4).
+    /// Asks the leader for its read index, waits until it has applied that much, and serves the read (thesis, 6.4).
     ReadIndex,
-    /// Answers at once with what it has applied: sequentially consistent for a client that stays, not linearizable.
+    /// Serves the read at once from what it has applied: sequentially consistent for a sticky client, but not
+    /// linearizable.
     Local,
-    /// The same, but only while it keeps up with a leader. With check-quorum a server that was cut off from the majority, alone or
-    /// with its leader, stops answering after two minimum election timeouts at most. Messages that were long on their way, or waited
-    /// while it was frozen, count as new.
+    /// Like `Local`, but only while it keeps up with a leader. With check-quorum, a node that is partitioned from the
+    /// majority, alone or with its leader, stops serving reads after at most two minimum election timeouts. Messages
+    /// that were delayed in flight, or queued while it was paused, count as fresh.
     WithLeader,
 }
 
 impl FollowerReads {
-    /// Whether a follower answers from its own copy without asking, so that a read may miss a confirmed write.
+    /// Whether a follower serves reads from its local state, so that a read may miss an acknowledged write.
     #[must_use]
-    pub fn may_be_old(self) -> bool {
+    pub fn may_be_stale(self) -> bool {
         matches!(self, Self::Local | Self::WithLeader)
     }
 }
@@ -167,7 +170,7 @@ impl RaftConfig {
 
     /// How long a lease lasts on the leader's clock, from the sending of the heartbeat that a majority acknowledged.
     #[must_use]
-    pub fn lease(&self) -> SimDuration {
+    pub fn lease_duration(&self) -> SimDuration {
         if self.breaks(Break::LeaseWithoutMargin) {
             return self.election_timeout.min;
         }

@@ -7,9 +7,9 @@ use netsplit_sim::protocol::Effects;
 use super::breaks::Break;
 use super::log::Term;
 use super::message::RaftMessage;
-use super::note::{RaftNote, StepDown, VoteRefusal};
+use super::note::{RaftNote, StepDownReason, VoteRefusal};
 use super::quorum::majority;
-use super::vote::{self, Ask, Ballot, Voter};
+use super::vote::{self, Ballot, VoteRequest, Voter};
 use super::{
     CHECK_QUORUM_TIMER, ELECTION_TIMER, HEARTBEAT_TIMER, PRE_VOTES_WAIT, Raft, RaftRole, TRANSFER_TIMER, VOTES_WAIT,
 };
@@ -38,23 +38,23 @@ impl Candidacy {
 }
 
 impl Raft {
-    /// Restarts the election timeout, unless this server cannot become a candidate.
+    /// Restarts the election timeout, unless this node cannot become a candidate.
     pub(super) fn reset_election_timer(&mut self, out: &mut Effects<Self>) {
-        if self.may_stand() {
+        if self.may_campaign() {
             out.set_timer(ELECTION_TIMER, self.config.election_timeout);
         }
     }
 
     pub(super) fn on_election_timeout(&mut self, out: &mut Effects<Self>) {
-        if !self.may_stand() {
+        if !self.may_campaign() {
             return;
         }
-        if self.config.pre_vote { self.ask_around(out) } else { self.stand(Ballot::Real, out) }
+        if self.config.pre_vote { self.start_pre_vote(out) } else { self.campaign(Ballot::Real, out) }
     }
 
     /// Starts a pre-vote: asks whether a majority would vote for it, without incrementing the term (thesis, 9.6).
-    fn ask_around(&mut self, out: &mut Effects<Self>) {
-        self.settle_election(out);
+    fn start_pre_vote(&mut self, out: &mut Effects<Self>) {
+        self.end_election_wait(out);
         if self.config.breaks(Break::PreVoteRaisesTerm) {
             self.term.0 += 1;
             self.voted_for = None;
@@ -63,32 +63,32 @@ impl Raft {
         let term = Term(self.term.0 + 1);
         self.role = RaftRole::PreCandidate(Candidacy { term, votes: NodeSet::EMPTY, own_vote: None });
         out.note(RaftNote::BecamePreCandidate { term });
-        self.refuse_follower_reads(out);
+        self.reject_follower_reads(out);
         self.give_up_forwarded(out);
-        self.ask_for_votes(Ballot::Pre, term, None, out);
+        self.request_votes(Ballot::Pre, term, None, out);
         self.count_vote(self.id, out);
     }
 
     /// Starts an election: increments the term, votes for itself and requests votes.
-    pub(super) fn stand(&mut self, ballot: Ballot, out: &mut Effects<Self>) {
-        self.settle_election(out);
+    pub(super) fn campaign(&mut self, ballot: Ballot, out: &mut Effects<Self>) {
+        self.end_election_wait(out);
         self.term.0 += 1;
         self.voted_for = Some(self.id);
         let own_vote = self.persist_term(out);
         self.role = RaftRole::Candidate(Candidacy { term: self.term, votes: NodeSet::EMPTY, own_vote });
         out.note(RaftNote::BecameCandidate { term: self.term });
-        self.refuse_follower_reads(out);
+        self.reject_follower_reads(out);
         self.give_up_forwarded(out);
-        self.ask_for_votes(ballot, self.term, own_vote, out);
+        self.request_votes(ballot, self.term, own_vote, out);
         self.maybe_count_own_vote(out);
     }
 
-    fn ask_for_votes(&mut self, ballot: Ballot, term: Term, after: Option<PersistToken>, out: &mut Effects<Self>) {
+    fn request_votes(&mut self, ballot: Ballot, term: Term, after: Option<PersistToken>, out: &mut Effects<Self>) {
         self.reset_election_timer(out);
-        let voters = self.voters_but_self();
-        let ask = RaftMessage::RequestVote { term, last: self.log.end(), ballot };
+        let voters = self.other_voters();
+        let request = RaftMessage::RequestVote { term, last: self.log.end(), ballot };
         for voter in voters.iter() {
-            out.send_after(after, voter, ask.clone());
+            out.send_after(after, voter, request.clone());
         }
         let need = majority(self.configuration().voters.len()) - usize::from(self.is_voter());
         out.wait(election_wait(ballot, term), None, voters, need as u8);
@@ -99,65 +99,67 @@ impl Raft {
         self.term = term;
         self.voted_for = vote;
         self.persist_term(out);
-        self.become_follower(None, StepDown::NewerTerm, out);
+        self.become_follower(None, StepDownReason::NewerTerm, out);
     }
 
     /// Becomes a follower, with or without a known leader. A follower's election timer keeps running.
-    pub(super) fn become_follower(&mut self, leader: Option<NodeId>, why: StepDown, out: &mut Effects<Self>) {
-        let is_news = !matches!(self.role, RaftRole::Follower { .. });
-        self.settle_election(out);
-        let led = matches!(self.role, RaftRole::Leader(_));
-        if led {
-            self.lay_down_leadership(out);
+    pub(super) fn become_follower(&mut self, leader: Option<NodeId>, why: StepDownReason, out: &mut Effects<Self>) {
+        let steps_down = !matches!(self.role, RaftRole::Follower { .. });
+        self.end_election_wait(out);
+        let was_leader = matches!(self.role, RaftRole::Leader(_));
+        if was_leader {
+            self.relinquish_leadership(out);
         }
         let before = self.known_leader();
         self.role = RaftRole::Follower { leader };
-        if is_news {
+        if steps_down {
             out.note(RaftNote::SteppedDown { term: self.term, why });
         }
-        if led {
+        if was_leader {
             self.reset_election_timer(out);
         }
         if before != leader {
-            self.refuse_follower_reads(out);
+            self.reject_follower_reads(out);
             self.give_up_forwarded(out);
         }
     }
 
-    fn lay_down_leadership(&mut self, out: &mut Effects<Self>) {
+    fn relinquish_leadership(&mut self, out: &mut Effects<Self>) {
         self.abandon_pending(out);
-        self.refuse_pending_reads(out);
+        self.reject_pending_reads(out);
         for timer in [HEARTBEAT_TIMER, CHECK_QUORUM_TIMER, TRANSFER_TIMER] {
             out.cancel_timer(timer);
         }
     }
 
-    pub(super) fn on_request_vote(&mut self, ask: Ask, out: &mut Effects<Self>) {
-        let refusal = self.vote_refusal(&ask);
-        match (ask.ballot, refusal) {
-            (_, Some(why)) => self.refuse_vote(ask, why, out),
-            (Ballot::Pre, None) => out.note(RaftNote::PreVoteGranted { candidate: ask.candidate, term: ask.term }),
-            (Ballot::Real | Ballot::Transfer, None) => self.grant_vote(ask, out),
+    pub(super) fn on_request_vote(&mut self, request: VoteRequest, out: &mut Effects<Self>) {
+        let refusal = self.vote_refusal(&request);
+        match (request.ballot, refusal) {
+            (_, Some(why)) => self.reject_vote(request, why, out),
+            (Ballot::Pre, None) => {
+                out.note(RaftNote::PreVoteGranted { candidate: request.candidate, term: request.term })
+            }
+            (Ballot::Real | Ballot::Transfer, None) => self.grant_vote(request, out),
         }
         let granted = refusal.is_none();
-        let term = if granted { ask.term } else { self.term };
-        let answer = RaftMessage::Vote { term, granted, ballot: ask.ballot };
-        let after = if ask.ballot == Ballot::Pre { None } else { self.latest_pending_vote() };
-        out.send_after(after, ask.candidate, answer);
+        let term = if granted { request.term } else { self.term };
+        let response = RaftMessage::Vote { term, granted, ballot: request.ballot };
+        let after = if request.ballot == Ballot::Pre { None } else { self.latest_pending_vote() };
+        out.send_after(after, request.candidate, response);
     }
 
     /// The reason to reject a vote request, if there is one.
-    fn vote_refusal(&self, ask: &Ask) -> Option<VoteRefusal> {
-        let is_member = self.configuration().voters.contains(ask.candidate);
+    fn vote_refusal(&self, request: &VoteRequest) -> Option<VoteRefusal> {
+        let is_member = self.configuration().voters.contains(request.candidate);
         let bound_since = self.heard_leader_ago().filter(|_| self.config.leader_stickiness || !is_member);
         let voter = Voter { term: self.term, voted_for: self.voted_for, last: self.log.end(), bound_since };
-        vote::refusal(&voter, ask).filter(|why| {
+        vote::refusal(&voter, request).filter(|why| {
             !(matches!(why, VoteRefusal::LogBehind { .. }) && self.config.breaks(Break::IgnoreLogUpToDateness))
         })
     }
 
-    /// How long ago this server heard from a leader, if less than the minimum election timeout. A leader counts as hearing
-    /// itself.
+    /// How long ago this node heard from a leader, if less than the minimum election timeout. A leader counts as
+    /// hearing itself.
     fn heard_leader_ago(&self) -> Option<SimDuration> {
         if matches!(self.role, RaftRole::Leader(_)) {
             return Some(SimDuration::ZERO);
@@ -166,31 +168,33 @@ impl Raft {
         (ago < self.config.election_timeout.min).then_some(ago)
     }
 
-    /// Whether to ignore the newer term of a message: this server hears a leader, and the sender is not a member and does not
-    /// lead that term. So a removed server, which may not know that it was removed, cannot depose a leader (thesis, 4.2.3).
-    pub(super) fn is_unmoved_by(&self, from: NodeId, body: &RaftMessage) -> bool {
+    /// Whether to ignore the newer term of a message: this node has a current leader, and the sender is neither a
+    /// member nor the leader of that term. So a removed node, which may not know that it was removed, cannot depose a
+    /// leader (thesis, 4.2.3).
+    pub(super) fn ignores_term_from(&self, from: NodeId, body: &RaftMessage) -> bool {
         let leads = matches!(body, RaftMessage::Append(_) | RaftMessage::InstallSnapshot(_));
         !leads && !self.configuration().members().contains(from) && self.heard_leader_ago().is_some()
     }
 
-    /// A server that recently heard a leader does not adopt the candidate's newer term either: that would depose the leader.
-    fn refuse_vote(&mut self, ask: Ask, why: VoteRefusal, out: &mut Effects<Self>) {
-        let Ask { candidate, term, ballot, .. } = ask;
+    /// Rejects a vote request. A node that recently heard from a leader does not adopt the candidate's newer term
+    /// either, since that would depose the leader.
+    fn reject_vote(&mut self, request: VoteRequest, why: VoteRefusal, out: &mut Effects<Self>) {
+        let VoteRequest { candidate, term, ballot, .. } = request;
         out.note(RaftNote::VoteRefused { candidate, term, ballot, why });
-        let is_bound = matches!(why, VoteRefusal::HeardLeader { .. });
-        if ballot != Ballot::Pre && term > self.term && !is_bound {
+        let has_leader = matches!(why, VoteRefusal::HeardLeader { .. });
+        if ballot != Ballot::Pre && term > self.term && !has_leader {
             self.enter_term(term, None, out);
         }
     }
 
-    fn grant_vote(&mut self, ask: Ask, out: &mut Effects<Self>) {
-        if ask.term > self.term {
-            self.enter_term(ask.term, Some(ask.candidate), out);
+    fn grant_vote(&mut self, request: VoteRequest, out: &mut Effects<Self>) {
+        if request.term > self.term {
+            self.enter_term(request.term, Some(request.candidate), out);
         } else if self.voted_for.is_none() {
-            self.voted_for = Some(ask.candidate);
+            self.voted_for = Some(request.candidate);
             self.persist_term(out);
         }
-        out.note(RaftNote::VoteGranted { candidate: ask.candidate, term: ask.term });
+        out.note(RaftNote::VoteGranted { candidate: request.candidate, term: request.term });
         self.reset_election_timer(out);
     }
 
@@ -215,7 +219,7 @@ impl Raft {
     /// Counts the vote for itself once it is durable.
     pub(super) fn maybe_count_own_vote(&mut self, out: &mut Effects<Self>) {
         let RaftRole::Candidate(candidacy) = &self.role else { return };
-        if candidacy.own_vote.is_none_or(|token| self.writes.is_durable(token)) {
+        if candidacy.own_vote.is_none_or(|token| self.disk_writes.is_durable(token)) {
             self.count_vote(self.id, out);
         }
     }
@@ -233,20 +237,22 @@ impl Raft {
     fn maybe_win(&mut self, out: &mut Effects<Self>) {
         let quorum = self.configuration().quorum();
         match &self.role {
-            RaftRole::PreCandidate(candidacy) if quorum.is_reached_by(candidacy.votes) => self.stand(Ballot::Real, out),
+            RaftRole::PreCandidate(candidacy) if quorum.is_reached_by(candidacy.votes) => {
+                self.campaign(Ballot::Real, out)
+            }
             RaftRole::Candidate(candidacy) if quorum.is_reached_by(candidacy.votes) => {
                 let votes = candidacy.votes;
-                self.settle_election(out);
+                self.end_election_wait(out);
                 self.become_leader(votes, out);
             }
             RaftRole::Follower { .. } | RaftRole::PreCandidate(_) | RaftRole::Candidate(_) | RaftRole::Leader(_) => {}
         }
     }
 
-    fn settle_election(&mut self, out: &mut Effects<Self>) {
+    fn end_election_wait(&mut self, out: &mut Effects<Self>) {
         match &self.role {
-            RaftRole::PreCandidate(candidacy) => out.settle(election_wait(Ballot::Pre, candidacy.term)),
-            RaftRole::Candidate(candidacy) => out.settle(election_wait(Ballot::Real, candidacy.term)),
+            RaftRole::PreCandidate(candidacy) => out.end_wait(election_wait(Ballot::Pre, candidacy.term)),
+            RaftRole::Candidate(candidacy) => out.end_wait(election_wait(Ballot::Real, candidacy.term)),
             RaftRole::Follower { .. } | RaftRole::Leader(_) => {}
         }
     }

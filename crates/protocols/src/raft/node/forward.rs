@@ -1,5 +1,5 @@
-//! Forwarding, used where apps run: a client stays with its server, and a follower forwards requests to the leader. The
-//! follower answers once it has applied the entry itself.
+//! Request forwarding, used when app features are on: a client stays with its node, and a follower forwards its
+//! requests to the leader. The follower replies once it has applied the entry itself.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use super::message::RaftMessage;
 use super::{Raft, RaftRole};
 
 impl Raft {
-    /// Forwards a request to the leader. Returns false if no leader is known, or where no apps run.
+    /// Forwards a request to the leader. Returns false if no leader is known or app features are off.
     pub(super) fn forward(&mut self, request: &Request, out: &mut Effects<Self>) -> bool {
         let Some(leader) = self.leader_hint().filter(|_| self.config.apps.is_some()) else { return false };
         let Request { id, session, operation, .. } = request.clone();
@@ -21,12 +21,12 @@ impl Raft {
         true
     }
 
-    /// Appends forwarded commands to the log. A server that is not the leader drops them: the sender retries, or gives up, when
-    /// it learns of another leader.
+    /// Appends forwarded commands to the log. A node that is not the leader drops them: the sender retries, or gives
+    /// up, when it learns of another leader.
     pub(super) fn on_forward(&mut self, commands: Vec<Command>, out: &mut Effects<Self>) {
         let before = self.log.last_index();
         for command in commands {
-            self.take_in(command, out);
+            self.append_once(command, out);
         }
         if self.log.last_index() > before {
             self.replicate(out);
@@ -34,16 +34,16 @@ impl Raft {
     }
 
     /// Appends a command unless it was appended before: messages may be duplicated.
-    pub(super) fn take_in(&mut self, command: Command, out: &mut Effects<Self>) {
+    pub(super) fn append_once(&mut self, command: Command, out: &mut Effects<Self>) {
         let RaftRole::Leader(leadership) = &mut self.role else { return };
         if leadership.transfer.is_some() {
             return;
         }
         let request = match &command {
-            Command::Operation(proposal) if leadership.taken.insert(proposal.request, ()).is_none() => {
+            Command::Operation(proposal) if leadership.appended_forwards.insert(proposal.request, ()).is_none() => {
                 Some(proposal.request)
             }
-            Command::Letters(letters) if !self.has_letters(letters) => None,
+            Command::Letters(letters) if !self.has_text_edit(letters) => None,
             Command::Operation(_)
             | Command::Letters(_)
             | Command::Noop
@@ -61,8 +61,8 @@ impl Raft {
         }
     }
 
-    /// The current leader as far as this server knows, which may be itself.
-    pub(super) fn present_leader(&self) -> Option<NodeId> {
+    /// The current leader as far as this node knows, which may be itself.
+    pub(super) fn current_leader(&self) -> Option<NodeId> {
         if matches!(self.role, RaftRole::Leader(_)) { Some(self.id) } else { self.leader_hint() }
     }
 }

@@ -5,35 +5,36 @@ use std::collections::VecDeque;
 
 use netsplit_sim::base::{Monotonic, NodeId, NodeSet, RequestId, SharedMap, SimDuration};
 
-use super::expiry::Countdown;
+use super::expiry::LeaseCountdown;
 use super::log::Index;
-use super::progress::Progress;
+use super::progress::FollowerProgress;
 use super::quorum::Quorum;
 use super::reads::PendingRead;
-use super::transfer::Transfer;
+use super::transfer::LeadershipTransfer;
 
 /// Volatile state on leaders (figure 2).
 #[derive(Clone, Debug)]
 pub struct Leadership {
-    followers: Vec<(NodeId, Progress)>,
+    followers: Vec<(NodeId, FollowerProgress)>,
     /// Client requests whose entries are not committed yet, in log order.
     pub(super) pending: VecDeque<(Index, RequestId)>,
     /// Pending reads: they wait for a round that confirms its leadership, or for a committed entry of its own term.
     pub(super) reads: VecDeque<PendingRead>,
-    /// The number of the latest round of messages. An answer to a round shows that it was still leader when the round began.
+    /// The number of the latest heartbeat round. A quorum's responses to a round show that it was still leader when the
+    /// round began.
     pub(super) round: u64,
-    /// When each round began, on its own clock. Kept only for leases, until a majority has answered the round.
-    rounds: VecDeque<(u64, Monotonic)>,
+    /// When each round began, on its own clock. Kept only for leases, until a majority has acknowledged the round.
+    round_starts: VecDeque<(u64, Monotonic)>,
     /// The start of its lease, if it has one.
     lease_since: Option<Monotonic>,
-    pub(super) transfer: Option<Transfer>,
+    pub(super) transfer: Option<LeadershipTransfer>,
     /// Forwarded requests that are in the log already, to drop duplicates.
-    pub(super) taken: SharedMap<RequestId, ()>,
+    pub(super) appended_forwards: SharedMap<RequestId, ()>,
     /// Whether it has asked a successor to start an election. From then on no lease of this term is safe, even if the successor seems to
     /// have failed: the request may arrive late, and voters then ignore that they hear a leader.
     pub(super) has_handed_over: bool,
-    /// The leases of clients' locks.
-    pub(super) countdowns: Vec<Countdown>,
+    /// The countdowns of the clients' lock leases.
+    pub(super) countdowns: Vec<LeaseCountdown>,
 }
 
 /// The most rounds that are kept, for a leader that is partitioned away for long.
@@ -41,16 +42,16 @@ const ROUNDS_MAX: usize = 256;
 
 impl Leadership {
     pub(super) fn new(followers: NodeSet, next: Index, now: Monotonic) -> Self {
-        let followers = followers.iter().map(|peer| (peer, Progress::unknown(next, now))).collect();
+        let followers = followers.iter().map(|peer| (peer, FollowerProgress::unknown(next, now))).collect();
         Self {
             followers,
             pending: VecDeque::new(),
             reads: VecDeque::new(),
             round: 0,
-            rounds: VecDeque::new(),
+            round_starts: VecDeque::new(),
             lease_since: None,
             transfer: None,
-            taken: SharedMap::default(),
+            appended_forwards: SharedMap::default(),
             has_handed_over: false,
             countdowns: Vec::new(),
         }
@@ -58,7 +59,7 @@ impl Leadership {
 
     /// What the leader knows of each follower.
     #[must_use]
-    pub fn followers(&self) -> &[(NodeId, Progress)] {
+    pub fn followers(&self) -> &[(NodeId, FollowerProgress)] {
         &self.followers
     }
 
@@ -68,54 +69,61 @@ impl Leadership {
         self.lease_since
     }
 
-    pub(super) fn progress(&mut self, follower: NodeId) -> Option<&mut Progress> {
+    pub(super) fn progress_mut(&mut self, follower: NodeId) -> Option<&mut FollowerProgress> {
         self.followers.iter_mut().find(|(id, _)| *id == follower).map(|(_, progress)| progress)
     }
 
-    fn known(&self, follower: NodeId) -> Option<&Progress> {
+    fn progress_of(&self, follower: NodeId) -> Option<&FollowerProgress> {
         self.followers.iter().find(|(id, _)| *id == follower).map(|(_, progress)| progress)
     }
 
     /// Starts replicating to new members.
-    pub(super) fn welcome(&mut self, members: NodeSet, next: Index, now: Monotonic) {
+    pub(super) fn add_followers(&mut self, members: NodeSet, next: Index, now: Monotonic) {
         for member in members.iter() {
-            if self.known(member).is_none() {
-                self.followers.push((member, Progress::unknown(next, now)));
+            if self.progress_of(member).is_none() {
+                self.followers.push((member, FollowerProgress::unknown(next, now)));
             }
         }
     }
 
-    /// Stops replicating to a removed server.
-    pub(super) fn dismiss(&mut self, node: NodeId) {
+    /// Stops replicating to a removed node.
+    pub(super) fn remove_follower(&mut self, node: NodeId) {
         self.followers.retain(|(id, _)| *id != node);
     }
 
-    pub(super) fn catch_up(&mut self, learner: NodeId, last: Index, now: Monotonic, patience: SimDuration) -> bool {
-        self.progress(learner).is_some_and(|progress| progress.catch_up(last, now, patience))
+    pub(super) fn check_caught_up(
+        &mut self,
+        learner: NodeId,
+        last: Index,
+        now: Monotonic,
+        timeout: SimDuration,
+    ) -> bool {
+        self.progress_mut(learner).is_some_and(|progress| progress.check_caught_up(last, now, timeout))
     }
 
     /// Whether a follower is known to have replicated the log up to an index.
-    pub(super) fn holds(&self, follower: NodeId, index: Index) -> bool {
-        self.known(follower).is_some_and(|progress| progress.matched >= index)
+    pub(super) fn has_replicated(&self, follower: NodeId, index: Index) -> bool {
+        self.progress_of(follower).is_some_and(|progress| progress.matched >= index)
     }
 
     pub(super) fn is_transferring(&self) -> bool {
         self.transfer.is_some()
     }
 
-    /// Begins a round. With leases, the time is kept: a lease runs from the start of the round that a majority answers.
+    /// Begins a heartbeat round. With leases, its start time is kept: a lease runs from the start of the round that a
+    /// majority acknowledges.
     pub(super) fn begin_round(&mut self, for_lease: Option<Monotonic>) -> u64 {
         self.round += 1;
-        self.rounds.extend(for_lease.map(|now| (self.round, now)));
-        if self.rounds.len() > ROUNDS_MAX {
-            self.rounds.pop_front();
+        self.round_starts.extend(for_lease.map(|now| (self.round, now)));
+        if self.round_starts.len() > ROUNDS_MAX {
+            self.round_starts.pop_front();
         }
         self.round
     }
 
     /// The highest index that is durable on a quorum.
-    pub(super) fn held(&self, quorum: Quorum, own: (NodeId, Index)) -> Index {
-        let matched = |voter| match self.known(voter) {
+    pub(super) fn quorum_match_index(&self, quorum: Quorum, own: (NodeId, Index)) -> Index {
+        let matched = |voter| match self.progress_of(voter) {
             _ if voter == own.0 => own.1,
             Some(progress) => progress.matched,
             None => Index(0),
@@ -123,19 +131,19 @@ impl Leadership {
         quorum.reached(matched).unwrap_or_default()
     }
 
-    /// The latest round that a quorum has answered.
-    pub(super) fn confirmed_round(&self, quorum: Quorum, own: NodeId) -> u64 {
-        let answered = |voter| match self.known(voter) {
+    /// The latest heartbeat round that a quorum has acknowledged.
+    pub(super) fn acknowledged_round(&self, quorum: Quorum, own: NodeId) -> u64 {
+        let round_of = |voter| match self.progress_of(voter) {
             _ if voter == own => self.round,
             Some(progress) => progress.round,
             None => 0,
         };
-        quorum.reached(answered).unwrap_or_default()
+        quorum.reached(round_of).unwrap_or_default()
     }
 
-    /// When a quorum was last heard from: the latest time since which every member of some quorum has answered.
+    /// When a quorum was last heard from: the latest time since which every member of some quorum has responded.
     pub(super) fn heard_quorum_at(&self, quorum: Quorum, own: NodeId, now: Monotonic) -> Monotonic {
-        let heard_at = |voter| match self.known(voter) {
+        let heard_at = |voter| match self.progress_of(voter) {
             _ if voter == own => now,
             Some(progress) => progress.heard_at,
             None => Monotonic(0),
@@ -143,12 +151,12 @@ impl Leadership {
         quorum.reached(heard_at).unwrap_or(now)
     }
 
-    /// Records that a quorum has answered a round: the lease runs from when the round began, or from `instead`.
-    pub(super) fn extend_lease(&mut self, confirmed: u64, instead: Option<Monotonic>) {
+    /// Records that a quorum has acknowledged a round: the lease runs from when the round began, or from `instead`.
+    pub(super) fn extend_lease(&mut self, acked_round: u64, instead: Option<Monotonic>) {
         let mut began = None;
-        while let Some(&(_, at)) = self.rounds.front().filter(|(round, _)| *round <= confirmed) {
+        while let Some(&(_, at)) = self.round_starts.front().filter(|(round, _)| *round <= acked_round) {
             began = Some(at);
-            self.rounds.pop_front();
+            self.round_starts.pop_front();
         }
         if began.is_some() {
             self.lease_since = self.lease_since.max(instead.or(began));

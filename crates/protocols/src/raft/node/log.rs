@@ -1,4 +1,4 @@
-//! The replicated log: entries by index, from 1. Copies of a node share it, so that checkpoints are cheap.
+//! The replicated log: entries by index, from 1. Clones of a node share it, so that checkpoints are cheap.
 
 use std::fmt;
 use std::sync::Arc;
@@ -7,9 +7,9 @@ use netsplit_sim::base::{RequestId, SharedVec};
 use netsplit_sim::protocol::{Key, Operation, SessionStamp, Value};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::locks::Renewal;
+use super::locks::LeaseRenewal;
 use super::membership::Configuration;
-use super::typing::Letters;
+use super::typing::TextEditCommand;
 
 /// A period with at most one leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -53,12 +53,12 @@ pub enum Command {
     Noop,
     /// A client's operation. Shared by every log, disk and message that holds it.
     Operation(Arc<Proposal>),
-    /// A new configuration. A server uses it as soon as the entry is in its log, committed or not (thesis, 4.1).
+    /// A new configuration. A node uses it as soon as the entry is in its log, committed or not (thesis, 4.1).
     Configure(Arc<Configuration>),
-    /// Text typed at a server.
-    Letters(Arc<Letters>),
-    /// The end of a client's lease, unless it was renewed after this renewal.
-    Expire(Renewal),
+    /// An edit of the collaborative text.
+    Letters(Arc<TextEditCommand>),
+    /// Expires a client's lease, unless it was renewed again after this renewal.
+    Expire(LeaseRenewal),
 }
 
 /// A client's operation in the log.
@@ -109,7 +109,7 @@ impl LogEnd {
     }
 }
 
-/// The entries of one server, after those that its snapshot covers.
+/// One node's log: the entries after those that its snapshot covers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {
     /// The last entry that the snapshot covers.
@@ -158,7 +158,7 @@ impl Log {
 
     /// At most `limit` entries from an index on.
     #[must_use]
-    pub fn from(&self, first: Index, limit: usize) -> Entries {
+    pub fn entries_from(&self, first: Index, limit: usize) -> Entries {
         let Some(start) = self.position(first).filter(|&start| start < self.entries.len()) else {
             return Entries::default();
         };
@@ -215,7 +215,7 @@ impl Log {
     }
 }
 
-/// Entries being written to disk or sent to other servers, shared between them.
+/// Entries being written to disk or sent to other nodes, shared between those uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entries(Option<Arc<[Entry]>>);
 
@@ -278,9 +278,9 @@ mod tests {
         let mut log = log(&[1, 1, 2]);
         assert_eq!(log.term_at(Index(0)), Some(Term(0)));
         assert_eq!((log.term_at(Index(3)), log.term_at(Index(4))), (Some(Term(2)), None));
-        assert_eq!(log.from(Index(2), 9).len(), 2);
-        assert_eq!(log.from(Index(4), 9).len(), 0);
-        assert_eq!(log.from(Index(1), 2).len(), 2);
+        assert_eq!(log.entries_from(Index(2), 9).len(), 2);
+        assert_eq!(log.entries_from(Index(4), 9).len(), 0);
+        assert_eq!(log.entries_from(Index(1), 2).len(), 2);
         log.truncate_from(Index(2));
         assert_eq!(log.last_index(), Index(1));
         log.truncate_from(Index(7));

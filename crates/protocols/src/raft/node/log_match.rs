@@ -3,30 +3,33 @@
 
 use super::log::{Entry, Index, Log, LogEnd, Term};
 
+#[doc(hidden)]
+pub use crate::compat::raft_node_log_match::*;
+
 /// The result of comparing a follower's log with the entry that precedes those sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meeting {
+pub enum PrevLogCheck {
     /// It has that entry: the logs are identical up to there (log matching property).
     Agree,
-    /// The place is within what a snapshot covers. What is covered is committed, so the logs agree up to its end.
+    /// The index is within the snapshot, which covers only committed entries, so the logs agree up to its end.
     Covered,
     /// It has an entry of another term there.
     Mismatch { term: Term },
     /// The log is too short.
     Missing {
-        /// At this index.
+        /// The log's last index.
         last: Index,
     },
 }
 
 /// Whether the follower's log matches the leader's at `previous`.
 #[must_use]
-pub fn meeting(log: &Log, previous: LogEnd) -> Meeting {
+pub fn check_previous(log: &Log, previous: LogEnd) -> PrevLogCheck {
     match log.term_at(previous.index) {
-        _ if previous.index < log.base().index => Meeting::Covered,
-        Some(term) if term == previous.term => Meeting::Agree,
-        Some(term) => Meeting::Mismatch { term },
-        None => Meeting::Missing { last: log.last_index() },
+        _ if previous.index < log.base().index => PrevLogCheck::Covered,
+        Some(term) if term == previous.term => PrevLogCheck::Agree,
+        Some(term) => PrevLogCheck::Mismatch { term },
+        None => PrevLogCheck::Missing { last: log.last_index() },
     }
 }
 
@@ -40,7 +43,7 @@ pub fn retry_from(log: &Log, previous: Index) -> Index {
 /// How many of the entries sent, the first of which has the index `first`, the log holds already or covers by a
 /// snapshot. The next one, if there is one, is new or conflicts.
 #[must_use]
-pub fn known(log: &Log, first: Index, entries: &[Entry]) -> usize {
+pub fn count_known(log: &Log, first: Index, entries: &[Entry]) -> usize {
     let holds = |(at, entry): &(usize, &Entry)| {
         let index = Index(first.0 + *at as u64);
         index <= log.base().index || log.term_at(index) == Some(entry.term)
@@ -75,18 +78,18 @@ mod tests {
         log
     }
 
-    fn words(log: &Log, previous: LogEnd, sent: &[Entry]) -> String {
-        let (known, retry) = (known(log, previous.index.next(), sent), retry_from(log, previous.index));
-        match meeting(log, previous) {
-            Meeting::Agree => format!("agree, {known} known"),
-            Meeting::Covered => format!("covered, {known} known"),
-            Meeting::Mismatch { term } => format!("mismatch {term}, retry {retry}"),
-            Meeting::Missing { last } => format!("missing {last}, retry {retry}"),
+    fn describe(log: &Log, previous: LogEnd, sent: &[Entry]) -> String {
+        let (known, retry) = (count_known(log, previous.index.next(), sent), retry_from(log, previous.index));
+        match check_previous(log, previous) {
+            PrevLogCheck::Agree => format!("agree, {known} known"),
+            PrevLogCheck::Covered => format!("covered, {known} known"),
+            PrevLogCheck::Mismatch { term } => format!("mismatch {term}, retry {retry}"),
+            PrevLogCheck::Missing { last } => format!("missing {last}, retry {retry}"),
         }
     }
 
     #[test]
-    fn logs_meet_as_written() {
+    fn consistency_check_matches_the_fixtures() {
         let mut cases = 0;
         let lines = include_str!("fixtures/log_match.txt").lines();
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -98,17 +101,17 @@ mod tests {
                 None => ("0,0", follower),
             };
             let log = log(end(base), &terms(held));
-            assert_eq!(words(&log, end(previous.trim()), &entries(&terms(sent))), expected, "{line}");
+            assert_eq!(describe(&log, end(previous.trim()), &entries(&terms(sent))), expected, "{line}");
             cases += 1;
         }
         assert!(cases >= 20, "only {cases} cases were found");
     }
 
     proptest! {
-        /// The naive follower keeps its whole history and walks it; the real one has dropped a covered part of it. Of what
-        /// is covered, both agree with the leader, since it is committed.
+        /// The naive follower keeps its whole history and scans it; the real one has compacted a prefix. Both agree
+        /// with the leader on that prefix, since it is committed.
         #[test]
-        fn logs_meet_where_walking_finds_it(
+        fn consistency_check_matches_a_naive_scan(
             steps in prop::collection::vec(0_u64..2, 0..9),
             covered in 0_usize..9,
             previous in (0_u64..6, 0_u64..11),
@@ -122,12 +125,12 @@ mod tests {
             let (term, index) = previous;
             let previous = LogEnd { term: Term(term), index: Index(index) };
             let expected = match term_of(index as usize) {
-                _ if (index as usize) < covered => Meeting::Covered,
-                Some(held) if held == term => Meeting::Agree,
-                Some(held) => Meeting::Mismatch { term: Term(held) },
-                None => Meeting::Missing { last: Index(whole.len() as u64) },
+                _ if (index as usize) < covered => PrevLogCheck::Covered,
+                Some(held) if held == term => PrevLogCheck::Agree,
+                Some(held) => PrevLogCheck::Mismatch { term: Term(held) },
+                None => PrevLogCheck::Missing { last: Index(whole.len() as u64) },
             };
-            prop_assert_eq!(meeting(&short, previous), expected);
+            prop_assert_eq!(check_previous(&short, previous), expected);
 
             let mut walked = 0;
             for (at, term) in sent.iter().enumerate() {
@@ -137,9 +140,9 @@ mod tests {
                 }
                 walked += 1;
             }
-            prop_assert_eq!(known(&short, previous.index.next(), &entries(&sent)), walked);
+            prop_assert_eq!(count_known(&short, previous.index.next(), &entries(&sent)), walked);
 
-            if matches!(expected, Meeting::Mismatch { .. } | Meeting::Missing { .. }) {
+            if matches!(expected, PrevLogCheck::Mismatch { .. } | PrevLogCheck::Missing { .. }) {
                 let mut first = (index as usize).min(whole.len() + 1);
                 if (index as usize) > whole.len() {
                     first = whole.len() + 1;

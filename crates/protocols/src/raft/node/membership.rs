@@ -1,17 +1,18 @@
-//! Membership changes, one server at a time (thesis, chapter 4), with the correction of 2015: a leader starts no change before
-//! an entry of its own term is committed. A server uses the latest configuration in its log, committed or not, and returns to
-//! the one before if the entry is overwritten. New servers join as learners and become voters once they have caught up.
+//! Membership changes, one node at a time (thesis, chapter 4), with the correction of 2015: a leader starts no change
+//! before an entry of its own term is committed. A node uses the latest configuration in its log, committed or not, and
+//! reverts to the previous one if that entry is overwritten. New nodes join as learners and become voters once they
+//! have caught up.
 
 use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::{Effects, Order};
+use netsplit_sim::protocol::{AdminCommand, Effects};
 use serde::{Deserialize, Serialize};
 
 use super::breaks::Break;
 use super::log::{Command, Entry, Index};
-use super::note::{OrderRefusal, RaftNote, StepDown};
-use super::progress::Progress;
+use super::note::{OrderRefusal, RaftNote, StepDownReason};
+use super::progress::FollowerProgress;
 use super::quorum::Quorum;
 use super::{ELECTION_TIMER, Raft, RaftRole};
 
@@ -28,7 +29,7 @@ pub struct Configuration {
 }
 
 impl Configuration {
-    /// Only voters.
+    /// A configuration with these voters and no learners.
     #[must_use]
     pub fn of(voters: NodeSet) -> Self {
         Self { voters, ..Self::default() }
@@ -40,7 +41,7 @@ impl Configuration {
         Quorum::of(self.voters)
     }
 
-    /// All servers that get the log: voters and learners.
+    /// All nodes that get the log: voters and learners.
     #[must_use]
     pub fn members(&self) -> NodeSet {
         self.voters.union(self.learners)
@@ -66,12 +67,12 @@ impl Configuration {
 
 /// The configurations in a log, oldest first. The last one is in use.
 #[derive(Clone, Debug)]
-pub(super) struct Memberships {
+pub(super) struct ConfigurationHistory {
     /// Never empty: the first is that of the snapshot, or of the cluster's beginning.
     all: Vec<(Index, Configuration)>,
 }
 
-impl Memberships {
+impl ConfigurationHistory {
     pub(super) fn starting_with(configuration: Configuration) -> Self {
         Self { all: vec![(Index(0), configuration)] }
     }
@@ -112,7 +113,7 @@ impl Memberships {
 }
 
 impl Raft {
-    /// The latest configuration in this server's log.
+    /// The latest configuration in this node's log.
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         self.memberships.latest().1
@@ -128,37 +129,40 @@ impl Raft {
         self.configuration().voters.contains(self.id)
     }
 
-    /// Whether this server may become a candidate: it is a voter, or the entry that removed it is not known to be committed.
-    /// While other servers lack that entry, it may be the only one that can win (thesis, 4.2.2 and figure 4.6).
+    /// Whether this node may become a candidate: it is a voter, or the entry that removed it is not known to be
+    /// committed. While other nodes lack that entry, it may be the only one that can win (thesis, 4.2.2 and figure
+    /// 4.6).
     #[must_use]
-    pub fn may_stand(&self) -> bool {
+    pub fn may_campaign(&self) -> bool {
         self.memberships.since(self.commit_index).iter().any(|(_, known)| known.voters.contains(self.id))
     }
 
-    /// The servers to replicate to: the members, and those removed by an entry that is not known to be committed.
-    pub(super) fn audience(&self) -> NodeSet {
+    /// The nodes to replicate to: the members, and those removed by an entry that is not known to be committed.
+    pub(super) fn replication_targets(&self) -> NodeSet {
         let known = self.memberships.since(self.commit_index).iter();
         known.fold(NodeSet::EMPTY, |all, (_, known)| all.union(known.members())).without(self.id)
     }
 
-    pub(super) fn on_order(&mut self, order: Order, out: &mut Effects<Self>) {
-        let refused = match order {
-            Order::Transfer { to } => self.begin_transfer(to, out),
-            Order::AddServer(node) => self.change(self.with_server(node), out),
-            Order::AddLearner(node) => self.change(self.with_learner(node), out),
-            Order::RemoveServer(node) => self.change(self.configuration().without(node), out),
+    pub(super) fn on_order(&mut self, order: AdminCommand, out: &mut Effects<Self>) {
+        let result = match order {
+            AdminCommand::Transfer { to } => self.begin_transfer(to, out),
+            AdminCommand::AddServer(node) => self.change_membership(self.with_node(node), out),
+            AdminCommand::AddLearner(node) => self.change_membership(self.with_learner(node), out),
+            AdminCommand::RemoveServer(node) => self.change_membership(self.configuration().without(node), out),
         };
-        if let Err(why) = refused {
+        if let Err(why) = result {
             out.note(RaftNote::OrderRefused { order, why });
         }
     }
 
-    /// The configuration with one more server: a learner that will be promoted, unless it has the log already.
-    fn with_server(&self, node: NodeId) -> Configuration {
+    /// The configuration with one more node: a learner that will be promoted, or a voter if it already has the log.
+    fn with_node(&self, node: NodeId) -> Configuration {
         let now = self.configuration();
         match &self.role {
             _ if now.voters.contains(node) => now,
-            RaftRole::Leader(leadership) if leadership.holds(node, self.log.last_index()) => now.with_voter(node),
+            RaftRole::Leader(leadership) if leadership.has_replicated(node, self.log.last_index()) => {
+                now.with_voter(node)
+            }
             _ => now.with_learner(node, true),
         }
     }
@@ -169,7 +173,7 @@ impl Raft {
         if now.members().contains(node) { now } else { now.with_learner(node, false) }
     }
 
-    fn change(&mut self, next: Configuration, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
+    fn change_membership(&mut self, next: Configuration, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
         self.may_change()?;
         if next == self.configuration() {
             return Err(OrderRefusal::ChangesNothing);
@@ -177,11 +181,11 @@ impl Raft {
         if next.voters.is_empty() {
             return Err(OrderRefusal::NobodyLeft);
         }
-        self.configure(next, out);
+        self.append_configuration(next, out);
         Ok(())
     }
 
-    /// Whether this server may start a membership change now.
+    /// Whether this node may start a membership change now.
     fn may_change(&self) -> Result<(), OrderRefusal> {
         let RaftRole::Leader(leadership) = &self.role else {
             return Err(OrderRefusal::NotLeader { hint: self.known_leader() });
@@ -199,7 +203,7 @@ impl Raft {
         Ok(())
     }
 
-    fn configure(&mut self, next: Configuration, out: &mut Effects<Self>) {
+    fn append_configuration(&mut self, next: Configuration, out: &mut Effects<Self>) {
         self.append(Command::Configure(Arc::new(next)), None, out);
         self.replicate(out);
         self.maybe_commit(out);
@@ -233,15 +237,15 @@ impl Raft {
     }
 
     pub(super) fn membership_changed(&mut self, out: &mut Effects<Self>) {
-        let (may_stand, members, now) = (self.may_stand(), self.configuration().members(), self.now);
+        let (may_campaign, members, now) = (self.may_campaign(), self.configuration().members(), self.now);
         match &mut self.role {
             RaftRole::Leader(leadership) => {
                 // New members lack the latest entry at least, so probe from there. The log is empty only if this leader has just
                 // dropped all its entries.
                 let next = self.log.last_index().max(self.log.base().index.next());
-                leadership.welcome(members.without(self.id), next, now);
+                leadership.add_followers(members.without(self.id), next, now);
             }
-            RaftRole::Follower { .. } if may_stand => self.reset_election_timer(out),
+            RaftRole::Follower { .. } if may_campaign => self.reset_election_timer(out),
             RaftRole::Follower { .. } => out.cancel_timer(ELECTION_TIMER),
             // A candidate's log does not change: only a leader's message could change it, and that makes the candidate a follower
             // first.
@@ -249,32 +253,34 @@ impl Raft {
         }
     }
 
-    /// Called when a configuration is committed: a leader stops replicating to removed servers, and a removed server steps down
-    /// and starts no more elections (thesis, 4.2.2).
+    /// Called when a configuration is committed: a leader stops replicating to removed nodes, and a removed node steps
+    /// down and starts no more elections (thesis, 4.2.2).
     pub(super) fn membership_committed(&mut self, out: &mut Effects<Self>) {
-        self.part_with_leavers(out);
-        if self.may_stand() {
+        self.drop_removed_followers(out);
+        if self.may_campaign() {
             return;
         }
         if matches!(self.role, RaftRole::Leader(_)) {
-            self.become_follower(None, StepDown::Removed, out);
+            self.become_follower(None, StepDownReason::Removed, out);
         }
         out.cancel_timer(ELECTION_TIMER);
     }
 
-    /// Stops replicating to removed servers once they know that their removal is committed, or have been silent for an election
-    /// timeout. One that never learns of it keeps starting elections, which every server that hears a leader ignores.
-    pub(super) fn part_with_leavers(&mut self, out: &mut Effects<Self>) {
-        let (left_by, _) = self.memberships.since(self.commit_index)[0];
-        let (stay, now, patience) = (self.audience(), self.now, self.config.election_timeout.max);
+    /// Stops replicating to removed nodes once they have the entry that removed them, or have been silent for an
+    /// election timeout. One that never learns of its removal keeps starting elections, which every node with a current
+    /// leader ignores.
+    pub(super) fn drop_removed_followers(&mut self, out: &mut Effects<Self>) {
+        let (removal_index, _) = self.memberships.since(self.commit_index)[0];
+        let (stay, now, timeout) = (self.replication_targets(), self.now, self.config.election_timeout.max);
         let RaftRole::Leader(leadership) = &self.role else { return };
-        let is_done = |progress: &Progress| progress.matched >= left_by || now.since(progress.heard_at) >= patience;
-        let leavers =
+        let is_done =
+            |progress: &FollowerProgress| progress.matched >= removal_index || now.since(progress.heard_at) >= timeout;
+        let removed =
             leadership.followers().iter().filter(|(node, progress)| !stay.contains(*node) && is_done(progress));
-        for node in leavers.map(|(node, _)| *node).collect::<NodeSet>().iter() {
+        for node in removed.map(|(node, _)| *node).collect::<NodeSet>().iter() {
             self.send_append(node, out);
             if let RaftRole::Leader(leadership) = &mut self.role {
-                leadership.dismiss(node);
+                leadership.remove_follower(node);
             }
         }
     }
@@ -285,12 +291,12 @@ impl Raft {
         if !now.joining.contains(learner) {
             return;
         }
-        let (last, at, patience) = (self.log.last_index(), self.now, self.config.election_timeout.min);
+        let (last, at, timeout) = (self.log.last_index(), self.now, self.config.election_timeout.min);
         let RaftRole::Leader(leadership) = &mut self.role else { return };
-        let has_caught_up = leadership.catch_up(learner, last, at, patience);
+        let has_caught_up = leadership.check_caught_up(learner, last, at, timeout);
         if has_caught_up && self.may_change().is_ok() {
             out.note(RaftNote::CaughtUp { learner });
-            self.configure(now.with_voter(learner), out);
+            self.append_configuration(now.with_voter(learner), out);
         }
     }
 
@@ -299,7 +305,7 @@ impl Raft {
         self.log.term_at(self.commit_index) == Some(self.term)
     }
 
-    pub(super) fn voters_but_self(&self) -> NodeSet {
+    pub(super) fn other_voters(&self) -> NodeSet {
         self.configuration().voters.without(self.id)
     }
 }
@@ -313,8 +319,8 @@ mod tests {
     }
 
     #[test]
-    fn the_latest_acts_and_each_index_has_its_own() {
-        let mut memberships = Memberships::starting_with(of(1));
+    fn each_index_uses_the_latest_configuration_before_it() {
+        let mut memberships = ConfigurationHistory::starting_with(of(1));
         memberships.add(Index(4), of(2));
         memberships.add(Index(7), of(3));
         assert_eq!(memberships.latest(), (Index(7), of(3)));
@@ -328,8 +334,8 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_leaves_the_one_that_acts_at_its_end_and_those_after_it() {
-        let mut memberships = Memberships::starting_with(of(1));
+    fn compaction_keeps_the_configuration_in_use_and_later_ones() {
+        let mut memberships = ConfigurationHistory::starting_with(of(1));
         for index in [2, 4, 7] {
             memberships.add(Index(index), of(index as u8));
         }

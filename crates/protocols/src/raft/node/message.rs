@@ -1,4 +1,4 @@
-//! The messages between Raft servers (figure 2).
+//! The messages between Raft nodes (figure 2).
 
 use std::sync::Arc;
 
@@ -44,7 +44,7 @@ pub enum RaftMessage {
         /// The leader's term.
         term: Term,
     },
-    /// A follower requests a read index: how much it must have applied to answer a read.
+    /// A follower requests a read index: how much it must have applied to serve a read.
     ReadIndex {
         /// The follower's term.
         term: Term,
@@ -58,7 +58,7 @@ pub enum RaftMessage {
         /// The read index; none if the sender is not the leader.
         index: Option<Index>,
     },
-    /// A server forwards client requests, or text typed at it, to the leader.
+    /// A node forwards client requests or text edits to the leader.
     Forward {
         /// The sender's term.
         term: Term,
@@ -72,7 +72,7 @@ pub enum RaftMessage {
 pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,
-    /// Shared between messages, disks and servers.
+    /// Shared between messages, disks and nodes.
     pub snapshot: Arc<Snapshot>,
     /// The leader's round.
     pub round: u64,

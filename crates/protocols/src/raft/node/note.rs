@@ -1,15 +1,15 @@
-//! The decisions of a Raft server and their reasons, as the trace records them.
+//! A Raft node's decisions and their reasons, as recorded in the trace.
 
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RequestId, SimDuration};
 use netsplit_sim::protocol::storage::StorageNote;
-use netsplit_sim::protocol::{Key, Order};
+use netsplit_sim::protocol::{AdminCommand, Key};
 use serde::{Deserialize, Serialize};
 
 use super::log::{Index, LogEnd, Term};
 use super::membership::Configuration;
 use super::vote::Ballot;
 
-/// One decision of a server.
+/// One decision of a Raft node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RaftNote {
     /// Its election timeout has expired, and it requests pre-votes.
@@ -32,25 +32,19 @@ pub enum RaftNote {
     SteppedDown {
         /// The term it now is in.
         term: Term,
-        why: StepDown,
+        why: StepDownReason,
     },
     /// It has heard the leader of its term for the first time.
-    Follows {
-        leader: NodeId,
-        term: Term,
-    },
+    Follows { leader: NodeId, term: Term },
     /// It grants a vote.
-    VoteGranted {
-        candidate: NodeId,
-        term: Term,
-    },
+    VoteGranted { candidate: NodeId, term: Term },
     /// It grants a pre-vote.
     PreVoteGranted {
         candidate: NodeId,
         /// The term of the election that would follow.
         term: Term,
     },
-    /// It refuses a vote or a pre-vote.
+    /// It rejects a vote or pre-vote request.
     VoteRefused {
         candidate: NodeId,
         /// The requested term.
@@ -97,15 +91,15 @@ pub enum RaftNote {
         /// The client's attempt that repeated the request.
         request: RequestId,
     },
-    /// It answers a read that did not go through the log.
+    /// It serves a read that did not go through the log.
     ReadServed {
         request: RequestId,
         /// Its applied index.
         index: Index,
-        /// What makes the answer safe, if anything does.
-        by: ReadBy,
+        /// What guarantees that the result is up to date, if anything does.
+        by: ReadGuarantee,
     },
-    /// It refuses a read, since its lease has expired.
+    /// It rejects a read, since its lease has expired.
     ReadRefused {
         /// The client's attempt.
         request: RequestId,
@@ -127,64 +121,55 @@ pub enum RaftNote {
         configuration: Configuration,
     },
     /// A learner has caught up, and becomes a voter.
-    CaughtUp {
-        learner: NodeId,
-    },
+    CaughtUp { learner: NodeId },
     /// It begins a leadership transfer.
-    TransferBegun {
-        to: NodeId,
-    },
+    TransferBegun { to: NodeId },
     /// The successor did not take over in time, so it continues to lead.
     TransferFailed {
         /// The intended successor.
         to: NodeId,
     },
-    /// It refuses an operator's order.
+    /// It rejects an operator's order.
     OrderRefused {
-        order: Order,
-        /// Why it is refused.
+        order: AdminCommand,
+        /// Why it is rejected.
         why: OrderRefusal,
     },
-    /// Text was typed at it, and is not committed yet.
+    /// A text edit was made at this node, and is not committed yet.
     Typed {
         key: Key,
-        /// How many letters were typed.
+        /// How many characters were inserted.
         typed: u64,
-        /// How many were deleted.
+        /// How many characters were deleted.
         struck: u64,
     },
-    /// It refuses typed text, since it does not know yet what is committed.
+    /// It rejects a text edit, since it does not know yet what is committed.
     TypingRefused {
         /// The key of the text.
         key: Key,
     },
-    /// As leader, it has appended text that was typed at a server.
+    /// As leader, it has appended a text edit.
     AppendedLetters {
         index: Index,
         term: Term,
-        /// The server at which it was typed.
+        /// The node where the edit was made.
         by: NodeId,
-        /// How many letters were typed.
+        /// How many characters were inserted.
         typed: u64,
-        /// How many were deleted.
+        /// How many characters were deleted.
         struck: u64,
     },
-    /// A leader has appended the end of a client's lease.
-    AppendedExpiry {
-        index: Index,
-        term: Term,
-        client: ClientId,
-    },
-    /// The end of a client's lease is committed, and its locks are free.
-    LeaseEnded {
-        client: ClientId,
-    },
+    /// As leader, it has appended the expiry of a client's lease.
+    AppendedExpiry { index: Index, term: Term, client: ClientId },
+    /// The expiry of a client's lease is committed, and its locks are released.
+    LeaseEnded { client: ClientId },
+    /// A decision of the fenced storage on this node.
     Storage(StorageNote),
 }
 
 /// Why a leader or candidate becomes a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StepDown {
+pub enum StepDownReason {
     /// It has heard of a newer term.
     NewerTerm,
     /// It has heard from the leader of its term.
@@ -192,7 +177,7 @@ pub enum StepDown {
         /// The leader of the term.
         leader: NodeId,
     },
-    /// Check-quorum: no majority has answered for the minimum election timeout.
+    /// Check-quorum: no majority has responded for the minimum election timeout.
     LostQuorum {
         /// For how long, on its own clock.
         silent_for: SimDuration,
@@ -201,20 +186,20 @@ pub enum StepDown {
     Removed,
 }
 
-/// What makes sure that an answer to a read is up to date.
+/// What guarantees that a read's result is up to date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ReadBy {
-    /// A majority has answered a round that began after the read arrived, so the leader still led then.
+pub enum ReadGuarantee {
+    /// A majority has acknowledged a heartbeat round that began after the read arrived, so the leader still led then.
     ReadIndex,
-    /// The leader's lease: a majority has promised not to elect another server yet.
+    /// The leader's lease: a majority has promised not to elect another node yet.
     Lease,
-    /// Nothing: a follower answers with what it has applied.
+    /// No guarantee: a follower serves what it has applied.
     Follower,
-    /// Nothing: the server believes that it leads, and has not confirmed it.
+    /// No guarantee: the node believes that it leads, but has not verified it.
     Nobody,
 }
 
-/// Why an order is refused.
+/// Why an operator's order is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OrderRefusal {
     /// It is not the leader.
@@ -241,7 +226,7 @@ pub enum OrderRefusal {
     NoFailover,
 }
 
-/// Why a vote is refused.
+/// Why a vote request is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum VoteRefusal {
     /// The candidate's term is stale.
@@ -265,7 +250,7 @@ pub enum VoteRefusal {
     },
 }
 
-/// Why an append is refused.
+/// Why an append is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AppendRefusal {
     /// The sender's term is stale.

@@ -1,5 +1,5 @@
-//! Persistence: the durable state, and which disk writes are pending. A server sends no answer that depends on a write before
-//! that write is durable (figure 2: "updated on stable storage before responding to RPCs").
+//! Persistence: the durable state, and which disk writes are pending. A node sends no response that depends on a write
+//! before that write is durable (figure 2: "updated on stable storage before responding to RPCs").
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use netsplit_sim::protocol::{Effects, Key, Value};
 use super::breaks::Break;
 use super::log::{Entries, Index, Log, Term};
 use super::snapshot::Snapshot;
-use super::typing::Unstored;
+use super::typing::UncommittedEdits;
 use super::{Raft, RaftRole};
 
 /// What survives a crash (figure 2, "persistent state on all servers").
@@ -26,9 +26,9 @@ pub struct RaftDurable {
     pub log: Log,
     /// The latest snapshot, if there is one.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Text typed at it that is not known to be committed.
-    pub unstored: Unstored,
-    /// What was saved, if the node is a storage.
+    /// Text edits made at this node that are not known to be committed.
+    pub unstored: UncommittedEdits,
+    /// The saved files, if this node hosts the fenced storage.
     pub files: Files,
 }
 
@@ -48,10 +48,10 @@ pub enum RaftChange {
     /// An edit that was just typed.
     Typed {
         change: TextChange,
-        /// How many of the server's edits are committed, and need not be kept.
+        /// How many of the node's edits are committed, and need not be kept.
         committed: u64,
     },
-    /// A save that the storage has taken.
+    /// A file write that the fenced storage has accepted.
     Saved(Key, Saved),
 }
 
@@ -78,7 +78,7 @@ impl RaftDurable {
                 self.log.compact(snapshot.last);
                 self.snapshot = Some(snapshot);
             }
-            RaftChange::Typed { change, committed } => self.unstored.keep(change, committed),
+            RaftChange::Typed { change, committed } => self.unstored.push(change, committed),
             RaftChange::Saved(file, saved) => _ = self.files.insert(file, saved),
         }
     }
@@ -86,22 +86,22 @@ impl RaftDurable {
 
 /// Pending and durable disk writes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Writes {
-    asked: PersistToken,
+pub(super) struct DiskWrites {
+    last_token: PersistToken,
     durable: PersistToken,
     /// For each pending log write, the last index that is durable once it completes.
     log_ends: VecDeque<(PersistToken, Index)>,
     durable_index: Index,
 }
 
-impl Writes {
+impl DiskWrites {
     pub(super) fn all_durable(last: Index) -> Self {
         Self { durable_index: last, ..Self::default() }
     }
 
-    /// The write that an answer must wait for: the latest pending one, if any.
+    /// The write that a response must wait for: the latest pending one, if any.
     pub(super) fn latest_pending(&self) -> Option<PersistToken> {
-        (self.asked > self.durable).then_some(self.asked)
+        (self.last_token > self.durable).then_some(self.last_token)
     }
 
     /// The last index of the log that is durable.
@@ -113,13 +113,13 @@ impl Writes {
         token <= self.durable
     }
 
-    fn next(&mut self) -> PersistToken {
-        self.asked.0 += 1;
-        self.asked
+    fn next_token(&mut self) -> PersistToken {
+        self.last_token.0 += 1;
+        self.last_token
     }
 
     fn log_write(&mut self, first: Index, last: Index) -> PersistToken {
-        let token = self.next();
+        let token = self.next_token();
         let kept = first.previous();
         self.durable_index = self.durable_index.min(kept);
         for (_, end) in &mut self.log_ends {
@@ -129,7 +129,7 @@ impl Writes {
         token
     }
 
-    fn done(&mut self, token: PersistToken) {
+    fn mark_durable(&mut self, token: PersistToken) {
         self.durable = self.durable.max(token);
         while let Some(&(written, end)) = self.log_ends.front() {
             if written > token {
@@ -142,12 +142,12 @@ impl Writes {
 }
 
 impl Raft {
-    /// Persists term and vote. Returns the write that an answer must wait for.
+    /// Persists term and vote. Returns the write that a response must wait for.
     pub(super) fn persist_term(&mut self, out: &mut Effects<Self>) -> Option<PersistToken> {
         if self.config.breaks(Break::VoteWithoutPersisting) {
             return None;
         }
-        let token = self.writes.next();
+        let token = self.disk_writes.next_token();
         out.persist(token, RaftChange::Term { term: self.term, voted_for: self.voted_for });
         Some(token)
     }
@@ -155,7 +155,7 @@ impl Raft {
     /// Writes entries to disk that were just appended to the log, from `first` on.
     pub(super) fn persist_entries(&mut self, first: Index, entries: Entries, out: &mut Effects<Self>) {
         let last = Index(first.0 + entries.len() as u64 - 1);
-        let token = self.writes.log_write(first, last);
+        let token = self.disk_writes.log_write(first, last);
         out.persist(token, RaftChange::Entries { first, entries });
     }
 
@@ -163,44 +163,44 @@ impl Raft {
     pub(super) fn persist_snapshot(&mut self, snapshot: Arc<Snapshot>, out: &mut Effects<Self>) {
         let last = snapshot.last;
         let token = if self.log.term_at(last.index) == Some(last.term) {
-            self.writes.next()
+            self.disk_writes.next_token()
         } else {
-            self.writes.log_write(last.index.next(), last.index)
+            self.disk_writes.log_write(last.index.next(), last.index)
         };
         out.persist(token, RaftChange::Snapshot(snapshot));
     }
 
     /// Writes an edit to disk.
     pub(super) fn persist_typed(&mut self, change: TextChange, committed: u64, out: &mut Effects<Self>) {
-        let token = self.writes.next();
+        let token = self.disk_writes.next_token();
         out.persist(token, RaftChange::Typed { change, committed });
     }
 
     /// Writes a file to disk.
     pub(super) fn persist_saved(&mut self, file: Key, saved: Saved, out: &mut Effects<Self>) {
-        let token = self.writes.next();
+        let token = self.disk_writes.next_token();
         out.persist(token, RaftChange::Saved(file, saved));
     }
 
     /// The write that a vote must wait for.
     pub(super) fn latest_pending_vote(&self) -> Option<PersistToken> {
-        self.writes.latest_pending()
+        self.disk_writes.latest_pending()
     }
 
     /// The write that an acknowledgement of entries must wait for.
     pub(super) fn latest_pending_entry(&self) -> Option<PersistToken> {
-        self.writes.latest_pending().filter(|_| !self.config.breaks(Break::AcknowledgeBeforePersisting))
+        self.disk_writes.latest_pending().filter(|_| !self.config.breaks(Break::AcknowledgeBeforePersisting))
     }
 
     pub(super) fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
-        let before = self.writes.durable_index();
-        self.writes.done(token);
+        let before = self.disk_writes.durable_index();
+        self.disk_writes.mark_durable(token);
         match &self.role {
             RaftRole::Follower { .. } | RaftRole::PreCandidate(_) => {}
             RaftRole::Candidate(_) => self.maybe_count_own_vote(out),
             RaftRole::Leader(_) => {
                 self.maybe_commit(out);
-                if self.writes.durable_index() > before {
+                if self.disk_writes.durable_index() > before {
                     self.replicate_durable(out);
                 }
             }
@@ -213,15 +213,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_truncation_under_way_takes_durable_entries_back() {
-        let mut writes = Writes::all_durable(Index(5));
+    fn a_pending_truncation_lowers_the_durable_index() {
+        let mut writes = DiskWrites::all_durable(Index(5));
         let longer = writes.log_write(Index(6), Index(8));
         let shorter = writes.log_write(Index(4), Index(4));
         assert_eq!(writes.durable_index(), Index(3));
-        writes.done(longer);
+        writes.mark_durable(longer);
         assert_eq!(writes.durable_index(), Index(3), "entries 6 to 8 are of a log that is gone");
         assert_eq!(writes.latest_pending(), Some(shorter));
-        writes.done(shorter);
+        writes.mark_durable(shorter);
         assert_eq!((writes.durable_index(), writes.latest_pending()), (Index(4), None));
     }
 }

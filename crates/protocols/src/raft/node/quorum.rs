@@ -23,7 +23,7 @@ pub enum VoteResult {
     Won,
     /// No majority can agree any more.
     Lost,
-    /// The result depends on voters that have not answered.
+    /// The result depends on voters that have not responded.
     Pending,
 }
 
@@ -48,9 +48,9 @@ impl Quorum {
         }
     }
 
-    /// The result of a vote, given the answers so far. An empty quorum always agrees.
-    pub fn vote(self, answer: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
-        match (majority_vote(self.voters, &answer), majority_vote(self.outgoing, &answer)) {
+    /// The result of a vote, given the responses so far. An empty quorum always agrees.
+    pub fn vote(self, response: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
+        match (majority_vote(self.voters, &response), majority_vote(self.outgoing, &response)) {
             (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
             (VoteResult::Pending, _) | (_, VoteResult::Pending) => VoteResult::Pending,
             (VoteResult::Won, VoteResult::Won) => VoteResult::Won,
@@ -76,8 +76,8 @@ fn reached_by_majority<T: Copy + Ord + Default>(members: NodeSet, at: impl Fn(No
     count.checked_sub(majority(count)).map(|place| values[place])
 }
 
-fn majority_vote(members: NodeSet, answer: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
-    let count = |wanted| members.iter().filter(|&member| answer(member) == Some(wanted)).count();
+fn majority_vote(members: NodeSet, response: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
+    let count = |wanted| members.iter().filter(|&member| response(member) == Some(wanted)).count();
     let needed = majority(members.len());
     match members.len() {
         0 => VoteResult::Won,
@@ -98,13 +98,13 @@ mod tests {
         list.map(|name| NodeId(name.trim().parse().expect("a node's number"))).collect()
     }
 
-    fn answers(text: &str) -> BTreeMap<NodeId, &str> {
+    fn parse_responses(text: &str) -> BTreeMap<NodeId, &str> {
         let pairs = text.split_whitespace().map(|pair| pair.split_once('=').expect("node=answer"));
-        pairs.map(|(node, answer)| (NodeId(node.parse().expect("a node's number")), answer)).collect()
+        pairs.map(|(node, response)| (NodeId(node.parse().expect("a node's number")), response)).collect()
     }
 
     #[test]
-    fn quorums_as_written() {
+    fn quorums_match_the_fixtures() {
         let mut cases = 0;
         for line in
             include_str!("fixtures/quorum.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
@@ -114,9 +114,9 @@ mod tests {
             let (verb, members) = head.trim().split_once(' ').expect("whose quorum");
             let (incoming, outgoing) = members.split_once(" & ").unwrap_or((members, "none"));
             let quorum = Quorum::joint(nodes(incoming.trim()), nodes(outgoing.trim()));
-            let given = answers(given);
+            let given = parse_responses(given);
             let found = if verb == "vote" {
-                let result = quorum.vote(|node| given.get(&node).map(|answer| *answer == "yes"));
+                let result = quorum.vote(|node| given.get(&node).map(|response| *response == "yes"));
                 format!("{result:?}").to_lowercase()
             } else {
                 let value = |node| given.get(&node).map_or(0_u64, |value| value.parse().expect("a value"));
@@ -139,15 +139,16 @@ mod tests {
         if all { None } else { (0..=20).filter(is_reached).max() }
     }
 
-    /// A naive version to compare with: tries every possible answer of those who have not answered.
-    fn naive_vote(sides: [NodeSet; 2], answers: &[Option<bool>; 8]) -> VoteResult {
+    /// A naive version to compare with: tries every possible response of the voters that have not responded.
+    fn naive_vote(sides: [NodeSet; 2], responses: &[Option<bool>; 8]) -> VoteResult {
         let wins = |votes: u32| {
             let agreed = |side: NodeSet| side.iter().filter(|node| votes >> node.slot() & 1 == 1).count();
             sides.iter().all(|&side| side.is_empty() || 2 * agreed(side) > side.len())
         };
-        let fits =
-            |votes: &u32| answers.iter().enumerate().all(|(at, it)| it.is_none_or(|yes| (votes >> at & 1 == 1) == yes));
-        let given = answers.iter().enumerate().map(|(at, it)| u32::from(*it == Some(true)) << at).sum();
+        let fits = |votes: &u32| {
+            responses.iter().enumerate().all(|(at, it)| it.is_none_or(|yes| (votes >> at & 1 == 1) == yes))
+        };
+        let given = responses.iter().enumerate().map(|(at, it)| u32::from(*it == Some(true)) << at).sum();
         match (wins(given), (0..256).filter(fits).any(wins)) {
             (true, _) => VoteResult::Won,
             (false, true) => VoteResult::Pending,
@@ -161,7 +162,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_quorum_reaches_what_counting_says(incoming: u8, outgoing: u8, values in prop::array::uniform8(0_u64..20)) {
+        fn reached_matches_the_naive_count(incoming: u8, outgoing: u8, values in prop::array::uniform8(0_u64..20)) {
             let quorum = Quorum::joint(set(incoming), set(outgoing));
             let found = quorum.reached(|node| values[node.slot()]);
             prop_assert_eq!(found, naive_reached([set(incoming), set(outgoing)], &values));
@@ -170,21 +171,21 @@ mod tests {
         }
 
         #[test]
-        fn a_vote_stands_where_trying_everything_says(
+        fn vote_matches_exhaustive_search(
             incoming: u8,
             outgoing: u8,
-            answers in prop::array::uniform8(prop::option::of(any::<bool>())),
+            responses in prop::array::uniform8(prop::option::of(any::<bool>())),
         ) {
             let quorum = Quorum::joint(set(incoming), set(outgoing));
-            let found = quorum.vote(|node| answers[node.slot()]);
-            let expected = naive_vote([set(incoming), set(outgoing)], &answers);
+            let found = quorum.vote(|node| responses[node.slot()]);
+            let expected = naive_vote([set(incoming), set(outgoing)], &responses);
             prop_assert_eq!(found, expected);
-            let agreed = (0..8).filter(|&at| answers[at] == Some(true)).map(NodeId::from_slot).collect();
+            let agreed = (0..8).filter(|&at| responses[at] == Some(true)).map(NodeId::from_slot).collect();
             prop_assert_eq!(quorum.is_reached_by(agreed), expected == VoteResult::Won);
         }
 
         #[test]
-        fn any_two_majorities_meet(members: u8, one: u8, other: u8) {
+        fn any_two_majorities_intersect(members: u8, one: u8, other: u8) {
             let quorum = Quorum::of(set(members));
             if !set(members).is_empty() && quorum.is_reached_by(set(one)) && quorum.is_reached_by(set(other)) {
                 prop_assert!(!set(one & other & members).is_empty());

@@ -8,16 +8,16 @@ use super::breaks::Break;
 use super::config_and_defaults::ReadPath;
 use super::leadership::Leadership;
 use super::log::{Command, Entries, Entry, Index, LogEnd, Term};
-use super::log_match::{self, Meeting};
+use super::log_match::{self, PrevLogCheck};
 use super::message::{Append, AppendOutcome, InstallSnapshot, RaftMessage};
-use super::note::{AppendRefusal, RaftNote, StepDown};
-use super::progress::Mode;
+use super::note::{AppendRefusal, RaftNote, StepDownReason};
+use super::progress::ReplicationMode;
 use super::quorum::majority;
 use super::{ELECTION_TIMER, ENTRY_WAIT, HEARTBEAT_TIMER, Raft, RaftRole};
 
 /// The entries sent last, reused for the next follower that needs the same ones.
 #[derive(Default)]
-struct Batch {
+struct CachedBatch {
     first: Index,
     entries: Entries,
 }
@@ -25,10 +25,10 @@ struct Batch {
 impl Raft {
     pub(super) fn become_leader(&mut self, votes: NodeSet, out: &mut Effects<Self>) {
         let next = self.log.last_index().next();
-        self.role = RaftRole::Leader(Leadership::new(self.audience(), next, self.now));
+        self.role = RaftRole::Leader(Leadership::new(self.replication_targets(), next, self.now));
         out.note(RaftNote::BecameLeader { term: self.term, votes });
         out.cancel_timer(ELECTION_TIMER);
-        self.begin_to_check_quorum(out);
+        self.start_check_quorum(out);
         if self.config.breaks(Break::LeaderDropsUncommitted) {
             self.drop_uncommitted(out);
         }
@@ -41,12 +41,13 @@ impl Raft {
 
     pub(super) fn on_heartbeat_due(&mut self, out: &mut Effects<Self>) {
         out.set_timer_exactly(HEARTBEAT_TIMER, self.config.heartbeat_interval);
-        self.hand_in(out);
+        self.submit_edits(out);
         self.begin_round(out);
-        self.part_with_leavers(out);
+        self.drop_removed_followers(out);
     }
 
-    /// Sends a heartbeat to every follower. An answer shows that this server was still leader when the round began.
+    /// Sends a heartbeat to every follower. A quorum's responses show that this node was still leader when the round
+    /// began.
     pub(super) fn begin_round(&mut self, out: &mut Effects<Self>) -> u64 {
         let for_lease = (self.config.reads == ReadPath::Lease).then_some(self.now);
         let RaftRole::Leader(leadership) = &mut self.role else { return 0 };
@@ -59,35 +60,36 @@ impl Raft {
     pub(super) fn append(&mut self, command: Command, request: Option<RequestId>, out: &mut Effects<Self>) -> Index {
         let entry = Entry { term: self.term, command };
         let index = self.log.push(entry.clone());
-        out.note(appended(index, &entry, request));
+        out.note(appended_note(index, &entry, request));
         self.adopt_membership(index, &entry, out);
         self.persist_entries(index, entry.into(), out);
         let need = majority(self.configuration().voters.len()) - usize::from(self.is_voter());
-        out.wait(entry_wait(index), request, self.voters_but_self(), need as u8);
+        out.wait(entry_wait(index), request, self.other_voters(), need as u8);
         index
     }
 
-    /// Sends new entries to every follower whose log is known to match, unless they must be on the own disk first.
+    /// Sends new entries to every follower whose log is known to match, unless they must be on the leader's own disk
+    /// first.
     pub(super) fn replicate(&mut self, out: &mut Effects<Self>) {
         if !self.config.own_disk_first {
-            self.send_to_followers(|mode| mode == Mode::Pipeline, out);
+            self.send_to_followers(|mode| mode == ReplicationMode::Pipeline, out);
         }
     }
 
     /// Sends what has just become durable here, if it had to wait for that.
     pub(super) fn replicate_durable(&mut self, out: &mut Effects<Self>) {
         if self.config.own_disk_first {
-            self.send_to_followers(|mode| mode == Mode::Pipeline, out);
+            self.send_to_followers(|mode| mode == ReplicationMode::Pipeline, out);
         }
     }
 
     /// The last entry that a leader may send.
     fn last_to_send(&self) -> Index {
-        if self.config.own_disk_first { self.own_matched() } else { self.log.last_index() }
+        if self.config.own_disk_first { self.own_match_index() } else { self.log.last_index() }
     }
 
-    fn send_to_followers(&mut self, is_due: impl Fn(Mode) -> bool, out: &mut Effects<Self>) {
-        let mut batch = Batch::default();
+    fn send_to_followers(&mut self, is_due: impl Fn(ReplicationMode) -> bool, out: &mut Effects<Self>) {
+        let mut batch = CachedBatch::default();
         let RaftRole::Leader(leadership) = &self.role else { return };
         for at in 0..leadership.followers().len() {
             let RaftRole::Leader(leadership) = &self.role else { return };
@@ -99,38 +101,39 @@ impl Raft {
     }
 
     pub(super) fn send_append(&mut self, to: NodeId, out: &mut Effects<Self>) {
-        self.send_batch(to, &mut Batch::default(), out);
+        self.send_batch(to, &mut CachedBatch::default(), out);
     }
 
-    fn send_batch(&mut self, to: NodeId, batch: &mut Batch, out: &mut Effects<Self>) {
+    fn send_batch(&mut self, to: NodeId, batch: &mut CachedBatch, out: &mut Effects<Self>) {
         let (base, after_last, now) = (self.log.base(), self.log.last_index().next(), self.now);
         let last_to_send = self.last_to_send();
         let RaftRole::Leader(leadership) = &mut self.role else { return };
         let round = leadership.round;
-        let Some(progress) = leadership.progress(to) else { return };
+        let Some(progress) = leadership.progress_mut(to) else { return };
         if self.config.breaks(Break::CheckQuorumCountsSends) {
             progress.heard_at = now;
         }
-        // A follower can have acknowledged more than this log has only if this server's disk was wiped or lost durable writes.
+        // A follower can have acknowledged more than this log has only if this node's disk was wiped or lost durable
+        // writes.
         progress.next = progress.next.min(after_last);
-        if progress.next <= base.index && !matches!(progress.mode, Mode::Snapshot { .. }) {
-            (progress.mode, progress.next) = (Mode::Snapshot { round }, base.index.next());
+        if progress.next <= base.index && !matches!(progress.mode, ReplicationMode::Snapshot { .. }) {
+            (progress.mode, progress.next) = (ReplicationMode::Snapshot { round }, base.index.next());
             return self.send_snapshot(to, round, out);
         }
-        let is_bare = matches!(progress.mode, Mode::Snapshot { .. });
-        let first = if is_bare { base.index.next() } else { progress.next };
-        if !is_bare && (batch.entries.is_empty() || batch.first != first) {
+        let awaits_snapshot = matches!(progress.mode, ReplicationMode::Snapshot { .. });
+        let first = if awaits_snapshot { base.index.next() } else { progress.next };
+        if !awaits_snapshot && (batch.entries.is_empty() || batch.first != first) {
             let may_go = last_to_send.next().0.saturating_sub(first.0);
-            let entries = self.log.from(first, may_go.min(self.config.max_entries_per_append.into()) as usize);
-            *batch = Batch { first, entries };
+            let entries = self.log.entries_from(first, may_go.min(self.config.max_entries_per_append.into()) as usize);
+            *batch = CachedBatch { first, entries };
         }
-        let entries = if is_bare { Entries::default() } else { batch.entries.clone() };
+        let entries = if awaits_snapshot { Entries::default() } else { batch.entries.clone() };
         let last_sent = Index(first.0 + entries.len() as u64 - 1);
-        if progress.mode == Mode::Pipeline {
+        if progress.mode == ReplicationMode::Pipeline {
             // Assume that the message arrives: if it is lost, the next one reports a conflict.
             progress.next = last_sent.next();
         }
-        if self.config.breaks(Break::CountSentAsMatched) && progress.mode == Mode::Pipeline {
+        if self.config.breaks(Break::CountSentAsMatched) && progress.mode == ReplicationMode::Pipeline {
             progress.matched = progress.matched.max(last_sent);
         }
         let index = first.previous();
@@ -156,20 +159,26 @@ impl Raft {
             self.follow(from, out);
             self.accept(from, append, out)
         };
-        self.answer_append(from, outcome, round, out);
-        self.hand_in(out);
+        self.send_append_reply(from, outcome, round, out);
+        self.submit_edits(out);
     }
 
-    pub(super) fn answer_append(&mut self, to: NodeId, outcome: AppendOutcome, round: u64, out: &mut Effects<Self>) {
-        let answer = RaftMessage::AppendReply { term: self.term, outcome, round };
-        out.send_after(self.latest_pending_entry(), to, answer);
+    pub(super) fn send_append_reply(
+        &mut self,
+        to: NodeId,
+        outcome: AppendOutcome,
+        round: u64,
+        out: &mut Effects<Self>,
+    ) {
+        let response = RaftMessage::AppendReply { term: self.term, outcome, round };
+        out.send_after(self.latest_pending_entry(), to, response);
     }
 
     /// Recognises the leader of this term and restarts the election timeout.
     pub(super) fn follow(&mut self, leader: NodeId, out: &mut Effects<Self>) {
         if self.known_leader() != Some(leader) {
-            self.become_follower(Some(leader), StepDown::HeardLeader { leader }, out);
-            self.kept_up_at = None;
+            self.become_follower(Some(leader), StepDownReason::HeardLeader { leader }, out);
+            self.caught_up_at = None;
             out.note(RaftNote::Follows { leader, term: self.term });
         }
         self.heard_leader_at = Some(self.now);
@@ -183,31 +192,31 @@ impl Raft {
             previous: previous.index,
             retry_from: log_match::retry_from(log, previous.index),
         };
-        match log_match::meeting(&self.log, previous) {
-            Meeting::Agree | Meeting::Covered => {}
-            Meeting::Mismatch { .. } if self.config.breaks(Break::SkipLogMatching) => {}
-            Meeting::Mismatch { term } => {
+        match log_match::check_previous(&self.log, previous) {
+            PrevLogCheck::Agree | PrevLogCheck::Covered => {}
+            PrevLogCheck::Mismatch { .. } if self.config.breaks(Break::SkipLogMatching) => {}
+            PrevLogCheck::Mismatch { term } => {
                 self.note_refusal(from, AppendRefusal::Mismatch { previous, term }, out);
                 return conflict(&self.log);
             }
-            Meeting::Missing { last } => {
+            PrevLogCheck::Missing { last } => {
                 self.note_refusal(from, AppendRefusal::Missing { previous: previous.index, last }, out);
                 return conflict(&self.log);
             }
         }
         let last_new = Index(previous.index.0 + append.entries.len() as u64);
         self.merge(previous.index.next(), append.entries, out);
-        let is_hasty = self.config.breaks(Break::ApplyBeforeCommit);
-        self.learn_commit(if is_hasty { last_new } else { append.commit.min(last_new) }, out);
+        let applies_early = self.config.breaks(Break::ApplyBeforeCommit);
+        self.advance_commit(if applies_early { last_new } else { append.commit.min(last_new) }, out);
         if append.commit <= self.applied_index {
-            self.kept_up_at = Some(self.now);
+            self.caught_up_at = Some(self.now);
         }
         AppendOutcome::Matched(last_new)
     }
 
     /// Truncates the log only at a conflicting entry and appends what is new. A delayed message must not shorten the log.
     fn merge(&mut self, first: Index, entries: Entries, out: &mut Effects<Self>) {
-        let known = log_match::known(&self.log, first, &entries);
+        let known = log_match::count_known(&self.log, first, &entries);
         if known == entries.len() {
             return;
         }
@@ -247,29 +256,29 @@ impl Raft {
         (outcome, round): (AppendOutcome, u64),
         out: &mut Effects<Self>,
     ) {
-        // Ignore answers to messages of an earlier term: their rounds belong to that term, and counting them would extend a
-        // lease or confirm a read without a majority.
+        // Ignore responses to messages of an earlier term: their rounds belong to that term, and counting them would
+        // extend a lease or confirm a read without a majority.
         if term < self.term || matches!(outcome, AppendOutcome::OldTerm) {
             return;
         }
         let (last, now) = (self.last_to_send(), self.now);
         let RaftRole::Leader(leadership) = &mut self.role else { return };
-        let Some(progress) = leadership.progress(from) else { return };
+        let Some(progress) = leadership.progress_mut(from) else { return };
         progress.heard_at = now;
         progress.round = progress.round.max(round);
         match outcome {
             AppendOutcome::OldTerm => {}
             AppendOutcome::Matched(index) => {
                 progress.on_matched(index);
-                let is_behind = progress.next <= last && !matches!(progress.mode, Mode::Snapshot { .. });
+                let is_behind = progress.next <= last && !matches!(progress.mode, ReplicationMode::Snapshot { .. });
                 out.answered(from, entry_wait(index));
                 self.maybe_commit(out);
-                self.part_with_leavers(out);
+                self.drop_removed_followers(out);
                 if is_behind {
                     self.send_append(from, out);
                 }
                 self.maybe_promote(from, out);
-                self.maybe_hand_over(from, out);
+                self.maybe_send_timeout_now(from, out);
             }
             AppendOutcome::Conflict { previous, retry_from } => {
                 if progress.on_conflict(previous, retry_from, round) {
@@ -277,7 +286,7 @@ impl Raft {
                 }
             }
         }
-        self.round_answered(out);
+        self.on_round_acknowledged(out);
     }
 
     fn note_refusal(&self, leader: NodeId, why: AppendRefusal, out: &mut Effects<Self>) {
@@ -285,7 +294,7 @@ impl Raft {
     }
 }
 
-fn appended(index: Index, entry: &Entry, request: Option<RequestId>) -> RaftNote {
+fn appended_note(index: Index, entry: &Entry, request: Option<RequestId>) -> RaftNote {
     let term = entry.term;
     match &entry.command {
         Command::Letters(letters) => {

@@ -11,7 +11,7 @@ use super::{Raft, RaftRole};
 
 impl Raft {
     pub(super) fn on_request(&mut self, request: Request, out: &mut Effects<Self>) {
-        if self.store_beside(&request, out) {
+        if self.handle_storage_request(&request, out) {
             return;
         }
         if !self.config.supports(&request.operation.key, &request.operation.update) {
@@ -22,7 +22,7 @@ impl Raft {
             RaftRole::Leader(leadership) => {
                 // Reject new requests during a transfer, or the successor never catches up.
                 if let Some(transfer) = leadership.transfer {
-                    return self.refuse(&request, Some(transfer.to), out);
+                    return self.redirect(&request, Some(transfer.to), out);
                 }
                 if !(is_read && self.read_at_leader(&request, out)) {
                     self.propose(request, out);
@@ -31,7 +31,7 @@ impl Raft {
             RaftRole::Follower { .. } | RaftRole::PreCandidate(_) | RaftRole::Candidate(_) => {
                 let is_taken = is_read && self.read_at_follower(&request, out) || self.forward(&request, out);
                 if !is_taken {
-                    self.refuse(&request, self.leader_hint(), out);
+                    self.redirect(&request, self.leader_hint(), out);
                 }
             }
         }
@@ -40,12 +40,12 @@ impl Raft {
     /// The leader to redirect clients to. A learner has no election timeout that would clear a dead leader, so it checks how
     /// long ago it heard from it; otherwise its clients would bounce between the two for ever.
     pub(super) fn leader_hint(&self) -> Option<NodeId> {
-        let patience = self.config.election_timeout.max;
-        let is_fresh = |heard_at| self.now.since(heard_at) <= patience;
+        let timeout = self.config.election_timeout.max;
+        let is_fresh = |heard_at| self.now.since(heard_at) <= timeout;
         self.known_leader().filter(|_| self.is_voter() || self.heard_leader_at.is_some_and(is_fresh))
     }
 
-    fn refuse(&self, request: &Request, hint: Option<NodeId>, out: &mut Effects<Self>) {
+    fn redirect(&self, request: &Request, hint: Option<NodeId>, out: &mut Effects<Self>) {
         out.reply(request.id, Reply::Refused(Refusal::NotLeader { hint }), None);
     }
 
@@ -60,11 +60,11 @@ impl Raft {
             leadership.pending.push_back((index, id));
         }
         self.replicate(out);
-        self.commit_hastily(out);
+        self.maybe_commit_early(out);
     }
 
-    /// With some rules switched off, an entry can be committed before any follower has answered.
-    fn commit_hastily(&mut self, out: &mut Effects<Self>) {
+    /// With some rules switched off, an entry can be committed before any follower has responded.
+    fn maybe_commit_early(&mut self, out: &mut Effects<Self>) {
         if self.config.breaks(Break::CountSentAsMatched) || self.config.breaks(Break::AcknowledgeBeforePersisting) {
             self.maybe_commit(out);
         }

@@ -15,24 +15,24 @@ pub(super) struct Sessions {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "(u32, Vec<(u32, Reply)>)", from = "(u32, Vec<(u32, Reply)>)")]
 struct Session {
-    /// The client has the answers to all requests below this number and never retries them.
+    /// The client has the replies to all requests below this number and never retries them.
     outstanding_from: u32,
-    /// The answers to requests that the client may retry.
+    /// The replies to requests that the client may retry.
     answers: SharedMap<u32, Reply>,
 }
 
 impl Sessions {
-    /// The answer given when this request was applied; none if it never was.
-    pub(super) fn answer(&self, stamp: SessionStamp) -> Option<Reply> {
+    /// The reply given when this request was applied; `None` if it never was.
+    pub(super) fn cached_reply(&self, stamp: SessionStamp) -> Option<Reply> {
         let session = self.by_client.get(&stamp.client)?;
         if stamp.sequence < session.outstanding_from {
-            // The client has given up on this request: it must not be applied any more, and nobody reads this answer.
+            // The client has given up on this request: it must not be applied any more, and this reply is never read.
             return Some(Reply::Refused(Refusal::Unavailable));
         }
         session.answers.get(&stamp.sequence).cloned()
     }
 
-    /// Stores an answer, and removes those that the client will not ask for again.
+    /// Stores a reply, and removes those that the client will not ask for again.
     pub(super) fn record(&mut self, stamp: SessionStamp, reply: Reply) {
         let session = self.by_client.get_or_insert_with(stamp.client, Session::default);
         session.outstanding_from = session.outstanding_from.max(stamp.outstanding_from);
@@ -58,14 +58,14 @@ impl From<Vec<(ClientId, Session)>> for Sessions {
 
 impl From<Session> for (u32, Vec<(u32, Reply)>) {
     fn from(session: Session) -> Self {
-        let answers = session.answers.iter().map(|(sequence, reply)| (*sequence, reply.clone())).collect();
-        (session.outstanding_from, answers)
+        let replies = session.answers.iter().map(|(sequence, reply)| (*sequence, reply.clone())).collect();
+        (session.outstanding_from, replies)
     }
 }
 
 impl From<(u32, Vec<(u32, Reply)>)> for Session {
-    fn from((outstanding_from, answers): (u32, Vec<(u32, Reply)>)) -> Self {
-        Self { outstanding_from, answers: answers.into_iter().collect() }
+    fn from((outstanding_from, replies): (u32, Vec<(u32, Reply)>)) -> Self {
+        Self { outstanding_from, answers: replies.into_iter().collect() }
     }
 }
 
@@ -78,21 +78,21 @@ mod tests {
     }
 
     #[test]
-    fn a_request_is_answered_as_the_first_time_until_its_client_has_the_answer() {
+    fn a_retry_gets_the_cached_reply_until_the_client_has_it() {
         let mut sessions = Sessions::default();
-        assert_eq!(sessions.answer(stamp(1, 1)), None);
+        assert_eq!(sessions.cached_reply(stamp(1, 1)), None);
         sessions.record(stamp(1, 1), Reply::done());
         sessions.record(stamp(3, 1), Reply::read(None));
-        assert_eq!(sessions.answer(stamp(1, 1)), Some(Reply::done()));
-        assert_eq!(sessions.answer(stamp(2, 1)), None, "they may come in any order");
+        assert_eq!(sessions.cached_reply(stamp(1, 1)), Some(Reply::done()));
+        assert_eq!(sessions.cached_reply(stamp(2, 1)), None, "they may come in any order");
         sessions.record(stamp(4, 3), Reply::done());
         assert_eq!(
-            sessions.answer(stamp(1, 1)),
+            sessions.cached_reply(stamp(1, 1)),
             Some(Reply::Refused(Refusal::Unavailable)),
             "given up, never applied now"
         );
-        assert_eq!(sessions.answer(stamp(2, 1)), Some(Reply::Refused(Refusal::Unavailable)));
-        assert_eq!(sessions.answer(stamp(3, 1)), Some(Reply::read(None)));
+        assert_eq!(sessions.cached_reply(stamp(2, 1)), Some(Reply::Refused(Refusal::Unavailable)));
+        assert_eq!(sessions.cached_reply(stamp(3, 1)), Some(Reply::read(None)));
         assert_eq!(
             sessions.by_client.get(&ClientId(0)).map(|session| session.answers.len()),
             Some(2),
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn sessions_come_back_from_what_was_written() {
+    fn sessions_survive_serialization() {
         let mut sessions = Sessions::default();
         sessions.record(stamp(2, 1), Reply::done());
         let bytes = postcard::to_allocvec(&sessions).expect("sessions can be written");

@@ -1,8 +1,10 @@
 //! Raft's settings, each described once.
 
 use netsplit_sim::base::{Drift, SimDuration};
-use netsplit_sim::protocol::settings::{Cost, Field, Number, Section, Setting, Settings, Value, Word};
-use netsplit_sim::protocol::{Class, Key, LockTerms, Otherwise, Role, StorageMode, WhenCut};
+use netsplit_sim::protocol::settings::{
+    ChoiceOption, Consequence, Field, NumberLimits, Section, Setting, SettingType, Settings,
+};
+use netsplit_sim::protocol::{Class, Key, LockPolicy, OnPartition, Otherwise, Role, StorageMode};
 use netsplit_sim::{chosen, field, length, maybe_length, number};
 
 use super::breaks::{Break, RULES};
@@ -59,19 +61,19 @@ impl Settings for RaftConfig {
         found
     }
 
-    fn cost(rule: &str) -> Cost {
-        Break::named(rule).map_or(Cost::Writes, cost)
+    fn cost(rule: &str) -> Consequence {
+        Break::named(rule).map_or(Consequence::Writes, cost)
     }
 
     /// A minority commits nothing. Only reads from a follower's own state can miss a committed write.
     fn class(&self, _: u8) -> Option<Class> {
-        let otherwise = if self.follower_reads.may_be_old() { Otherwise::BeFast } else { Otherwise::Wait };
-        self.break_it.is_empty().then_some(Class::new(WhenCut::Refuse, otherwise))
+        let otherwise = if self.follower_reads.may_be_stale() { Otherwise::BeFast } else { Otherwise::Wait };
+        self.break_it.is_empty().then_some(Class::new(OnPartition::Refuse, otherwise))
     }
 
-    fn locks(&self) -> Option<LockTerms> {
+    fn locks(&self) -> Option<LockPolicy> {
         let LockService { lease, storage } = self.locks?;
-        Some(LockTerms { lease, drift_bound_ppm: self.drift_bound_ppm, are_independent: false, storage })
+        Some(LockPolicy { lease, drift_bound_ppm: self.drift_bound_ppm, are_independent: false, storage })
     }
 
     fn has_text_at(&self, key: &Key) -> bool {
@@ -85,14 +87,14 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
         name: "Election timeout",
         phrase: "An election starts after {} to {} without a leader.",
         sentence: "How long a follower waits for a leader before it starts an election. Drawn at random each time.",
-        value: Value::Span(Number::TIMER, field!(election_timeout)),
+        value: SettingType::Span(NumberLimits::TIMER, field!(election_timeout)),
     },
     Setting {
         key: "heartbeat_interval",
         name: "Heartbeat every",
         phrase: "A leader sends a heartbeat every {}.",
         sentence: "How often a leader tells its followers that it is alive.",
-        value: Value::Number(Number::TIMER, length!(heartbeat_interval)),
+        value: SettingType::Number(NumberLimits::TIMER, length!(heartbeat_interval)),
     },
     Setting {
         key: "pre_vote",
@@ -100,7 +102,7 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
         phrase: "A server first asks whether it could win (pre-vote).",
         sentence: "Whether a server asks if it could win before it raises its term. Voters that still hear a leader \
                    say no only with `leader_stickiness`.",
-        value: Value::Switch(field!(pre_vote)),
+        value: SettingType::Switch(field!(pre_vote)),
     },
     Setting {
         key: "leader_stickiness",
@@ -108,21 +110,21 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
         phrase: "Who still hears a leader ignores candidates (stickiness).",
         sentence: "Whether a server that has heard a leader within the minimum election timeout ignores candidates. It \
                    always ignores candidates that are not members.",
-        value: Value::Switch(field!(leader_stickiness)),
+        value: SettingType::Switch(field!(leader_stickiness)),
     },
     Setting {
         key: "check_quorum",
         name: "Check quorum",
         phrase: "A leader that hears no majority steps down (check quorum).",
         sentence: "Whether a leader steps down when no majority has answered it within the minimum election timeout.",
-        value: Value::Switch(field!(check_quorum)),
+        value: SettingType::Switch(field!(check_quorum)),
     },
     Setting {
         key: "noop_on_election",
         name: "Empty entry first",
         phrase: "A new leader begins with an empty entry.",
         sentence: "Whether a new leader starts its term with an empty entry, so that older entries can be committed.",
-        value: Value::Switch(field!(noop_on_election)),
+        value: SettingType::Switch(field!(noop_on_election)),
     },
 ];
 
@@ -132,15 +134,15 @@ const READS: [Setting<RaftConfig>; 4] = [
         name: "Reads",
         phrase: "A leader answers reads: {}.",
         sentence: "How a leader answers reads.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "log", name: "through the log", sentence: "Through the log, like a write." },
-                Word {
+                ChoiceOption { key: "log", name: "through the log", sentence: "Through the log, like a write." },
+                ChoiceOption {
                     key: "read_index",
                     name: "read-index",
                     sentence: "As soon as a majority has confirmed that it is still the leader.",
                 },
-                Word {
+                ChoiceOption {
                     key: "lease",
                     name: "lease",
                     sentence: "At once, as long as a majority has promised not to elect anyone else.",
@@ -154,20 +156,20 @@ const READS: [Setting<RaftConfig>; 4] = [
         name: "Reads at followers",
         phrase: "Asked to read, a follower will {}.",
         sentence: "What a follower does with reads.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "refuse", name: "refuse", sentence: "It sends the client to the leader." },
-                Word {
+                ChoiceOption { key: "refuse", name: "refuse", sentence: "It sends the client to the leader." },
+                ChoiceOption {
                     key: "read_index",
                     name: "ask the leader",
                     sentence: "It asks the leader how far its log must be, catches up, and answers.",
                 },
-                Word {
+                ChoiceOption {
                     key: "local",
                     name: "answer at once",
                     sentence: "It answers at once from its own copy, which may be old.",
                 },
-                Word {
+                ChoiceOption {
                     key: "with_leader",
                     name: "answer while it has a leader",
                     sentence: "It answers at once from its own copy, but only while it keeps up with a leader: \
@@ -182,14 +184,17 @@ const READS: [Setting<RaftConfig>; 4] = [
         name: "Lease",
         phrase: "A leader's lease lasts {} (empty: as long as is safe).",
         sentence: "How long a lease lasts on the leader's clock. If left out, as long as is safe.",
-        value: Value::Number(Number::TIMER, maybe_length!(lease_length)),
+        value: SettingType::Number(NumberLimits::TIMER, maybe_length!(lease_length)),
     },
     Setting {
         key: "drift_bound",
         name: "Clock drift, at most",
         phrase: "It counts on clocks that drift by at most {}.",
         sentence: "How fast or slow a clock may run for a lease to be safe.",
-        value: Value::Number(Number::share(Drift::MAX_PPM.unsigned_abs() as u64), number!(drift_bound_ppm)),
+        value: SettingType::Number(
+            NumberLimits::fraction(Drift::MAX_PPM.unsigned_abs() as u64),
+            number!(drift_bound_ppm),
+        ),
     },
 ];
 
@@ -199,7 +204,7 @@ const LOG: [Setting<RaftConfig>; 5] = [
         name: "Entries in a message",
         phrase: "A message carries at most {}.",
         sentence: "How many entries one message may carry.",
-        value: Value::Number(Number::count(1, 10_000, "entries"), number!(max_entries_per_append)),
+        value: SettingType::Number(NumberLimits::count(1, 10_000, "entries"), number!(max_entries_per_append)),
     },
     Setting {
         key: "own_disk_first",
@@ -207,7 +212,7 @@ const LOG: [Setting<RaftConfig>; 5] = [
         phrase: "A leader writes to its own disk before it sends.",
         sentence: "Whether a leader sends new entries only once they are on its own disk. If its disk hangs, all writes wait; \
                    otherwise the others can confirm them without it.",
-        value: Value::Switch(field!(own_disk_first)),
+        value: SettingType::Switch(field!(own_disk_first)),
     },
     Setting {
         key: "snapshot_after",
@@ -215,8 +220,8 @@ const LOG: [Setting<RaftConfig>; 5] = [
         phrase: "A snapshot is taken after {} (empty: never).",
         sentence: "After how many applied entries a server takes a snapshot and drops the log before it. If left out, \
                    never.",
-        value: Value::Number(
-            Number::count(1, 1_000_000, "entries"),
+        value: SettingType::Number(
+            NumberLimits::count(1, 1_000_000, "entries"),
             Field {
                 get: |it| it.snapshot_after.map(u64::from),
                 set: |it, count| it.snapshot_after = count.map(|count| count as u32),
@@ -228,7 +233,7 @@ const LOG: [Setting<RaftConfig>; 5] = [
         name: "",
         phrase: "",
         sentence: "Whether keys may also hold sets, to which clients add elements and from which they remove them.",
-        value: Value::Table,
+        value: SettingType::Table,
     },
     Setting {
         key: "text",
@@ -236,11 +241,11 @@ const LOG: [Setting<RaftConfig>; 5] = [
         phrase: "",
         sentence: "The key of a text that people edit together. A change counts once a majority has stored it. Turning \
                    this on also allows sets.",
-        value: Value::Table,
+        value: SettingType::Table,
     },
 ];
 
-const STORAGES: [StorageMode; 3] = [StorageMode::None, StorageMode::Trusts, StorageMode::Checks];
+const STORAGE_MODES: [StorageMode; 3] = [StorageMode::None, StorageMode::Trusts, StorageMode::Checks];
 
 const LOCKS: [Setting<RaftConfig>; 2] = [
     Setting {
@@ -248,8 +253,8 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
         name: "A lock's lease",
         phrase: "A lock's lease lasts {} (empty: no locks).",
         sentence: "How long the servers keep a client's locks after its last renewal. If left out, they hand out no locks.",
-        value: Value::Number(
-            Number::TIMER,
+        value: SettingType::Number(
+            NumberLimits::TIMER,
             Field {
                 get: |it| it.locks.map(|locks| locks.lease.0),
                 set: |it, us| {
@@ -264,11 +269,11 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
         phrase: "The last node {}.",
         sentence: "Whether the last node is a storage for files beside the servers. With one, leases last 10 s unless `lock_lease` \
                    says otherwise.",
-        value: Value::Choice(
+        value: SettingType::Choice(
             &[
-                Word { key: "none", name: "is a server", sentence: "There is no storage." },
-                Word { key: "trusts", name: "stores any save", sentence: "It takes every save." },
-                Word {
+                ChoiceOption { key: "none", name: "is a server", sentence: "There is no storage." },
+                ChoiceOption { key: "trusts", name: "stores any save", sentence: "It takes every save." },
+                ChoiceOption {
                     key: "checks",
                     name: "stores and checks tokens",
                     sentence: "It refuses a save whose token is lower than one that it has seen.",
@@ -278,7 +283,7 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
                 get: |it| it.locks.map_or(0, |locks| locks.storage as usize),
                 set: |it, at| {
                     let locks = it.locks.or((at > 0).then(LockService::default));
-                    it.locks = locks.map(|locks| LockService { storage: STORAGES[at], ..locks });
+                    it.locks = locks.map(|locks| LockService { storage: STORAGE_MODES[at], ..locks });
                 },
             },
         ),
@@ -286,7 +291,7 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
 ];
 
 /// The worst effect of switching a rule off.
-fn cost(rule: Break) -> Cost {
+fn cost(rule: Break) -> Consequence {
     match rule {
         Break::VoteWithoutPersisting
         | Break::AcknowledgeBeforePersisting
@@ -298,18 +303,18 @@ fn cost(rule: Break) -> Cost {
         | Break::CountSentAsMatched
         | Break::AcknowledgeBeforeReplicating
         | Break::MembershipWithoutCorrection
-        | Break::ManyChangesAtOnce => Cost::Writes,
-        Break::NoSessions | Break::SnapshotWithoutSessions => Cost::Twice,
+        | Break::ManyChangesAtOnce => Consequence::Writes,
+        Break::NoSessions | Break::SnapshotWithoutSessions => Consequence::Twice,
         Break::LeaseWithoutMargin
         | Break::LeaseFromReceipt
         | Break::TransferKeepsLease
         | Break::RestartForgetsLeader
         | Break::ServeReadsLocally
-        | Break::ReadIndexBeforeOwnTerm => Cost::Reads,
-        Break::PreVoteRaisesTerm | Break::CheckQuorumCountsSends => Cost::Calm,
+        | Break::ReadIndexBeforeOwnTerm => Consequence::Reads,
+        Break::PreVoteRaisesTerm | Break::CheckQuorumCountsSends => Consequence::Calm,
         Break::TokensStartAgain
         | Break::StorageForgetsTokens
         | Break::StorageSkipsCheck
-        | Break::ExpiryIgnoresRenewal => Cost::Locks,
+        | Break::ExpiryIgnoresRenewal => Consequence::Locks,
     }
 }

@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 use super::Raft;
 use super::breaks::Break;
 use super::log::{Index, LogEnd, Term};
-use super::membership::{Configuration, Memberships};
+use super::membership::{Configuration, ConfigurationHistory};
 use super::message::{AppendOutcome, InstallSnapshot};
 use super::note::RaftNote;
-use super::store::Store;
+use super::store::StateMachine;
 
 /// The state after applying all entries up to `last`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,11 +23,12 @@ pub struct Snapshot {
     /// The configuration after that entry.
     pub configuration: Configuration,
     /// The state machine after that entry, client sessions included.
-    pub store: Store,
+    pub store: StateMachine,
 }
 
 impl Snapshot {
-    /// The initial data, as a snapshot at index 1 of term 0. A server that joins later receives it like any other snapshot.
+    /// The initial data, as a snapshot at index 1 of term 0. A node that joins later receives it like any other
+    /// snapshot.
     pub(super) fn preloaded(members: NodeSet, data: &[(Key, Value)]) -> Self {
         let last = LogEnd { term: Term(0), index: Index(1) };
         Self { last, configuration: Configuration::of(members), store: data.iter().cloned().collect() }
@@ -63,7 +64,7 @@ impl Raft {
             self.store = snapshot.store.clone();
             self.commit_index = snapshot.last.index;
             self.applied_index = snapshot.last.index;
-            self.memberships = Memberships::starting_with(snapshot.configuration);
+            self.memberships = ConfigurationHistory::starting_with(snapshot.configuration);
         }
         self.snapshot = snapshot;
     }
@@ -77,14 +78,14 @@ impl Raft {
     pub(super) fn on_install_snapshot(&mut self, from: NodeId, install: InstallSnapshot, out: &mut Effects<Self>) {
         let InstallSnapshot { term, snapshot, round } = install;
         if term < self.term {
-            return self.answer_append(from, AppendOutcome::OldTerm, round, out);
+            return self.send_append_reply(from, AppendOutcome::OldTerm, round, out);
         }
         self.follow(from, out);
         let last = snapshot.last;
         if last.index > self.commit_index {
             self.install(snapshot, out);
         }
-        self.answer_append(from, AppendOutcome::Matched(last.index), round, out);
+        self.send_append_reply(from, AppendOutcome::Matched(last.index), round, out);
     }
 
     fn install(&mut self, snapshot: Arc<Snapshot>, out: &mut Effects<Self>) {
@@ -94,7 +95,7 @@ impl Raft {
         self.persist_snapshot(snapshot.clone(), out);
         self.log.compact(last);
         if !keeps_log {
-            self.memberships = Memberships::starting_with(snapshot.configuration);
+            self.memberships = ConfigurationHistory::starting_with(snapshot.configuration);
             self.membership_changed(out);
         }
         self.memberships.compact(last.index);
@@ -102,9 +103,9 @@ impl Raft {
         self.commit_index = last.index;
         self.applied_index = last.index;
         self.snapshot = Some(snapshot);
-        self.redraft();
+        self.rebuild_draft();
         out.note(RaftNote::Committed { index: last.index });
         self.membership_committed(out);
-        self.answer_reads(out);
+        self.serve_ready_reads(out);
     }
 }

@@ -1,5 +1,5 @@
-//! The state machine: a map from keys to values, the clients' sessions, and locks. Copies of a node share its contents, so a checkpoint
-//! costs nothing even with thousands of keys.
+//! The state machine: a map from keys to values, the clients' sessions, and locks. Clones of a node share its contents,
+//! so a checkpoint is cheap even with thousands of keys.
 
 use std::sync::Arc;
 
@@ -9,43 +9,46 @@ use netsplit_sim::protocol::operation::as_bytes;
 use netsplit_sim::protocol::{Element, Key, Operation, Reply, Value};
 use serde::{Deserialize, Serialize};
 
-use super::locks::Locks;
+use super::locks::LockTable;
 use super::log::Proposal;
 use super::sessions::Sessions;
-use super::typing::Letters;
+use super::typing::TextEditCommand;
 
-/// The state machine of one server.
+#[doc(hidden)]
+pub use crate::compat::raft_node_store::*;
+
+/// The state machine of one Raft node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "Stored", from = "Stored")]
-pub struct Store {
+pub struct StateMachine {
     values: SharedMap<Key, Value>,
-    /// Edited texts, as letters with ids. Their plain text is also among the values.
+    /// Collaborative texts, as CRDT sequences of characters with ids. Their plain text is also in `values`.
     texts: SharedMap<Key, Arc<Text>>,
     sessions: Sessions,
-    locks: Locks,
+    locks: LockTable,
 }
 
 /// The serialized form of a store: plain lists.
 #[derive(Serialize, Deserialize)]
 struct Stored {
-    values: Vec<(Key, Held)>,
+    values: Vec<(Key, StoredValue)>,
     sessions: Sessions,
 }
 
 /// The serialized form of a key's value. The first variants are those of [`Value`], and are encoded in the same bytes.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Held {
+enum StoredValue {
     Int(i64),
     Text(Arc<str>),
     Bytes(#[serde(serialize_with = "as_bytes")] Arc<[u8]>),
     List(Vec<Element>),
     Letters(Arc<Text>),
-    /// All locks, under no key, so that a store without any has the bytes that it always had.
-    Locks(Locks),
+    /// All locks, stored under the empty key so that the encoding of a store without locks is unaffected.
+    Locks(LockTable),
 }
 
-impl From<Value> for Held {
+impl From<Value> for StoredValue {
     fn from(value: Value) -> Self {
         match value {
             Value::Int(number) => Self::Int(number),
@@ -56,31 +59,32 @@ impl From<Value> for Held {
     }
 }
 
-impl From<Store> for Stored {
-    fn from(store: Store) -> Self {
+impl From<StateMachine> for Stored {
+    fn from(store: StateMachine) -> Self {
         let held = |(key, value): (&Key, &Value)| match store.texts.get(key) {
-            Some(text) => (key.clone(), Held::Letters(text.clone())),
+            Some(text) => (key.clone(), StoredValue::Letters(text.clone())),
             None => (key.clone(), value.clone().into()),
         };
-        let locks = (store.locks != Locks::default()).then(|| (Key::from(""), Held::Locks(store.locks.clone())));
+        let locks =
+            (store.locks != LockTable::default()).then(|| (Key::from(""), StoredValue::Locks(store.locks.clone())));
         Self { values: store.values.iter().map(held).chain(locks).collect(), sessions: store.sessions }
     }
 }
 
-impl From<Stored> for Store {
+impl From<Stored> for StateMachine {
     fn from(stored: Stored) -> Self {
         let mut store = Self { sessions: stored.sessions, ..Self::default() };
         for (key, held) in stored.values {
             let value = match held {
-                Held::Int(number) => Value::Int(number),
-                Held::Text(text) => Value::Text(text),
-                Held::Bytes(bytes) => Value::Bytes(bytes),
-                Held::List(list) => Value::List(list),
-                Held::Locks(locks) => {
+                StoredValue::Int(number) => Value::Int(number),
+                StoredValue::Text(text) => Value::Text(text),
+                StoredValue::Bytes(bytes) => Value::Bytes(bytes),
+                StoredValue::List(list) => Value::List(list),
+                StoredValue::Locks(locks) => {
                     store.locks = locks;
                     continue;
                 }
-                Held::Letters(text) => {
+                StoredValue::Letters(text) => {
                     let letters = Value::Text(text.text().into());
                     store.texts.insert(key.clone(), text);
                     letters
@@ -92,20 +96,20 @@ impl From<Stored> for Store {
     }
 }
 
-impl FromIterator<(Key, Value)> for Store {
+impl FromIterator<(Key, Value)> for StateMachine {
     fn from_iter<I: IntoIterator<Item = (Key, Value)>>(values: I) -> Self {
         Self { values: values.into_iter().collect(), ..Self::default() }
     }
 }
 
-impl Store {
+impl StateMachine {
     /// What a key holds.
     #[must_use]
     pub fn get(&self, key: &Key) -> Option<&Value> {
         self.values.get(key)
     }
 
-    /// The text under a key, as letters with ids. Preloaded text counts as typed by `n1` before everything else.
+    /// The text under a key, as a CRDT sequence. Preloaded text counts as typed by `n1` before everything else.
     #[must_use]
     pub fn text(&self, key: &Key) -> Arc<Text> {
         let given = || {
@@ -119,7 +123,7 @@ impl Store {
     }
 
     /// Applies an edit of a text. A duplicate has no effect.
-    pub fn type_in(&mut self, letters: &Letters) {
+    pub fn apply_text_edit(&mut self, letters: &TextEditCommand) {
         let mut text = self.text(&letters.key);
         self.texts.remove(&letters.key);
         Arc::make_mut(&mut text).receive(letters.change.clone());
@@ -137,17 +141,17 @@ impl Store {
     pub fn apply_once(&mut self, proposal: &Proposal, has_sessions: bool) -> (Reply, bool) {
         let is_read = proposal.operation.update.is_read();
         let Some(stamp) = proposal.session.filter(|_| has_sessions && !is_read) else {
-            return (self.carry_out(proposal), false);
+            return (self.execute(proposal), false);
         };
-        if let Some(reply) = self.sessions.answer(stamp) {
+        if let Some(reply) = self.sessions.cached_reply(stamp) {
             return (reply, true);
         }
-        let reply = self.carry_out(proposal);
+        let reply = self.execute(proposal);
         self.sessions.record(stamp, reply.clone());
         (reply, false)
     }
 
-    fn carry_out(&mut self, Proposal { request, operation, .. }: &Proposal) -> Reply {
+    fn execute(&mut self, Proposal { request, operation, .. }: &Proposal) -> Reply {
         match operation.update.lock() {
             Some(act) => self.locks.apply(request.client, &operation.key, act),
             None => self.apply(operation),
@@ -155,11 +159,11 @@ impl Store {
     }
 
     #[must_use]
-    pub fn locks(&self) -> &Locks {
+    pub fn locks(&self) -> &LockTable {
         &self.locks
     }
 
-    pub fn locks_mut(&mut self) -> &mut Locks {
+    pub fn locks_mut(&mut self) -> &mut LockTable {
         &mut self.locks
     }
 
@@ -170,8 +174,8 @@ impl Store {
 
     /// Applies one committed operation. The reply depends only on the operations before it.
     pub fn apply(&mut self, operation: &Operation) -> Reply {
-        let (next, reply) = operation.update.applied(self.values.get(&operation.key));
-        next.put(&mut self.values, &operation.key);
+        let (next, reply) = operation.update.apply(self.values.get(&operation.key));
+        next.apply_to(&mut self.values, &operation.key);
         reply
     }
 }
@@ -181,13 +185,13 @@ mod tests {
     use super::*;
     use netsplit_sim::protocol::{Refusal, Update};
 
-    fn apply(store: &mut Store, update: Update) -> Reply {
+    fn apply(store: &mut StateMachine, update: Update) -> Reply {
         store.apply(&Operation { key: "x".into(), update })
     }
 
     #[test]
-    fn compare_and_set_answers_with_what_it_found() {
-        let mut store = Store::default();
+    fn a_failed_compare_and_set_returns_the_current_value() {
+        let mut store = StateMachine::default();
         let cas = |expect: Option<i64>, value| Update::CompareAndSet {
             expect: expect.map(Value::Int),
             value: Value::Int(value),
@@ -200,8 +204,8 @@ mod tests {
     }
 
     #[test]
-    fn each_kind_of_value_keeps_to_its_operations() {
-        let mut store = Store::default();
+    fn operations_on_the_wrong_type_are_rejected() {
+        let mut store = StateMachine::default();
         apply(&mut store, Update::Append(Element::Text("a".into())));
         apply(&mut store, Update::Append(Element::Text("b".into())));
         assert_eq!(apply(&mut store, Update::Read), Reply::read(Some(Value::Text("ab".into()))));
@@ -214,7 +218,7 @@ mod tests {
 
     #[test]
     fn a_set_has_each_member_once() {
-        let mut store = Store::default();
+        let mut store = StateMachine::default();
         let named = |name: &str| Element::Text(name.into());
         for name in ["cup", "book", "cup"] {
             assert_eq!(apply(&mut store, Update::Include(named(name))), Reply::done());

@@ -11,7 +11,7 @@ use super::{Raft, RaftRole, TRANSFER_TIMER};
 
 /// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Transfer {
+pub struct LeadershipTransfer {
     /// The successor.
     pub to: NodeId,
     /// Whether TimeoutNow was sent.
@@ -21,7 +21,7 @@ pub struct Transfer {
 impl Raft {
     pub(super) fn begin_transfer(&mut self, to: NodeId, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
         let (is_voter, hint) = (self.configuration().voters.contains(to), self.known_leader());
-        let patience = self.config.election_timeout.max;
+        let timeout = self.config.election_timeout.max;
         let RaftRole::Leader(leadership) = &mut self.role else { return Err(OrderRefusal::NotLeader { hint }) };
         if leadership.is_transferring() {
             return Err(OrderRefusal::Transferring);
@@ -32,16 +32,16 @@ impl Raft {
         if !is_voter {
             return Err(OrderRefusal::NoVoter);
         }
-        leadership.transfer = Some(Transfer { to, is_asked: false });
+        leadership.transfer = Some(LeadershipTransfer { to, is_asked: false });
         out.note(RaftNote::TransferBegun { to });
-        out.set_timer_exactly(TRANSFER_TIMER, patience);
+        out.set_timer_exactly(TRANSFER_TIMER, timeout);
         self.send_append(to, out);
-        self.maybe_hand_over(to, out);
+        self.maybe_send_timeout_now(to, out);
         Ok(())
     }
 
     /// Sends TimeoutNow once the successor's log matches the leader's.
-    pub(super) fn maybe_hand_over(&mut self, follower: NodeId, out: &mut Effects<Self>) {
+    pub(super) fn maybe_send_timeout_now(&mut self, follower: NodeId, out: &mut Effects<Self>) {
         let (last, term) = (self.log.last_index(), self.term);
         let keeps_lease = self.config.breaks(Break::TransferKeepsLease);
         let RaftRole::Leader(leadership) = &mut self.role else { return };
@@ -49,10 +49,10 @@ impl Raft {
         else {
             return;
         };
-        if leadership.progress(follower).is_none_or(|progress| progress.matched < last) {
+        if leadership.progress_mut(follower).is_none_or(|progress| progress.matched < last) {
             return;
         }
-        leadership.transfer = Some(Transfer { is_asked: true, ..transfer });
+        leadership.transfer = Some(LeadershipTransfer { is_asked: true, ..transfer });
         if !keeps_lease {
             leadership.give_up_lease();
         }
@@ -61,7 +61,7 @@ impl Raft {
 
     pub(super) fn on_transfer_timeout(&mut self, out: &mut Effects<Self>) {
         let RaftRole::Leader(leadership) = &mut self.role else { return };
-        if let Some(Transfer { to, .. }) = leadership.transfer.take() {
+        if let Some(LeadershipTransfer { to, .. }) = leadership.transfer.take() {
             out.note(RaftNote::TransferFailed { to });
         }
     }
@@ -69,7 +69,7 @@ impl Raft {
     /// Starts an election at once at the leader's request; voters ignore their stickiness to that leader.
     pub(super) fn on_timeout_now(&mut self, from: NodeId, out: &mut Effects<Self>) {
         if self.known_leader() == Some(from) && self.is_voter() && matches!(self.role, RaftRole::Follower { .. }) {
-            self.stand(super::vote::Ballot::Transfer, out);
+            self.campaign(super::vote::Ballot::Transfer, out);
         }
     }
 }

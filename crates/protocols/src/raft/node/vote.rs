@@ -7,6 +7,9 @@ use serde::{Deserialize, Serialize};
 use super::log::{LogEnd, Term};
 use super::note::VoteRefusal;
 
+#[doc(hidden)]
+pub use crate::compat::raft_node_vote::*;
+
 /// What kind of vote is asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Ballot {
@@ -18,10 +21,12 @@ pub enum Ballot {
     Transfer,
 }
 
+/// A candidate's request for a vote or pre-vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ask {
+pub struct VoteRequest {
     pub candidate: NodeId,
     pub term: Term,
+    /// The end of the candidate's log.
     pub last: LogEnd,
     pub ballot: Ballot,
 }
@@ -32,19 +37,20 @@ pub struct Voter {
     pub term: Term,
     /// The candidate that it voted for in that term.
     pub voted_for: Option<NodeId>,
+    /// The end of the voter's log.
     pub last: LogEnd,
     /// How long ago it heard from a leader, if it must ignore candidates because of that.
     pub bound_since: Option<SimDuration>,
 }
 
-/// The first rule by which the vote is refused, if any.
+/// The first rule that rejects the vote request, if any.
 #[must_use]
-pub fn refusal(voter: &Voter, ask: &Ask) -> Option<VoteRefusal> {
-    let is_over = match ask.ballot {
+pub fn refusal(voter: &Voter, ask: &VoteRequest) -> Option<VoteRefusal> {
+    let is_stale = match ask.ballot {
         Ballot::Pre => ask.term <= voter.term,
         Ballot::Real | Ballot::Transfer => ask.term < voter.term,
     };
-    if is_over {
+    if is_stale {
         return Some(VoteRefusal::OldTerm { current: voter.term });
     }
     if let Some(ago) = voter.bound_since.filter(|_| ask.ballot != Ballot::Transfer) {
@@ -81,7 +87,7 @@ mod tests {
         text.strip_prefix('n')?.parse().ok().map(NodeId)
     }
 
-    fn words(refusal: Option<VoteRefusal>) -> String {
+    fn describe(refusal: Option<VoteRefusal>) -> String {
         match refusal {
             None => "yes".to_owned(),
             Some(VoteRefusal::OldTerm { current }) => format!("over, now {current}"),
@@ -92,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn votes_as_written() {
+    fn votes_match_the_fixtures() {
         let mut cases = 0;
         for line in include_str!("fixtures/vote.txt").lines().filter(|line| line.starts_with("voter")) {
             let (voter, rest) = line.split_once(" | ").expect("who asks");
@@ -107,8 +113,8 @@ mod tests {
             };
             let candidate = asked.next().and_then(node).expect("a candidate");
             let voter = Voter { term: term(voter), voted_for, last: log_end(voter), bound_since };
-            let ask = Ask { candidate, term: term(ask), last: log_end(ask), ballot };
-            assert_eq!(words(refusal(&voter, &ask)), expected, "{line}");
+            let ask = VoteRequest { candidate, term: term(ask), last: log_end(ask), ballot };
+            assert_eq!(describe(refusal(&voter, &ask)), expected, "{line}");
             cases += 1;
         }
         assert!(cases >= 24, "only {cases} cases were found");
@@ -120,7 +126,7 @@ mod tests {
     /// end with the same term, then whichever log is longer is more up-to-date." And the thesis: "if a server receives a
     /// RequestVote request within the minimum election timeout of hearing from a current leader, it does not grant its
     /// vote", unless the request says that the leader has allowed it.
-    fn naive(voter: &Voter, ask: &Ask) -> bool {
+    fn naive(voter: &Voter, ask: &VoteRequest) -> bool {
         if ask.ballot == Ballot::Pre && ask.term == voter.term || ask.term < voter.term {
             return false;
         }
@@ -150,7 +156,7 @@ mod tests {
             let end = |(term, index)| LogEnd { term: Term(term), index: Index(index) };
             let bound_since = heard.map(SimDuration);
             let voter = Voter { term: Term(terms.0), voted_for: vote.map(NodeId), last: end(ends.0), bound_since };
-            let ask = Ask { candidate: NodeId(2), term: Term(terms.1), last: end(ends.1), ballot };
+            let ask = VoteRequest { candidate: NodeId(2), term: Term(terms.1), last: end(ends.1), ballot };
             prop_assert_eq!(refusal(&voter, &ask).is_none(), naive(&voter, &ask));
         }
     }

@@ -1,24 +1,24 @@
 //! Redlock's settings, and the rule that can be switched off.
 
 use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::settings::{Cost, Number, Section, Setting, Settings, Value};
-use netsplit_sim::protocol::{Class, LockTerms, Role, StorageMode};
+use netsplit_sim::protocol::settings::{Consequence, NumberLimits, Section, Setting, SettingType, Settings};
+use netsplit_sim::protocol::{Class, LockPolicy, Role, StorageMode};
 use netsplit_sim::{field, length, switches};
 use serde::{Deserialize, Serialize};
 
 switches! {
     of RedlockConfig;
-    /// A server that has restarted grants locks at once, although it has forgotten those that it granted before.
+    /// A restarted node grants locks at once, although it has forgotten those that it granted before.
     NoDelayedRestart = "no_delayed_restart",
 }
 
-/// Every server has the same settings.
+/// The settings of a Redlock cluster, shared by all its nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct RedlockConfig {
     /// The time to live of a lock.
     pub lock_lease: SimDuration,
-    /// Whether the last node is a storage.
+    /// Whether the last node is the storage that the locks guard.
     pub storage: bool,
     pub break_it: Breaks,
 }
@@ -44,14 +44,14 @@ impl Settings for RedlockConfig {
                 name: "A lock's lease",
                 phrase: "A lock's lease lasts {}.",
                 sentence: "How long a server keeps a lock that is not renewed, by its wall clock.",
-                value: Value::Number(Number::TIMER, length!(lock_lease)),
+                value: SettingType::Number(NumberLimits::TIMER, length!(lock_lease)),
             },
             Setting {
                 key: "storage",
                 name: "The last node is a storage",
                 phrase: "The last node is a storage for files.",
                 sentence: "Whether the last node is a storage for files. It takes every save, since Redlock's tokens have no order.",
-                value: Value::Switch(field!(storage)),
+                value: SettingType::Switch(field!(storage)),
             },
         ],
     }];
@@ -66,8 +66,8 @@ impl Settings for RedlockConfig {
         all.into_iter().filter(|(is_so, ..)| *is_so).map(|(_, key, problem)| (key, problem)).collect()
     }
 
-    fn cost(_: &str) -> Cost {
-        Cost::Locks
+    fn cost(_: &str) -> Consequence {
+        Consequence::Locks
     }
 
     /// PACELC is about reads and writes, and it has neither.
@@ -75,8 +75,8 @@ impl Settings for RedlockConfig {
         None
     }
 
-    fn locks(&self) -> Option<LockTerms> {
+    fn locks(&self) -> Option<LockPolicy> {
         let storage = if self.storage { StorageMode::Trusts } else { StorageMode::None };
-        Some(LockTerms { lease: self.lock_lease, drift_bound_ppm: DRIFT_BOUND_PPM, are_independent: true, storage })
+        Some(LockPolicy { lease: self.lock_lease, drift_bound_ppm: DRIFT_BOUND_PPM, are_independent: true, storage })
     }
 }

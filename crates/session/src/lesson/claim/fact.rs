@@ -1,16 +1,16 @@
-//! Facts: what an observer may say of the cluster at one moment, in terms that all protocols share.
+//! Facts: statements about the cluster at one moment, in terms that all protocols share.
 
 use netsplit_check::{Consistency, Facts, Invariant, Undecided, Verdict};
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Observation, Role, Value};
-use netsplit_sim::sim::{NodeStatus, Outcome, Tally, Wire};
+use netsplit_sim::sim::{LinkSpec, NodeStatus, Outcome, Tally};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
 /// The state in which facts are evaluated.
 #[derive(Clone, Copy)]
-pub struct Sight<'a> {
+pub struct FactContext<'a> {
     pub facts: &'a dyn Facts,
     /// The invariants, if they are monitored.
     pub invariants: Option<&'a Invariants>,
@@ -18,17 +18,17 @@ pub struct Sight<'a> {
     pub epoch: u64,
 }
 
-impl<'a> Sight<'a> {
+impl<'a> FactContext<'a> {
     /// A cluster whose invariants are not monitored, in a period that began with this highest term.
     #[must_use]
-    pub fn plain(facts: &'a dyn Facts, epoch: u64) -> Self {
+    pub fn without_invariants(facts: &'a dyn Facts, epoch: u64) -> Self {
         Self { facts, invariants: None, epoch }
     }
 }
 
 /// The highest term of any process.
 #[must_use]
-pub fn epoch(facts: &dyn Facts) -> u64 {
+pub fn highest_term(facts: &dyn Facts) -> u64 {
     highest(facts, None, |seen| seen.epoch)
 }
 
@@ -45,23 +45,26 @@ pub enum Fact {
     /// This node has this role.
     Role { node: NodeId, is: Role },
     /// This node's process is up, paused or down.
-    Node { node: NodeId, is: NodeWord },
+    Node { node: NodeId, is: ProcessState },
     /// The term of a node, or the highest of all.
     Term {
         /// `None` for the highest of all.
         node: Option<NodeId>,
+        /// The expected range.
         is: Comparison,
     },
     /// The commit index of a node, or the highest of all.
     Committed {
         /// `None` for the highest of all.
         node: Option<NodeId>,
+        /// The expected range.
         is: Comparison,
     },
     /// The last log index of a node, or the highest of all.
     LastIndex {
         /// `None` for the highest of all.
         node: Option<NodeId>,
+        /// The expected range.
         is: Comparison,
     },
     /// The values that this node alone would return for a key; none if it has no value.
@@ -77,11 +80,13 @@ pub enum Fact {
     Operations {
         /// `None` for all clients.
         client: Option<ClientId>,
-        ended: OutcomeWord,
+        /// The outcome to count.
+        ended: ClaimedOutcome,
+        /// The expected range of the count.
         is: Comparison,
     },
     /// The outcome of this client's last operation.
-    LastOutcome { client: ClientId, is: OutcomeWord },
+    LastOutcome { client: ClientId, is: ClaimedOutcome },
     /// The history so far satisfies a consistency model. Evaluated only at the end of the claim's period.
     Satisfies(Consistency),
     /// The history so far violates a consistency model. Evaluated only at the end of the claim's period.
@@ -100,7 +105,7 @@ pub enum Fact {
     /// The nodes are partitioned into sides of these sizes, largest first, whichever nodes are on them.
     SideSizes(Vec<u8>),
     /// No message passes on a link, in the directions given.
-    Cut(Wire),
+    Cut(LinkSpec),
     /// Nothing passes between a node and any other node, or between a client and any node.
     Isolated(Endpoint),
     /// The outcome of a client's n-th operation.
@@ -108,7 +113,8 @@ pub enum Fact {
         client: ClientId,
         /// Counted from 1, by invocation.
         nth: u32,
-        is: OutcomeWord,
+        /// The expected outcome.
+        is: ClaimedOutcome,
     },
     /// A process holds an update that writes this value, committed or not.
     Holds {
@@ -130,13 +136,14 @@ pub enum Fact {
     Hints {
         /// `None` for the highest of all.
         node: Option<NodeId>,
+        /// The expected range.
         is: Comparison,
     },
     /// How long this client's last successful operation took, in microseconds.
     LastTook { client: ClientId, is: Comparison },
-    /// This client believes that it holds a lock, asleep or not.
+    /// This client believes that it holds a lock, even if it is paused.
     Believes(ClientId),
-    /// How many clients do.
+    /// How many clients believe that they hold a lock.
     Believers(Comparison),
 }
 
@@ -163,10 +170,10 @@ impl Comparison {
     }
 }
 
-/// A node's state, as claims name it.
+/// The state of a node's process, as claims name it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NodeWord {
+pub enum ProcessState {
     /// Its process runs.
     Up,
     /// Its process is frozen.
@@ -177,7 +184,7 @@ pub enum NodeWord {
 
 words! {
     /// An outcome, as claims name it.
-    OutcomeWord {
+    ClaimedOutcome {
         Ok = "ok", "Done.";
         Failed = "failed", "Definitely not done.";
         Unknown = "unknown", "The client does not know.";
@@ -190,17 +197,17 @@ impl Fact {
     ///
     /// # Errors
     /// When a checker must decide it and is undecided.
-    pub fn judge(&self, sight: &Sight<'_>) -> Result<bool, Undecided> {
+    pub fn evaluate(&self, context: &FactContext<'_>) -> Result<bool, Undecided> {
         let (consistency, wanted) = match self {
             Self::Satisfies(consistency) => (*consistency, true),
             Self::Violates(consistency) => (*consistency, false),
-            _ => return Ok(self.holds(sight)),
+            _ => return Ok(self.holds(context)),
         };
-        if let Some(is_satisfied) = sight.facts.satisfies(consistency) {
+        if let Some(is_satisfied) = context.facts.satisfies(consistency) {
             return Ok(is_satisfied == wanted);
         }
         // Only the checker can say why it is undecided.
-        match sight.facts.verdict(consistency) {
+        match context.facts.verdict(consistency) {
             Verdict::Satisfied(()) => Ok(wanted),
             Verdict::Violated(_) => Ok(!wanted),
             Verdict::Undecided(why) => Err(why),
@@ -209,11 +216,11 @@ impl Fact {
 
     /// Whether it certainly holds now.
     #[must_use]
-    pub fn holds(&self, sight: &Sight<'_>) -> bool {
-        let facts = sight.facts;
+    pub fn holds(&self, context: &FactContext<'_>) -> bool {
+        let facts = context.facts;
         match self {
             Self::Leaders(is) => is.holds(leader_terms(facts).len() as u64),
-            Self::LeadersInOneTerm(is) => is.holds(most_in_one_term(facts)),
+            Self::LeadersInOneTerm(is) => is.holds(max_leaders_in_one_term(facts)),
             Self::Leads(node) => has_role(facts, *node, Role::Leader),
             Self::Role { node, is } => has_role(facts, *node, *is),
             Self::Node { node, is } => facts.status(*node).is_some_and(|status| status == is.status()),
@@ -224,20 +231,20 @@ impl Fact {
             Self::Agree { key } => all_agree(facts, key),
             Self::Operations { client, ended, is } => is.holds(u64::from(ended.count(facts.tally(*client)))),
             Self::LastOutcome { client, is } => facts.last_outcome(*client).is_some_and(|last| is.matches(last)),
-            Self::Satisfies(_) | Self::Violates(_) => self.judge(sight) == Ok(true),
+            Self::Satisfies(_) | Self::Violates(_) => self.evaluate(context) == Ok(true),
             Self::LastRead { client, is } => facts.last_read(*client).is_some_and(|values| values == *is),
-            Self::Broken(invariant) => sight.invariants.is_some_and(|seen| seen.is_broken(*invariant)),
+            Self::Broken(invariant) => context.invariants.is_some_and(|seen| seen.is_broken(*invariant)),
             Self::Sides(sides) => are_sides(facts, sides),
             Self::SideSizes(sizes) => sides(facts).is_some_and(|sides| sizes_of(&sides) == *sizes),
-            Self::Cut(wire) => wire.directed().all(|(from, to)| !facts.passes(from, to)),
+            Self::Cut(link) => link.directed().all(|(from, to)| !facts.passes(from, to)),
             Self::Isolated(endpoint) => is_isolated(facts, *endpoint),
-            Self::Outcome { client, nth, is } => ended_so(facts, *client, *nth, *is),
+            Self::Outcome { client, nth, is } => has_outcome(facts, *client, *nth, *is),
             Self::Holds { node, key, value } => holds_update(facts, *node, key, value),
-            Self::Running(is) => is.holds(running(facts)),
-            Self::Elections(is) => is.holds(epoch(facts).saturating_sub(sight.epoch)),
+            Self::Running(is) => is.holds(running_count(facts)),
+            Self::Elections(is) => is.holds(highest_term(facts).saturating_sub(context.epoch)),
             Self::StaleReads(is) => is.holds(facts.stale_reads()),
             Self::BytesSent(is) => is.holds(facts.bytes_sent()),
-            Self::Hints { node, is } => is.holds(hints(facts, *node)),
+            Self::Hints { node, is } => is.holds(max_hints(facts, *node)),
             Self::LastTook { client, is } => facts.last_took(*client).is_some_and(|SimDuration(us)| is.holds(us)),
             Self::Believes(client) => facts.believers().contains(client),
             Self::Believers(is) => is.holds(facts.believers().len() as u64),
@@ -279,15 +286,16 @@ fn is_isolated(facts: &dyn Facts, endpoint: Endpoint) -> bool {
     others.into_iter().all(|other| !facts.passes(endpoint, other) && !facts.passes(other, endpoint))
 }
 
-/// Checks the client's counters first, because finding one operation means walking through the trace.
-fn ended_so(facts: &dyn Facts, client: ClientId, nth: u32, is: OutcomeWord) -> bool {
+/// Whether a client's `nth` operation has this outcome. Checks the client's counters first, because finding one
+/// operation means scanning the trace.
+fn has_outcome(facts: &dyn Facts, client: ClientId, nth: u32, is: ClaimedOutcome) -> bool {
     let tally = facts.tally(Some(client));
     if tally.invoked < nth || is.count(tally) == 0 {
         return false;
     }
     facts.operation(client, nth).is_some_and(|ended| match ended {
         Some(outcome) => is.matches(&outcome),
-        None => is == OutcomeWord::Open,
+        None => is == ClaimedOutcome::Open,
     })
 }
 
@@ -296,12 +304,12 @@ fn holds_update(facts: &dyn Facts, node: Option<NodeId>, key: &Key, value: &Valu
     nodes.into_iter().any(|node| facts.holds(node, key, value))
 }
 
-fn hints(facts: &dyn Facts, node: Option<NodeId>) -> u64 {
+fn max_hints(facts: &dyn Facts, node: Option<NodeId>) -> u64 {
     let nodes = node.map_or_else(|| facts.nodes(), |node| vec![node]);
     nodes.into_iter().filter_map(|node| facts.hints(node)).max().unwrap_or(0)
 }
 
-fn running(facts: &dyn Facts) -> u64 {
+fn running_count(facts: &dyn Facts) -> u64 {
     let is_up = |node: &NodeId| facts.status(*node) == Some(NodeStatus::Up);
     facts.nodes().iter().filter(|node| is_up(node)).count() as u64
 }
@@ -311,7 +319,7 @@ fn leader_terms(facts: &dyn Facts) -> Vec<u64> {
     seen.filter(|seen| seen.role == Role::Leader).map(|seen| seen.epoch).collect()
 }
 
-fn most_in_one_term(facts: &dyn Facts) -> u64 {
+fn max_leaders_in_one_term(facts: &dyn Facts) -> u64 {
     let terms = leader_terms(facts);
     let in_term = |term: u64| terms.iter().filter(|&&other| other == term).count() as u64;
     terms.iter().map(|&term| in_term(term)).max().unwrap_or(0)
@@ -332,7 +340,7 @@ fn all_agree(facts: &dyn Facts, key: &Key) -> bool {
     all.all(|values| Some(values) == first)
 }
 
-impl NodeWord {
+impl ProcessState {
     fn status(self) -> NodeStatus {
         match self {
             Self::Up => NodeStatus::Up,
@@ -342,7 +350,7 @@ impl NodeWord {
     }
 }
 
-impl OutcomeWord {
+impl ClaimedOutcome {
     fn count(self, tally: Tally) -> u32 {
         match self {
             Self::Ok => tally.ok,

@@ -1,17 +1,18 @@
-//! What a fact names and what it requires of the protocol, so that impossible claims are rejected.
+//! Which nodes and clients a fact refers to and what it requires of the protocol, so that impossible claims are
+//! rejected.
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 
 use super::fact::Fact;
 
-/// The nodes and clients that a fact names.
+/// The nodes and clients that a fact refers to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Named {
+pub struct FactSubjects {
     pub nodes: Vec<NodeId>,
     pub clients: Vec<ClientId>,
 }
 
-impl Named {
+impl FactSubjects {
     fn nodes(nodes: impl IntoIterator<Item = NodeId>) -> Self {
         Self { nodes: nodes.into_iter().collect(), clients: Vec::new() }
     }
@@ -20,7 +21,7 @@ impl Named {
         Self { nodes: Vec::new(), clients: clients.into_iter().collect() }
     }
 
-    fn ends(ends: &[Endpoint]) -> Self {
+    fn endpoints(ends: &[Endpoint]) -> Self {
         Self {
             nodes: ends.iter().filter_map(|end| end.node()).collect(),
             clients: ends.iter().filter_map(|end| end.client()).collect(),
@@ -30,7 +31,7 @@ impl Named {
 
 impl Fact {
     #[must_use]
-    pub fn names(&self) -> Named {
+    pub fn names(&self) -> FactSubjects {
         match self {
             Self::Leaders(_)
             | Self::LeadersInOneTerm(_)
@@ -43,28 +44,29 @@ impl Fact {
             | Self::Elections(_)
             | Self::StaleReads(_)
             | Self::Believers(_)
-            | Self::BytesSent(_) => Named::default(),
+            | Self::BytesSent(_) => FactSubjects::default(),
             Self::Leads(node) | Self::Role { node, .. } | Self::Node { node, .. } | Self::Value { node, .. } => {
-                Named::nodes([*node])
+                FactSubjects::nodes([*node])
             }
             Self::Term { node, .. }
             | Self::Committed { node, .. }
             | Self::LastIndex { node, .. }
             | Self::Hints { node, .. }
-            | Self::Holds { node, .. } => Named::nodes(*node),
-            Self::Operations { client, .. } => Named::clients(*client),
+            | Self::Holds { node, .. } => FactSubjects::nodes(*node),
+            Self::Operations { client, .. } => FactSubjects::clients(*client),
             Self::LastOutcome { client, .. }
             | Self::LastRead { client, .. }
             | Self::LastTook { client, .. }
             | Self::Believes(client)
-            | Self::Outcome { client, .. } => Named::clients([*client]),
-            Self::Sides(sides) => Named::nodes(sides.iter().flatten().copied()),
-            Self::Cut(wire) => Named::ends(&[wire.from, wire.to]),
-            Self::Isolated(endpoint) => Named::ends(&[*endpoint]),
+            | Self::Outcome { client, .. } => FactSubjects::clients([*client]),
+            Self::Sides(sides) => FactSubjects::nodes(sides.iter().flatten().copied()),
+            Self::Cut(link) => FactSubjects::endpoints(&[link.from, link.to]),
+            Self::Isolated(endpoint) => FactSubjects::endpoints(&[*endpoint]),
         }
     }
 
-    /// Whether it takes a walk through the whole history each time, or even a search: too much after every event.
+    /// Whether evaluating it takes a pass over the whole history, or even a search, which is too expensive after every
+    /// event.
     #[must_use]
     pub fn is_about_history(&self) -> bool {
         matches!(self, Self::Satisfies(_) | Self::Violates(_) | Self::BytesSent(_))

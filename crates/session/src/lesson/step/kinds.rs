@@ -1,26 +1,26 @@
-//! What each kind of step is like: its words on the page, how long it takes, its question, and what happens in runs. Whoever walks
-//! through a lesson, proves it or judges its length asks here, so that a new kind is described in one place.
+//! The properties of each kind of step: its labels on the page, its duration, its question, and what happens in its
+//! runs. The code that plays, proves or times a lesson gets them from here, so a new kind is described in one place.
 
 use netsplit_sim::base::SimDuration;
 
-use super::{Question, Start, StepKind, StepWord, Variant};
-use crate::lesson::{Act, Predicate, Until};
+use super::{ComparisonStart, MultipleChoice, StepKeyword, StepKind, Variant};
+use crate::lesson::{Predicate, ScriptAction, WaitUntil};
 
 /// The properties of a kind of step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Way {
+pub struct StepProperties {
     /// The label of the button that leads to it. It names the task and not the outcome, which titles would give away.
     pub leads_to: &'static str,
-    /// What the learner must do before going on.
+    /// The prompt that tells the learner what to do before going on.
     pub first: &'static str,
     /// How many seconds it takes besides reading it.
     pub seconds: usize,
-    pub runs: Runs,
+    pub runs: RunMode,
 }
 
 /// What a step does with the lesson's run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Runs {
+pub enum RunMode {
     /// Nothing: the run stands still, or the learner experiments with it.
     Stand,
     /// The run continues by itself.
@@ -31,58 +31,52 @@ pub enum Runs {
     AreCompared,
 }
 
-impl StepWord {
+impl StepKeyword {
     #[must_use]
-    pub const fn way(self) -> Way {
+    pub const fn properties(self) -> StepProperties {
         let (leads_to, first, seconds, runs) = match self {
-            Self::Predict => ("Next: a question", "Choose an answer first.", 5, Runs::Stand),
-            Self::Run => ("Next: watch", "Watch it first.", 15, Runs::GoOn),
-            Self::Observe => ("Next: look closer", "Choose an answer first.", 5, Runs::Stand),
-            Self::Explain => ("Next: your words", "", 20, Runs::Stand),
-            Self::Goal => ("Next: your turn", "Reach the goal first.", 20, Runs::AreSteered),
-            Self::Vary => ("Next: compare", "Run at least one of them first.", 30, Runs::AreCompared),
-            Self::Twin => ("Next: two runs", "Watch it first.", 20, Runs::AreCompared),
-            Self::Explore => ("Next: explore", "", 0, Runs::Stand),
+            Self::Predict => ("Next: a question", "Choose an answer first.", 5, RunMode::Stand),
+            Self::Run => ("Next: watch", "Watch it first.", 15, RunMode::GoOn),
+            Self::Observe => ("Next: look closer", "Choose an answer first.", 5, RunMode::Stand),
+            Self::Explain => ("Next: your words", "", 20, RunMode::Stand),
+            Self::Goal => ("Next: your turn", "Reach the goal first.", 20, RunMode::AreSteered),
+            Self::Vary => ("Next: compare", "Run at least one of them first.", 30, RunMode::AreCompared),
+            Self::Twin => ("Next: two runs", "Watch it first.", 20, RunMode::AreCompared),
+            Self::Explore => ("Next: explore", "", 0, RunMode::Stand),
         };
-        Way { leads_to, first, seconds, runs }
+        StepProperties { leads_to, first, seconds, runs }
     }
 
-    /// Whether it shows what was predicted in the previous step.
+    /// Whether this kind of step reveals the result of a prediction made in the previous step.
     #[must_use]
-    pub fn decides(self) -> bool {
-        matches!(self.way().runs, Runs::GoOn | Runs::AreCompared)
+    pub fn settles_prediction(self) -> bool {
+        matches!(self.properties().runs, RunMode::GoOn | RunMode::AreCompared)
     }
 
     /// Whether something happens in the lesson's run that can be observed afterwards.
     #[must_use]
-    pub fn happens(self) -> bool {
-        matches!(self.way().runs, Runs::GoOn | Runs::AreSteered)
+    pub fn advances_run(self) -> bool {
+        matches!(self.properties().runs, RunMode::GoOn | RunMode::AreSteered)
     }
 
     /// Whether it ends at some moment of a run.
     #[must_use]
     pub fn has_an_end(self) -> bool {
-        self.way().runs != Runs::Stand
+        self.properties().runs != RunMode::Stand
     }
 }
 
-/// What happens in runs during a step, as its author wrote it.
-pub enum Happening<'s> {
+/// What happens in a step's runs, as its author scripted it.
+pub enum StepActivity<'s> {
+    /// No run advances.
     Nothing,
     /// The lesson's run goes on while the learner watches.
-    Watched {
-        script: &'s [Act],
-        until: &'s Until,
-    },
+    Watched { script: &'s [ScriptAction], until: &'s WaitUntil },
     /// The learner steers the lesson's run until the condition holds.
-    Steered {
-        reach: &'s Predicate,
-        solution: &'s [Act],
-        limit: SimDuration,
-    },
+    Steered { reach: &'s Predicate, solution: &'s [ScriptAction], limit: SimDuration },
     /// Other runs are compared, and the lesson's own stands still.
     Compared {
-        start: &'s Start,
+        start: &'s ComparisonStart,
         runs: Vec<&'s Variant>,
         /// Whether they run side by side. Otherwise the learner chooses one after the other.
         are_together: bool,
@@ -91,23 +85,23 @@ pub enum Happening<'s> {
 
 impl StepKind {
     #[must_use]
-    pub fn happening(&self) -> Happening<'_> {
+    pub fn activity(&self) -> StepActivity<'_> {
         match self {
-            Self::Predict(_) | Self::Observe { .. } | Self::Explain { .. } | Self::Explore => Happening::Nothing,
-            Self::Run { script, until } => Happening::Watched { script, until },
-            Self::Goal { reach, solution, limit } => Happening::Steered { reach, solution, limit: *limit },
+            Self::Predict(_) | Self::Observe { .. } | Self::Explain { .. } | Self::Explore => StepActivity::Nothing,
+            Self::Run { script, until } => StepActivity::Watched { script, until },
+            Self::Goal { reach, solution, limit } => StepActivity::Steered { reach, solution, limit: *limit },
             Self::Vary { start, options } => {
-                Happening::Compared { start, runs: options.iter().collect(), are_together: false }
+                StepActivity::Compared { start, runs: options.iter().collect(), are_together: false }
             }
             Self::Twin { start, first, second } => {
-                Happening::Compared { start, runs: vec![first, second], are_together: true }
+                StepActivity::Compared { start, runs: vec![first, second], are_together: true }
             }
         }
     }
 
     /// Its multiple-choice question, if there is one.
     #[must_use]
-    pub fn question(&self) -> Option<&Question> {
+    pub fn question(&self) -> Option<&MultipleChoice> {
         match self {
             Self::Predict(question) => Some(question),
             Self::Observe { question, .. } => question.as_ref(),

@@ -1,23 +1,24 @@
-//! The file that a learner hands in: lines for people, and below them the same as a code for the replay. Old files always decode, and
-//! the lines of a format never change, since they are compared with the code.
+//! The file that a learner submits: a readable summary, followed by the same data encoded for replay. Old files always
+//! decode. The summary of a format version never changes, because it is compared with the encoded data.
 
 use std::fmt::Write;
 
 use netsplit_sim::base::packing::{self, UnpackError};
 use xxhash_rust::xxh64::xxh64;
 
-use super::{Homework, Work};
-use crate::lesson::hands::word;
+use super::{Homework, StepWork};
+use crate::lesson::hands::command_keyword;
 use crate::session::base64;
 
-/// What stands before the version of the format. A dot follows that, and another ends the code.
+/// The prefix before the format version. A dot follows the version, and another ends the encoded data.
 const KEY: &str = "homework=";
 const VERSION: &str = "1";
 const NAME: &str = "Name:";
 
-/// Why a text is no homework.
+/// Why a text is not a valid homework file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum FileError {
+pub enum HomeworkFileError {
+    /// It is not a homework file at all.
     #[error("it is no homework: it has no line that begins with `{KEY}`")]
     Foreign,
     #[error("its code was changed or cut short")]
@@ -26,14 +27,14 @@ pub enum FileError {
     Newer,
 }
 
-/// A file that was read.
+/// A parsed homework file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandedIn {
-    /// What its code says.
+pub struct Submission {
+    /// The homework in its encoded data.
     pub homework: Homework,
-    /// The name in its lines, if that is another than the one in its code.
+    /// The name in the readable summary, if it differs from the encoded one.
     pub other_name: Option<String>,
-    /// Whether its other lines say something else than its code.
+    /// Whether the rest of the summary differs from the encoded data.
     pub is_edited: bool,
 }
 
@@ -42,21 +43,21 @@ impl Homework {
     pub fn to_file(&self) -> String {
         let mut bytes = packing::pack(self, Vec::new());
         bytes.extend(checksum(&bytes));
-        let (name, lines, code) = (&self.name, self.lines(), base64::encode(&bytes));
+        let (name, lines, code) = (&self.name, self.summary_lines(), base64::encode(&bytes));
         format!("Netsplit homework\n{NAME} {name}\n{lines}\n{KEY}{VERSION}.{code}.\n")
     }
 
-    fn lines(&self) -> String {
+    fn summary_lines(&self) -> String {
         let mut lines = format!("Lesson: {}, seed {}\n\n", self.lesson, self.seed);
         for work in &self.steps {
-            writeln!(lines, "{}: {}", work.step, work.told().join("; ")).expect("a string takes any text");
+            writeln!(lines, "{}: {}", work.step, work.summary_parts().join("; ")).expect("a string takes any text");
         }
         lines
     }
 }
 
-impl Work {
-    fn told(&self) -> Vec<String> {
+impl StepWork {
+    fn summary_parts(&self) -> Vec<String> {
         let mut told = vec![format!("{} s", self.ms / 1_000)];
         let answer = |it: &Option<u8>| it.map_or("none".to_owned(), |choice| (u32::from(choice) + 1).to_string());
         if !self.answers.is_empty() {
@@ -65,47 +66,50 @@ impl Work {
         told.extend((self.hints > 0).then(|| format!("hints {}", self.hints)));
         told.extend(self.was_shown.then(|| "solution shown".to_owned()));
         told.extend(self.actions.as_ref().map(|actions| {
-            let words: Vec<String> = actions.commands.iter().map(|(_, it)| word(it).replace('_', " ")).collect();
+            let words: Vec<String> =
+                actions.commands.iter().map(|(_, it)| command_keyword(it).replace('_', " ")).collect();
             format!("reached by {}", if words.is_empty() { "waiting".to_owned() } else { words.join(", ") })
         }));
         told
     }
 }
 
-impl HandedIn {
-    /// Reads a file, whatever mail programs and editors have done to its line breaks, or put around it. The code alone is enough.
+impl Submission {
+    /// Parses a file, tolerating changed line breaks and text that mail programs or editors added around it. The
+    /// encoded data alone is enough.
     ///
     /// # Errors
-    /// When it has no code that can be read.
-    pub fn read(text: &str) -> Result<Self, FileError> {
-        let (lines, code) = text.rsplit_once(KEY).ok_or(FileError::Foreign)?;
+    /// When it has no encoded data that can be decoded.
+    pub fn read(text: &str) -> Result<Self, HomeworkFileError> {
+        let (lines, code) = text.rsplit_once(KEY).ok_or(HomeworkFileError::Foreign)?;
         let homework = decode(code)?;
-        // An editor that cannot keep a letter writes one of these. A mail program may break a long name, and quote its lines.
+        // An editor that can't represent a character writes one of these instead. A mail program may wrap a long name
+        // and quote its lines.
         let is_lossy = |name: &str| !homework.name.is_ascii() && name.contains(['\u{fffd}', '?']);
         let solid = |text: &str| text.replace(|letter: char| letter.is_whitespace() || letter == '>', "");
         let written = lines.split_once(NAME).and_then(|(_, rest)| rest.rsplit_once("Lesson:")).map(|(name, _)| name);
         let written = written.map(|name| name.trim_matches(|letter: char| letter.is_whitespace() || letter == '>'));
         let other = written.filter(|name| solid(name) != solid(&homework.name) && !is_lossy(name));
         let letters = |text: &str| text.chars().filter(char::is_ascii_alphanumeric).collect::<String>();
-        let is_edited = lines.contains("Lesson:") && !letters(lines).ends_with(&letters(&homework.lines()));
+        let is_edited = lines.contains("Lesson:") && !letters(lines).ends_with(&letters(&homework.summary_lines()));
         Ok(Self { other_name: other.map(str::to_owned), is_edited, homework })
     }
 }
 
-fn decode(code: &str) -> Result<Homework, FileError> {
+fn decode(code: &str) -> Result<Homework, HomeworkFileError> {
     let mut parts = code.split('.');
-    let (version, letters) = parts.next().zip(parts.next()).ok_or(FileError::Damaged)?;
+    let (version, letters) = parts.next().zip(parts.next()).ok_or(HomeworkFileError::Damaged)?;
     if version.trim() != VERSION {
-        return Err(if version.parse::<u32>().is_ok() { FileError::Newer } else { FileError::Damaged });
+        return Err(if version.parse::<u32>().is_ok() { HomeworkFileError::Newer } else { HomeworkFileError::Damaged });
     }
-    let letters: String = letters.chars().filter(|letter| base64::is_letter(*letter)).collect();
-    let bytes = base64::decode(&letters).ok_or(FileError::Damaged)?;
+    let letters: String = letters.chars().filter(|letter| base64::is_in_alphabet(*letter)).collect();
+    let bytes = base64::decode(&letters).ok_or(HomeworkFileError::Damaged)?;
     let (body, _) =
-        bytes.split_last_chunk().filter(|(body, told)| checksum(body) == **told).ok_or(FileError::Damaged)?;
+        bytes.split_last_chunk().filter(|(body, told)| checksum(body) == **told).ok_or(HomeworkFileError::Damaged)?;
     match packing::unpack(body) {
         Ok((homework, [])) => Ok(homework),
-        Err(UnpackError::Newer) => Err(FileError::Newer),
-        Ok(_) | Err(UnpackError::Damaged) => Err(FileError::Damaged),
+        Err(UnpackError::Newer) => Err(HomeworkFileError::Newer),
+        Ok(_) | Err(UnpackError::Damaged) => Err(HomeworkFileError::Damaged),
     }
 }
 

@@ -1,36 +1,39 @@
-//! Marks one piece of homework: replays each goal, and holds each answer against the lesson.
+//! Grades one homework submission: replays each goal, and checks each answer against the lesson.
 
 use std::sync::Arc;
 
-use super::{Homework, Work};
-use crate::lesson::{Lesson, StepWord};
+use super::{Homework, StepWork};
+use crate::lesson::{Lesson, StepKeyword};
 use crate::session::walk::Walk;
 
-/// How a goal was reached. That it was reached is proven; hints and what was shown are the learner's word.
+/// How a goal was reached. The replay proves that it was. The use of hints or of the solution is self-reported.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum GoalGrade {
+    /// Reached without help.
     Alone,
     WithHints,
+    /// The learner was shown the solution.
     Shown,
     Skipped,
-    /// The file says that it was reached, and the replay does not. With the reason.
+    /// The file says that the goal was reached, but the replay disagrees, for this reason.
     Refuted(String),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Marks {
+pub struct HomeworkGrades {
     /// Each goal, by the id of its step.
-    pub goals: Vec<(String, Mark)>,
+    pub goals: Vec<(String, GoalGrade)>,
     /// How many questions the lesson has.
     pub questions: usize,
-    /// How many of them were answered rightly at the first attempt.
+    /// How many of them were answered correctly at the first attempt.
     pub right: usize,
     /// How many answers were given in all.
     pub attempts: usize,
 }
 
-impl Marks {
-    /// The lesson must be proven: then the right answers are those that its runs bear out, with each of its seeds.
+impl HomeworkGrades {
+    /// Grades homework. The lesson must have been proven, which guarantees that its right answers match the run for
+    /// each of its seeds.
     #[must_use]
     pub fn of(homework: &Homework, lesson: &Lesson) -> Self {
         let lesson = Arc::new(lesson.with_seed(homework.seed));
@@ -44,29 +47,29 @@ impl Marks {
                 marks.right += usize::from(first.is_some_and(|choice| choice.is_right));
                 marks.attempts += work.answers.iter().flatten().count();
             }
-            if step.kind.word() == StepWord::Goal {
-                marks.goals.push((step.id.clone(), mark(&work, &lesson, at)));
+            if step.kind.word() == StepKeyword::Goal {
+                marks.goals.push((step.id.clone(), grade_goal(&work, &lesson, at)));
             }
         }
         marks
     }
 
-    /// How many goals have this mark.
+    /// How many goals have this grade.
     #[must_use]
-    pub fn count(&self, mark: &Mark) -> usize {
+    pub fn count(&self, mark: &GoalGrade) -> usize {
         self.goals.iter().filter(|(_, it)| it == mark).count()
     }
 }
 
-fn mark(work: &Work, lesson: &Arc<Lesson>, step: usize) -> Mark {
+fn grade_goal(work: &StepWork, lesson: &Arc<Lesson>, step: usize) -> GoalGrade {
     if work.was_shown {
-        return Mark::Shown;
+        return GoalGrade::Shown;
     }
-    let Some(actions) = &work.actions else { return Mark::Skipped };
-    let place = Walk::reach(lesson, step).and_then(Walk::finish).map_err(|error| error.to_string());
-    match place.and_then(|place| actions.replay(&lesson.steps[step], &place)) {
-        Ok(()) if work.hints == 0 => Mark::Alone,
-        Ok(()) => Mark::WithHints,
-        Err(why) => Mark::Refuted(why),
+    let Some(actions) = &work.actions else { return GoalGrade::Skipped };
+    let state = Walk::jump_to(lesson, step).and_then(Walk::finish).map_err(|error| error.to_string());
+    match state.and_then(|state| actions.replay(&lesson.steps[step], &state)) {
+        Ok(()) if work.hints == 0 => GoalGrade::Alone,
+        Ok(()) => GoalGrade::WithHints,
+        Err(why) => GoalGrade::Refuted(why),
     }
 }

@@ -1,61 +1,61 @@
-//! Proves that a goal can be reached, and that it takes the learner: by the author's solution, by what the page offers in that step, and
-//! not by waiting.
+//! Proves that a goal is reachable and requires the learner to act: the author's solution reaches it, the step's tools
+//! are enough to do so, and waiting alone is not.
 
 use netsplit_check::Facts;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
 
 use super::Prover;
-use super::seeds::Standing;
-use super::watch::{instead, so, watch};
-use crate::lesson::hands::{by_hand, own_key, ways_to, word};
-use crate::lesson::{Act, Predicate, Step, Tool, Until};
+use super::seeds::Milestone;
+use super::watch::{describe_match, describe_mismatch, play_checking_claims};
+use crate::lesson::hands::{closest_manual_operation, command_keyword, equivalent_tools, manual_key};
+use crate::lesson::{LessonStep, Predicate, ScriptAction, Tool, WaitUntil};
 use crate::session::Session;
-use crate::session::walk::{Entry, Place, Progress, Walk, WalkError, is_so, play};
+use crate::session::walk::{EntryPoint, LessonCursor, StepProgress, Walk, WalkError, play, predicate_holds};
 
 impl Prover {
-    pub(super) fn goal(
+    pub(super) fn check_goal_step(
         &mut self,
-        step: &Step,
+        step: &LessonStep,
         reach: &Predicate,
-        solution: &[Act],
+        solution: &[ScriptAction],
         limit: SimDuration,
-        place: Place,
-    ) -> Result<Place, WalkError> {
-        let since = place.since();
-        if is_so(reach, &place.trunk, &since) {
-            let seen = so(reach, &place.trunk, &since);
+        state: LessonCursor,
+    ) -> Result<LessonCursor, WalkError> {
+        let since = state.since();
+        if predicate_holds(reach, &state.trunk, &since) {
+            let seen = describe_match(reach, &state.trunk, &since);
             self.refute(format!("the goal is reached before the learner does anything: {seen}"));
-            return Ok(place);
+            return Ok(state);
         }
-        let (mut idle, by_hand) = (place.trunk.clone(), place.trunk.clone());
-        let solved = Walk::solve(&self.lesson, Place { missed: 0, ..place })?.finish()?;
-        self.story.push(Standing::of(&solved.trunk));
-        let is_reached = is_so(reach, &solved.trunk, &since);
+        let (mut idle, by_hand) = (state.trunk.clone(), state.trunk.clone());
+        let solved = Walk::solve(&self.lesson, LessonCursor { missed: 0, ..state })?.finish()?;
+        self.milestones.push(Milestone::of(&solved.trunk));
+        let is_reached = predicate_holds(reach, &solved.trunk, &since);
         if is_reached {
-            self.find(true, "the solution reaches the goal", "");
+            self.record(true, "the solution reaches the goal", "");
             let goal = Goal { step, reach, solution, limit };
-            match goal.reach_by_hand(by_hand, &since) {
-                Ok(()) => self.find(true, "a learner can reach it with the tools of this step", ""),
+            match goal.reach_as_learner(by_hand, &since) {
+                Ok(()) => self.record(true, "a learner can reach it with the tools of this step", ""),
                 Err(why) => self.refute(format!("no learner can reach the goal: {why}")),
             }
         } else {
-            let seen = instead(reach, &solved.trunk, &since);
+            let seen = describe_mismatch(reach, &solved.trunk, &since);
             self.refute(format!("the solution does not reach the goal: {seen}"));
         }
         let took = solved.trunk.now().time.since(since.moment.time);
-        // Where time stands still, nobody can wait.
+        // If the step doesn't allow `play`, time stands still and the learner can't wait.
         if step.allow.contains(&Tool::Play) {
-            let waited = Until { holds: Some(reach.clone()), limit: took + limit };
-            let (over, _) = watch(&mut idle, &since, &waited, &[]);
+            let waited = WaitUntil { holds: Some(reach.clone()), limit: took + limit };
+            let (over, _) = play_checking_claims(&mut idle, &since, &waited, &[]);
             let passed = idle.now().time.since(since.moment.time);
             let otherwise = format!("the goal is reached by waiting for {passed}, without doing anything");
-            self.find(over != Progress::Reached, "waiting does not reach the goal", otherwise);
+            self.record(over != StepProgress::Reached, "waiting does not reach the goal", otherwise);
         }
         let mut again = solved.trunk.fork_at(since.applied, since.moment.time, true);
-        let all = Until { holds: None, limit: took };
-        let (_, claims) = watch(&mut again, &since, &all, &step.claims);
-        self.claims(claims, "");
+        let all = WaitUntil { holds: None, limit: took };
+        let (_, claims) = play_checking_claims(&mut again, &since, &all, &step.claims);
+        self.record_claims(claims, "");
         Ok(solved)
     }
 }
@@ -64,33 +64,34 @@ impl Prover {
 const TOOLS_MAX: usize = 3;
 
 struct Goal<'s> {
-    step: &'s Step,
+    step: &'s LessonStep,
     reach: &'s Predicate,
-    solution: &'s [Act],
+    solution: &'s [ScriptAction],
     limit: SimDuration,
 }
 
 impl Goal<'_> {
-    /// Does what the solution does, as the page lets a learner do it: with the tools of the step, with values that the page chooses, and
-    /// with time that stands still unless the learner can play. Says why if that does not reach the goal.
-    fn reach_by_hand(&self, mut run: Session, since: &Entry) -> Result<(), String> {
+    /// Carries out the solution the way the page lets a learner do it: with the step's tools, with the values that the
+    /// page chooses, and with time standing still unless the step allows `play`. Returns the reason if that doesn't
+    /// reach the goal.
+    fn reach_as_learner(&self, mut run: Session, since: &EntryPoint) -> Result<(), String> {
         let mut writes_otherwise = false;
         for act in self.solution {
             let until = match act {
-                Act::Do(wanted) => {
-                    let command = self.command(wanted, &run)?;
+                ScriptAction::Do(wanted) => {
+                    let command = self.learner_command(wanted, &run)?;
                     writes_otherwise |= command != *wanted;
                     run.apply(&command).map_err(|error| error.to_string())?;
                     continue;
                 }
-                Act::Wait(limit) => Until { holds: None, limit: *limit },
-                Act::Until(until) => until.clone(),
+                ScriptAction::Wait(limit) => WaitUntil { holds: None, limit: *limit },
+                ScriptAction::Until(until) => until.clone(),
             };
-            if self.waits(&mut run, &until, since)? {
+            if self.wait_for_goal(&mut run, &until, since)? {
                 return Ok(());
             }
         }
-        if self.waits(&mut run, &Until { holds: None, limit: self.limit }, since)? {
+        if self.wait_for_goal(&mut run, &WaitUntil { holds: None, limit: self.limit }, since)? {
             return Ok(());
         }
         let why = if writes_otherwise {
@@ -98,37 +99,43 @@ impl Goal<'_> {
         } else {
             ""
         };
-        Err(format!("{why}{}", instead(self.reach, &run, since)))
+        Err(format!("{why}{}", describe_mismatch(self.reach, &run, since)))
     }
 
     /// The command that the page sends when a learner does this.
-    fn command(&self, command: &Command, run: &Session) -> Result<Command, String> {
-        let (ways, name) = (ways_to(command), word(command));
+    fn learner_command(&self, command: &Command, run: &Session) -> Result<Command, String> {
+        let (ways, name) = (equivalent_tools(command), command_keyword(command));
         if !ways.iter().any(|tool| self.step.allow.contains(tool)) {
             return Err(match ways {
                 [] => format!("the solution has `{name}`, and no tool of a lesson does that"),
-                [only] => format!("the solution has `{name}`, which takes `{}`, and {}", only.word(), self.tools()),
-                ways => format!("the solution has `{name}`, which takes one of {}, and {}", listed(ways), self.tools()),
+                [only] => {
+                    format!("the solution has `{name}`, which takes `{}`, and {}", only.word(), self.describe_tools())
+                }
+                ways => format!(
+                    "the solution has `{name}`, which takes one of {}, and {}",
+                    format_tools(ways),
+                    self.describe_tools()
+                ),
             });
         }
         let Command::Invoke { client, operation, contact } = command else { return Ok(command.clone()) };
         let (scenario, cluster) = (run.scenario(), run.cluster());
         let has_conflict = cluster.last_read(*client).is_some_and(|values| values.len() > 1);
-        match by_hand(operation, scenario, cluster.counters().invoked, has_conflict) {
+        match closest_manual_operation(operation, scenario, cluster.counters().invoked, has_conflict) {
             Some(operation) => Ok(Command::Invoke { client: *client, operation, contact: *contact }),
             None => Err(format!(
                 "the page has no button for what the solution asks: people read and write `{}`, the first key of the scenario's \
                  data, and use the apps of `cart`, `page`, `likes` and `feed`",
-                own_key(scenario)
+                manual_key(scenario)
             )),
         }
     }
 
-    /// Lets time pass until the goal is reached, or until this. Returns whether it is reached.
-    fn waits(&self, run: &mut Session, until: &Until, since: &Entry) -> Result<bool, String> {
-        let began = Entry::of(run);
+    /// Lets time pass until the goal is reached or `until` is met. Returns whether the goal is reached.
+    fn wait_for_goal(&self, run: &mut Session, until: &WaitUntil, since: &EntryPoint) -> Result<bool, String> {
+        let began = EntryPoint::of(run);
         loop {
-            if is_so(self.reach, run, since) {
+            if predicate_holds(self.reach, run, since) {
                 return Ok(true);
             }
             if !self.step.allow.contains(&Tool::Play) {
@@ -138,19 +145,19 @@ impl Goal<'_> {
                 return Err(format!("it takes time, and time stands still in this step: {mend}"));
             }
             if play(run, until, &began, SimTime(u64::MAX), 1).0 {
-                return Ok(is_so(self.reach, run, since));
+                return Ok(predicate_holds(self.reach, run, since));
             }
         }
     }
 
-    fn tools(&self) -> String {
+    fn describe_tools(&self) -> String {
         match self.step.allow.as_slice() {
             [] => "the step has no `allow`".to_owned(),
-            tools => format!("`allow` has {}", listed(tools)),
+            tools => format!("`allow` has {}", format_tools(tools)),
         }
     }
 }
 
-fn listed(tools: &[Tool]) -> String {
+fn format_tools(tools: &[Tool]) -> String {
     tools.iter().map(|tool| format!("`{}`", tool.word())).collect::<Vec<_>>().join(", ")
 }

@@ -1,5 +1,6 @@
-//! Proves a lesson with other seeds than its own, for homework. Its texts were written for its own run, and no claim covers every word
-//! of them. So another seed must tell the same story, too: the same leaders in the same terms, and the same answers to people.
+//! Proves a lesson with other seeds, for homework. Its text was written for its default run, and claims don't cover
+//! every word of it. So another seed must also produce the same story: the same leaders in the same terms, and the same
+//! responses to clients.
 
 use std::sync::Arc;
 
@@ -8,19 +9,19 @@ use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Role, Value};
 
 use super::{Proof, Prover};
-use crate::lesson::{Lesson, epoch};
+use crate::lesson::{Lesson, highest_term};
 use crate::session::Session;
 
-/// Where a run stands when a step begins, or when one of its runs ends.
+/// A summary of a run when a step begins or one of its runs ends. It must be the same for every seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Standing {
+pub(super) struct Milestone {
     leaders: Vec<NodeId>,
     epoch: u64,
-    /// For each client: how many operations were ok, refused and unknown, and what it read last.
-    told: Vec<([u32; 3], Option<Vec<Value>>)>,
+    /// For each client: how many operations succeeded, failed and had an unknown outcome, and what it read last.
+    client_results: Vec<([u32; 3], Option<Vec<Value>>)>,
 }
 
-impl Standing {
+impl Milestone {
     pub(super) fn of(run: &Session) -> Self {
         let cluster = run.cluster();
         let leads = |node: &NodeId| cluster.observation(*node).is_some_and(|seen| seen.role == Role::Leader);
@@ -30,33 +31,37 @@ impl Standing {
             ([tally.ok, tally.failed, tally.unknown], cluster.last_read(client).map(<[Value]>::to_vec))
         };
         let told = (0..run.scenario().world.clients.len()).map(told).collect();
-        Self { leaders: cluster.nodes().into_iter().filter(leads).collect(), epoch: epoch(cluster), told }
+        Self {
+            leaders: cluster.nodes().into_iter().filter(leads).collect(),
+            epoch: highest_term(cluster),
+            client_results: told,
+        }
     }
 }
 
-/// A lesson's proof with its own seed, and the story that other seeds must tell.
-pub struct Seeds {
+/// A lesson's proof with its default seed, and the milestones that other seeds must reproduce.
+pub struct SeedProver {
     lesson: Arc<Lesson>,
-    story: Vec<Standing>,
+    milestones: Vec<Milestone>,
     pub proof: Proof,
 }
 
-impl Seeds {
+impl SeedProver {
     #[must_use]
     pub fn of(lesson: &Arc<Lesson>) -> Self {
         let mut prover = Prover::new(lesson.clone());
         prover.walk(|_| true);
-        Self { lesson: lesson.clone(), story: prover.story, proof: prover.proof }
+        Self { lesson: lesson.clone(), milestones: prover.milestones, proof: prover.proof }
     }
 
     /// Proves the lesson with another seed.
     ///
     /// # Errors
-    /// The first thing that is not so with that seed.
+    /// The first statement that is refuted with that seed.
     pub fn prove(&self, seed: u32) -> Result<(), super::Finding> {
         let mut prover = Prover::new(Arc::new(self.lesson.with_seed(seed)));
-        prover.walk(|prover| prover.proof.is_good() && self.story.starts_with(&prover.story));
-        if prover.story != self.story {
+        prover.walk(|prover| prover.proof.is_good() && self.milestones.starts_with(&prover.milestones));
+        if prover.milestones != self.milestones {
             prover.refute("another server leads, the term is another, or people are told something else");
         }
         prover.proof.refuted.into_iter().next().map_or(Ok(()), Err)

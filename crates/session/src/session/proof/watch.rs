@@ -1,26 +1,26 @@
-//! Plays a run of a lesson event by event, and checks its claims and the invariants of its protocol. Says what happened where a claim does
-//! not hold.
+//! Plays a lesson's run event by event, and checks its claims and its protocol's invariants. Describes what happened
+//! when a claim does not hold.
 
 use netsplit_check::InvariantBroken;
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::{SimDuration, SimTime};
 
-use crate::lesson::{Claim, Predicate, Quantifier, Sight, Telling, Until};
+use crate::lesson::{Claim, FactContext, FactDescriber, Predicate, Quantifier, WaitUntil};
 use crate::session::Session;
-use crate::session::walk::{Entry, Progress, is_so, play};
+use crate::session::walk::{EntryPoint, StepProgress, play, predicate_holds};
 
-/// Plays a run to its end. Returns its progress, and for each claim that does not hold from its beginning to its end, what is so
+/// Plays a run to its end. Returns its progress and, for each claim that does not hold, a description of what happened
 /// instead.
-pub(super) fn watch(
+pub(super) fn play_checking_claims(
     session: &mut Session,
-    since: &Entry,
-    until: &Until,
+    since: &EntryPoint,
+    until: &WaitUntil,
     claims: &[Claim],
-) -> (Progress, Vec<(String, Option<String>)>) {
-    let mut seen: Vec<Seen> = claims.iter().map(|_| Seen::default()).collect();
+) -> (StepProgress, Vec<(String, Option<String>)>) {
+    let mut seen: Vec<ClaimTracker> = claims.iter().map(|_| ClaimTracker::default()).collect();
     let mut look = |session: &Session| {
         for (claim, seen) in claims.iter().zip(&mut seen) {
-            seen.look(claim, session, since);
+            seen.check(claim, session, since);
         }
     };
     let over = loop {
@@ -30,30 +30,33 @@ pub(super) fn watch(
         }
     };
     look(session);
-    let refuted = |claim: &Claim, seen: Seen| match claim.quantifier {
+    let refuted = |claim: &Claim, seen: ClaimTracker| match claim.quantifier {
         Quantifier::Always | Quantifier::Never => seen.refuted,
         Quantifier::Sometimes if seen.held => None,
-        Quantifier::Eventually if is_so(&claim.predicate, session, since) => None,
-        Quantifier::Sometimes | Quantifier::Eventually => Some(instead(&claim.predicate, session, since)),
+        Quantifier::Eventually if predicate_holds(&claim.predicate, session, since) => None,
+        Quantifier::Sometimes | Quantifier::Eventually => Some(describe_mismatch(&claim.predicate, session, since)),
     };
     let named = claims.iter().zip(seen).map(|(claim, seen)| (claim.name.clone(), refuted(claim, seen)));
     (over, named.collect())
 }
 
-/// What is so where a predicate does not hold, and when.
-pub(super) fn instead(predicate: &Predicate, session: &Session, since: &Entry) -> String {
-    tell(session, since, |telling| predicate.instead(telling))
+/// Describes the actual state, and the time, for a predicate that does not hold.
+pub(super) fn describe_mismatch(predicate: &Predicate, session: &Session, since: &EntryPoint) -> String {
+    describe_with_time(session, since, |describer| predicate.describe_mismatch(describer))
 }
 
-/// What is so where a predicate holds and should not, and when.
-pub(super) fn so(predicate: &Predicate, session: &Session, since: &Entry) -> String {
-    tell(session, since, |telling| predicate.so(telling))
+/// Describes the actual state, and the time, for a predicate that holds although it shouldn't.
+pub(super) fn describe_match(predicate: &Predicate, session: &Session, since: &EntryPoint) -> String {
+    describe_with_time(session, since, |describer| predicate.describe_match(describer))
 }
 
-fn tell(session: &Session, since: &Entry, tell: impl Fn(&Telling<'_>) -> String) -> String {
+fn describe_with_time(session: &Session, since: &EntryPoint, tell: impl Fn(&FactDescriber<'_>) -> String) -> String {
     let clients = &session.scenario().world.clients;
     let clients: Vec<String> = clients.iter().map(|client| client.name.clone()).collect();
-    let told = tell(&Telling { sight: Sight::plain(session.cluster(), since.epoch), clients: &clients });
+    let told = tell(&FactDescriber {
+        sight: FactContext::without_invariants(session.cluster(), since.epoch),
+        clients: &clients,
+    });
     match session.now().time.since(since.moment.time) {
         SimDuration::ZERO => format!("at the beginning, {told}"),
         passed => format!("after {passed}, {told}"),
@@ -61,37 +64,37 @@ fn tell(session: &Session, since: &Entry, tell: impl Fn(&Telling<'_>) -> String)
 }
 
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct ClaimTracker {
     held: bool,
-    /// What was so when a claim about each moment was first wrong.
+    /// The state at the first moment when an `always` or `never` claim was violated.
     refuted: Option<String>,
 }
 
-impl Seen {
-    fn look(&mut self, claim: &Claim, session: &Session, since: &Entry) {
-        // Predicates that need a search are evaluated only at the end. What is decided stays so.
+impl ClaimTracker {
+    fn check(&mut self, claim: &Claim, session: &Session, since: &EntryPoint) {
+        // `eventually` claims, which may need a search, are only evaluated at the end. A refuted claim stays refuted.
         if claim.quantifier == Quantifier::Eventually || self.refuted.is_some() {
             return;
         }
-        let holds = is_so(&claim.predicate, session, since);
+        let holds = predicate_holds(&claim.predicate, session, since);
         self.held |= holds;
         self.refuted = match claim.quantifier {
-            Quantifier::Always if !holds => Some(instead(&claim.predicate, session, since)),
-            Quantifier::Never if holds => Some(so(&claim.predicate, session, since)),
+            Quantifier::Always if !holds => Some(describe_mismatch(&claim.predicate, session, since)),
+            Quantifier::Never if holds => Some(describe_match(&claim.predicate, session, since)),
             _ => None,
         };
     }
 }
 
 /// The first invariant that a run has violated, from its beginning to its current moment.
-pub(super) fn broken(session: &Session) -> Option<InvariantBroken> {
+pub(super) fn first_violation(session: &Session) -> Option<InvariantBroken> {
     let mut again = session.fork_at(0, SimTime::ZERO, true);
     let mut invariants = Invariants::default();
-    again.cluster().show(&mut invariants);
+    again.cluster().check_invariants(&mut invariants);
     let end = session.now();
     while again.now() < end {
         let is_there = again.advance_some(end.time, 1);
-        again.cluster().show(&mut invariants);
+        again.cluster().check_invariants(&mut invariants);
         if is_there {
             break;
         }

@@ -3,7 +3,7 @@
 use netsplit_sim::sim::Command;
 
 use super::super::branch::{Branch, BranchId};
-use super::super::checkpoints::Position;
+use super::super::checkpoints::BranchPosition;
 use super::{Session, SessionError};
 
 impl Session {
@@ -12,7 +12,7 @@ impl Session {
     /// # Errors
     /// When the command names something that does not exist. Nothing has changed then.
     pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
-        let before = Position { moment: self.now(), applied: self.at.applied };
+        let before = BranchPosition { moment: self.now(), applied: self.cursor.applied };
         let branch = &self.branches[self.active];
         let has_future = before < branch.furthest || before.applied < branch.commands.len();
         self.cluster.apply(command)?;
@@ -22,9 +22,9 @@ impl Session {
         }
         let branch = &mut self.branches[self.active];
         branch.commands.push((before.moment, command.clone()));
-        self.at.applied += 1;
+        self.cursor.applied += 1;
         self.undone.clear();
-        self.arrived();
+        self.update_cursor();
         Ok(())
     }
 
@@ -33,11 +33,11 @@ impl Session {
     /// # Errors
     /// When there is no command before the cursor.
     pub fn undo(&mut self) -> Result<(), SessionError> {
-        let last = self.at.applied.checked_sub(1).ok_or(SessionError::NothingToUndo)?;
+        let last = self.cursor.applied.checked_sub(1).ok_or(SessionError::NothingToUndo)?;
         let (moment, _) = self.branches[self.active].commands[last];
         let left = self.branches[self.active].id;
-        self.leave();
-        let before = Position { moment, applied: last };
+        self.leave_branch();
+        let before = BranchPosition { moment, applied: last };
         self.open_branch(before);
         self.restore(before);
         self.undone.push(left);
@@ -81,18 +81,18 @@ impl Session {
     /// When there is no such branch.
     pub fn switch_to(&mut self, branch: BranchId) -> Result<(), SessionError> {
         let at = self.branches.iter().position(|other| other.id == branch).ok_or(SessionError::NoBranch(branch))?;
-        self.leave();
+        self.leave_branch();
         self.active = at;
         self.restore(self.branches[at].left_at);
         Ok(())
     }
 
-    fn leave(&mut self) {
+    fn leave_branch(&mut self) {
         self.stash_head();
-        self.branches[self.active].left_at = self.at;
+        self.branches[self.active].left_at = self.cursor;
     }
 
-    fn open_branch(&mut self, at: Position) {
+    fn open_branch(&mut self, at: BranchPosition) {
         let id = BranchId(self.branches.len() as u32);
         let name = format!("branch {}", id.0);
         let fork = self.branches[self.active].fork(id, name, at);

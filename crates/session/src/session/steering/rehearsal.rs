@@ -1,17 +1,17 @@
-//! Runs that begin in the middle of another one, and runs whose commands are planned before they are seen. Lessons consist of
-//! these.
+//! Runs that are forked from the middle of another, and runs whose commands are scheduled before the user sees them.
+//! Lessons are built from these.
 
 use netsplit_sim::base::{Moment, SimTime};
 
 use super::Session;
 use crate::session::branch::BranchId;
-use crate::session::checkpoints::Position;
+use crate::session::checkpoints::BranchPosition;
 
 impl Session {
     /// How many commands of the active branch have been carried out at the cursor.
     #[must_use]
     pub fn applied(&self) -> usize {
-        self.at.applied
+        self.cursor.applied
     }
 
     /// Forks an independent run at the position where `applied` commands had been carried out, at a time between the last of them
@@ -27,36 +27,36 @@ impl Session {
         fork.branches = vec![branch];
         fork.active = 0;
         fork.undone.clear();
-        fork.unplay(applied, time);
+        fork.rewind(applied, time);
         if !planned {
-            fork.branches[0].commands.truncate(fork.at.applied);
+            fork.branches[0].commands.truncate(fork.cursor.applied);
         }
         fork
     }
 
-    /// Goes back as if the run had never got further. The commands after the new position stay planned.
-    pub fn unplay(&mut self, applied: usize, time: SimTime) {
-        let applied = applied.min(self.at.applied);
+    /// Rewinds as if the run had never got further. The commands after the new position stay scheduled.
+    pub fn rewind(&mut self, applied: usize, time: SimTime) {
+        let applied = applied.min(self.cursor.applied);
         let commands = &self.branches[self.active].commands;
         let at_command = commands.get(applied).map(|(moment, _)| *moment).filter(|moment| moment.time <= time);
         let time = time.min(self.now().time);
         // All events at that time have happened, unless a command comes between them.
         let moment = at_command.unwrap_or(Moment { time, events: u64::MAX });
-        if applied < self.at.applied || moment < self.now() {
-            let position = Position { moment, applied };
+        if applied < self.cursor.applied || moment < self.now() {
+            let position = BranchPosition { moment, applied };
             self.restart_before(position);
             self.run_to(position);
             if at_command.is_none() {
                 self.cluster.advance(time);
             }
         }
-        self.at.moment = self.cluster.now();
+        self.cursor.moment = self.cluster.now();
         self.forget_ahead();
     }
 
     /// Forgets that the run ever got beyond the cursor. The commands after it stay planned.
     pub fn forget_ahead(&mut self) {
-        let at = self.at;
+        let at = self.cursor;
         let branch = &mut self.branches[self.active];
         branch.checkpoints = branch.checkpoints.up_to(at);
         branch.furthest = at;

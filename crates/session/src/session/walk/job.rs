@@ -6,14 +6,14 @@ use netsplit_sim::base::{Endpoint, Moment, RecordId, SimTime};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{Command, Kind, World};
 
-use super::{Entry, Place, Progress, Side, Walk, WalkError, play};
-use crate::lesson::{Act, Change, Deciding, Origin, Scenario, Until};
+use super::{EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, play};
+use crate::lesson::{DecidingRecord, Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
 use crate::session::{Session, Visit};
 
 /// The run to which a job applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Who {
-    Trunk,
+pub(super) enum RunTarget {
+    Main,
     Side(usize),
 }
 
@@ -24,79 +24,85 @@ pub(super) enum Job {
     /// The lesson's run starts over.
     StartOver,
     /// The lesson's run is rebuilt with other settings.
-    Change { change: Change },
+    Change { change: ScenarioChange },
     /// The position of the lesson's run is recorded as the entry of the step.
-    Mark { step: usize },
+    RecordEntry { step: usize },
     /// A side run is created.
-    MakeSide { side: usize, variant: usize, from: Origin, change: Change, keeps_commands: bool },
+    MakeSide { side: usize, variant: usize, from: Origin, change: ScenarioChange, keeps_commands: bool },
     /// The learner starts to watch a side run.
     Begin { side: usize },
     /// Commands are repeated at their times, then the run advances to `until`.
-    Replay { who: Who, commands: VecDeque<(Moment, Command)>, until: SimTime },
-    /// An act is carried out. `began` is the position at which it started, if it takes time.
-    Act { who: Who, act: Act, began: Option<Entry> },
-    /// Acts are carried out unseen, then the run goes back to where they began, with their commands planned. After an
-    /// intervention by the learner, a command may fail and is skipped.
-    Rehearse { who: Who, acts: VecDeque<Act>, from: Option<(usize, SimTime)>, began: Option<Entry>, may_fail: bool },
+    Replay { who: RunTarget, commands: VecDeque<(Moment, Command)>, until: SimTime },
+    /// An action is carried out. `began` is the position at which it started, if it takes time.
+    Act { who: RunTarget, act: ScriptAction, began: Option<EntryPoint> },
+    /// Actions are carried out off screen, then the run rewinds to where they began, with their commands scheduled.
+    /// After an intervention by the learner, a command may fail and is skipped.
+    Rehearse {
+        who: RunTarget,
+        acts: VecDeque<ScriptAction>,
+        from: Option<(usize, SimTime)>,
+        began: Option<EntryPoint>,
+        may_fail: bool,
+    },
     /// A side run goes back to where the learner starts to watch it, with its later commands planned.
     Rewind { side: usize, applied: usize, time: SimTime },
     /// A run is played to its end.
-    Play { who: Who, until: Until },
+    Play { who: RunTarget, until: WaitUntil },
 }
 
 impl Walk {
     /// Does a job, or a slice of it. Returns what is left.
-    pub(super) fn work(&mut self, job: Job, left: &mut u64) -> Result<Option<Job>, WalkError> {
+    pub(super) fn execute(&mut self, job: Job, budget: &mut u64) -> Result<Option<Job>, WalkError> {
         match job {
             Job::Arrive { step } => self.place.step = step,
             Job::StartOver => self.start_over()?,
             Job::Change { change } => self.change(&change)?,
-            Job::Mark { step } => self.place.trail.mark(step, Entry::of(&self.place.trunk)),
+            Job::RecordEntry { step } => self.place.trail.mark(step, EntryPoint::of(&self.place.trunk)),
             Job::MakeSide { side, variant, from, change, keeps_commands } => {
                 self.make_side((side, variant), from, &change, keeps_commands)?;
             }
             Job::Begin { side } => self.begin(side),
-            Job::Replay { who, commands, until } => return Ok(self.replay(who, commands, until, left)),
+            Job::Replay { who, commands, until } => return Ok(self.replay(who, commands, until, budget)),
             Job::Act { who, act, began } => {
-                let rest = self.act(who, &act, began, left)?;
+                let rest = self.act(who, &act, began, budget)?;
                 return Ok(rest.map(|began| Job::Act { who, act, began: Some(began) }));
             }
             Job::Rehearse { who, acts, from, began, may_fail } => {
-                return self.rehearse(who, acts, (from, began), may_fail, left);
+                return self.rehearse(who, acts, (from, began), may_fail, budget);
             }
-            Job::Rewind { side, applied, time } => self.run(Who::Side(side)).unplay(applied, time),
-            Job::Play { who, until } => return Ok(self.play_to_end(who, until, left)),
+            Job::Rewind { side, applied, time } => self.session_mut(RunTarget::Side(side)).rewind(applied, time),
+            Job::Play { who, until } => return Ok(self.play_to_end(who, until, budget)),
         }
         Ok(None)
     }
 
-    fn run(&mut self, who: Who) -> &mut Session {
+    fn session_mut(&mut self, who: RunTarget) -> &mut Session {
         match who {
-            Who::Trunk => &mut self.place.trunk,
-            Who::Side(side) => &mut self.place.sides[side].session,
+            RunTarget::Main => &mut self.place.trunk,
+            RunTarget::Side(side) => &mut self.place.sides[side].session,
         }
     }
 
     fn start_over(&mut self) -> Result<(), WalkError> {
-        let Place { trunk, trail, .. } = &mut self.place;
+        let LessonCursor { trunk, trail, .. } = &mut self.place;
         *trunk = Session::new(&self.lesson.scenario, self.lesson.scenario.seed)?;
-        *trail = super::Trail::default();
+        *trail = super::StepEntries::default();
         Ok(())
     }
 
     /// Rebuilds the lesson's run with other settings: same cluster, workload, seed and commands, up to the same time.
-    fn change(&mut self, change: &Change) -> Result<(), WalkError> {
+    fn change(&mut self, change: &ScenarioChange) -> Result<(), WalkError> {
         let old = &self.place.trunk;
         let scenario = change.apply(&self.lesson.scenario);
         if change.starts_over() {
             self.place.trunk = Session::new(&scenario, old.seed())?;
-            self.place.trail = super::Trail::default();
+            self.place.trail = super::StepEntries::default();
             return Ok(());
         }
         let commands = old.active_branch().commands()[..old.applied()].iter().cloned().collect();
         let until = old.now().time;
         self.place.trunk = Session::new(&scenario, old.seed())?;
-        self.jobs.push_front(Job::Replay { who: Who::Trunk, commands, until });
+        self.jobs.push_front(Job::Replay { who: RunTarget::Main, commands, until });
         Ok(())
     }
 
@@ -104,13 +110,13 @@ impl Walk {
         &mut self,
         (side, variant): (usize, usize),
         from: Origin,
-        change: &Change,
+        change: &ScenarioChange,
         keeps_commands: bool,
     ) -> Result<(), WalkError> {
         let trunk = &self.place.trunk;
         let entry = match from {
-            Origin::Here => Entry::of(trunk),
-            Origin::Start => Entry::default(),
+            Origin::Here => EntryPoint::of(trunk),
+            Origin::Start => EntryPoint::default(),
             Origin::Step(step) => self.place.trail.entry(step).unwrap_or_default(),
         };
         let is_same = change.is_nothing() && trunk.scenario() == &self.lesson.scenario;
@@ -121,14 +127,14 @@ impl Walk {
             self.plan_replay(side, entry, keeps_commands, change.starts_over());
             Session::new(&scenario, self.place.trunk.seed())?
         };
-        let since = Entry::of(&session);
+        let since = EntryPoint::of(&session);
         self.place.sides.truncate(side);
-        self.place.sides.push(Side { session, since, variant });
+        self.place.sides.push(SideRun { session, since, variant });
         Ok(())
     }
 
     /// Plans the replay of the lesson's commands in a side run with other settings, which cannot be forked from the lesson's run.
-    fn plan_replay(&mut self, side: usize, entry: Entry, keeps_commands: bool, starts_over: bool) {
+    fn plan_replay(&mut self, side: usize, entry: EntryPoint, keeps_commands: bool, starts_over: bool) {
         if starts_over {
             return;
         }
@@ -139,25 +145,25 @@ impl Walk {
         if keeps_commands {
             self.jobs.push_front(Job::Rewind { side, applied: entry.applied, time: entry.moment.time });
         }
-        self.jobs.push_front(Job::Replay { who: Who::Side(side), commands, until });
+        self.jobs.push_front(Job::Replay { who: RunTarget::Side(side), commands, until });
     }
 
     fn begin(&mut self, side: usize) {
         let side = &mut self.place.sides[side];
-        side.since = Entry::of(&side.session);
+        side.since = EntryPoint::of(&side.session);
     }
 
     fn replay(
         &mut self,
-        who: Who,
+        who: RunTarget,
         mut commands: VecDeque<(Moment, Command)>,
         until: SimTime,
-        left: &mut u64,
+        budget: &mut u64,
     ) -> Option<Job> {
         let mut missed = 0;
-        let run = self.run(who);
+        let run = self.session_mut(who);
         while let Some((moment, command)) = commands.front() {
-            if !advance(run, moment.time, left) {
+            if !advance(run, moment.time, budget) {
                 self.place.missed += missed;
                 return Some(Job::Replay { who, commands, until });
             }
@@ -166,24 +172,30 @@ impl Walk {
             commands.pop_front();
             missed += u32::from(!is_done);
         }
-        let is_there = advance(run, until, left);
+        let is_there = advance(run, until, budget);
         self.place.missed += missed;
         (!is_there).then_some(Job::Replay { who, commands, until })
     }
 
-    /// Carries out an act, or a slice of it. Returns the position at which it started if something is left.
-    fn act(&mut self, who: Who, act: &Act, began: Option<Entry>, left: &mut u64) -> Result<Option<Entry>, WalkError> {
-        let run = self.run(who);
-        let began = began.unwrap_or_else(|| Entry::of(run));
+    /// Carries out an action, or a slice of it. If it is unfinished, returns the position at which it started.
+    fn act(
+        &mut self,
+        who: RunTarget,
+        act: &ScriptAction,
+        began: Option<EntryPoint>,
+        budget: &mut u64,
+    ) -> Result<Option<EntryPoint>, WalkError> {
+        let run = self.session_mut(who);
+        let began = began.unwrap_or_else(|| EntryPoint::of(run));
         let is_done = match act {
-            Act::Do(command) => {
+            ScriptAction::Do(command) => {
                 run.apply(command)?;
                 true
             }
-            Act::Wait(length) => advance(run, began.moment.time + *length, left),
-            Act::Until(until) => {
-                let (is_over, progress) = play_some(run, until, &began, left);
-                if is_over && progress == Progress::Overdue {
+            ScriptAction::Wait(length) => advance(run, began.moment.time + *length, budget),
+            ScriptAction::Until(until) => {
+                let (is_over, progress) = play_some(run, until, &began, budget);
+                if is_over && progress == StepProgress::Overdue {
                     self.place.missed += 1;
                     self.place.in_vain.get_or_insert_with(|| (until.clone(), began));
                 }
@@ -195,16 +207,16 @@ impl Walk {
 
     fn rehearse(
         &mut self,
-        who: Who,
-        mut acts: VecDeque<Act>,
-        (from, mut began): (Option<(usize, SimTime)>, Option<Entry>),
+        who: RunTarget,
+        mut acts: VecDeque<ScriptAction>,
+        (from, mut began): (Option<(usize, SimTime)>, Option<EntryPoint>),
         may_fail: bool,
-        left: &mut u64,
+        budget: &mut u64,
     ) -> Result<Option<Job>, WalkError> {
-        let run = self.run(who);
+        let run = self.session_mut(who);
         let from = from.unwrap_or_else(|| (run.applied(), run.now().time));
         while let Some(act) = acts.front() {
-            began = match self.act(who, act, began, left) {
+            began = match self.act(who, act, began, budget) {
                 Err(_) if may_fail => {
                     self.place.missed += 1;
                     None
@@ -216,62 +228,62 @@ impl Walk {
             }
             acts.pop_front();
         }
-        self.run(who).unplay(from.0, from.1);
+        self.session_mut(who).rewind(from.0, from.1);
         Ok(None)
     }
 
-    fn play_to_end(&mut self, who: Who, until: Until, left: &mut u64) -> Option<Job> {
+    fn play_to_end(&mut self, who: RunTarget, until: WaitUntil, budget: &mut u64) -> Option<Job> {
         let since = match who {
-            Who::Trunk => self.place.trail.entry(self.place.step).unwrap_or_default(),
-            Who::Side(side) => self.place.sides[side].since,
+            RunTarget::Main => self.place.trail.entry(self.place.step).unwrap_or_default(),
+            RunTarget::Side(side) => self.place.sides[side].since,
         };
-        let (is_over, progress) = play_some(self.run(who), &until, &since, left);
-        self.place.missed += u32::from(is_over && progress == Progress::Overdue);
+        let (is_over, progress) = play_some(self.session_mut(who), &until, &since, budget);
+        self.place.missed += u32::from(is_over && progress == StepProgress::Overdue);
         (!is_over).then_some(Job::Play { who, until })
     }
 }
 
 /// Advances a run to a time, as far as the slice allows. Returns whether it got there.
-fn advance(run: &mut Session, until: SimTime, left: &mut u64) -> bool {
+fn advance(run: &mut Session, until: SimTime, budget: &mut u64) -> bool {
     let before = run.now().events;
-    let is_there = run.advance_some(until, *left);
-    *left = left.saturating_sub((run.now().events - before).max(1));
+    let is_there = run.advance_some(until, *budget);
+    *budget = budget.saturating_sub((run.now().events - before).max(1));
     is_there
 }
 
-fn play_some(run: &mut Session, until: &Until, since: &Entry, left: &mut u64) -> (bool, Progress) {
+fn play_some(run: &mut Session, until: &WaitUntil, since: &EntryPoint, budget: &mut u64) -> (bool, StepProgress) {
     let before = run.now().events;
-    let played = play(run, until, since, SimTime(u64::MAX), *left);
-    *left = left.saturating_sub((run.now().events - before).max(1));
+    let played = play(run, until, since, SimTime(u64::MAX), *budget);
+    *budget = budget.saturating_sub((run.now().events - before).max(1));
     played
 }
 
 /// Finds the deciding record.
-pub(super) struct Find {
-    pub(super) what: Deciding,
+pub(super) struct FindDecidingRecord {
+    pub(super) what: DecidingRecord,
     pub(super) since: u64,
 }
 
-impl Visit for Find {
+impl Visit for FindDecidingRecord {
     type Out = Option<RecordId>;
 
     fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
         let Self { what, since } = self;
         let is_it = |op_client: &dyn Fn(netsplit_sim::base::OpId) -> bool, kind: &Kind<_, _>| match (what, kind) {
-            (Deciding::Ended(_), Kind::Ended { op, .. }) => op_client(*op),
-            (Deciding::WaitedInVain(wanted), Kind::WaitingFor { party, .. }) => *party == wanted,
-            (Deciding::Dropped { from, to, why }, Kind::Dropped { from: sender, to: receiver, why: reason }) => {
+            (DecidingRecord::Ended(_), Kind::Ended { op, .. }) => op_client(*op),
+            (DecidingRecord::WaitedInVain(wanted), Kind::WaitingFor { party, .. }) => *party == wanted,
+            (DecidingRecord::Dropped { from, to, why }, Kind::Dropped { from: sender, to: receiver, why: reason }) => {
                 let is_meant = |wanted: Option<Endpoint>, end: &Endpoint| wanted.is_none_or(|wanted| wanted == *end);
                 is_meant(from, sender) && is_meant(to, receiver) && why.is_none_or(|why| why == *reason)
             }
-            (Deciding::Stopped(wanted), Kind::Stopped { node, .. }) => *node == wanted,
-            (Deciding::Command, Kind::Command(_)) => true,
+            (DecidingRecord::Stopped(wanted), Kind::Stopped { node, .. }) => *node == wanted,
+            (DecidingRecord::Command, Kind::Command(_)) => true,
             _ => false,
         };
         let mut own = Vec::new();
         let mut found = None;
         for record in world.trace().iter() {
-            if let (Kind::Invoked { op, client, .. }, Deciding::Ended(wanted)) = (&record.kind, what)
+            if let (Kind::Invoked { op, client, .. }, DecidingRecord::Ended(wanted)) = (&record.kind, what)
                 && *client == wanted
             {
                 own.push(*op);

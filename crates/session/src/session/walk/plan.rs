@@ -1,8 +1,8 @@
 //! Plans the jobs that enter a step, solve it as its author would, and create its side runs.
 
 use super::Walk;
-use super::job::{Job, Who};
-use crate::lesson::{Act, Happening, Start, Until, Variant};
+use super::job::{Job, RunTarget};
+use crate::lesson::{ComparisonStart, ScriptAction, StepActivity, Variant, WaitUntil};
 
 impl Walk {
     /// Plans everything up to the moment at which the learner sees the step. Side runs are created only for a step that is shown.
@@ -16,29 +16,29 @@ impl Walk {
         if !this.setup.change.is_nothing() {
             self.jobs.push_back(Job::Change { change: this.setup.change.clone() });
         }
-        self.plan_acts(Who::Trunk, &this.setup.acts);
-        self.jobs.push_back(Job::Mark { step });
-        match this.kind.happening() {
-            Happening::Watched { script, .. } => self.plan_script(Who::Trunk, script),
-            Happening::Compared { start, runs, are_together: true } if is_looked_at => {
+        self.plan_acts(RunTarget::Main, &this.setup.acts);
+        self.jobs.push_back(Job::RecordEntry { step });
+        match this.kind.activity() {
+            StepActivity::Watched { script, .. } => self.plan_script(RunTarget::Main, script),
+            StepActivity::Compared { start, runs, are_together: true } if is_looked_at => {
                 for (at, run) in runs.into_iter().enumerate() {
                     self.plan_side(at, at, start, run);
                 }
             }
-            Happening::Nothing | Happening::Steered { .. } | Happening::Compared { .. } => {}
+            StepActivity::Nothing | StepActivity::Steered { .. } | StepActivity::Compared { .. } => {}
         }
     }
 
     /// Plans what the author would do in the lesson's own run.
     pub(super) fn plan_solution(&mut self, step: usize) {
         let lesson = self.lesson.clone();
-        match lesson.steps[step].kind.happening() {
-            Happening::Watched { until, .. } => self.plan_until(Who::Trunk, until),
-            Happening::Steered { reach, solution, limit } => {
-                self.plan_acts(Who::Trunk, solution);
-                self.plan_until(Who::Trunk, &Until { holds: Some(reach.clone()), limit });
+        match lesson.steps[step].kind.activity() {
+            StepActivity::Watched { until, .. } => self.plan_until(RunTarget::Main, until),
+            StepActivity::Steered { reach, solution, limit } => {
+                self.plan_acts(RunTarget::Main, solution);
+                self.plan_until(RunTarget::Main, &WaitUntil { holds: Some(reach.clone()), limit });
             }
-            Happening::Nothing | Happening::Compared { .. } => {}
+            StepActivity::Nothing | StepActivity::Compared { .. } => {}
         }
     }
 
@@ -47,23 +47,23 @@ impl Walk {
         let lesson = self.lesson.clone();
         let variants: Vec<usize> = self.place.sides.iter().map(|side| side.variant).collect();
         for (side, variant) in variants.into_iter().enumerate() {
-            if let Some(until) = super::until(&lesson.steps[step], variant) {
-                self.plan_until(Who::Side(side), &until);
+            if let Some(until) = super::end_condition(&lesson.steps[step], variant) {
+                self.plan_until(RunTarget::Side(side), &until);
             }
         }
     }
 
     /// Plans one of the runs of a vary or twin step.
-    pub(super) fn plan_side(&mut self, side: usize, variant: usize, start: &Start, run: &Variant) {
+    pub(super) fn plan_side(&mut self, side: usize, variant: usize, start: &ComparisonStart, run: &Variant) {
         let keeps_commands = run.script.is_empty() && start.before.is_empty();
         let (from, change) = (start.from, run.change.clone());
         self.jobs.push_back(Job::MakeSide { side, variant, from, change, keeps_commands });
-        self.plan_acts(Who::Side(side), &start.before);
+        self.plan_acts(RunTarget::Side(side), &start.before);
         self.jobs.push_back(Job::Begin { side });
-        self.plan_script(Who::Side(side), &run.script);
+        self.plan_script(RunTarget::Side(side), &run.script);
     }
 
-    fn plan_acts(&mut self, who: Who, acts: &[Act]) {
+    fn plan_acts(&mut self, who: RunTarget, acts: &[ScriptAction]) {
         for act in acts {
             self.jobs.push_back(Job::Act { who, act: act.clone(), began: None });
         }
@@ -71,17 +71,17 @@ impl Walk {
 
     /// Commands at the start of a script are carried out at once. Later ones are rehearsed, and stay planned while the learner
     /// watches.
-    fn plan_script(&mut self, who: Who, script: &[Act]) {
-        let now = script.iter().take_while(|act| matches!(act, Act::Do(_))).count();
+    fn plan_script(&mut self, who: RunTarget, script: &[ScriptAction]) {
+        let now = script.iter().take_while(|act| matches!(act, ScriptAction::Do(_))).count();
         let (now, later) = script.split_at(now);
         self.plan_acts(who, now);
-        if later.iter().any(|act| matches!(act, Act::Do(_))) {
+        if later.iter().any(|act| matches!(act, ScriptAction::Do(_))) {
             let acts = later.iter().cloned().collect();
             self.jobs.push_back(Job::Rehearse { who, acts, from: None, began: None, may_fail: false });
         }
     }
 
-    fn plan_until(&mut self, who: Who, until: &Until) {
+    fn plan_until(&mut self, who: RunTarget, until: &WaitUntil) {
         self.jobs.push_back(Job::Play { who, until: until.clone() });
     }
 }

@@ -33,7 +33,7 @@ impl From<postcard::Error> for UnpackError {
 
 /// Structs of the first format that have gained fields since, with their field count in that format. The first format
 /// stores no field counts: when a struct of it gains its first new field, add it here, and never change its line again.
-const GROWN: [(&str, usize); 9] = [
+const V1_FIELD_COUNTS: [(&str, usize); 9] = [
     ("LeaderlessConfig", 19),
     ("Scenario", 10),
     ("RunRecord", 7),
@@ -53,42 +53,45 @@ pub fn unpack<'de, T: Deserialize<'de>>(bytes: &'de [u8]) -> Result<(T, &'de [u8
     read(bytes, true)
 }
 
-/// Like [`unpack`] for the first format, which stores no field counts.
+/// Like [`unpack`], but for the first version of the format, which stores no field counts.
 ///
 /// # Errors
 /// As for [`unpack`].
-pub fn unpack_first<'de, T: Deserialize<'de>>(bytes: &'de [u8]) -> Result<(T, &'de [u8]), UnpackError> {
+pub fn unpack_v1<'de, T: Deserialize<'de>>(bytes: &'de [u8]) -> Result<(T, &'de [u8]), UnpackError> {
     read(bytes, false)
 }
 
 fn read<'de, T: Deserialize<'de>>(bytes: &'de [u8], has_counts: bool) -> Result<(T, &'de [u8]), UnpackError> {
-    let mut reader = Reader { plain: postcard::Deserializer::from_bytes(bytes), has_counts };
+    let mut reader = Unpacker { plain: postcard::Deserializer::from_bytes(bytes), has_counts };
     let value = T::deserialize(&mut reader)?;
     Ok((value, reader.plain.finalize()?))
 }
 
-struct Reader<'de> {
+/// A serde deserializer that wraps postcard's and handles the field count before each struct.
+struct Unpacker<'de> {
+    /// The underlying postcard deserializer.
     plain: postcard::Deserializer<'de, Slice<'de>>,
+    /// Whether a field count precedes each struct; false in the first version of the format.
     has_counts: bool,
 }
 
-impl<'de> Reader<'de> {
-    fn number(&mut self) -> Result<usize, UnpackError> {
+impl<'de> Unpacker<'de> {
+    fn read_varint(&mut self) -> Result<usize, UnpackError> {
         Ok(usize::deserialize(&mut self.plain)?)
     }
 
     /// How many fields of a struct are encoded.
-    fn fields(&mut self, of: &str, known: usize) -> Result<usize, UnpackError> {
+    fn read_field_count(&mut self, struct_name: &str, known: usize) -> Result<usize, UnpackError> {
         let count = if self.has_counts {
-            self.number()?
+            self.read_varint()?
         } else {
-            GROWN.iter().find(|(name, _)| *name == of).map_or(known, |(_, count)| *count)
+            V1_FIELD_COUNTS.iter().find(|(name, _)| *name == struct_name).map_or(known, |(_, count)| *count)
         };
         if count <= known { Ok(count) } else { Err(UnpackError::Newer) }
     }
 
-    fn parts(&mut self, left: usize) -> Parts<'_, 'de> {
-        Parts { reader: self, left }
+    fn elements(&mut self, left: usize) -> Elements<'_, 'de> {
+        Elements { reader: self, remaining: left }
     }
 }
 
@@ -101,7 +104,7 @@ macro_rules! plain {
     };
 }
 
-impl<'de> Deserializer<'de> for &mut Reader<'de> {
+impl<'de> Deserializer<'de> for &mut Unpacker<'de> {
     type Error = UnpackError;
 
     plain! {
@@ -131,12 +134,12 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, UnpackError> {
-        let length = self.number()?;
-        visitor.visit_seq(self.parts(length))
+        let length = self.read_varint()?;
+        visitor.visit_seq(self.elements(length))
     }
 
     fn deserialize_tuple<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, UnpackError> {
-        visitor.visit_seq(self.parts(length))
+        visitor.visit_seq(self.elements(length))
     }
 
     fn deserialize_tuple_struct<V: Visitor<'de>>(
@@ -145,12 +148,12 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         length: usize,
         visitor: V,
     ) -> Result<V::Value, UnpackError> {
-        visitor.visit_seq(self.parts(length))
+        visitor.visit_seq(self.elements(length))
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, UnpackError> {
-        let length = self.number()?;
-        visitor.visit_map(self.parts(length))
+        let length = self.read_varint()?;
+        visitor.visit_map(self.elements(length))
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -159,8 +162,8 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, UnpackError> {
-        let count = self.fields(name, fields.len())?;
-        visitor.visit_seq(self.parts(count))
+        let count = self.read_field_count(name, fields.len())?;
+        visitor.visit_seq(self.elements(count))
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -169,31 +172,31 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         variants: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, UnpackError> {
-        visitor.visit_enum(Choice { reader: self, variants })
+        visitor.visit_enum(EnumReader { reader: self, variants })
     }
 }
 
 /// The remaining elements of a sequence, a map or a struct.
-struct Parts<'a, 'de> {
-    reader: &'a mut Reader<'de>,
-    left: usize,
+struct Elements<'a, 'de> {
+    reader: &'a mut Unpacker<'de>,
+    remaining: usize,
 }
 
-impl<'de> SeqAccess<'de> for Parts<'_, 'de> {
+impl<'de> SeqAccess<'de> for Elements<'_, 'de> {
     type Error = UnpackError;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, UnpackError> {
-        let Some(left) = self.left.checked_sub(1) else { return Ok(None) };
-        self.left = left;
+        let Some(left) = self.remaining.checked_sub(1) else { return Ok(None) };
+        self.remaining = left;
         seed.deserialize(&mut *self.reader).map(Some)
     }
 
     fn size_hint(&self) -> Option<usize> {
-        Some(self.left)
+        Some(self.remaining)
     }
 }
 
-impl<'de> MapAccess<'de> for Parts<'_, 'de> {
+impl<'de> MapAccess<'de> for Elements<'_, 'de> {
     type Error = UnpackError;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, UnpackError> {
@@ -206,30 +209,30 @@ impl<'de> MapAccess<'de> for Parts<'_, 'de> {
 }
 
 /// An enum, whose variant is encoded as a number.
-struct Choice<'a, 'de> {
-    reader: &'a mut Reader<'de>,
+struct EnumReader<'a, 'de> {
+    reader: &'a mut Unpacker<'de>,
     variants: &'static [&'static str],
 }
 
-impl<'a, 'de> EnumAccess<'de> for Choice<'a, 'de> {
+impl<'a, 'de> EnumAccess<'de> for EnumReader<'a, 'de> {
     type Error = UnpackError;
-    type Variant = Chosen<'a, 'de>;
+    type Variant = VariantReader<'a, 'de>;
 
-    fn variant_seed<V: DeserializeSeed<'de>>(self, seed: V) -> Result<(V::Value, Chosen<'a, 'de>), UnpackError> {
+    fn variant_seed<V: DeserializeSeed<'de>>(self, seed: V) -> Result<(V::Value, VariantReader<'a, 'de>), UnpackError> {
         let number = u32::deserialize(&mut self.reader.plain)?;
         let name = self.variants.get(number as usize).ok_or(UnpackError::Newer)?;
         let number: U32Deserializer<UnpackError> = number.into_deserializer();
-        Ok((seed.deserialize(number)?, Chosen { reader: self.reader, name }))
+        Ok((seed.deserialize(number)?, VariantReader { reader: self.reader, name }))
     }
 }
 
 /// The content of an enum variant.
-struct Chosen<'a, 'de> {
-    reader: &'a mut Reader<'de>,
+struct VariantReader<'a, 'de> {
+    reader: &'a mut Unpacker<'de>,
     name: &'static str,
 }
 
-impl<'de> VariantAccess<'de> for Chosen<'_, 'de> {
+impl<'de> VariantAccess<'de> for VariantReader<'_, 'de> {
     type Error = UnpackError;
 
     fn unit_variant(self) -> Result<(), UnpackError> {
@@ -241,7 +244,7 @@ impl<'de> VariantAccess<'de> for Chosen<'_, 'de> {
     }
 
     fn tuple_variant<V: Visitor<'de>>(self, length: usize, visitor: V) -> Result<V::Value, UnpackError> {
-        visitor.visit_seq(self.reader.parts(length))
+        visitor.visit_seq(self.reader.elements(length))
     }
 
     fn struct_variant<V: Visitor<'de>>(
@@ -249,7 +252,7 @@ impl<'de> VariantAccess<'de> for Chosen<'_, 'de> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, UnpackError> {
-        let count = self.reader.fields(self.name, fields.len())?;
-        visitor.visit_seq(self.reader.parts(count))
+        let count = self.reader.read_field_count(self.name, fields.len())?;
+        visitor.visit_seq(self.reader.elements(count))
     }
 }

@@ -243,11 +243,11 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[derive(Clone, Debug, Serialize)]
-    enum Thing {
+    enum Sample {
         Nothing,
         One(u64),
         Two(i64, char),
-        Named { text: String, many: Vec<Thing>, by_name: BTreeMap<String, Option<i16>> },
+        Named { text: String, many: Vec<Sample>, by_name: BTreeMap<String, Option<i16>> },
         Numbers((u8, u16, u32), (i8, i32), (f32, f64), bool),
         Plain(Unit, Wrapped, Pair),
     }
@@ -261,20 +261,20 @@ mod tests {
     #[derive(Clone, Debug, Serialize)]
     struct Pair(u64, i64);
 
-    fn thing() -> impl Strategy<Value = Thing> {
+    fn any_sample() -> impl Strategy<Value = Sample> {
         let numbers = (any::<(u8, u16, u32)>(), any::<(i8, i32)>(), any::<(f32, f64)>(), any::<bool>());
         let plain = prop_oneof![
-            Just(Thing::Nothing),
-            any::<u64>().prop_map(Thing::One),
-            (0_u64..300).prop_map(Thing::One),
-            any::<(i64, char)>().prop_map(|(number, letter)| Thing::Two(number, letter)),
-            numbers.prop_map(|(a, b, c, d)| Thing::Numbers(a, b, c, d)),
-            any::<(Option<()>, u64, i64)>().prop_map(|(unit, a, b)| Thing::Plain(Unit, Wrapped(unit), Pair(a, b))),
+            Just(Sample::Nothing),
+            any::<u64>().prop_map(Sample::One),
+            (0_u64..300).prop_map(Sample::One),
+            any::<(i64, char)>().prop_map(|(number, letter)| Sample::Two(number, letter)),
+            numbers.prop_map(|(a, b, c, d)| Sample::Numbers(a, b, c, d)),
+            any::<(Option<()>, u64, i64)>().prop_map(|(unit, a, b)| Sample::Plain(Unit, Wrapped(unit), Pair(a, b))),
         ];
         plain.prop_recursive(4, 40, 10, |inner| {
             let by_name = prop::collection::btree_map(any::<String>(), any::<Option<i16>>(), 0..4);
             (any::<String>(), prop::collection::vec(inner, 0..10), by_name)
-                .prop_map(|(text, many, by_name)| Thing::Named { text, many, by_name })
+                .prop_map(|(text, many, by_name)| Sample::Named { text, many, by_name })
         })
     }
 
@@ -282,7 +282,7 @@ mod tests {
         #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(512) })]
 
         #[test]
-        fn it_writes_what_postcard_writes(thing in thing()) {
+        fn it_writes_what_postcard_writes(thing in any_sample()) {
             let mut bytes = vec![7];
             thing.serialize(&mut Packer::<false>(&mut bytes)).expect("its lengths are known");
             prop_assert_eq!(&bytes[1..], postcard::to_allocvec(&thing).expect("postcard takes it too"));

@@ -7,12 +7,12 @@ use proptest::prelude::*;
 
 use super::super::laws::holds;
 use super::*;
-use crate::data::Wire;
+use crate::data::WireSize;
 
 /// What a replica holds: a version for each key.
-type Store = BTreeMap<u16, u8>;
+type KeyVersions = BTreeMap<u16, u8>;
 
-fn tree(depth: u8, store: &Store) -> MerkleTree {
+fn tree(depth: u8, store: &KeyVersions) -> MerkleTree {
     let mut tree = MerkleTree::new(depth);
     store.iter().for_each(|(key, version)| tree.update(&key.to_le_bytes(), None, Some(u64::from(*version))));
     tree
@@ -23,12 +23,12 @@ fn key_of(number: u64) -> [u8; 8] {
 }
 
 /// A tree depth, a store, and changes to that store.
-fn stores() -> impl Strategy<Value = (u8, Store, Vec<(u16, Option<u8>)>)> {
+fn stores() -> impl Strategy<Value = (u8, KeyVersions, Vec<(u16, Option<u8>)>)> {
     let store = prop::collection::btree_map(0_u16..300, 0_u8..3, 0..60);
     (0_u8..9, store, prop::collection::vec((0_u16..300, prop::option::of(0_u8..3)), 0..6))
 }
 
-fn change(store: &mut Store, tree: &mut MerkleTree, (key, version): (u16, Option<u8>)) {
+fn change(store: &mut KeyVersions, tree: &mut MerkleTree, (key, version): (u16, Option<u8>)) {
     let old = match version {
         Some(version) => store.insert(key, version),
         None => store.remove(&key),
@@ -38,8 +38,8 @@ fn change(store: &mut Store, tree: &mut MerkleTree, (key, version): (u16, Option
 
 /// Checks that a comparison finds exactly the leaves with keys that differ, at the expected cost, and that a tree
 /// depends only on the content of the store.
-fn finds(
-    (depth, store, changes): (u8, Store, Vec<(u16, Option<u8>)>),
+fn check_comparison(
+    (depth, store, changes): (u8, KeyVersions, Vec<(u16, Option<u8>)>),
     compare: impl Fn(&MerkleTree, &MerkleTree) -> Comparison,
 ) -> Result<(), String> {
     let before = tree(depth, &store);
@@ -66,14 +66,14 @@ fn finds(
 
 #[test]
 fn a_comparison_finds_what_differs() {
-    holds(stores(), |case| finds(case, MerkleTree::compare)).expect("D3: equal roots and equal contents");
+    holds(stores(), |case| check_comparison(case, MerkleTree::compare)).expect("D3: equal roots and equal contents");
 }
 
 #[test]
 fn leaves_that_only_count_keys_hide_what_differs() {
     // A hash that ignores versions, as a careless digest would.
-    let blind = |(depth, store, changes): (u8, Store, Vec<(u16, Option<u8>)>)| {
-        finds((depth, store, changes), |before, after| {
+    let blind = |(depth, store, changes): (u8, KeyVersions, Vec<(u16, Option<u8>)>)| {
+        check_comparison((depth, store, changes), |before, after| {
             let blind = |tree: &MerkleTree| {
                 let (inner, leaves) = tree.hashes.split_at((1 << tree.depth) - 1);
                 let counted = leaves.iter().map(|hash| u64::from(*hash == 0));
@@ -94,7 +94,7 @@ fn looking_at_every_leaf_costs_too_much() {
         let leaves = compared.iter().filter(|(_, differs)| *differs).map(|(leaf, _)| leaf.index).collect();
         Comparison { compared, leaves }
     };
-    let found = holds(stores(), |case| finds(case, every)).expect_err("it finds all, at a price");
+    let found = holds(stores(), |case| check_comparison(case, every)).expect_err("it finds all, at a price");
     assert!(found.contains("are more than"), "{found}");
 }
 
@@ -123,7 +123,7 @@ fn keys_spread_over_all_leaves() {
 
 #[test]
 fn an_exchange_is_a_few_short_messages() {
-    let (depth, mut store) = (6, Store::new());
+    let (depth, mut store) = (6, KeyVersions::new());
     store.extend((0..200).map(|key| (key, 1)));
     let here = tree(depth, &store);
     store.insert(3, 2);

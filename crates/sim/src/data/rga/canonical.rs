@@ -4,14 +4,14 @@
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::run::Run;
-use super::{LetterId, Range, Rga};
+use super::run::LetterRun;
+use super::{LetterId, LetterRange, Rga};
 use crate::base::NodeId;
 use crate::data::MergeNote;
 
 /// A run as it is serialized.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Piece {
+struct SerializedRun {
     first: LetterId,
     letters: Letters,
 }
@@ -23,13 +23,13 @@ enum Letters {
 }
 
 /// The runs of the text, joined wherever one continues the other.
-fn pieces(text: &Rga) -> Vec<Piece> {
-    let mut pieces: Vec<Piece> = Vec::new();
-    let mut last: Option<&Run> = None;
+fn canonical_runs(text: &Rga) -> Vec<SerializedRun> {
+    let mut pieces: Vec<SerializedRun> = Vec::new();
+    let mut last: Option<&LetterRun> = None;
     for run in text.letters.runs() {
-        let goes_on = last.is_some_and(|last| last.goes_on_in(run));
+        let continues = last.is_some_and(|last| last.is_continued_by(run));
         let shown = run.letters.iter().flatten();
-        match pieces.last_mut().filter(|_| goes_on).map(|piece| &mut piece.letters) {
+        match pieces.last_mut().filter(|_| continues).map(|piece| &mut piece.letters) {
             Some(Letters::Shown(text)) => text.extend(shown),
             Some(Letters::Deleted(length)) => *length += run.length,
             None => {
@@ -37,7 +37,7 @@ fn pieces(text: &Rga) -> Vec<Piece> {
                     Some(_) => Letters::Shown(shown.collect()),
                     None => Letters::Deleted(run.length),
                 };
-                pieces.push(Piece { first: run.first, letters });
+                pieces.push(SerializedRun { first: run.first, letters });
             }
         }
         last = Some(run);
@@ -47,7 +47,7 @@ fn pieces(text: &Rga) -> Vec<Piece> {
 
 impl PartialEq for Rga {
     fn eq(&self, other: &Self) -> bool {
-        pieces(self) == pieces(other)
+        canonical_runs(self) == canonical_runs(other)
     }
 }
 
@@ -55,7 +55,7 @@ impl Eq for Rga {}
 
 impl Serialize for Rga {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        pieces(self).serialize(serializer)
+        canonical_runs(self).serialize(serializer)
     }
 }
 
@@ -63,10 +63,10 @@ impl<'de> Deserialize<'de> for Rga {
     /// Accepts characters in any order, as long as none occurs twice.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let mut text = Self::new();
-        for Piece { first, letters } in Vec::<Piece>::deserialize(deserializer)? {
+        for SerializedRun { first, letters } in Vec::<SerializedRun>::deserialize(deserializer)? {
             let run = match letters {
-                Letters::Shown(letters) => Run::shown(first, letters.chars().collect()),
-                Letters::Deleted(length) => Run::deleted(first, length),
+                Letters::Shown(letters) => LetterRun::new_visible(first, letters.chars().collect()),
+                Letters::Deleted(length) => LetterRun::new_deleted(first, length),
             };
             let last = first
                 .count
@@ -86,7 +86,7 @@ impl<'de> Deserialize<'de> for Rga {
 
 /// The predecessor of the character with this id: of the characters before it, the nearest with a smaller id. Keeps in
 /// `before` only what can still be the nearest one for a later character, with ascending ids.
-pub(super) fn nearest_smaller(before: &mut Vec<Range>, id: LetterId) -> Option<LetterId> {
+pub(super) fn nearest_smaller(before: &mut Vec<LetterRange>, id: LetterId) -> Option<LetterId> {
     while before.last().is_some_and(|last| last.first > id) {
         before.pop();
     }

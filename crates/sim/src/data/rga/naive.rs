@@ -14,11 +14,11 @@ pub(in crate::data) struct Letter {
 
 /// All characters by id.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(in crate::data) struct Naive {
+pub(in crate::data) struct NaiveRga {
     pub(in crate::data) letters: BTreeMap<LetterId, Letter>,
 }
 
-impl Naive {
+impl NaiveRga {
     pub(in crate::data) fn insert(&mut self, first: LetterId, after: Option<LetterId>, text: &str) {
         let mut after = after;
         for (at, letter) in text.chars().enumerate() {

@@ -1,13 +1,13 @@
-//! Runs: characters that one writer typed one after the other, and that still stand together. Texts are stored as runs.
+//! Runs: characters that one writer typed one after the other, and that are still adjacent. Texts are stored as runs.
 
 use super::LetterId;
 
 /// The maximum length of a visible run, so that splitting one copies little.
-const LETTERS: usize = 128;
+const MAX_RUN_LEN: usize = 128;
 
 /// Characters with consecutive ids, all visible or all deleted.
 #[derive(Clone, Debug)]
-pub(super) struct Run {
+pub(super) struct LetterRun {
     pub(super) first: LetterId,
     /// Zero only while a run is being split.
     pub(super) length: u32,
@@ -15,13 +15,13 @@ pub(super) struct Run {
     pub(super) letters: Option<Vec<char>>,
 }
 
-impl Run {
-    pub(super) fn shown(first: LetterId, letters: Vec<char>) -> Self {
+impl LetterRun {
+    pub(super) fn new_visible(first: LetterId, letters: Vec<char>) -> Self {
         let length = u32::try_from(letters.len()).expect("a text is shorter than four thousand million letters");
         Self { first, length, letters: Some(letters) }
     }
 
-    pub(super) fn deleted(first: LetterId, length: u32) -> Self {
+    pub(super) fn new_deleted(first: LetterId, length: u32) -> Self {
         Self { first, length, letters: None }
     }
 
@@ -45,13 +45,13 @@ impl Run {
     }
 
     /// A copy of a part of the run.
-    pub(super) fn piece(&self, from: u32, length: u32) -> Self {
+    pub(super) fn slice(&self, from: u32, length: u32) -> Self {
         let letters = self.letters.as_ref().map(|letters| letters[from as usize..(from + length) as usize].to_vec());
         Self { first: self.first.plus(u64::from(from)), length, letters }
     }
 
     /// Whether another run continues this one: its ids follow, and it is visible or deleted as well.
-    pub(super) fn goes_on_in(&self, next: &Self) -> bool {
+    pub(super) fn is_continued_by(&self, next: &Self) -> bool {
         let is_alike = self.letters.is_some() == next.letters.is_some();
         is_alike && self.first.plus(u64::from(self.length)) == next.first
     }
@@ -66,20 +66,21 @@ impl Run {
 }
 
 /// Appends a run to a list: joins it with the last run if it continues that, and splits it if it is too long.
-pub(super) fn push(runs: &mut Vec<Run>, run: Run) {
+pub(super) fn push(runs: &mut Vec<LetterRun>, run: LetterRun) {
     // Copy piece by piece from the front: to split off the rest each time would copy a long paste over and over.
-    let Some(letters) = run.letters.as_ref().filter(|letters| letters.len() > LETTERS) else {
+    let Some(letters) = run.letters.as_ref().filter(|letters| letters.len() > MAX_RUN_LEN) else {
         return push_short(runs, run);
     };
     let mut first = run.first;
-    for piece in letters.chunks(LETTERS) {
-        push_short(runs, Run::shown(first, piece.to_vec()));
+    for piece in letters.chunks(MAX_RUN_LEN) {
+        push_short(runs, LetterRun::new_visible(first, piece.to_vec()));
         first = first.plus(piece.len() as u64);
     }
 }
 
-fn push_short(runs: &mut Vec<Run>, run: Run) {
-    let fits = |last: &&mut Run| last.goes_on_in(&run) && (last.visible() + run.visible()) as usize <= LETTERS;
+fn push_short(runs: &mut Vec<LetterRun>, run: LetterRun) {
+    let fits =
+        |last: &&mut LetterRun| last.is_continued_by(&run) && (last.visible() + run.visible()) as usize <= MAX_RUN_LEN;
     match runs.last_mut().filter(fits) {
         Some(last) => last.join(run),
         None if run.length > 0 => runs.push(run),

@@ -4,8 +4,8 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::data::Wire;
-use crate::data::laws::{History, Subject, holds};
+use crate::data::WireSize;
+use crate::data::laws::{Subject, VisibleUpdates, holds};
 
 /// Replaces and inserts characters at varying places.
 fn edit(text: &mut Text, at: NodeId, number: usize, what: u8) {
@@ -18,14 +18,14 @@ fn merge(text: &mut Text, other: &Text) {
 }
 
 /// Checks that no more changes have been seen than the history has updates, and that none is pending.
-fn means(text: &Text, history: &History<'_>) -> bool {
+fn matches_spec(text: &Text, history: &VisibleUpdates<'_>) -> bool {
     text.seen().iter().map(|dot| dot.count).sum::<u64>() <= history.visible().count() as u64
         && text.waiting().is_empty()
 }
 
 #[test]
-fn copies_with_the_same_changes_are_equal() {
-    Subject { start: Text::new(), update: edit, merge, means }.check().expect("C1 and C2");
+fn replicas_with_the_same_changes_are_equal() {
+    Subject { start: Text::new(), update: edit, merge, matches_spec }.check().expect("C1 and C2");
 }
 
 #[test]
@@ -45,9 +45,9 @@ fn a_text_that_had_to_refuse_letters_is_read_as_it_was_written() {
 }
 
 #[test]
-fn two_replicas_with_one_name_lose_letters() {
+fn two_replicas_with_one_id_lose_letters() {
     let shared = |text: &mut Text, _: NodeId, number: usize, what: u8| edit(text, NodeId(1), number, what);
-    let broken = Subject { start: Text::new(), update: shared, merge, means }.check();
+    let broken = Subject { start: Text::new(), update: shared, merge, matches_spec }.check();
     broken.expect_err("two changes have one name, and the second to come is passed over");
 }
 
@@ -152,7 +152,7 @@ fn patches_make_the_text() {
 }
 
 #[test]
-fn who_was_away_catches_up() {
+fn a_disconnected_replica_catches_up() {
     let (n1, n2) = (NodeId(1), NodeId(2));
     let (mut here, mut there) = (Text::new(), Text::new());
     let change = here.splice(n1, 0, 0, "hello").expect("something is typed");

@@ -3,12 +3,12 @@
 use super::{Event, Flight, Kind, NodeStatus, Payload, World};
 use crate::base::{Endpoint, NodeId, RecordId, RequestId};
 use crate::protocol::{Protocol, Refusal, Reply};
-use crate::sim::flight::Fate;
-use crate::sim::node::Waiting;
+use crate::sim::flight::DeliveryOutcome;
+use crate::sim::node::QueuedInput;
 use crate::sim::record::DropReason;
 
 impl<P: Protocol> World<P> {
-    /// Sends a message. Its fate on the link is drawn now, but a later change of the link can still drop it.
+    /// Sends a message. Its outcome on the link is drawn now, but a later change of the link can still drop it.
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, payload: Payload<P::Message>, cause: RecordId) {
         if to.node().is_some_and(|node| self.node(node).is_none()) {
             // A protocol may send to a member that was never started: the message goes nowhere.
@@ -17,35 +17,35 @@ impl<P: Protocol> World<P> {
         let message = self.record(Some(cause), &Kind::Sent { from, to, payload: &payload });
         self.counters.sent += 1;
         // A client's attempt is sent over a connection, which delivers at most once, and so is an attempt that a node
-        // forwards. Otherwise a server could refuse the first copy and apply the second, though the client was told that nothing
-        // happened; or an addition could count twice.
-        let may_double = match &payload {
+        // forwards. Otherwise a node could reject the original and apply the duplicate, although the client was told
+        // that nothing happened; or an addition could count twice.
+        let may_duplicate = match &payload {
             Payload::Request(_) => false,
             Payload::Node(message) => !P::is_request(message),
             Payload::Reply { .. } | Payload::Reset { .. } => true,
         };
-        let passage = self.network.link_mut(from, to).enter(self.now.time, may_double);
+        let transmission = self.network.link_mut(from, to).transmit(self.now.time, may_duplicate);
         let refused = to.node().is_some_and(|node| self.nodes[node.slot()].status == NodeStatus::Down);
-        let fate = passage.dies.map_or(Fate::Arrives, |(at, why)| Fate::Dies { at, why });
+        let fate = transmission.dropped.map_or(DeliveryOutcome::Arrives, |(at, why)| DeliveryOutcome::Dies { at, why });
         let flight = Flight {
             message,
             from,
             to,
             sent_at: self.now.time,
-            arrives_at: passage.arrives_at,
+            arrives_at: transmission.arrives_at,
             fate,
             refused,
             payload,
         };
-        let copy = passage.copy_arrives_at.map(|arrives_at| Flight { arrives_at, ..flight.clone() });
-        self.launch(flight);
+        let copy = transmission.copy_arrives_at.map(|arrives_at| Flight { arrives_at, ..flight.clone() });
+        self.schedule_flight(flight);
         if let Some(mut copy) = copy {
             copy.message = self.record(Some(message), &Kind::Duplicated { from, to });
-            self.launch(copy);
+            self.schedule_flight(copy);
         }
     }
 
-    fn launch(&mut self, flight: Flight<P::Message>) {
+    fn schedule_flight(&mut self, flight: Flight<P::Message>) {
         let ends_at = flight.ends_at();
         let (slot, ticket) = self.flights.insert(flight);
         self.queue.push(ends_at, Event::Flight { slot, ticket });
@@ -55,14 +55,14 @@ impl<P: Protocol> World<P> {
     pub(super) fn end_flight(&mut self, slot: u32) {
         let flight = self.flights.take(slot);
         match flight.fate {
-            Fate::Dies { why, .. } => self.drop_message(&flight, why),
-            Fate::Arrives => self.arrive(flight),
+            DeliveryOutcome::Dies { why, .. } => self.drop_message(&flight, why),
+            DeliveryOutcome::Arrives => self.arrive(flight),
         }
     }
 
     /// Drops all messages in flight on a directed link that has just gone down.
-    pub(super) fn kill_flights(&mut self, from: Endpoint, to: Endpoint) {
-        for flight in self.flights.take_on(from, to) {
+    pub(super) fn drop_flights(&mut self, from: Endpoint, to: Endpoint) {
+        for flight in self.flights.take_all_on_link(from, to) {
             self.drop_message(&flight, DropReason::Cut);
         }
     }
@@ -72,7 +72,13 @@ impl<P: Protocol> World<P> {
     }
 
     /// Drops a message that was queued at a process which has stopped. A client's connection is reset.
-    pub(super) fn lose_held(&mut self, node: NodeId, from: Endpoint, message: RecordId, payload: &Payload<P::Message>) {
+    pub(super) fn drop_queued(
+        &mut self,
+        node: NodeId,
+        from: Endpoint,
+        message: RecordId,
+        payload: &Payload<P::Message>,
+    ) {
         self.record_drop(from, node.into(), message, payload, DropReason::Down);
         if let Payload::Request(request) = payload {
             self.send(node.into(), from, Payload::Reset { request: request.id }, message);
@@ -91,8 +97,8 @@ impl<P: Protocol> World<P> {
         self.counters.dropped += 1;
         match (from, to) {
             (Endpoint::Node(a), Endpoint::Node(b)) => {
-                self.nodes[a.slot()].waits.dropped(b, drop);
-                self.nodes[b.slot()].waits.dropped(a, drop);
+                self.nodes[a.slot()].waits.record_drop(b, drop);
+                self.nodes[b.slot()].waits.record_drop(a, drop);
             }
             (Endpoint::Client(_), _) | (_, Endpoint::Client(_)) => {
                 if let Some(request) = payload.request() {
@@ -118,9 +124,9 @@ impl<P: Protocol> World<P> {
     fn arrive_at_node(&mut self, node: NodeId, flight: Flight<P::Message>) {
         let slot = &self.nodes[node.slot()];
         if slot.status == NodeStatus::Down {
-            return self.arrive_at_nobody(node, &flight);
+            return self.arrive_at_down_node(node, &flight);
         }
-        if !slot.must_wait() {
+        if !slot.must_queue() {
             let delivered = self.record_delivery(&flight);
             return self.node_receives(node, flight.from, flight.payload, delivered);
         }
@@ -129,20 +135,20 @@ impl<P: Protocol> World<P> {
         }
         let Flight { from, to, message, payload, .. } = flight;
         self.record(Some(message), &Kind::Held { from, to });
-        self.wait_in_inbox(node, Waiting::Message { from, message, payload });
+        self.enqueue_input(node, QueuedInput::Message { from, message, payload });
     }
 
     /// The process is down, and a client is notified: its connection is refused if the process was down before the
     /// attempt was sent, and reset otherwise.
-    fn arrive_at_nobody(&mut self, node: NodeId, flight: &Flight<P::Message>) {
+    fn arrive_at_down_node(&mut self, node: NodeId, flight: &Flight<P::Message>) {
         self.drop_message(flight, DropReason::Down);
         if let Payload::Request(request) = &flight.payload {
-            let answer = if flight.refused {
+            let response = if flight.refused {
                 Payload::Reply { request: request.id, reply: Reply::Refused(Refusal::Down) }
             } else {
                 Payload::Reset { request: request.id }
             };
-            self.send(node.into(), flight.from, answer, flight.message);
+            self.send(node.into(), flight.from, response, flight.message);
         }
     }
 
@@ -151,18 +157,19 @@ impl<P: Protocol> World<P> {
         self.record_handling(from, to, message)
     }
 
+    /// Counts and records that a message is delivered to its receiver's handler.
     pub(super) fn record_handling(&mut self, from: Endpoint, to: Endpoint, message: RecordId) -> RecordId {
         self.counters.delivered += 1;
         self.record(Some(message), &Kind::Delivered { from, to })
     }
 
-    pub(super) fn on_flap(&mut self, link: u32, arming: u32) {
-        let (from, to) = self.network.ends(link);
-        let Some((is_up, next)) = self.network.link_mut(from, to).flip(self.now.time, arming) else { return };
-        self.queue.push(next, Event::Flap { link, arming });
+    pub(super) fn on_flap(&mut self, link: u32, generation: u32) {
+        let (from, to) = self.network.endpoints(link);
+        let Some((is_up, next)) = self.network.link_mut(from, to).flip(self.now.time, generation) else { return };
+        self.queue.push(next, Event::Flap { link, generation });
         self.record(None, &Kind::Flapped { from, to, is_up });
         if !is_up {
-            self.kill_flights(from, to);
+            self.drop_flights(from, to);
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{Event, Kind, NodeStatus, Payload, World};
 use crate::base::{Endpoint, NodeId, PersistToken, RecordId, SimDuration};
 use crate::protocol::{Effect, Input, Protocol};
-use crate::sim::node::{Gated, NodeSlot, Waiting};
+use crate::sim::node::{Gated, NodeSlot, QueuedInput};
 
 impl<P: Protocol> World<P> {
     /// Starts a process with the content of its disk.
@@ -47,16 +47,18 @@ impl<P: Protocol> World<P> {
         let process = slot.process.as_mut().expect("only a process that runs handles inputs");
         process.handle(now, input, &mut effects);
         for effect in effects.drain() {
-            self.carry_out(node, effect, cause);
+            self.apply_effect(node, effect, cause);
         }
         self.buffer.0 = effects;
     }
 
-    fn carry_out(&mut self, node: NodeId, effect: Effect<P>, cause: RecordId) {
+    fn apply_effect(&mut self, node: NodeId, effect: Effect<P>, cause: RecordId) {
         match effect {
-            Effect::Send { to, body, after } => self.leave(node, to.into(), Payload::Node(body), after, cause),
+            Effect::Send { to, body, after } => {
+                self.send_when_durable(node, to.into(), Payload::Node(body), after, cause)
+            }
             Effect::Reply { request, reply, after } => {
-                self.leave(node, request.client.into(), Payload::Reply { request, reply }, after, cause);
+                self.send_when_durable(node, request.client.into(), Payload::Reply { request, reply }, after, cause);
             }
             Effect::SetTimer { id, span } => self.set_timer(node, id, span),
             Effect::CancelTimer(id) => self.cancel_timer(node, id),
@@ -79,7 +81,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Sends a message immediately, or holds it back until the write that it depends on is durable.
-    fn leave(
+    fn send_when_durable(
         &mut self,
         node: NodeId,
         to: Endpoint,
@@ -98,8 +100,8 @@ impl<P: Protocol> World<P> {
         let record = self.record(Some(cause), &Kind::Persisting { node, token });
         let slot = &mut self.nodes[node.slot()];
         slot.disk.begin(token, record, change);
-        let n = slot.disk.asked;
-        slot.disk.asked += 1;
+        let n = slot.disk.writes_issued;
+        slot.disk.writes_issued += 1;
         let sync = slot.disk.sync;
         let takes = sync.constant().unwrap_or_else(|| sync.sample(slot.sync_draws.at(n)));
         // Writes become durable in order, as in a single queue.
@@ -113,19 +115,19 @@ impl<P: Protocol> World<P> {
         let slot = &mut self.nodes[node.slot()];
         let incarnation = slot.incarnation;
         let (token, record, flushes_at) = slot.disk.finish_oldest(self.now.time);
-        let must_wait = slot.must_wait();
+        let must_queue = slot.must_queue();
         if let Some(time) = flushes_at {
             self.queue.push(time, Event::Flushed { node, incarnation });
         }
-        if must_wait {
-            self.wait_in_inbox(node, Waiting::Persisted { token, record });
+        if must_queue {
+            self.enqueue_input(node, QueuedInput::Persisted { token, record });
         } else {
-            self.persisted(node, token, record);
+            self.on_persisted(node, token, record);
         }
     }
 
     /// Notifies a node that a write is durable: messages that waited for it are sent, then the handler runs.
-    fn persisted(&mut self, node: NodeId, token: PersistToken, record: RecordId) {
+    fn on_persisted(&mut self, node: NodeId, token: PersistToken, record: RecordId) {
         let cause = self.record(Some(record), &Kind::Persisted { node, token });
         let slot = &mut self.nodes[node.slot()];
         slot.durable_through = token;
@@ -142,7 +144,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Queues an input, and makes sure that a running node processes it.
-    pub(super) fn wait_in_inbox(&mut self, node: NodeId, waiting: Waiting<P>) {
+    pub(super) fn enqueue_input(&mut self, node: NodeId, waiting: QueuedInput<P>) {
         self.nodes[node.slot()].inbox.push_back(waiting);
         self.drain_inbox(node);
     }
@@ -154,28 +156,29 @@ impl<P: Protocol> World<P> {
             return;
         }
         let service = Self::draw_service(slot);
-        let ticket = slot.served;
+        let ticket = slot.service_count;
         slot.draining = Some(ticket);
-        self.queue.push(self.now.time + service, Event::Free { node, ticket });
+        self.queue.push(self.now.time + service, Event::NodeReady { node, ticket });
     }
 
     fn draw_service(slot: &mut NodeSlot<P>) -> SimDuration {
-        let n = slot.served;
-        slot.served += 1;
-        let service = slot.service;
+        let n = slot.service_count;
+        slot.service_count += 1;
+        let service = slot.service_time;
         service.constant().unwrap_or_else(|| service.sample(slot.service_draws.at(n)))
     }
 
-    pub(super) fn on_free(&mut self, node: NodeId) {
+    /// Processes the next input in the node's inbox, now that its service time is over.
+    pub(super) fn on_node_ready(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.slot()];
         let next = slot.inbox.pop_front();
         match next {
             None => {}
-            Some(Waiting::Timer(timer)) => self.fire_timer(node, timer),
-            Some(Waiting::Persisted { token, record }) => self.persisted(node, token, record),
-            Some(Waiting::Order { order, record }) => self.handle(node, Input::Order(order), record),
-            Some(Waiting::Typed { typing, record }) => self.handle(node, Input::Typed(typing), record),
-            Some(Waiting::Message { from, message, payload }) => {
+            Some(QueuedInput::Timer(timer)) => self.fire_timer(node, timer),
+            Some(QueuedInput::Persisted { token, record }) => self.on_persisted(node, token, record),
+            Some(QueuedInput::Order { order, record }) => self.handle(node, Input::Order(order), record),
+            Some(QueuedInput::Typed { typing, record }) => self.handle(node, Input::Typed(typing), record),
+            Some(QueuedInput::Message { from, message, payload }) => {
                 let delivered = self.record_handling(from, node.into(), message);
                 self.node_receives(node, from, payload, delivered);
             }

@@ -2,10 +2,10 @@
 
 use super::{Event, Halt, Kind, NodeSlot, NodeStatus, World};
 use crate::base::{Distribution, Endpoint, NodeId, RecordId, range};
-use crate::protocol::{Input, Order, Protocol, Role, Typing};
-use crate::sim::command::{Command, Wire};
+use crate::protocol::{AdminCommand, Input, Protocol, Role, Typing};
+use crate::sim::command::{Command, LinkSpec};
 use crate::sim::disk::Disk;
-use crate::sim::node::Waiting;
+use crate::sim::node::QueuedInput;
 use crate::sim::site::Site;
 
 impl<P: Protocol> World<P> {
@@ -13,38 +13,38 @@ impl<P: Protocol> World<P> {
         let (_, command) = self.config.schedule[index as usize].clone();
         // Scenarios are checked before they run. A command that is invalid even so has no effect.
         if command.check(self.node_count(), self.clients.len() as u8).is_ok() {
-            self.intervene(&command);
+            self.execute_command(&command);
         }
     }
 
-    pub(super) fn intervene(&mut self, command: &Command) {
+    pub(super) fn execute_command(&mut self, command: &Command) {
         let cause = self.record(None, &Kind::Command(command.clone()));
         self.counters.commands += 1;
         match command {
-            Command::Cut(wire) => self.set_cut(*wire, true),
-            Command::CutMany(wires) => wires.iter().for_each(|&wire| self.set_cut(wire, true)),
-            Command::Heal(wire) => self.heal(*wire),
-            Command::HealMany(wires) => wires.iter().for_each(|&wire| self.heal(wire)),
+            Command::Cut(link_spec) => self.set_cut(*link_spec, true),
+            Command::CutMany(links) => links.iter().for_each(|&link_spec| self.set_cut(link_spec, true)),
+            Command::Heal(link_spec) => self.heal(*link_spec),
+            Command::HealMany(links) => links.iter().for_each(|&link_spec| self.heal(link_spec)),
             Command::Partition { groups } => self.partition(groups),
             Command::HealAll => self.heal_all(),
             Command::Isolate(endpoint) => self.isolate(*endpoint),
-            Command::SetLink { wire, patch } => {
-                for (from, to) in wire.directed() {
+            Command::SetLink { wire: link_spec, patch } => {
+                for (from, to) in link_spec.directed() {
                     self.network.link_mut(from, to).settings_mut().apply(patch);
                 }
             }
-            Command::Flap { wire, up, down } => self.flap(*wire, *up, *down),
+            Command::Flap { wire: link_spec, up, down } => self.flap(*link_spec, *up, *down),
             Command::Crash { node, keep_some } => self.crash(*node, *keep_some, cause),
             Command::Restart(node) => self.restart(*node, cause),
             Command::Wipe(node) => self.wipe(*node, cause),
             Command::Pause(node) => self.pause(*node),
             Command::Resume(node) => self.resume(*node),
-            Command::SetService { node, service } => self.nodes[node.slot()].service = *service,
+            Command::SetService { node, service } => self.nodes[node.slot()].service_time = *service,
             Command::SetSync { node, sync } => self.nodes[node.slot()].disk.sync = *sync,
             Command::SetLying { node, flush_after } => self.nodes[node.slot()].disk.set_lying(*flush_after),
             Command::SetDrift { node, drift } => {
                 self.nodes[node.slot()].clock.set_drift(self.now.time, *drift);
-                self.move_deadlines(*node);
+                self.reschedule_timers(*node);
             }
             Command::StepWall { node, by_us } => self.nodes[node.slot()].clock.step_wall(*by_us),
             Command::Invoke { client, operation, contact } => {
@@ -55,35 +55,35 @@ impl<P: Protocol> World<P> {
             Command::Sleep { client, stops_clock } => self.sleep(*client, *stops_clock),
             Command::Wake(client) => self.wake(*client),
             Command::AddNode => self.add_node(cause),
-            Command::Order { node, order } => self.order(*node, *order, cause),
+            Command::Order { node, order } => self.deliver_admin_command(*node, *order, cause),
             Command::Type { node, typing } => self.type_at(*node, typing.clone(), cause),
             Command::Move { who, to, delays } => self.move_to(*who, to, delays),
         }
     }
 
-    /// Messages that are on their way arrive when they would have.
+    /// Moves an endpoint and updates the delays of its links. Messages already in flight keep their arrival times.
     fn move_to(&mut self, who: Endpoint, to: &Site, delays: &[(Endpoint, Distribution)]) {
         self.sites.retain(|(other, _)| *other != who);
         self.sites.push((who, to.clone()));
         for (other, delay) in delays {
-            for (from, to) in Wire::both(who, *other).directed() {
+            for (from, to) in LinkSpec::both(who, *other).directed() {
                 self.network.link_mut(from, to).settings_mut().delay = *delay;
             }
         }
     }
 
-    fn set_cut(&mut self, wire: Wire, is_cut: bool) {
-        for (from, to) in wire.directed() {
+    fn set_cut(&mut self, link_spec: LinkSpec, is_cut: bool) {
+        for (from, to) in link_spec.directed() {
             self.network.link_mut(from, to).set_cut(is_cut);
             if is_cut {
-                self.kill_flights(from, to);
+                self.drop_flights(from, to);
             }
         }
     }
 
-    fn heal(&mut self, wire: Wire) {
-        self.set_cut(wire, false);
-        for (from, to) in wire.directed() {
+    fn heal(&mut self, link_spec: LinkSpec) {
+        self.set_cut(link_spec, false);
+        for (from, to) in link_spec.directed() {
             self.network.link_mut(from, to).stop_flapping();
         }
     }
@@ -93,9 +93,9 @@ impl<P: Protocol> World<P> {
             for (other_at, other) in groups.iter().enumerate() {
                 for (&from, &to) in group.iter().flat_map(|from| other.iter().map(move |to| (from, to))) {
                     let is_link = from != to && (from.node().is_some() || to.node().is_some());
-                    match Wire::one_way(from, to) {
-                        wire if is_link && at != other_at => self.set_cut(wire, true),
-                        wire if is_link => self.heal(wire),
+                    match LinkSpec::one_way(from, to) {
+                        link_spec if is_link && at != other_at => self.set_cut(link_spec, true),
+                        link_spec if is_link => self.heal(link_spec),
                         _ => {}
                     }
                 }
@@ -104,23 +104,23 @@ impl<P: Protocol> World<P> {
     }
 
     fn heal_all(&mut self) {
-        let all: Vec<_> = self.network.iter().map(|(from, to, _)| Wire::one_way(from, to)).collect();
-        for wire in all {
-            self.heal(wire);
+        let all: Vec<_> = self.network.iter().map(|(from, to, _)| LinkSpec::one_way(from, to)).collect();
+        for link_spec in all {
+            self.heal(link_spec);
         }
     }
 
     fn isolate(&mut self, endpoint: Endpoint) {
-        for other in self.network.others(endpoint) {
-            self.set_cut(Wire::both(endpoint, other), true);
+        for other in self.network.peers(endpoint) {
+            self.set_cut(LinkSpec::both(endpoint, other), true);
         }
     }
 
-    fn flap(&mut self, wire: Wire, up: Distribution, down: Distribution) {
-        for (from, to) in wire.directed() {
-            let (arming, first) = self.network.link_mut(from, to).start_flapping(self.now.time, up, down);
-            let link = self.network.number(from, to);
-            self.queue.push(first, Event::Flap { link, arming });
+    fn flap(&mut self, link_spec: LinkSpec, up: Distribution, down: Distribution) {
+        for (from, to) in link_spec.directed() {
+            let (generation, first) = self.network.link_mut(from, to).start_flapping(self.now.time, up, down);
+            let link = self.network.link_id(from, to);
+            self.queue.push(first, Event::Flap { link, generation });
         }
     }
 
@@ -134,6 +134,7 @@ impl<P: Protocol> World<P> {
         self.stop_process(node, lost, cause);
     }
 
+    /// Draws how many unsynced writes survive a crash.
     fn draw_survivors(slot: &mut NodeSlot<P>) -> usize {
         let n = slot.crashes;
         slot.crashes += 1;
@@ -145,8 +146,8 @@ impl<P: Protocol> World<P> {
         let inbox = self.nodes[node.slot()].lose_process(self.now.time);
         self.record(Some(cause), &Kind::Stopped { node, lost_writes: lost_writes as u32 });
         for waiting in inbox {
-            if let Waiting::Message { from, message, payload } = waiting {
-                self.lose_held(node, from, message, &payload);
+            if let QueuedInput::Message { from, message, payload } = waiting {
+                self.drop_queued(node, from, message, &payload);
             }
         }
     }
@@ -182,14 +183,15 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The operator's connection is not part of the simulated network. An order that names no node goes to whoever leads at this moment.
-    /// A node that is down does not get the order.
-    fn order(&mut self, node: Option<NodeId>, order: Order, cause: RecordId) {
-        let Some(node) = node.or_else(|| P::takes_order(order)).or_else(|| self.present_leader()) else { return };
+    /// Delivers an admin command. The operator's connection is not part of the simulated network. A command that names
+    /// no node goes to the node that the protocol designates, or else to the current leader. A node that is down
+    /// doesn't get it.
+    fn deliver_admin_command(&mut self, node: Option<NodeId>, order: AdminCommand, cause: RecordId) {
+        let Some(node) = node.or_else(|| P::takes_order(order)).or_else(|| self.current_leader()) else { return };
         let slot = &self.nodes[node.slot()];
         match slot.status {
             NodeStatus::Down => {}
-            _ if slot.must_wait() => self.wait_in_inbox(node, Waiting::Order { order, record: cause }),
+            _ if slot.must_queue() => self.enqueue_input(node, QueuedInput::Order { order, record: cause }),
             NodeStatus::Up | NodeStatus::Paused => self.handle(node, Input::Order(order), cause),
         }
     }
@@ -199,13 +201,13 @@ impl<P: Protocol> World<P> {
         let slot = &self.nodes[node.slot()];
         match slot.status {
             NodeStatus::Down => {}
-            _ if slot.must_wait() => self.wait_in_inbox(node, Waiting::Typed { typing, record: cause }),
+            _ if slot.must_queue() => self.enqueue_input(node, QueuedInput::Typed { typing, record: cause }),
             NodeStatus::Up | NodeStatus::Paused => self.handle(node, Input::Typed(typing), cause),
         }
     }
 
     /// Of the running nodes that believe that they are the leader, the one with the highest epoch.
-    fn present_leader(&self) -> Option<NodeId> {
+    fn current_leader(&self) -> Option<NodeId> {
         let leads = |(node, slot): (NodeId, &NodeSlot<P>)| {
             let seen = slot.process.as_ref().filter(|_| slot.status == NodeStatus::Up)?.observe();
             (seen.role == Role::Leader).then_some((seen.epoch, node))

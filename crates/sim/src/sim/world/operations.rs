@@ -4,13 +4,13 @@
 use super::{Event, Kind, OpenOperation, Payload, World};
 use crate::base::{ClientId, Endpoint, NodeId, OpId, RecordId, RequestId};
 use crate::protocol::{Context, Operation, Protocol, Reply, Request, SessionStamp, Update, Value};
-use crate::sim::client::{AttemptEnd, Missed, Outcome, Poll};
+use crate::sim::client::{AttemptEnd, Deferred, Outcome, QuorumResponses};
 use crate::sim::waits::Drops;
 use crate::sim::workload::Pace;
 
 impl<P: Protocol> World<P> {
     pub(super) fn start_workload(&mut self, client: ClientId) {
-        self.run_holder(client, true);
+        self.set_holder_running(client, true);
         let now = self.now.time;
         let state = &mut self.clients[client.slot()];
         let Some(generator) = &mut state.generator else { return };
@@ -18,19 +18,19 @@ impl<P: Protocol> World<P> {
             return;
         }
         state.is_running = true;
-        state.run += 1;
+        state.workload_generation += 1;
         let is_closed_loop = matches!(generator.workload.pace, Pace::Closed { .. });
         if is_closed_loop && self.open.values().any(|open| open.client == client && open.is_from_workload) {
             // The end of that operation schedules the next one: starting here as well would create a second loop.
             return;
         }
         let first = generator.workload.start.max(now + generator.pause_before(state.invoked));
-        let run = state.run;
-        self.queue.push(first, Event::Invoke { client, run });
+        let run = state.workload_generation;
+        self.queue.push(first, Event::Invoke { client, generation: run });
     }
 
     pub(super) fn stop_workload(&mut self, client: ClientId) {
-        self.run_holder(client, false);
+        self.set_holder_running(client, false);
         self.clients[client.slot()].is_running = false;
     }
 
@@ -39,15 +39,15 @@ impl<P: Protocol> World<P> {
         let state = &mut self.clients[client.slot()];
         let n = state.invoked;
         let Some(generator) = &mut state.generator else { return };
-        if generator.workload.as_crowd().is_some() {
+        if generator.workload.as_pool().is_some() {
             return self.on_arrival(client);
         }
-        if !generator.goes_on(n, now, state.own.as_ref()) {
+        if !generator.has_next(n, now, state.last_script_outcome.as_ref()) {
             state.is_running = false;
             return;
         }
         let key = generator.key(n);
-        let last_seen = state.seen.get(&key).cloned().flatten();
+        let last_seen = state.last_seen.get(&key).cloned().flatten();
         let operation = generator.operation(n, key, last_seen);
         state.invoked += 1;
         if let Pace::Open { .. } = generator.workload.pace {
@@ -60,8 +60,8 @@ impl<P: Protocol> World<P> {
         let state = &mut self.clients[client.slot()];
         let Some(generator) = state.generator.as_mut().filter(|_| state.is_running) else { return };
         let due = self.now.time + generator.pause_before(state.invoked);
-        let run = state.run;
-        self.queue.push(due, Event::Invoke { client, run });
+        let run = state.workload_generation;
+        self.queue.push(due, Event::Invoke { client, generation: run });
     }
 
     pub(super) fn invoke(
@@ -72,10 +72,10 @@ impl<P: Protocol> World<P> {
         is_from_workload: bool,
         cause: Option<RecordId>,
     ) {
-        if let Some(missed) = &mut self.clients[client.slot()].missed {
-            return missed.push(Missed::Invoke { operation, contact: pinned, cause });
+        if let Some(deferred) = &mut self.clients[client.slot()].deferred {
+            return deferred.push(Deferred::Invoke { operation, contact: pinned, cause });
         }
-        self.show_token(client, &mut operation);
+        self.attach_token(client, &mut operation);
         let is_about_lock = operation.update.lock().is_some();
         let pinned = pinned.or_else(|| self.storage().filter(|_| operation.update.is_save()));
         let asks_all =
@@ -97,21 +97,21 @@ impl<P: Protocol> World<P> {
             contact: NodeId(1),
             pinned,
             session,
-            carried: None,
+            contexts_sent: None,
             is_waiting: false,
-            unknown: Vec::new(),
+            unknown_attempts: Vec::new(),
             last_refusal: None,
             record,
             is_from_workload,
             step: None,
             drops: Drops::default(),
-            asked_at: self.clients[client.slot()].clock.read(self.now.time),
-            poll: asks_all.then(Poll::default),
+            invoked_at_local: self.clients[client.slot()].clock.read(self.now.time),
+            quorum: asks_all.then(QuorumResponses::default),
         };
         self.open.insert(id, Box::new(open));
         self.attempt(id, record);
         if is_about_lock {
-            self.plan_chore(client);
+            self.schedule_lock_timer(client);
         }
     }
 
@@ -135,12 +135,12 @@ impl<P: Protocol> World<P> {
         open.attempt += 1;
         open.is_waiting = true;
         open.drops.clear();
-        open.poll = open.poll.map(|_| Poll::default());
-        let asks_all = open.poll.is_some();
+        open.quorum = open.quorum.map(|_| QuorumResponses::default());
+        let asks_all = open.quorum.is_some();
         let (id, to, from) = (open.request(), open.contact, open.client);
         let context = if P::keeps_pasts(&self.protocol) {
-            let (carried, context) = client.past.carried();
-            open.carried.get_or_insert(carried);
+            let (carried, context) = client.causal_deps.for_request();
+            open.contexts_sent.get_or_insert(carried);
             context
         } else {
             client.contexts.get(&open.operation.key).cloned().unwrap_or_default()
@@ -159,16 +159,18 @@ impl<P: Protocol> World<P> {
 
     /// A client receives a message. One about an operation that has ended has no effect.
     pub(super) fn client_receives(&mut self, from: Endpoint, payload: Payload<P::Message>, delivered: RecordId) {
-        let Some(payload) = self.count(from, payload) else { return };
+        let Some(payload) = self.tally_response(from, payload) else { return };
         match payload {
             Payload::Reply { request, reply: Reply::Done { values, context, swapped } } => {
                 self.on_done(request, values, context, swapped, delivered);
             }
             Payload::Reply { request, reply: Reply::Refused(refusal) } => {
-                self.on_refused(request, refusal, delivered);
+                self.on_rejected(request, refusal, delivered);
             }
-            Payload::Reply { request, reply: Reply::GaveUp } => self.on_broken(request, AttemptEnd::GaveUp, delivered),
-            Payload::Reset { request } => self.on_broken(request, AttemptEnd::Reset, delivered),
+            Payload::Reply { request, reply: Reply::GaveUp } => {
+                self.on_unknown_outcome(request, AttemptEnd::GaveUp, delivered)
+            }
+            Payload::Reset { request } => self.on_unknown_outcome(request, AttemptEnd::Reset, delivered),
             Payload::Node(_) | Payload::Request(_) => unreachable!("only nodes get what nodes get"),
         }
     }
@@ -184,21 +186,21 @@ impl<P: Protocol> World<P> {
         let Some(open) = self.open.get(&request.op) else { return };
         let key = open.operation.key.clone();
         let client = &mut self.clients[open.client.slot()];
-        client.is_answered();
+        client.on_success();
         if context.0.is_some() && P::keeps_pasts(&self.protocol) {
-            client.past.answered(open.carried.unwrap_or(0), context);
+            client.causal_deps.record_reply(open.contexts_sent.unwrap_or(0), context);
         } else if context.0.is_some() {
             client.contexts.insert(key.clone(), context);
         }
         let swaps = client.generator.as_ref().is_some_and(|generator| generator.workload.mix.cas > 0);
         if swaps && let Some(seen) = last_seen(&open.operation.update, &values, swapped) {
-            client.seen.insert(key, seen);
+            client.last_seen.insert(key, seen);
         }
         let cause = self.record(Some(delivered), &Kind::AttemptEnded { request, end: AttemptEnd::Answered });
-        self.end(request.op, Outcome::Ok { values, swapped }, cause);
+        self.end_operation(request.op, Outcome::Ok { values, swapped }, cause);
     }
 
-    pub(super) fn end(&mut self, op: OpId, outcome: Outcome, cause: RecordId) {
+    pub(super) fn end_operation(&mut self, op: OpId, outcome: Outcome, cause: RecordId) {
         let Some(open) = self.open.remove(&op) else { return };
         let client = &mut self.clients[open.client.slot()];
         match &outcome {
@@ -221,18 +223,18 @@ impl<P: Protocol> World<P> {
         let ended = Kind::Ended { op, outcome };
         let record = self.record(Some(cause), &ended);
         if let Kind::Ended { outcome, .. } = &ended {
-            self.on_lock_answer(&open, outcome, record);
+            self.on_lock_outcome(&open, outcome, record);
             if let Some(step) = open.step {
                 self.on_step_ended(open.client, step, outcome, record);
             }
         }
         let client = &mut self.clients[open.client.slot()];
         if let Kind::Ended { outcome, .. } = ended {
-            let is_on_errand = client.generator.as_ref().is_some_and(|generator| !generator.workload.errand.is_empty());
-            if open.is_from_workload && is_on_errand {
-                client.own = Some(outcome.clone());
+            let has_script = client.generator.as_ref().is_some_and(|generator| !generator.workload.errand.is_empty());
+            if open.is_from_workload && has_script {
+                client.last_script_outcome = Some(outcome.clone());
             }
-            client.last = Some(outcome);
+            client.last_outcome = Some(outcome);
         }
         let is_closed_loop = |pace| matches!(pace, Pace::Closed { .. });
         let generator = client.generator.as_ref();
@@ -242,7 +244,7 @@ impl<P: Protocol> World<P> {
     }
 }
 
-/// What a client knows about its key after a reply: what it read or wrote; `None` if it has learnt nothing new.
+/// What a client knows about its key after a reply: what it read or wrote; `None` if it has learned nothing new.
 fn last_seen(update: &Update, values: &[Value], swapped: bool) -> Option<Option<Value>> {
     match update {
         Update::Read | Update::ReadAt(_) => Some(values.first().cloned()),

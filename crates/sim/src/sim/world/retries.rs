@@ -1,4 +1,4 @@
-//! Attempts that a client gave up or that were refused: whether the client retries, at which node, and after which backoff. How an
+//! Attempts that timed out or were rejected: whether the client retries, at which node, and after what backoff. How an
 //! operation ends is in `operations`.
 
 use super::{Event, Kind, World};
@@ -7,13 +7,13 @@ use crate::protocol::{Protocol, Refusal};
 use crate::sim::client::{AttemptEnd, Outcome};
 
 impl<P: Protocol> World<P> {
-    pub(super) fn on_refused(&mut self, request: RequestId, refusal: Refusal, delivered: RecordId) {
+    pub(super) fn on_rejected(&mut self, request: RequestId, refusal: Refusal, delivered: RecordId) {
         let nodes = self.contact_count();
         let Some(open) = self.open.get_mut(&request.op) else { return };
         open.last_refusal = Some(refusal);
         if !(open.is_waiting && open.attempt == request.attempt) {
-            // The refusal is late, but proves that this attempt was not applied.
-            open.unknown.retain(|&attempt| attempt != request.attempt);
+            // The rejection is late, but proves that this attempt was not applied.
+            open.unknown_attempts.retain(|&attempt| attempt != request.attempt);
             return;
         }
         open.is_waiting = false;
@@ -24,7 +24,7 @@ impl<P: Protocol> World<P> {
         };
         if open.pinned.is_none() {
             let is_read = open.operation.update.is_read();
-            self.clients[open.client.slot()].move_on(open.contact, hint, nodes, is_read);
+            self.clients[open.client.slot()].fail_over(open.contact, hint, nodes, is_read);
         }
         let may_retry = !matches!(refusal, Refusal::Unsupported | Refusal::WrongType | Refusal::OldToken { .. });
         let follows_hint = hint.is_some() && open.pinned.is_none();
@@ -34,10 +34,10 @@ impl<P: Protocol> World<P> {
     }
 
     /// An attempt ended, and its outcome is unknown.
-    pub(super) fn on_broken(&mut self, request: RequestId, end: AttemptEnd, delivered: RecordId) {
+    pub(super) fn on_unknown_outcome(&mut self, request: RequestId, end: AttemptEnd, delivered: RecordId) {
         if self.open.get(&request.op).is_some_and(|open| open.is_waiting && open.attempt == request.attempt) {
             let cause = self.record(Some(delivered), &Kind::AttemptEnded { request, end });
-            self.attempt_is_unknown(request, cause);
+            self.mark_attempt_unknown(request, cause);
         }
     }
 
@@ -48,12 +48,12 @@ impl<P: Protocol> World<P> {
         let cause = self.record(Some(began), &Kind::AttemptEnded { request, end: AttemptEnd::TimedOut });
         let members: NodeSet = [contact].into_iter().collect();
         self.record(Some(cause), &Kind::WaitingFor { party: client.into(), members, drops });
-        self.point_at_waits(request, cause);
-        self.attempt_is_unknown(request, cause);
+        self.record_pending_waits(request, cause);
+        self.mark_attempt_unknown(request, cause);
     }
 
-    /// Records for each node that is waiting on behalf of this attempt which other nodes have not answered.
-    fn point_at_waits(&mut self, request: RequestId, cause: RecordId) {
+    /// For each node that is waiting on behalf of this attempt, records which other nodes have not responded.
+    fn record_pending_waits(&mut self, request: RequestId, cause: RecordId) {
         for slot in 0..self.nodes.len() {
             let Some((members, drops)) = self.nodes[slot].waits.for_request(request) else { continue };
             let party = Endpoint::Node(NodeId::from_slot(slot));
@@ -61,14 +61,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn attempt_is_unknown(&mut self, request: RequestId, cause: RecordId) {
+    fn mark_attempt_unknown(&mut self, request: RequestId, cause: RecordId) {
         let nodes = self.contact_count();
         let Some(open) = self.open.get_mut(&request.op) else { return };
         open.is_waiting = false;
-        open.unknown.push(request.attempt);
+        open.unknown_attempts.push(request.attempt);
         let client = &mut self.clients[open.client.slot()];
         if open.pinned.is_none() {
-            client.move_on(open.contact, None, nodes, open.operation.update.is_read());
+            client.fail_over(open.contact, None, nodes, open.operation.update.is_read());
         }
         let may_retry = client.config.retry.after_unknown;
         self.retry_or_end(request.op, may_retry, false, cause);
@@ -78,11 +78,11 @@ impl<P: Protocol> World<P> {
         let Some(open) = self.open.get(&op) else { return };
         let client = &mut self.clients[open.client.slot()];
         if !may_retry || open.attempt >= client.config.retry.attempts {
-            let outcome = match open.last_refusal.filter(|_| open.unknown.is_empty()) {
+            let outcome = match open.last_refusal.filter(|_| open.unknown_attempts.is_empty()) {
                 Some(refusal) => Outcome::Failed(refusal),
                 None => Outcome::Unknown,
             };
-            return self.end(op, outcome, cause);
+            return self.end_operation(op, outcome, cause);
         }
         let next = open.attempt + 1;
         let wait = if at_once { SimDuration::ZERO } else { client.draw_backoff(next) };

@@ -1,59 +1,59 @@
-//! A client that sleeps, as in a long collection of garbage or under a closed lid: it does nothing and notices nothing. What it has
-//! missed happens when it wakes, messages first.
+//! A client that is asleep, as in a long garbage collection pause or on a suspended laptop: it does nothing and notices
+//! nothing. What it missed is processed when it wakes, messages first.
 
 use super::{Event, Kind, Payload, World};
 use crate::base::{ClientId, Endpoint, RecordId};
 use crate::protocol::Protocol;
-use crate::sim::client::Missed;
+use crate::sim::client::Deferred;
 use crate::sim::flight::Flight;
 
 impl<P: Protocol> World<P> {
     pub(super) fn sleep(&mut self, client: ClientId, stops_clock: bool) {
         let state = &mut self.clients[client.slot()];
-        state.missed.get_or_insert_default();
+        state.deferred.get_or_insert_default();
         if stops_clock {
             state.clock.stop(self.now.time);
         }
-        self.plan_chore(client);
+        self.schedule_lock_timer(client);
     }
 
     pub(super) fn wake(&mut self, client: ClientId) {
         let state = &mut self.clients[client.slot()];
-        let Some(missed) = state.missed.take() else { return };
+        let Some(deferred) = state.deferred.take() else { return };
         state.clock.start(self.now.time);
-        for it in missed {
+        for it in deferred {
             match it {
-                Missed::Message { from, message, request, reply } => {
+                Deferred::Message { from, message, request, reply } => {
                     let payload = reply.map_or(Payload::Reset { request }, |reply| Payload::Reply { request, reply });
                     let delivered = self.record_handling(from, client.into(), message);
                     self.client_receives(from, payload, delivered);
                 }
-                Missed::Event(event) => self.queue.push(self.now.time, event),
-                Missed::Invoke { operation, contact, cause } => self.invoke(client, operation, contact, false, cause),
+                Deferred::Event(event) => self.queue.push(self.now.time, event),
+                Deferred::Invoke { operation, contact, cause } => self.invoke(client, operation, contact, false, cause),
             }
         }
-        self.plan_chore(client);
+        self.schedule_lock_timer(client);
     }
 
-    /// Keeps an event for later if the client that it belongs to sleeps. Returns whether it did.
-    pub(super) fn is_slept_through(&mut self, event: Event) -> bool {
+    /// Defers an event if the client that it belongs to is asleep. Returns whether it did.
+    pub(super) fn defer_if_asleep(&mut self, event: Event) -> bool {
         let client = match event {
-            Event::Invoke { client, .. } | Event::Step { client, .. } => Some(client),
+            Event::Invoke { client, .. } | Event::UserStep { client, .. } => Some(client),
             Event::Timeout { op, .. } | Event::Retry { op, .. } => self.open.get(&op).map(|open| open.client),
             _ => None,
         };
-        let missed = client.and_then(|client| self.clients[client.slot()].missed.as_mut());
-        missed.map(|missed| missed.push(Missed::Event(event))).is_some()
+        let deferred = client.and_then(|client| self.clients[client.slot()].deferred.as_mut());
+        deferred.map(|deferred| deferred.push(Deferred::Event(event))).is_some()
     }
 
     /// A message arrives at a client, or waits there until it wakes.
     pub(super) fn arrive_at_client(&mut self, client: ClientId, flight: Flight<P::Message>) {
         let Flight { from, to, message, payload, .. } = flight;
-        let (Some(missed), Some(request)) = (&mut self.clients[client.slot()].missed, payload.request()) else {
+        let (Some(deferred), Some(request)) = (&mut self.clients[client.slot()].deferred, payload.request()) else {
             return self.deliver_to_client((from, to), message, payload);
         };
         let reply = if let Payload::Reply { reply, .. } = payload { Some(reply) } else { None };
-        missed.push(Missed::Message { from, message, request, reply });
+        deferred.push(Deferred::Message { from, message, request, reply });
         self.record(Some(message), &Kind::Held { from, to });
     }
 

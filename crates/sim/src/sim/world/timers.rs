@@ -5,7 +5,7 @@
 use super::{Event, Kind, NodeStatus, World};
 use crate::base::{NodeId, SimDuration, SimTime, TimeSpan, TimerId, range};
 use crate::protocol::{Input, Protocol};
-use crate::sim::node::{Deadline, NodeSlot, Timer, Waiting};
+use crate::sim::node::{Deadline, NodeSlot, QueuedInput, Timer};
 
 impl<P: Protocol> World<P> {
     pub(super) fn set_timer(&mut self, node: NodeId, id: TimerId, span: TimeSpan) {
@@ -15,7 +15,7 @@ impl<P: Protocol> World<P> {
         let clock = slot.clock;
         let timer = slot.timer_mut(seed, node, id);
         let local = clock.read(now).monotonic + timer.draw(span);
-        timer.deadline = Some(Deadline { local, at: clock.when(local).max(now), sequence, set_at: now });
+        timer.deadline = Some(Deadline { local, at: clock.true_time_of(local).max(now), sequence, set_at: now });
         Self::forget_expired(slot, id);
         self.queue_timer(node, id);
     }
@@ -43,25 +43,26 @@ impl<P: Protocol> World<P> {
         if timer.queued.is_some_and(|queued| queued <= at) {
             return;
         }
-        timer.arming += 1;
+        timer.generation += 1;
         timer.queued = Some(at);
-        let arming = timer.arming;
-        self.queue.push_as(at, sequence, Event::Timer { node, timer: id, arming });
+        let generation = timer.generation;
+        self.queue.push_with_sequence(at, sequence, Event::Timer { node, timer: id, generation });
     }
 
     /// Whether the event at the head of the queue is the one at which the timer expires.
-    pub(super) fn is_timer_due(&self, node: NodeId, id: TimerId, arming: u32, place: (SimTime, u64)) -> bool {
+    pub(super) fn is_timer_due(&self, node: NodeId, id: TimerId, generation: u32, place: (SimTime, u64)) -> bool {
         let timer = self.nodes[node.slot()].timers.iter().find(|timer| timer.id == id);
         timer.is_some_and(|timer| {
-            timer.arming == arming && timer.deadline.is_some_and(|deadline| (deadline.at, deadline.sequence) == place)
+            timer.generation == generation
+                && timer.deadline.is_some_and(|deadline| (deadline.at, deadline.sequence) == place)
         })
     }
 
     /// The timer's event came up before its deadline, or after it was cancelled: moves the event to the deadline, or
     /// drops it.
-    pub(super) fn requeue_timer(&mut self, node: NodeId, id: TimerId, arming: u32) {
+    pub(super) fn requeue_timer(&mut self, node: NodeId, id: TimerId, generation: u32) {
         let timer = self.nodes[node.slot()].timer_mut(self.seed, node, id);
-        if timer.arming == arming {
+        if timer.generation == generation {
             timer.queued = None;
             self.queue_timer(node, id);
         }
@@ -72,8 +73,8 @@ impl<P: Protocol> World<P> {
         let timer = slot.timer_mut(self.seed, node, id);
         timer.deadline = None;
         timer.queued = None;
-        if slot.must_wait() {
-            self.wait_in_inbox(node, Waiting::Timer(id));
+        if slot.must_queue() {
+            self.enqueue_input(node, QueuedInput::Timer(id));
         } else {
             self.fire_timer(node, id);
         }
@@ -85,7 +86,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Moves all deadlines in true time, after the rate of the node's oscillator has changed.
-    pub(super) fn move_deadlines(&mut self, node: NodeId) {
+    pub(super) fn reschedule_timers(&mut self, node: NodeId) {
         let now = self.now.time;
         let slot = &mut self.nodes[node.slot()];
         if slot.status == NodeStatus::Down {
@@ -95,7 +96,7 @@ impl<P: Protocol> World<P> {
         let mut moved = Vec::new();
         for timer in &mut slot.timers {
             if let Some(deadline) = &mut timer.deadline {
-                deadline.at = clock.when(deadline.local).max(now);
+                deadline.at = clock.true_time_of(deadline.local).max(now);
                 moved.push(timer.id);
             }
         }

@@ -1,49 +1,51 @@
-//! The operator after the mending. With failover by hand, a cluster may wait for an order: a server that was told to lead forgets that
-//! when it crashes, and its order may be refused. So the operator looks again and again, and orders the server with the latest log to
-//! lead while nobody does. To find out, runs the scenario up to that time.
+//! A simulated operator for the time after healing. With manual failover a cluster may be stuck waiting for an order: a
+//! node that was told to take over forgets that when it crashes, and an order may be rejected. So the operator checks
+//! repeatedly, and promotes the node with the most up-to-date log whenever there is no primary. Each check runs the
+//! scenario up to that time.
 
 use netsplit_protocols::backup::monitors::succession;
 use netsplit_protocols::backup::node::Failover;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_sim::protocol::Order;
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
 
-use crate::mending::mended_at;
+use crate::healing::healed_at;
 
-/// How many times the operator looks.
-const LOOKS: u64 = 3;
-/// How many of the longest failover timeouts pass from one look to the next.
-const PAUSE: u64 = 3;
+/// How many times the operator checks the cluster.
+const CHECKS: u64 = 3;
+/// The time between checks, in maximum failover timeouts.
+const TIMEOUTS_BETWEEN_CHECKS: u64 = 3;
 
-/// Replaces the orders after the mending by those that this run needs.
-pub(super) fn attend(scenario: &mut Scenario) {
-    let (System::Backup(config), Some(mended_at)) = (&scenario.system, mended_at(scenario)) else { return };
+/// Replaces the orders scheduled after healing with the promotions that this run needs.
+pub(super) fn schedule_promotions(scenario: &mut Scenario) {
+    let (System::Backup(config), Some(heal_time)) = (&scenario.system, healed_at(scenario)) else { return };
     if config.failover != Failover::Manual {
         return;
     }
-    let pause = SimDuration(PAUSE * config.failover_timeout.max.0);
-    scenario.world.schedule.retain(|(time, command)| *time <= mended_at || !is_order(command));
+    let pause = SimDuration(TIMEOUTS_BETWEEN_CHECKS * config.failover_timeout.max.0);
+    scenario.world.schedule.retain(|(time, command)| *time <= heal_time || !is_order(command));
     let mut cluster = Cluster::new(scenario, scenario.seed);
-    let mut at = mended_at;
-    for _ in 0..LOOKS {
+    let mut at = heal_time;
+    for _ in 0..CHECKS {
         at += pause;
         cluster.advance(SimTime(at.0 - 1));
         let Cluster::Backup(world) = &cluster else { return };
-        if let Some(to) = succession::wanted(world) {
-            let order = Command::Order { node: None, order: Order::Transfer { to } };
-            let place = scenario.world.schedule.partition_point(|(time, _)| *time <= at);
-            scenario.world.schedule.insert(place, (at, order));
+        if let Some(to) = succession::node_to_promote(world) {
+            let order = Command::Order { node: None, order: AdminCommand::Transfer { to } };
+            let index = scenario.world.schedule.partition_point(|(time, _)| *time <= at);
+            scenario.world.schedule.insert(index, (at, order));
             cluster = Cluster::new(scenario, scenario.seed);
         }
     }
 }
 
-/// Whether an operator looks after the cluster once all is mended. Where failover is by hand, nothing can be asked of it otherwise.
-pub(super) fn is_there(scenario: &Scenario) -> bool {
-    let mended_at = mended_at(scenario).unwrap_or(scenario.until);
-    scenario.world.schedule.iter().any(|(time, command)| *time > mended_at && is_order(command))
+/// Whether any operator order is scheduled after healing. Without one, a cluster with manual failover cannot be
+/// required to recover.
+pub(super) fn has_order_after_healing(scenario: &Scenario) -> bool {
+    let heal_time = healed_at(scenario).unwrap_or(scenario.until);
+    scenario.world.schedule.iter().any(|(time, command)| *time > heal_time && is_order(command))
 }
 
 fn is_order(command: &Command) -> bool {

@@ -1,33 +1,35 @@
-//! The errors of clocks that a seed draws, and whether those of a scenario keep within its settings.
+//! Draws clock errors for a seed, and checks whether a scenario's clock errors stay within its configured bounds.
 
-use netsplit_protocols::clocked::node::{ClockedConfig, Clocks};
+use netsplit_protocols::clocked::node::{ClockKind, ClockedConfig};
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{Drift, NodeId, SimTime};
 use netsplit_sim::sim::Command;
 
 use crate::draws::Draws;
 
-/// How far a server's wall clock may be from true time, in microseconds. Hybrid clocks are bound to each other, and stop at 80 % of
-/// that. A little is left for rounding: a clock that drifts loses its fraction of a microsecond at each crash and each start.
-fn room(config: &ClockedConfig, own: NodeId, faults: &[(SimTime, Command)]) -> u64 {
+/// How far a node's wall clock may be from true time, in microseconds. For hybrid clocks the bound is on pairwise skew,
+/// and nodes stop at 80 % of it. A small margin is left for rounding: a drifting clock loses a fraction of a
+/// microsecond at each crash and each start.
+fn max_offset_us(config: &ClockedConfig, own: NodeId, faults: &[(SimTime, Command)]) -> u64 {
     let stops =
         |command: &Command| matches!(command, Command::Crash { node, .. } | Command::Wipe(node) if *node == own);
     let crashes = faults.iter().filter(|(_, command)| stops(command)).count() as u64;
     let percent = match (config.clocks, config.compare_interval) {
-        (Clocks::Intervals, _) => 100,
-        (Clocks::Hybrid, None) => 50,
-        (Clocks::Hybrid, Some(_)) => 39,
+        (ClockKind::Intervals, _) => 100,
+        (ClockKind::Hybrid, None) => 50,
+        (ClockKind::Hybrid, Some(_)) => 39,
     };
     (config.bound.0 * percent / 100).saturating_sub(4 + 2 * crashes)
 }
 
-/// For a server that follows the time master, and so does not read its own wall clock: how fast it may drift, in parts per million.
-fn fastest(config: &ClockedConfig, node: NodeId, nodes: u8) -> Option<u64> {
-    (config.has_master() && node.0 != nodes).then_some(u64::from(config.drift_bound_ppm) * 9 / 10)
+/// The maximum drift, in parts per million, for a node that follows the time master instead of its own wall clock.
+/// `None` for other nodes.
+fn max_drift_ppm(config: &ClockedConfig, node: NodeId, nodes: u8) -> Option<u64> {
+    (config.has_time_master() && node.0 != nodes).then_some(u64::from(config.drift_bound_ppm) * 9 / 10)
 }
 
-/// Steps and drifts that keep within the settings, often at their very edge. Each step is taken back by `stop`.
-pub(super) fn errors(
+/// Draws clock steps and drifts within the configured bounds, often right at the limit. Each step is undone by `stop`.
+pub(super) fn draw_clock_errors(
     draws: &mut Draws,
     config: &ClockedConfig,
     nodes: u8,
@@ -40,15 +42,15 @@ pub(super) fn errors(
     };
     let mut commands = Vec::new();
     for node in (1..=nodes).map(NodeId) {
-        let (mut room, follows) = (room(config, node, faults), fastest(config, node, nodes));
-        if follows.is_some() || draws.percent(30) {
-            room /= 2;
-            let drift = Drift(edge(draws, follows.unwrap_or(room * 1_000_000 / stop.0)) as i32);
+        let (mut budget, max_drift) = (max_offset_us(config, node, faults), max_drift_ppm(config, node, nodes));
+        if max_drift.is_some() || draws.percent(30) {
+            budget /= 2;
+            let drift = Drift(edge(draws, max_drift.unwrap_or(budget * 1_000_000 / stop.0)) as i32);
             commands.push((SimTime::ZERO, Command::SetDrift { node, drift }));
         }
         let steps = draws.pick(&[1, 1, 1, 2]);
         for _ in 0..steps {
-            let by_us = edge(draws, room / steps);
+            let by_us = edge(draws, budget / steps);
             let from = if draws.percent(60) { SimTime::ZERO } else { draws.time(SimTime::ZERO, stop) };
             let until = if draws.percent(60) { stop } else { draws.time(from, stop) };
             commands
@@ -58,8 +60,8 @@ pub(super) fn errors(
     commands
 }
 
-/// Whether no clock leaves what the settings allow, up to the scenario's end.
-pub(super) fn are_kept(scenario: &Scenario, config: &ClockedConfig) -> bool {
+/// Whether every clock stays within the configured bounds until the scenario ends.
+pub(super) fn stay_within_bounds(scenario: &Scenario, config: &ClockedConfig) -> bool {
     let nodes = scenario.world.nodes;
     (1..=nodes).map(NodeId).all(|own| {
         let (mut off, mut rate, mut since) = (0_i64, 0_i64, SimTime::ZERO);
@@ -77,7 +79,7 @@ pub(super) fn are_kept(scenario: &Scenario, config: &ClockedConfig) -> bool {
             furthest = furthest.max(drifted.unsigned_abs()).max(off.unsigned_abs());
             steepest = steepest.max(rate.unsigned_abs());
         }
-        fastest(config, own, nodes)
-            .map_or(furthest <= room(config, own, &scenario.world.schedule), |most| steepest <= most)
+        max_drift_ppm(config, own, nodes)
+            .map_or(furthest <= max_offset_us(config, own, &scenario.world.schedule), |most| steepest <= most)
     })
 }

@@ -1,5 +1,5 @@
-//! Who takes whom for dead, and since when: once all faults are repaired, nobody may do so of a running server for longer than news
-//! of it takes to arrive.
+//! Tracks failure detector suspicions: once all faults are healed, no node may suspect a running node for longer than
+//! gossip takes to spread.
 
 use std::collections::BTreeMap;
 
@@ -7,9 +7,10 @@ use netsplit_protocols::leaderless::node::{Detector, Leaderless, LeaderlessConfi
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{Kind, TraceRecord, World};
 
-/// How long news takes at most: two rounds of gossip, in each of which every node writes to every other, and a second for links
-/// and disks. In the first a node may hear what others have heard of it, and in the second it tells them otherwise.
-pub(super) fn news(config: &LeaderlessConfig, nodes: u8) -> SimDuration {
+/// The longest that gossip takes to spread: two rounds in which every node contacts every other, plus a second for
+/// links and disks. In the first round a node may learn what others believe about it, and in the second it refutes
+/// that.
+pub(super) fn gossip_spread_time(config: &LeaderlessConfig, nodes: u8) -> SimDuration {
     SimDuration(1_000_000 + 2 * u64::from(nodes) * config.gossip_interval.0)
 }
 
@@ -18,7 +19,7 @@ pub(super) fn news(config: &LeaderlessConfig, nodes: u8) -> SimDuration {
 pub(super) struct Suspicions(BTreeMap<(NodeId, NodeId), SimTime>);
 
 impl Suspicions {
-    pub(super) fn see(&mut self, record: &TraceRecord<Leaderless>) {
+    pub(super) fn observe(&mut self, record: &TraceRecord<Leaderless>) {
         match &record.kind {
             Kind::Note { node, note: LeaderlessNote::Suspects { node: other } } => {
                 self.0.insert((*node, *other), record.moment.time);
@@ -26,17 +27,17 @@ impl Suspicions {
             Kind::Note { node, note: LeaderlessNote::Trusts { node: other } } => {
                 self.0.remove(&(*node, *other));
             }
-            // A new process suspects nobody.
+            // A new process suspects no node.
             Kind::Started { node, .. } => self.0.retain(|(by, _), _| by != node),
             _ => {}
         }
     }
 
     /// Describes a suspicion of a running node by another that has lasted for too long, if there is one.
-    pub(super) fn lasting(&self, world: &World<Leaderless>, mended_at: SimTime) -> Option<String> {
+    pub(super) fn find_overdue(&self, world: &World<Leaderless>, mended_at: SimTime) -> Option<String> {
         let config = world.protocol();
         let is_up = |node: NodeId| world.node(node).is_some_and(|slot| slot.process().is_some());
-        let longest = news(config, world.nodes().count() as u8);
+        let longest = gossip_spread_time(config, world.nodes().count() as u8);
         let lasts = |since: SimTime| since.max(mended_at) + longest < world.now().time;
         let mut lasting = self.0.iter().filter(|((by, of), since)| is_up(*by) && is_up(*of) && lasts(**since));
         let ((by, of), since) = lasting.next().filter(|_| config.detector != Detector::Off)?;

@@ -9,14 +9,14 @@ use netsplit_sim::protocol::{Key, Protocol, Update, Value};
 use netsplit_sim::sim::{Outcome, World};
 
 /// The least and the greatest value that a counter may have. Additions with an unknown outcome may count or not.
-type Bounds = (i64, i64);
+type CounterBounds = (i64, i64);
 
 /// Describes a counter that is outside its bounds, if there is one.
-pub(super) fn miscounted(world: &World<Leaderless>, history: &History) -> Option<String> {
-    let bounds = bounds(world, history);
+pub(super) fn find_miscounted(world: &World<Leaderless>, history: &History) -> Option<String> {
+    let bounds = counter_bounds(world, history);
     for (node, slot) in world.nodes() {
         let Some(replica) = slot.process() else { continue };
-        for (key, (least, most)) in bounds.iter().filter(|(key, _)| replica.home(key).contains(&node)) {
+        for (key, (least, most)) in bounds.iter().filter(|(key, _)| replica.preference_list(key).contains(&node)) {
             let held = match replica.values(key).as_slice() {
                 [Value::Int(held)] => *held,
                 _ => 0,
@@ -29,9 +29,9 @@ pub(super) fn miscounted(world: &World<Leaderless>, history: &History) -> Option
     None
 }
 
-fn bounds(world: &World<Leaderless>, history: &History) -> BTreeMap<Key, Bounds> {
+fn counter_bounds(world: &World<Leaderless>, history: &History) -> BTreeMap<Key, CounterBounds> {
     let is_counter = |key: &Key| world.protocol().conflicts_of(key) == Conflicts::Counter;
-    let mut all: BTreeMap<Key, Bounds> = BTreeMap::new();
+    let mut all: BTreeMap<Key, CounterBounds> = BTreeMap::new();
     for recorded in history.operations() {
         let Update::Add(amount) = recorded.operation.update else { continue };
         let key = &recorded.operation.key;

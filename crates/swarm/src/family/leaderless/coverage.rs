@@ -2,13 +2,13 @@
 
 use std::ops::AddAssign;
 
-use netsplit_protocols::leaderless::node::{Content, Leaderless, LeaderlessNote, Way};
+use netsplit_protocols::leaderless::node::{ArrivalPath, Leaderless, LeaderlessNote, VersionContent};
 use netsplit_sim::data::MergeNote;
 use netsplit_sim::sim::{Kind, TraceRecord};
 
-macro_rules! counts {
+macro_rules! coverage_counters {
     ($($(#[doc = $doc:literal])+ $name:ident,)+) => {
-        /// Counts of what happened.
+        /// How often each notable event happened in leaderless runs.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
         pub struct ReplicaCoverage {
             $($(#[doc = $doc])+ pub $name: u64,)+
@@ -30,67 +30,67 @@ macro_rules! counts {
     };
 }
 
-counts! {
-    /// Requests refused since too few seemed alive.
+coverage_counters! {
+    /// Requests rejected because too few replicas seemed alive.
     too_few_alive,
-    /// Requests given up.
+    /// Requests that the coordinator gave up on.
     given_up,
     /// Reads that found replicas behind.
     read_repairs,
-    /// Write-backs that came to a replica.
+    /// Write-backs merged by a replica.
     write_backs,
     /// Hints kept.
     hints_kept,
-    /// Hints handed over.
+    /// Hints delivered.
     hints_delivered,
     /// Hints that were too old.
     hints_expired,
-    /// Comparisons that found a difference.
+    /// Anti-entropy exchanges that found a difference.
     trees_differed,
-    /// Versions mended by a comparison.
+    /// Versions repaired by anti-entropy.
     mended_by_comparison,
-    /// Tombstones forgotten.
+    /// Tombstones purged.
     purged,
-    /// Suspicions.
+    /// Times a failure detector suspected a node.
     suspicions,
-    /// Versions that were kept side by side.
+    /// Merges that kept concurrent versions as siblings.
     siblings,
-    /// Writes that lost against a later stamp.
+    /// Writes that lost to a later timestamp.
     lost_by_stamp,
-    /// Things that were typed in text boxes.
+    /// Text edits.
     typed,
-    /// Versions that were kept back, since what they rest on was not there.
+    /// Versions held back because their causal dependencies were missing.
     held_back,
     /// Requests that waited for what their client had seen elsewhere.
     behind,
-    /// Replicas that had lost their disks and answered again.
+    /// Replicas that caught up after losing their disks.
     caught_up,
-    /// Histories in which nothing was seen without its causes, as it had to be.
+    /// Histories checked and found causally consistent.
     histories_causal,
-    /// Histories in which every register was regular, as it had to be.
+    /// Histories checked and found regular.
     histories_regular,
-    /// Histories that could be explained by one copy of the data.
+    /// Histories checked and found linearizable.
     histories_explained,
-    /// Runs in which every counter came to what was acknowledged.
+    /// Runs in which every counter's final value matched the acknowledged additions.
     counted,
-    /// Runs in which all replicas agreed in the end, as they had to.
+    /// Runs checked for convergence in which all replicas agreed in the end.
     converged,
-    /// Runs in which every running server was taken for alive in the end, as it had to be.
+    /// Runs that ended with no running node suspected.
     all_alive,
-    /// Writes that were refused since the owner of their key was away.
+    /// Writes rejected because the key's owner was unavailable.
     owners_away,
-    /// Runs in which a write was confirmed by all its copies in the end, as it had to be.
+    /// Runs that ended with a write acknowledged by all its replicas.
     confirmed_by_all,
 }
 
 impl ReplicaCoverage {
-    pub(super) fn see(&mut self, record: &TraceRecord<Leaderless>) {
+    pub(super) fn count_record(&mut self, record: &TraceRecord<Leaderless>) {
         if let Kind::Note { note, .. } = &record.kind {
-            self.see_note(note);
+            self.count_note(note);
         }
     }
 
-    fn see_note(&mut self, note: &LeaderlessNote) {
+    fn count_note(&mut self, note: &LeaderlessNote) {
         let count = match note {
             LeaderlessNote::TooFewAlive { .. } => &mut self.too_few_alive,
             LeaderlessNote::OwnerAway { .. } => &mut self.owners_away,
@@ -113,16 +113,21 @@ impl ReplicaCoverage {
             LeaderlessNote::HeldBack { .. } => &mut self.held_back,
             LeaderlessNote::Behind { .. } => &mut self.behind,
             LeaderlessNote::Typed { .. } => &mut self.typed,
-            LeaderlessNote::Merged { way, notes, .. } => return self.see_merge(*way, notes),
+            LeaderlessNote::Merged { way, notes, .. } => return self.count_merge(*way, notes),
         };
         *count += 1;
     }
 
-    fn see_merge(&mut self, way: Way, notes: &[MergeNote<Content>]) {
+    fn count_merge(&mut self, way: ArrivalPath, notes: &[MergeNote<VersionContent>]) {
         match way {
-            Way::AntiEntropy => self.mended_by_comparison += 1,
-            Way::WriteBack => self.write_backs += 1,
-            Way::Write | Way::ReadRepair | Way::Handoff | Way::Typing | Way::Causes | Way::CatchingUp => {}
+            ArrivalPath::AntiEntropy => self.mended_by_comparison += 1,
+            ArrivalPath::WriteBack => self.write_backs += 1,
+            ArrivalPath::Write
+            | ArrivalPath::ReadRepair
+            | ArrivalPath::Handoff
+            | ArrivalPath::Typing
+            | ArrivalPath::Causes
+            | ArrivalPath::CatchingUp => {}
         }
         for note in notes {
             match note {

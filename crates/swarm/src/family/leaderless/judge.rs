@@ -1,6 +1,6 @@
-//! Judges a run of leaderless replicas: D3 to D6 at every event, convergence and correct counters at the end, progress, and,
-//! where the settings promise them, regular registers (D1), linearizability (D2), and causal order. Checks that need an
-//! assumption which the scenario breaks are skipped.
+//! Judges a leaderless run: the monitors' invariants after every event; convergence, counter values and progress at the
+//! end; and, where the settings guarantee them, regular registers, linearizability and causal consistency. Checks that
+//! need an assumption which the scenario breaks are skipped.
 
 use netsplit_check::{Consistency, Facts, History, Invariant, Verdict};
 use netsplit_protocols::leaderless::monitors::divergence;
@@ -12,80 +12,82 @@ use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Command;
 
 use super::alive::Suspicions;
-use super::counters::miscounted;
+use super::counters::find_miscounted;
 use super::coverage::ReplicaCoverage;
-use super::patience;
-use crate::mending::has_time;
+use super::recovery_time;
+use crate::healing::has_time_to_recover;
 use crate::{Coverage, Failure, FailureKind, PROBE, Trial};
 
-/// The assumptions that a scenario may keep or break.
+/// Which safety assumptions a scenario meets.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Kept {
-    /// No disk lies.
-    honest: bool,
+pub(super) struct LeaderlessAssumptions {
+    /// No disk lies about syncing.
+    honest_disks: bool,
     /// Fewer than W disks were erased, so one of the W replicas that acknowledged a write still has it. A replica that returns
     /// without its data catches up.
-    remembers: bool,
+    few_wipes: bool,
     /// No clock drifts or steps.
-    clocks: bool,
+    exact_clocks: bool,
 }
 
-impl Kept {
-    pub(super) fn by(scenario: &Scenario) -> Self {
-        let mut kept = Self { honest: true, remembers: true, clocks: true };
+impl LeaderlessAssumptions {
+    pub(super) fn met_by(scenario: &Scenario) -> Self {
+        let mut assumed = Self { honest_disks: true, few_wipes: true, exact_clocks: true };
         let mut wiped = 0_u32;
         let w = if let System::Leaderless(config) = &scenario.system { u32::from(config.w) } else { 1 };
         for (_, command) in &scenario.world.schedule {
             match command {
-                Command::SetLying { flush_after: Some(_), .. } => kept.honest = false,
+                Command::SetLying { flush_after: Some(_), .. } => assumed.honest_disks = false,
                 Command::Wipe(_) => wiped += 1,
-                Command::SetDrift { drift, .. } if *drift != Drift(0) => kept.clocks = false,
-                Command::StepWall { .. } => kept.clocks = false,
+                Command::SetDrift { drift, .. } if *drift != Drift(0) => assumed.exact_clocks = false,
+                Command::StepWall { .. } => assumed.exact_clocks = false,
                 _ => {}
             }
         }
-        kept.remembers = wiped < w;
-        kept
+        assumed.few_wipes = wiped < w;
+        assumed
     }
 
     /// One bit for each assumption.
     pub(super) fn bits(self) -> u32 {
-        [self.honest, self.remembers, self.clocks].into_iter().fold(0, |bits, is_kept| bits << 1 | u32::from(is_kept))
+        [self.honest_disks, self.few_wipes, self.exact_clocks]
+            .into_iter()
+            .fold(0, |bits, is_kept| bits << 1 | u32::from(is_kept))
     }
 }
 
 pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
     let world = report.cluster.as_leaderless().expect("a swarm of leaderless replicas runs them");
     let config = world.protocol();
-    let mut replicas = ReplicaCoverage::default();
+    let mut coverage = ReplicaCoverage::default();
     let mut suspicions = Suspicions::default();
-    let history = History::of(world.trace().iter().inspect(|record| {
-        replicas.see(record);
-        suspicions.see(record);
+    let history = History::from_trace(world.trace().iter().inspect(|record| {
+        coverage.count_record(record);
+        suspicions.observe(record);
     }));
-    let kept = Kept::by(scenario);
+    let assumed = LeaderlessAssumptions::met_by(scenario);
     let mut failures = Vec::new();
     let keeps_hints = !config.sloppy || config.hint_expiry.is_none();
-    for broken in report.broken.iter().filter(|broken| may_ask(broken.invariant, kept, keeps_hints)) {
+    for broken in report.broken.iter().filter(|broken| is_required(broken.invariant, assumed, keeps_hints)) {
         let kind = FailureKind::Invariant(broken.invariant.id().to_owned());
         failures.push(Failure { kind, at: broken.at.time, what: format!("{}: {}", broken.invariant, broken.seen) });
     }
     let at = report.end.time;
-    let has_time = has_time(scenario, patience(config, scenario.world.nodes));
-    if config.anti_entropy.is_some() && kept.honest && kept.remembers && has_time {
+    let has_time = has_time_to_recover(scenario, recovery_time(config, scenario.world.nodes));
+    if config.anti_entropy.is_some() && assumed.honest_disks && assumed.few_wipes && has_time {
         match divergence(world) {
             Some(what) => failures.push(Failure { kind: FailureKind::Diverged, at, what }),
-            None => replicas.converged += 1,
+            None => coverage.converged += 1,
         }
-        // An addition is lost if only a stand-in has counted it and its hint expires.
-        match miscounted(world, &history).filter(|_| keeps_hints) {
+        // An addition is lost if only a fallback node has counted it and its hint expires.
+        match find_miscounted(world, &history).filter(|_| keeps_hints) {
             Some(what) => failures.push(Failure { kind: FailureKind::FinalData, at, what }),
-            None => replicas.counted += u64::from(config.conflicts == Conflicts::Counter),
+            None => coverage.counted += u64::from(config.conflicts == Conflicts::Counter),
         }
     }
-    if promises_regular(scenario, config, kept, &history) {
+    if guarantees_regular(scenario, config, assumed, &history) {
         match report.cluster.verdict(Consistency::Regular) {
-            Verdict::Satisfied(_) => replicas.histories_regular += 1,
+            Verdict::Satisfied(_) => coverage.histories_regular += 1,
             Verdict::Undecided(_) => {}
             Verdict::Violated(violation) => {
                 let what = format!("a read returned neither the last write before it nor one beside it: {violation:?}");
@@ -93,9 +95,9 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
             }
         }
     }
-    if promises_one_copy(scenario, config, kept, &history) {
+    if guarantees_linearizable(scenario, config, assumed, &history) {
         match report.cluster.verdict(Consistency::Linearizable) {
-            Verdict::Satisfied(_) => replicas.histories_explained += 1,
+            Verdict::Satisfied(_) => coverage.histories_explained += 1,
             Verdict::Undecided(_) => {}
             Verdict::Violated(violation) => {
                 let what = format!("no order explains what clients were told: {violation:?}");
@@ -103,44 +105,44 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
             }
         }
     }
-    if promises_causal(scenario, config, kept, &history) {
-        let broken = without_causes(report);
-        replicas.histories_causal += u64::from(broken.is_empty());
+    if guarantees_causal(scenario, config, assumed, &history) {
+        let broken = causal_violations(report);
+        coverage.histories_causal += u64::from(broken.is_empty());
         failures.extend(broken.into_iter().map(|what| Failure { kind: FailureKind::History, at, what }));
     }
     if let Some(halt) = report.halted {
         failures.push(Failure { kind: FailureKind::Halted, at, what: halt.to_string() });
     }
-    failures.extend(what_is_not_mended(scenario, report, &suspicions, &mut replicas));
+    failures.extend(check_recovery(scenario, report, &suspicions, &mut coverage));
     Trial {
         seed: scenario.seed,
         fingerprint: report.trace_hash,
         end: report.end,
         counters: report.counters,
         coverage: Coverage::default(),
-        counts: replicas.rows(),
-        replicas,
+        counts: coverage.rows(),
+        replicas: coverage,
         failures,
         unasked: Vec::new(),
     }
 }
 
-/// Judges what must come once all faults are repaired: every running server counts as alive, and a new write is acknowledged. A
-/// scenario has a claim only where that is demanded.
-fn what_is_not_mended(
+/// Checks recovery once all faults are healed: no running node is suspected, and a new write is acknowledged. Skipped
+/// if the scenario has no progress claim.
+fn check_recovery(
     scenario: &Scenario,
     report: &RunReport,
     suspicions: &Suspicions,
-    replicas: &mut ReplicaCoverage,
+    coverage: &mut ReplicaCoverage,
 ) -> Vec<Failure> {
     let (Some(world), Some(claim)) = (report.cluster.as_leaderless(), scenario.claims.first()) else {
         return Vec::new();
     };
     let (config, at) = (world.protocol(), report.end.time);
-    let lasting = suspicions.lasting(world, claim.from);
+    let lasting = suspicions.find_overdue(world, claim.from);
     let broken = report.claims.iter().find(|claim| !claim.holds);
-    replicas.all_alive += u64::from(lasting.is_none() && config.detector != Detector::Off);
-    replicas.confirmed_by_all += u64::from(broken.is_none() && config.w == config.n);
+    coverage.all_alive += u64::from(lasting.is_none() && config.detector != Detector::Off);
+    coverage.confirmed_by_all += u64::from(broken.is_none() && config.w == config.n);
     let apart = lasting.map(|what| Failure { kind: FailureKind::Apart, at, what });
     let stuck = broken.map(|claim| {
         let what = format!("it is not so that {}", claim.name);
@@ -149,45 +151,59 @@ fn what_is_not_mended(
     apart.into_iter().chain(stuck).collect()
 }
 
-/// Whether an invariant can be demanded. D3 needs no assumption. The others need disks that do not lie, and fewer than W erased
-/// ones; D4 also needs hints that do not expire, since a stand-in may have the only copy.
-fn may_ask(invariant: Invariant, kept: Kept, keeps_hints: bool) -> bool {
+/// Whether an invariant must hold under these assumptions. Merkle tree consistency needs none, and the owner's write
+/// order only honest disks. The others also need fewer than W erased disks. No-lost-update further needs hints that do
+/// not expire, since a fallback node may hold the only replica.
+fn is_required(invariant: Invariant, assumed: LeaderlessAssumptions, keeps_hints: bool) -> bool {
     match invariant {
-        Invariant::NoLostUpdate => kept.honest && kept.remembers && keeps_hints,
-        Invariant::NeverOlder | Invariant::GraceOfTombstones => kept.honest && kept.remembers,
-        Invariant::OwnersOrder => kept.honest,
+        Invariant::NoLostUpdate => assumed.honest_disks && assumed.few_wipes && keeps_hints,
+        Invariant::NeverOlder | Invariant::GraceOfTombstones => assumed.honest_disks && assumed.few_wipes,
+        Invariant::OwnersOrder => assumed.honest_disks,
         _ => true,
     }
 }
 
 /// Whether a later write has a later timestamp, whatever the clocks say.
-fn has_order(config: &LeaderlessConfig) -> bool {
+fn has_monotonic_timestamps(config: &LeaderlessConfig) -> bool {
     config.ask_first || config.one_owner
 }
 
-/// D1 needs strict quorums that overlap, last-writer-wins with correct clocks or with writes that have an order without them, no
-/// operations but reads and writes, and clients that do not retry after an unknown outcome.
-fn promises_regular(scenario: &Scenario, config: &LeaderlessConfig, kept: Kept, history: &History) -> bool {
+/// Whether registers must be regular. That needs strict overlapping quorums, last-writer-wins with correct clocks or
+/// monotonic timestamps, only reads and writes, and clients that do not retry after an unknown outcome.
+fn guarantees_regular(
+    scenario: &Scenario,
+    config: &LeaderlessConfig,
+    assumed: LeaderlessAssumptions,
+    history: &History,
+) -> bool {
     let is_plain = |update: &Update| matches!(update, Update::Read | Update::Write(_));
     let is_register = history.operations().iter().all(|recorded| is_plain(&recorded.operation.update));
-    let is_careful = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
-    let is_kept = kept.honest && kept.remembers && (kept.clocks || has_order(config));
+    let never_retries = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
+    let is_kept =
+        assumed.honest_disks && assumed.few_wipes && (assumed.exact_clocks || has_monotonic_timestamps(config));
     let is_strict = config.quorums_overlap() && !config.sloppy && config.conflicts == Conflicts::LastWriterWins;
-    is_strict && is_kept && is_careful && is_register
+    is_strict && is_kept && never_retries && is_register
 }
 
-/// D2 needs strict quorums that overlap, blocking read repair, last-writer-wins with correct clocks or with writes that have an
-/// order without them, no tombstone that is purged, and clients that do not retry after an unknown outcome.
-fn promises_one_copy(scenario: &Scenario, config: &LeaderlessConfig, kept: Kept, history: &History) -> bool {
+/// Whether the history must be linearizable. That needs strict overlapping quorums, blocking read repair,
+/// last-writer-wins with correct clocks or monotonic timestamps, no purged tombstone, and clients that do not retry
+/// after an unknown outcome.
+fn guarantees_linearizable(
+    scenario: &Scenario,
+    config: &LeaderlessConfig,
+    assumed: LeaderlessAssumptions,
+    history: &History,
+) -> bool {
     let deletes = history.operations().iter().any(|recorded| recorded.operation.update == Update::Delete);
-    let is_forgotten = deletes && (config.tombstone_grace.0 < scenario.until.0 || !kept.clocks);
-    let is_careful = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
-    let is_kept = kept.honest && kept.remembers && (kept.clocks || has_order(config));
-    is_strict(config) && is_kept && is_careful && !is_forgotten
+    let may_purge = deletes && (config.tombstone_grace.0 < scenario.until.0 || !assumed.exact_clocks);
+    let never_retries = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
+    let is_kept =
+        assumed.honest_disks && assumed.few_wipes && (assumed.exact_clocks || has_monotonic_timestamps(config));
+    has_linearizable_settings(config) && is_kept && never_retries && !may_purge
 }
 
-/// Violations of causal order, and of the session guarantees that come with it.
-fn without_causes(report: &RunReport) -> Vec<String> {
+/// Describes violations of causal consistency and of the session guarantees that it implies.
+fn causal_violations(report: &RunReport) -> Vec<String> {
     let promises = [
         Consistency::ReadYourWrites,
         Consistency::MonotonicReads,
@@ -204,11 +220,17 @@ fn without_causes(report: &RunReport) -> Vec<String> {
     promises.into_iter().filter_map(broken).collect()
 }
 
-/// Causal order across keys and the four session guarantees need writes that carry their dependencies, and replicas that forget
-/// nothing. They also need clients that do not retry after an unknown outcome: a write that is applied twice may return after its
-/// successor. Only registers are checked: with `Union` and `Highest` a read may return a value that was not written last, and
-/// with siblings a deletion removes only what its client had read, not what it had written.
-fn promises_causal(scenario: &Scenario, config: &LeaderlessConfig, kept: Kept, history: &History) -> bool {
+/// Whether causal consistency and the four session guarantees must hold. They need writes that carry their
+/// dependencies, replicas that lose nothing, and clients that do not retry after an unknown outcome: a write that is
+/// applied twice may reappear after its successor. Only registers are checked: with `Union` and `Highest` a read may
+/// return a value that was not written last, and with siblings a deletion removes only what its client had read, not
+/// what it had written.
+fn guarantees_causal(
+    scenario: &Scenario,
+    config: &LeaderlessConfig,
+    assumed: LeaderlessAssumptions,
+    history: &History,
+) -> bool {
     let deletes = history.operations().iter().any(|recorded| recorded.operation.update == Update::Delete);
     let is_register = match config.conflicts {
         Conflicts::LastWriterWins => true,
@@ -221,12 +243,12 @@ fn promises_causal(scenario: &Scenario, config: &LeaderlessConfig, kept: Kept, h
         | Conflicts::TwoPhaseSet
         | Conflicts::LwwSet => false,
     };
-    let is_careful = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
-    config.causal && is_register && kept.honest && kept.remembers && kept.clocks && is_careful
+    let never_retries = scenario.world.clients.iter().all(|client| client.name == PROBE || !client.retry.after_unknown);
+    config.causal && is_register && assumed.honest_disks && assumed.few_wipes && assumed.exact_clocks && never_retries
 }
 
-/// Whether the settings promise linearizability.
-pub(super) fn is_strict(config: &LeaderlessConfig) -> bool {
+/// Whether the settings guarantee linearizability, given correct clocks.
+pub(super) fn has_linearizable_settings(config: &LeaderlessConfig) -> bool {
     let is_last_writer = config.conflicts == Conflicts::LastWriterWins;
     config.quorums_overlap() && !config.sloppy && config.read_repair == ReadRepair::Blocking && is_last_writer
 }

@@ -2,13 +2,13 @@
 
 use std::ops::AddAssign;
 
-use netsplit_protocols::raft::node::{Raft, RaftNote, ReadBy, StepDown};
+use netsplit_protocols::raft::node::{Raft, RaftNote, ReadGuarantee, StepDownReason};
 use netsplit_sim::sim::{Command, Kind, TraceRecord};
 use serde::Serialize;
 
-macro_rules! coverage {
+macro_rules! coverage_counters {
     ($($(#[doc = $doc:literal])+ $name:ident,)+) => {
-        /// How often things happened, in one run or many.
+        /// How often each notable event happened, in one Raft run or many.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
         pub struct Coverage {
             $($(#[doc = $doc])+ pub $name: u64,)+
@@ -30,14 +30,14 @@ macro_rules! coverage {
     };
 }
 
-coverage! {
-    /// Servers that stood for election.
+coverage_counters! {
+    /// Elections started.
     candidacies,
     /// Elections that were won.
     elections,
     /// Leaders that stepped down, or candidates that gave up.
     step_downs,
-    /// Leaders that stepped down since no majority answered.
+    /// Leaders that stepped down because no majority responded.
     quorums_lost,
     /// Leaders that were removed, and led until that was committed.
     leaders_removed,
@@ -45,58 +45,58 @@ coverage! {
     truncations,
     /// Snapshots taken.
     snapshots_taken,
-    /// Snapshots of a leader taken over.
+    /// Snapshots installed from a leader.
     snapshots_installed,
-    /// Memberships that a server took into its log, or went back to.
+    /// Configurations that a node adopted or reverted to.
     memberships,
     /// Learners that caught up and became voters.
     promotions,
-    /// Orders that were refused.
+    /// Operator orders that were rejected.
     orders_refused,
     /// Transfers of leadership begun.
     transfers,
-    /// Transfers that came to nothing.
+    /// Leadership transfers that timed out.
     transfers_failed,
-    /// Reads answered by read-index.
+    /// Reads served by read-index.
     read_index_reads,
-    /// Reads answered by lease.
+    /// Reads served under a lease.
     lease_reads,
-    /// Reads refused since the lease was over.
+    /// Reads rejected because the lease had expired.
     lease_refusals,
-    /// Reads answered by followers from what they happened to have.
+    /// Reads served from local state with no freshness guarantee.
     local_reads,
-    /// Requests that came twice and were applied once.
+    /// Duplicate requests that were applied only once.
     repeats_caught,
     /// Processes that stopped.
     crashes,
     /// Processes that started again.
     restarts,
-    /// Processes that froze.
+    /// Processes that were paused.
     pauses,
-    /// Links cut, by hand, partition or isolation.
+    /// Link cuts, partitions and isolations.
     cuts,
     /// Disks wiped.
     wipes,
     /// Clocks that began to drift.
     drifts,
-    /// Messages that died.
+    /// Messages dropped.
     messages_lost,
-    /// Messages that came twice.
+    /// Messages duplicated.
     messages_doubled,
-    /// Times that a flapping link turned over.
+    /// Times that a flapping link changed state.
     flaps,
-    /// Histories that a checker has explained by one order.
+    /// Histories found linearizable.
     histories_explained,
-    /// Histories for which its search was given up.
+    /// Histories for which the linearizability search ran out of budget.
     histories_undecided,
 }
 
 impl Coverage {
     /// Counts one record.
-    pub(super) fn see(&mut self, record: &TraceRecord<Raft>) {
+    pub(super) fn count_record(&mut self, record: &TraceRecord<Raft>) {
         match &record.kind {
-            Kind::Note { note, .. } => self.see_note(note),
-            Kind::Command(command) => self.see_command(command),
+            Kind::Note { note, .. } => self.count_note(note),
+            Kind::Command(command) => self.count_command(command),
             Kind::Started { incarnation, .. } => self.restarts += u64::from(*incarnation > 1),
             Kind::Stopped { .. } => self.crashes += 1,
             Kind::Dropped { .. } => self.messages_lost += 1,
@@ -106,12 +106,12 @@ impl Coverage {
         }
     }
 
-    fn see_note(&mut self, note: &RaftNote) {
+    fn count_note(&mut self, note: &RaftNote) {
         let count = match note {
             RaftNote::BecameCandidate { .. } => &mut self.candidacies,
             RaftNote::BecameLeader { .. } => &mut self.elections,
-            RaftNote::SteppedDown { why: StepDown::LostQuorum { .. }, .. } => &mut self.quorums_lost,
-            RaftNote::SteppedDown { why: StepDown::Removed, .. } => &mut self.leaders_removed,
+            RaftNote::SteppedDown { why: StepDownReason::LostQuorum { .. }, .. } => &mut self.quorums_lost,
+            RaftNote::SteppedDown { why: StepDownReason::Removed, .. } => &mut self.leaders_removed,
             RaftNote::SteppedDown { .. } => &mut self.step_downs,
             RaftNote::Truncated { .. } => &mut self.truncations,
             RaftNote::SnapshotTaken { .. } => &mut self.snapshots_taken,
@@ -121,9 +121,9 @@ impl Coverage {
             RaftNote::OrderRefused { .. } => &mut self.orders_refused,
             RaftNote::TransferBegun { .. } => &mut self.transfers,
             RaftNote::TransferFailed { .. } => &mut self.transfers_failed,
-            RaftNote::ReadServed { by: ReadBy::ReadIndex, .. } => &mut self.read_index_reads,
-            RaftNote::ReadServed { by: ReadBy::Lease, .. } => &mut self.lease_reads,
-            RaftNote::ReadServed { by: ReadBy::Follower | ReadBy::Nobody, .. } => &mut self.local_reads,
+            RaftNote::ReadServed { by: ReadGuarantee::ReadIndex, .. } => &mut self.read_index_reads,
+            RaftNote::ReadServed { by: ReadGuarantee::Lease, .. } => &mut self.lease_reads,
+            RaftNote::ReadServed { by: ReadGuarantee::Follower | ReadGuarantee::Nobody, .. } => &mut self.local_reads,
             RaftNote::ReadRefused { .. } => &mut self.lease_refusals,
             RaftNote::AppliedBefore { .. } => &mut self.repeats_caught,
             _ => return,
@@ -131,7 +131,7 @@ impl Coverage {
         *count += 1;
     }
 
-    fn see_command(&mut self, command: &Command) {
+    fn count_command(&mut self, command: &Command) {
         let count = match command {
             Command::Cut(_) | Command::Isolate(_) => &mut self.cuts,
             Command::Partition { groups } if groups.len() > 1 => &mut self.cuts,

@@ -3,17 +3,17 @@
 
 use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::Order;
-use netsplit_sim::sim::{Command, LinkPatch, LinkSettings, Wire};
+use netsplit_sim::protocol::AdminCommand;
+use netsplit_sim::sim::{Command, LinkPatch, LinkSettings, LinkSpec};
 
-use super::members::Members;
-use crate::Class;
+use super::members::MembershipPlan;
+use crate::FaultClass;
 use crate::draws::Draws;
-use crate::mending::all_of;
+use crate::healing::full_patch;
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
+enum RaftFaultKind {
     Cut,
     OneWay,
     Partition,
@@ -28,47 +28,58 @@ enum Kind {
     Pause,
     Slow,
     SlowDisk,
-    Drift,
-    Step,
-    Transfer,
-    Leader,
+    ClockDrift,
+    ClockStep,
+    TransferLeadership,
+    /// Makes a node the leader, then partitions, pauses or crashes it.
+    StrikeLeader,
     LyingDisk,
     WipeAndReturn,
-    FarDrift,
+    /// Clock drift beyond the configured bound.
+    ExcessiveDrift,
 }
 
 /// The kinds that any class may have.
-const SAFE: [Kind; 18] = [
-    Kind::Cut,
-    Kind::OneWay,
-    Kind::Partition,
-    Kind::Isolate,
-    Kind::CutClient,
-    Kind::Flap,
-    Kind::Loss,
-    Kind::Duplicate,
-    Kind::Delay,
-    Kind::Crash,
-    Kind::CrashAll,
-    Kind::Pause,
-    Kind::Slow,
-    Kind::SlowDisk,
-    Kind::Drift,
-    Kind::Step,
-    Kind::Transfer,
-    Kind::Leader,
+const SAFE_FAULTS: [RaftFaultKind; 18] = [
+    RaftFaultKind::Cut,
+    RaftFaultKind::OneWay,
+    RaftFaultKind::Partition,
+    RaftFaultKind::Isolate,
+    RaftFaultKind::CutClient,
+    RaftFaultKind::Flap,
+    RaftFaultKind::Loss,
+    RaftFaultKind::Duplicate,
+    RaftFaultKind::Delay,
+    RaftFaultKind::Crash,
+    RaftFaultKind::CrashAll,
+    RaftFaultKind::Pause,
+    RaftFaultKind::Slow,
+    RaftFaultKind::SlowDisk,
+    RaftFaultKind::ClockDrift,
+    RaftFaultKind::ClockStep,
+    RaftFaultKind::TransferLeadership,
+    RaftFaultKind::StrikeLeader,
 ];
 /// The kinds that break an assumption, for the hostile class only.
-const HOSTILE: [Kind; 3] = [Kind::LyingDisk, Kind::WipeAndReturn, Kind::FarDrift];
+const HOSTILE_FAULTS: [RaftFaultKind; 3] =
+    [RaftFaultKind::LyingDisk, RaftFaultKind::WipeAndReturn, RaftFaultKind::ExcessiveDrift];
 /// The kinds that strike around membership changes, when they are hardest to survive.
-const AT_CHANGES: [Kind; 8] =
-    [Kind::Cut, Kind::Partition, Kind::Isolate, Kind::Isolate, Kind::Leader, Kind::Crash, Kind::CrashAll, Kind::Pause];
+const MEMBERSHIP_CHANGE_FAULTS: [RaftFaultKind; 8] = [
+    RaftFaultKind::Cut,
+    RaftFaultKind::Partition,
+    RaftFaultKind::Isolate,
+    RaftFaultKind::Isolate,
+    RaftFaultKind::StrikeLeader,
+    RaftFaultKind::Crash,
+    RaftFaultKind::CrashAll,
+    RaftFaultKind::Pause,
+];
 /// The most faults in a seed, apart from those around membership changes.
 const FAULTS_MAX: usize = 150;
 
-/// The normal state that ending a fault restores, and the servers and clients that faults can hit.
-pub(super) struct Target<'a> {
-    pub(super) members: &'a Members,
+/// The normal state that ending a fault restores, and the nodes and clients that faults can hit.
+pub(super) struct FaultTargets<'a> {
+    pub(super) members: &'a MembershipPlan,
     pub(super) raft: &'a RaftConfig,
     pub(super) link: &'a LinkSettings,
     pub(super) sync: Distribution,
@@ -77,53 +88,67 @@ pub(super) struct Target<'a> {
     pub(super) heal_at: SimTime,
 }
 
-/// Draws the faults, as commands in no particular order. `mood` decides how many there are, and of which kinds.
-pub(super) fn faults(
-    class: Class,
-    mood: &mut Draws,
+/// Draws the faults, as commands in no particular order. `profile` decides how many there are, and of which kinds.
+pub(super) fn draw_faults(
+    class: FaultClass,
+    profile: &mut Draws,
     draws: &mut Draws,
-    target: &Target<'_>,
+    target: &FaultTargets<'_>,
 ) -> Vec<(SimTime, Command)> {
-    let chance = mood.pick(&[15, 30, 50, 70]);
-    let mut kinds: Vec<Kind> = SAFE.into_iter().filter(|_| mood.percent(chance)).collect();
+    let chance = profile.pick(&[15, 30, 50, 70]);
+    let mut kinds: Vec<RaftFaultKind> = SAFE_FAULTS.into_iter().filter(|_| profile.percent(chance)).collect();
     // Leases must be tested with drifting clocks and partitioned leaders.
-    if target.raft.reads == ReadPath::Lease && mood.percent(60) {
-        kinds.extend([Kind::Drift, Kind::Leader].into_iter().filter(|kind| !kinds.contains(kind)).collect::<Vec<_>>());
+    if target.raft.reads == ReadPath::Lease && profile.percent(60) {
+        kinds.extend(
+            [RaftFaultKind::ClockDrift, RaftFaultKind::StrikeLeader]
+                .into_iter()
+                .filter(|kind| !kinds.contains(kind))
+                .collect::<Vec<_>>(),
+        );
     }
     // Draw faults that lead to two leaders or lose unsynced writes more often: they are worth more time than the rest.
-    let telling = [Kind::Partition, Kind::CrashAll, Kind::Crash, Kind::Leader, Kind::Leader];
-    let weighty: Vec<Kind> = telling.into_iter().filter(|kind| kinds.contains(kind)).collect();
-    kinds.extend(weighty);
-    if class == Class::Hostile {
-        kinds.extend(HOSTILE.into_iter().filter(|_| mood.percent(60)));
+    let valuable = [
+        RaftFaultKind::Partition,
+        RaftFaultKind::CrashAll,
+        RaftFaultKind::Crash,
+        RaftFaultKind::StrikeLeader,
+        RaftFaultKind::StrikeLeader,
+    ];
+    let favoured: Vec<RaftFaultKind> = valuable.into_iter().filter(|kind| kinds.contains(kind)).collect();
+    kinds.extend(favoured);
+    if class == FaultClass::Hostile {
+        kinds.extend(HOSTILE_FAULTS.into_iter().filter(|_| profile.percent(60)));
     }
-    let gap = mood.any_size(20_000, 700_000);
+    let gap = profile.log_uniform(20_000, 700_000);
     // From an eighth of the minimum election timeout to eight maximum ones.
     let timeout = target.raft.election_timeout;
-    let lasts = mood.any_size(timeout.min.0 / 8, 8 * timeout.max.0);
+    let lasts = profile.log_uniform(timeout.min.0 / 8, 8 * timeout.max.0);
     let mut commands = Vec::new();
-    let bound = match (kinds.contains(&Kind::FarDrift), kinds.contains(&Kind::Drift)) {
+    let bound = match (kinds.contains(&RaftFaultKind::ExcessiveDrift), kinds.contains(&RaftFaultKind::ClockDrift)) {
         (true, _) => Some(Drift::MAX_PPM.unsigned_abs() / 2),
         (false, true) => Some(target.raft.drift_bound_ppm),
         (false, false) => None,
     };
-    if let Some(bound) = bound.filter(|_| mood.percent(60)) {
+    if let Some(bound) = bound.filter(|_| profile.percent(60)) {
         // Let clocks drift during the whole run: only that puts leases to the test.
-        let of_each =
-            target.members.lives.iter().map(|life| (life.from + SimDuration(1), drift(life.node, bound, mood)));
+        let of_each = target
+            .members
+            .lifetimes
+            .iter()
+            .map(|life| (life.from + SimDuration(1), draw_drift(life.node, bound, profile)));
         commands.extend(of_each);
-        kinds.retain(|kind| !matches!(kind, Kind::Drift | Kind::FarDrift));
+        kinds.retain(|kind| !matches!(kind, RaftFaultKind::ClockDrift | RaftFaultKind::ExcessiveDrift));
     }
-    if mood.percent(70) {
+    if profile.percent(70) {
         for &(ordered_at, node) in &target.members.changes {
-            let (before, after) = (draws.any_size(20, 50_000), draws.any_size(20, 50_000));
+            let (before, after) = (draws.log_uniform(20, 50_000), draws.log_uniform(20, 50_000));
             let is_before = draws.percent(50);
             let at = if is_before { SimTime(ordered_at.0.saturating_sub(before.0)) } else { ordered_at + after };
-            let mended_at = at + SimDuration(draws.range(lasts.0 / 8, 2 * lasts.0));
-            let strike = Strike { at, mended_at, there: target.members.at(at), target };
-            let Some(other) = strike.one(draws) else { continue };
-            let struck = if strike.there.contains(&node) { node } else { other };
-            strike.carry_out(draws.pick(&AT_CHANGES), struck, draws, &mut commands);
+            let healed_at = at + SimDuration(draws.range(lasts.0 / 8, 2 * lasts.0));
+            let strike = FaultWindow { at, healed_at, nodes: target.members.nodes_at(at), target };
+            let Some(other) = strike.pick_node(draws) else { continue };
+            let struck = if strike.nodes.contains(&node) { node } else { other };
+            strike.inject(draws.pick(&MEMBERSHIP_CHANGE_FAULTS), struck, draws, &mut commands);
         }
     }
     let mut at = target.start;
@@ -132,129 +157,141 @@ pub(super) fn faults(
         if at >= target.heal_at || kinds.is_empty() {
             break;
         }
-        let mended_at = at + SimDuration(draws.range(lasts.0 / 8, 2 * lasts.0));
+        let healed_at = at + SimDuration(draws.range(lasts.0 / 8, 2 * lasts.0));
         let kind = draws.pick(&kinds);
-        let strike = Strike { at, mended_at, there: target.members.at(at), target };
-        let Some(node) = strike.one(draws) else { continue };
-        strike.carry_out(kind, node, draws, &mut commands);
+        let strike = FaultWindow { at, healed_at, nodes: target.members.nodes_at(at), target };
+        let Some(node) = strike.pick_node(draws) else { continue };
+        strike.inject(kind, node, draws, &mut commands);
     }
     commands.retain(|(time, _)| *time < target.heal_at);
     commands
 }
 
-/// One fault: when it starts and ends, and which servers exist then.
-struct Strike<'a> {
+/// One fault: when it starts and is healed, and which nodes exist then.
+struct FaultWindow<'a> {
     at: SimTime,
-    mended_at: SimTime,
-    there: Vec<NodeId>,
-    target: &'a Target<'a>,
+    healed_at: SimTime,
+    nodes: Vec<NodeId>,
+    target: &'a FaultTargets<'a>,
 }
 
-type Commands = Vec<(SimTime, Command)>;
+type TimedCommands = Vec<(SimTime, Command)>;
 
-impl Strike<'_> {
-    fn carry_out(&self, kind: Kind, node: NodeId, draws: &mut Draws, out: &mut Commands) {
+impl FaultWindow<'_> {
+    fn inject(&self, kind: RaftFaultKind, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         match kind {
-            Kind::Cut | Kind::OneWay | Kind::CutClient | Kind::Flap => self.cut(kind, draws, out),
-            Kind::Partition => self.partition(draws, out),
-            Kind::Isolate => {
-                out.push((self.at, Command::Isolate(node.into())));
-                out.push((self.mended_at, self.rejoin(node)));
+            RaftFaultKind::Cut | RaftFaultKind::OneWay | RaftFaultKind::CutClient | RaftFaultKind::Flap => {
+                self.cut_link(kind, draws, out)
             }
-            Kind::Loss | Kind::Duplicate | Kind::Delay => self.weather(kind, draws, out),
-            Kind::Crash => self.crash(node, draws, out),
-            Kind::CrashAll => {
-                for &node in &self.there {
+            RaftFaultKind::Partition => self.partition(draws, out),
+            RaftFaultKind::Isolate => {
+                out.push((self.at, Command::Isolate(node.into())));
+                out.push((self.healed_at, self.rejoin(node)));
+            }
+            RaftFaultKind::Loss | RaftFaultKind::Duplicate | RaftFaultKind::Delay => {
+                self.degrade_link(kind, draws, out)
+            }
+            RaftFaultKind::Crash => self.crash(node, draws, out),
+            RaftFaultKind::CrashAll => {
+                for &node in &self.nodes {
                     self.crash(node, draws, out);
                 }
             }
-            Kind::Pause => self.both(Command::Pause(node), Command::Resume(node), out),
-            Kind::Leader => self.leader(node, draws, out),
-            Kind::Transfer => out.push((self.at, Command::Order { node: None, order: Order::Transfer { to: node } })),
-            Kind::WipeAndReturn => {
-                out.push((self.at, Command::Wipe(node)));
-                self.restart(node, self.mended_at, out);
+            RaftFaultKind::Pause => self.schedule(Command::Pause(node), Command::Resume(node), out),
+            RaftFaultKind::StrikeLeader => self.strike_leader(node, draws, out),
+            RaftFaultKind::TransferLeadership => {
+                out.push((self.at, Command::Order { node: None, order: AdminCommand::Transfer { to: node } }))
             }
-            Kind::Slow | Kind::SlowDisk | Kind::Drift | Kind::Step | Kind::LyingDisk | Kind::FarDrift => {
-                self.hamper(kind, node, draws, out);
+            RaftFaultKind::WipeAndReturn => {
+                out.push((self.at, Command::Wipe(node)));
+                self.restart(node, self.healed_at, out);
+            }
+            RaftFaultKind::Slow
+            | RaftFaultKind::SlowDisk
+            | RaftFaultKind::ClockDrift
+            | RaftFaultKind::ClockStep
+            | RaftFaultKind::LyingDisk
+            | RaftFaultKind::ExcessiveDrift => {
+                self.degrade_node(kind, node, draws, out);
             }
         }
     }
 
-    /// Transfers leadership to a server, if possible, and then strikes it: partitions it with at most one companion while clients
-    /// reach both sides, pauses it, crashes it, or cuts its incoming links.
-    fn leader(&self, node: NodeId, draws: &mut Draws, out: &mut Commands) {
-        out.push((self.at, Command::Order { node: None, order: Order::Transfer { to: node } }));
-        let at = self.at + draws.any_size(5_000, 400_000);
-        let mended_at = self.mended_at.max(at + SimDuration(1));
-        let struck = Strike { at, mended_at, there: self.there.clone(), target: self.target };
+    /// Transfers leadership to a node, if possible, and then hits it: partitions it with at most one companion while
+    /// clients reach both sides, pauses it, crashes it, or cuts its incoming links.
+    fn strike_leader(&self, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
+        out.push((self.at, Command::Order { node: None, order: AdminCommand::Transfer { to: node } }));
+        let at = self.at + draws.log_uniform(5_000, 400_000);
+        let healed_at = self.healed_at.max(at + SimDuration(1));
+        let struck = FaultWindow { at, healed_at, nodes: self.nodes.clone(), target: self.target };
         match draws.range(0, 7) {
-            0..=4 => struck.part_from_others(node, draws, out),
-            5 => struck.both(Command::Pause(node), Command::Resume(node), out),
+            0..=4 => struck.partition_off(node, draws, out),
+            5 => struck.schedule(Command::Pause(node), Command::Resume(node), out),
             6 => struck.crash(node, draws, out),
             _ => {
-                for &other in self.there.iter().filter(|other| **other != node) {
-                    let wire = Wire::one_way(other, node);
-                    struck.both(Command::Cut(wire), Command::Heal(wire), out);
+                for &other in self.nodes.iter().filter(|other| **other != node) {
+                    let wire = LinkSpec::one_way(other, node);
+                    struck.schedule(Command::Cut(wire), Command::Heal(wire), out);
                 }
             }
         }
     }
 
-    fn part_from_others(&self, node: NodeId, draws: &mut Draws, out: &mut Commands) {
+    fn partition_off(&self, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         let mut side = vec![Endpoint::from(node)];
-        if let Some(friend) = self.one(draws).filter(|friend| *friend != node && self.there.len() > 3) {
-            side.push(friend.into());
+        if let Some(companion) = self.pick_node(draws).filter(|companion| *companion != node && self.nodes.len() > 3) {
+            side.push(companion.into());
         }
         let is_beyond = |other: &Endpoint| !side.contains(other);
-        let others: Vec<Endpoint> = self.there.iter().map(|&other| Endpoint::from(other)).filter(is_beyond).collect();
+        let others: Vec<Endpoint> = self.nodes.iter().map(|&other| Endpoint::from(other)).filter(is_beyond).collect();
         let whole = Command::Partition { groups: vec![side.iter().chain(&others).copied().collect()] };
-        self.both(Command::Partition { groups: vec![side, others] }, whole, out);
+        self.schedule(Command::Partition { groups: vec![side, others] }, whole, out);
     }
 
-    fn one(&self, draws: &mut Draws) -> Option<NodeId> {
-        (!self.there.is_empty()).then(|| draws.pick(&self.there))
+    fn pick_node(&self, draws: &mut Draws) -> Option<NodeId> {
+        (!self.nodes.is_empty()).then(|| draws.pick(&self.nodes))
     }
 
-    fn both(&self, strike: Command, mend: Command, out: &mut Commands) {
+    /// Schedules `strike` at the start of the window and `heal` at its end.
+    fn schedule(&self, strike: Command, heal: Command, out: &mut TimedCommands) {
         out.push((self.at, strike));
-        out.push((self.mended_at, mend));
+        out.push((self.healed_at, heal));
     }
 
-    /// Two different servers.
-    fn pair(&self, draws: &mut Draws) -> Option<(NodeId, NodeId)> {
-        if self.there.len() < 2 {
+    /// Picks two different nodes.
+    fn pick_pair(&self, draws: &mut Draws) -> Option<(NodeId, NodeId)> {
+        if self.nodes.len() < 2 {
             return None;
         }
-        let from = draws.range(0, self.there.len() as u64 - 1) as usize;
-        let step = draws.range(1, self.there.len() as u64 - 1) as usize;
-        Some((self.there[from], self.there[(from + step) % self.there.len()]))
+        let from = draws.range(0, self.nodes.len() as u64 - 1) as usize;
+        let step = draws.range(1, self.nodes.len() as u64 - 1) as usize;
+        Some((self.nodes[from], self.nodes[(from + step) % self.nodes.len()]))
     }
 
-    fn cut(&self, kind: Kind, draws: &mut Draws, out: &mut Commands) {
-        let Some((from, to)) = self.pair(draws) else { return };
+    fn cut_link(&self, kind: RaftFaultKind, draws: &mut Draws, out: &mut TimedCommands) {
+        let Some((from, to)) = self.pick_pair(draws) else { return };
         let wire = match kind {
-            Kind::OneWay => Wire::one_way(from, to),
-            Kind::CutClient if self.target.clients > 0 => {
+            RaftFaultKind::OneWay => LinkSpec::one_way(from, to),
+            RaftFaultKind::CutClient if self.target.clients > 0 => {
                 let client = ClientId(draws.range(0, u64::from(self.target.clients) - 1) as u8);
-                Wire::both(client, to)
+                LinkSpec::both(client, to)
             }
-            _ if kind == Kind::Flap && draws.percent(50) => Wire::one_way(from, to),
-            _ => Wire::both(from, to),
+            _ if kind == RaftFaultKind::Flap && draws.percent(50) => LinkSpec::one_way(from, to),
+            _ => LinkSpec::both(from, to),
         };
-        if kind == Kind::Flap {
-            let (up, down) = (draws.any_size(2_000, 300_000), draws.any_size(2_000, 300_000));
-            let (up, down) = (draws.lengths(up), draws.lengths(down));
-            return self.both(Command::Flap { wire, up, down }, Command::Heal(wire), out);
+        if kind == RaftFaultKind::Flap {
+            let (up, down) = (draws.log_uniform(2_000, 300_000), draws.log_uniform(2_000, 300_000));
+            let (up, down) = (draws.distribution(up), draws.distribution(down));
+            return self.schedule(Command::Flap { wire, up, down }, Command::Heal(wire), out);
         }
-        self.both(Command::Cut(wire), Command::Heal(wire), out);
+        self.schedule(Command::Cut(wire), Command::Heal(wire), out);
     }
 
-    /// Partitions the servers into two or three groups. Clients reach all groups, or each belongs to one of them.
-    fn partition(&self, draws: &mut Draws, out: &mut Commands) {
-        let sides = if self.there.len() > 2 && draws.percent(15) { 3 } else { 2 };
+    /// Partitions the nodes into two or three groups. Clients reach all groups, or each belongs to one of them.
+    fn partition(&self, draws: &mut Draws, out: &mut TimedCommands) {
+        let sides = if self.nodes.len() > 2 && draws.percent(15) { 3 } else { 2 };
         let mut groups: Vec<Vec<Endpoint>> = vec![Vec::new(); sides];
-        for &node in &self.there {
+        for &node in &self.nodes {
             groups[draws.range(0, sides as u64 - 1) as usize].push(node.into());
         }
         if draws.percent(50) {
@@ -264,66 +301,68 @@ impl Strike<'_> {
         }
         groups.retain(|group| !group.is_empty());
         let whole = Command::Partition { groups: vec![groups.concat()] };
-        self.both(Command::Partition { groups }, whole, out);
+        self.schedule(Command::Partition { groups }, whole, out);
     }
 
     /// Ends an isolation: a partition with a single group heals all links within it.
     fn rejoin(&self, node: NodeId) -> Command {
-        let others = self.there.iter().filter(|other| **other != node).map(|&other| Endpoint::from(other));
+        let others = self.nodes.iter().filter(|other| **other != node).map(|&other| Endpoint::from(other));
         let clients = (0..self.target.clients).map(|client| Endpoint::from(ClientId(client)));
         Command::Partition { groups: vec![std::iter::once(node.into()).chain(others).chain(clients).collect()] }
     }
 
-    fn weather(&self, kind: Kind, draws: &mut Draws, out: &mut Commands) {
-        let Some((from, to)) = self.pair(draws) else { return };
-        let wire = if draws.percent(50) { Wire::one_way(from, to) } else { Wire::both(from, to) };
+    fn degrade_link(&self, kind: RaftFaultKind, draws: &mut Draws, out: &mut TimedCommands) {
+        let Some((from, to)) = self.pick_pair(draws) else { return };
+        let wire = if draws.percent(50) { LinkSpec::one_way(from, to) } else { LinkSpec::both(from, to) };
         let patch = match kind {
-            Kind::Loss => LinkPatch { loss_ppm: Some(draws.range(10_000, 700_000) as u32), ..LinkPatch::default() },
-            Kind::Duplicate => {
+            RaftFaultKind::Loss => {
+                LinkPatch { loss_ppm: Some(draws.range(10_000, 700_000) as u32), ..LinkPatch::default() }
+            }
+            RaftFaultKind::Duplicate => {
                 LinkPatch { duplicate_ppm: Some(draws.range(10_000, 700_000) as u32), ..LinkPatch::default() }
             }
             _ => {
-                let typical = draws.any_size(1_000, 150_000);
-                let delay = Some(draws.lengths(typical));
+                let typical = draws.log_uniform(1_000, 150_000);
+                let delay = Some(draws.distribution(typical));
                 LinkPatch { delay, reorder: Some(draws.percent(60)), ..LinkPatch::default() }
             }
         };
-        let mend = Command::SetLink { wire, patch: all_of(self.target.link) };
-        self.both(Command::SetLink { wire, patch }, mend, out);
+        let heal = Command::SetLink { wire, patch: full_patch(self.target.link) };
+        self.schedule(Command::SetLink { wire, patch }, heal, out);
     }
 
-    fn crash(&self, node: NodeId, draws: &mut Draws, out: &mut Commands) {
+    fn crash(&self, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         out.push((self.at, Command::Crash { node, keep_some: draws.percent(50) }));
-        let again = SimTime(draws.range(self.at.0 + 1, self.mended_at.0.max(self.at.0 + 1)));
+        let again = SimTime(draws.range(self.at.0 + 1, self.healed_at.0.max(self.at.0 + 1)));
         self.restart(node, again, out);
     }
 
-    fn restart(&self, node: NodeId, at: SimTime, out: &mut Commands) {
+    fn restart(&self, node: NodeId, at: SimTime, out: &mut TimedCommands) {
         if self.target.members.may_start(node, at) {
             out.push((at, Command::Restart(node)));
         }
     }
 
-    fn hamper(&self, kind: Kind, node: NodeId, draws: &mut Draws, out: &mut Commands) {
-        let (strike, mend) = match kind {
-            Kind::Slow => {
-                let typical = draws.any_size(100, 8_000);
-                let service = draws.lengths(typical);
+    fn degrade_node(&self, kind: RaftFaultKind, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
+        let (strike, heal) = match kind {
+            RaftFaultKind::Slow => {
+                let typical = draws.log_uniform(100, 8_000);
+                let service = draws.distribution(typical);
                 let quick = Distribution::Constant(SimDuration::ZERO);
                 (Command::SetService { node, service }, Command::SetService { node, service: quick })
             }
-            Kind::SlowDisk => {
-                let typical = draws.any_size(1_000, 100_000);
-                let sync = draws.lengths(typical);
+            RaftFaultKind::SlowDisk => {
+                let typical = draws.log_uniform(1_000, 100_000);
+                let sync = draws.distribution(typical);
                 (Command::SetSync { node, sync }, Command::SetSync { node, sync: self.target.sync })
             }
-            Kind::Drift | Kind::FarDrift => {
-                let is_far = kind == Kind::FarDrift;
+            RaftFaultKind::ClockDrift | RaftFaultKind::ExcessiveDrift => {
+                let is_far = kind == RaftFaultKind::ExcessiveDrift;
                 let bound = if is_far { Drift::MAX_PPM.unsigned_abs() } else { self.target.raft.drift_bound_ppm };
-                (drift(node, bound, draws), Command::SetDrift { node, drift: Drift(0) })
+                (draw_drift(node, bound, draws), Command::SetDrift { node, drift: Drift(0) })
             }
-            Kind::LyingDisk => {
-                let flush_after = Some(draws.any_size(1_000, 2_000_000));
+            RaftFaultKind::LyingDisk => {
+                let flush_after = Some(draws.log_uniform(1_000, 2_000_000));
                 (Command::SetLying { node, flush_after }, Command::SetLying { node, flush_after: None })
             }
             _ => {
@@ -331,12 +370,12 @@ impl Strike<'_> {
                 (Command::StepWall { node, by_us }, Command::StepWall { node, by_us: -by_us })
             }
         };
-        self.both(strike, mend, out);
+        self.schedule(strike, heal, out);
     }
 }
 
-/// Half of the drifting clocks drift by the full bound, where a lease has the least margin.
-fn drift(node: NodeId, bound: u32, draws: &mut Draws) -> Command {
+/// Draws a clock drift within `bound`. Half of the clocks drift by the full bound, where a lease has the least margin.
+fn draw_drift(node: NodeId, bound: u32, draws: &mut Draws) -> Command {
     let bound = u64::from(bound);
     let from_slowest = if draws.percent(50) { draws.pick(&[0, 2 * bound]) } else { draws.range(0, 2 * bound) };
     Command::SetDrift { node, drift: Drift(from_slowest as i32 - bound as i32) }

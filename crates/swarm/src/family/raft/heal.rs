@@ -1,36 +1,36 @@
-//! Heals the cluster: all links up with default settings, all remaining servers running at full speed, disks honest and fast,
-//! clocks without drift.
+//! Heals the cluster: all links up with default settings, all remaining nodes running at full speed, disks honest and
+//! fast, clocks without drift.
 
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, SimDuration};
-use netsplit_sim::sim::{Command, DiskSettings, LinkSettings, Wire};
+use netsplit_sim::sim::{Command, DiskSettings, LinkSettings, LinkSpec};
 
-use super::members::Members;
-use crate::mending::all_of;
+use super::members::MembershipPlan;
+use crate::healing::full_patch;
 
 /// The commands that end the remaining faults, in their order. Only what a fault or the drawn settings can have changed is reset.
 pub(super) fn heal(
-    members: &Members,
+    members: &MembershipPlan,
     clients: u8,
     (link, sync): (&LinkSettings, Distribution),
     faults: &[&Command],
 ) -> Vec<Command> {
     let quiet = LinkSettings::default();
     let mut commands = vec![Command::HealAll];
-    let mut wires: Vec<Wire> = Vec::new();
+    let mut links: Vec<LinkSpec> = Vec::new();
     if *link == quiet {
         for command in faults {
             if let Command::SetLink { wire, .. } = command
-                && !wires.contains(wire)
+                && !links.contains(wire)
             {
-                wires.push(*wire);
+                links.push(*wire);
             }
         }
     } else {
-        wires = every_wire(members, clients);
+        links = every_link(members, clients);
     }
-    commands.extend(wires.into_iter().map(|wire| Command::SetLink { wire, patch: all_of(&quiet) }));
+    commands.extend(links.into_iter().map(|wire| Command::SetLink { wire, patch: full_patch(&quiet) }));
     let disk = DiskSettings::default();
-    for life in &members.lives {
+    for life in &members.lifetimes {
         let node = life.node;
         let was = |test: fn(&Command) -> Option<NodeId>| faults.iter().any(|command| test(command) == Some(node));
         if was(|command| if let Command::SetService { node, .. } = command { Some(*node) } else { None }) {
@@ -52,16 +52,16 @@ pub(super) fn heal(
             commands.push(Command::Resume(node));
         }
     }
-    commands.extend(members.staying().map(Command::Restart));
+    commands.extend(members.unwiped_nodes().map(Command::Restart));
     commands
 }
 
-fn every_wire(members: &Members, clients: u8) -> Vec<Wire> {
-    let nodes: Vec<NodeId> = members.lives.iter().map(|life| life.node).collect();
-    let mut wires = Vec::new();
+fn every_link(members: &MembershipPlan, clients: u8) -> Vec<LinkSpec> {
+    let nodes: Vec<NodeId> = members.lifetimes.iter().map(|life| life.node).collect();
+    let mut links = Vec::new();
     for (at, &node) in nodes.iter().enumerate() {
-        wires.extend(nodes[at + 1..].iter().map(|&other| Wire::both(node, other)));
-        wires.extend((0..clients).map(|client| Wire::both(Endpoint::from(ClientId(client)), node)));
+        links.extend(nodes[at + 1..].iter().map(|&other| LinkSpec::both(node, other)));
+        links.extend((0..clients).map(|client| LinkSpec::both(Endpoint::from(ClientId(client)), node)));
     }
-    wires
+    links
 }

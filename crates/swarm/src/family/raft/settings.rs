@@ -1,21 +1,21 @@
-//! Draws the cluster of a seed: the number of servers, Raft's settings, and the links.
+//! Draws the cluster of a seed: the number of nodes, Raft's settings, and the links.
 
 use netsplit_protocols::raft::node::{Breaks, FollowerReads, RaftConfig, ReadPath};
 use netsplit_sim::base::{SimDuration, TimeSpan};
 use netsplit_sim::sim::LinkSettings;
 
-use crate::Class;
-use crate::draws::{Draws, Topic};
+use crate::FaultClass;
+use crate::draws::{DrawTopic, Draws};
 
-/// The initial number of servers. Three and five are the usual sizes, and so the most frequent; of two servers, a majority needs
-/// both.
-pub(super) fn nodes(draws: &mut Draws) -> u8 {
+/// Draws the initial number of nodes. Three and five are the usual sizes, and so the most frequent; with two nodes, a
+/// majority needs both.
+pub(super) fn draw_node_count(draws: &mut Draws) -> u8 {
     draws.pick(&[1, 2, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7])
 }
 
 /// Raft's settings, drawn independently, except that a lease needs leader stickiness.
-pub(super) fn raft(draws: &mut Draws, breaks: Breaks) -> RaftConfig {
-    let shortest = draws.length(SimDuration::from_millis(60), SimDuration::from_millis(300));
+pub(super) fn draw_config(draws: &mut Draws, breaks: Breaks) -> RaftConfig {
+    let shortest = draws.duration(SimDuration::from_millis(60), SimDuration::from_millis(300));
     let spread = SimDuration(shortest.0 * draws.range(20, 200) / 100);
     let longest = SimDuration(shortest.0 + spread.0);
     let reads = draws.pick(&[ReadPath::Log, ReadPath::ReadIndex, ReadPath::ReadIndex, ReadPath::Lease]);
@@ -50,7 +50,7 @@ pub(super) fn raft(draws: &mut Draws, breaks: Breaks) -> RaftConfig {
         locks: None,
     };
     if draws.percent(60) {
-        raft.snapshot_after = Some(draws.any_size(2, 100).0 as u32);
+        raft.snapshot_after = Some(draws.log_uniform(2, 100).0 as u32);
     }
     if reads == ReadPath::Lease && draws.percent(20) {
         raft.lease_length = Some(SimDuration(raft.longest_safe_lease().0 / draws.range(1, 3)));
@@ -58,26 +58,27 @@ pub(super) fn raft(draws: &mut Draws, breaks: Breaks) -> RaftConfig {
     raft
 }
 
-/// Where followers may answer at once and leaders check their quorum, lets half of the seeds answer only with a leader.
-pub(super) fn follower_reads(class: Class, seed: u32, raft: &mut RaftConfig) {
+/// Where followers serve local reads and check-quorum is on, switches half of the seeds to serving them only with a
+/// leader.
+pub(super) fn maybe_require_leader_for_reads(class: FaultClass, seed: u32, raft: &mut RaftConfig) {
     let is_possible = raft.follower_reads == FollowerReads::Local && raft.check_quorum;
-    if is_possible && Draws::new(class, seed, Topic::Reads).percent(50) {
+    if is_possible && Draws::new(class, seed, DrawTopic::FollowerReads).percent(50) {
         raft.follower_reads = FollowerReads::WithLeader;
     }
 }
 
-/// Lets the leaders of half of the seeds write their own disks first.
-pub(super) fn own_disk(class: Class, seed: u32, raft: &mut RaftConfig) {
-    raft.own_disk_first = Draws::new(class, seed, Topic::OwnDisk).percent(50);
+/// Turns on `own_disk_first` for half of the seeds.
+pub(super) fn draw_own_disk_first(class: FaultClass, seed: u32, raft: &mut RaftConfig) {
+    raft.own_disk_first = Draws::new(class, seed, DrawTopic::OwnDisk).percent(50);
 }
 
 /// The normal settings of links, without faults: the default, or random delay, loss, duplication and reordering.
-pub(super) fn link(draws: &mut Draws, raft: &RaftConfig) -> LinkSettings {
+pub(super) fn draw_link(draws: &mut Draws, raft: &RaftConfig) -> LinkSettings {
     if draws.percent(40) {
         return LinkSettings::default();
     }
-    let typical = draws.any_size(50, raft.election_timeout.min.0 / 8);
-    let delay = draws.lengths(typical);
+    let typical = draws.log_uniform(50, raft.election_timeout.min.0 / 8);
+    let delay = draws.distribution(typical);
     let loss_ppm = if draws.percent(40) { draws.range(100, 50_000) as u32 } else { 0 };
     let duplicate_ppm = if draws.percent(40) { draws.range(100, 100_000) as u32 } else { 0 };
     LinkSettings { delay, loss_ppm, duplicate_ppm, reorder: draws.percent(40) }

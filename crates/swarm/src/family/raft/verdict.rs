@@ -1,4 +1,4 @@
-//! Judges a run: invariants, limits, progress, the clients' history, and whether the servers agree. Checks that need an
+//! Judges a run: invariants, limits, progress, the clients' history, and whether the nodes agree. Checks that need an
 //! assumption which the scenario breaks are skipped.
 
 use netsplit_check::{Facts, History};
@@ -10,21 +10,21 @@ use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{Command, NodeStatus};
 
 use super::coverage::Coverage;
-use super::{patience, together};
-use crate::history::{self, Judgement};
-use crate::mending::{has_time, still_missing};
+use super::{convergence, recovery_time};
+use crate::healing::{has_time_to_recover, run_until_converged};
+use crate::history::{self, HistoryVerdict};
 use crate::{Failure, FailureKind, probe_of};
 
-/// The assumptions that a scenario may keep or break.
+/// Which of Raft's safety assumptions a scenario meets, or a check needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assumptions {
-    /// No disk reports a write as durable that is not, and no server returns under its old id after its disk was wiped.
+    /// No disk reports a write as durable that is not, and no node returns under its old id after its disk was wiped.
     pub disks: bool,
     /// No clock runs faster or slower than the drift bound allows.
     pub clocks: bool,
 }
 
-/// The assumptions that a scenario keeps, judging by its commands.
+/// The assumptions that a scenario meets, judging by its commands.
 #[must_use]
 pub fn assumptions(scenario: &Scenario) -> Assumptions {
     let raft = scenario.system.as_raft().expect("a swarm of Raft runs Raft");
@@ -42,9 +42,10 @@ pub fn assumptions(scenario: &Scenario) -> Assumptions {
     found
 }
 
-/// The assumptions that each invariant needs. R2 and R10 need none: R2 concerns a single process and its own log, R10 what a
-/// single process answers and counts.
-const ROWS: [(&str, Assumptions); 13] = [
+/// The assumptions that each invariant needs, by invariant id. Leader append-only needs none, since it concerns one
+/// process and its own log. Nor do the pre-vote and check-quorum rules, which concern what one process sends and
+/// counts.
+const INVARIANT_ASSUMPTIONS: [(&str, Assumptions); 13] = [
     ("R1", Assumptions { disks: true, clocks: false }),
     ("R2", Assumptions { disks: false, clocks: false }),
     ("R3", Assumptions { disks: true, clocks: false }),
@@ -61,16 +62,16 @@ const ROWS: [(&str, Assumptions); 13] = [
 ];
 
 impl Assumptions {
-    /// Whether everything that a check needs is kept.
-    fn allow(self, rests_on: Self) -> bool {
-        (self.disks || !rests_on.disks) && (self.clocks || !rests_on.clocks)
+    /// Whether these assumptions include all the `required` ones.
+    fn satisfy(self, required: Self) -> bool {
+        (self.disks || !required.disks) && (self.clocks || !required.clocks)
     }
 }
 
 /// The assumptions that an invariant needs; all of them if the table does not list it.
-fn rests_on(id: &str) -> Assumptions {
-    let row = ROWS.iter().find(|(known, _)| *known == id);
-    row.map_or(Assumptions { disks: true, clocks: true }, |(_, rests_on)| *rests_on)
+fn required_assumptions(id: &str) -> Assumptions {
+    let row = INVARIANT_ASSUMPTIONS.iter().find(|(known, _)| *known == id);
+    row.map_or(Assumptions { disks: true, clocks: true }, |(_, required)| *required)
 }
 
 /// Judges a complete run. The worst failure comes first.
@@ -80,43 +81,45 @@ pub(super) fn judge(
     history: &History,
     coverage: &mut Coverage,
 ) -> Vec<Failure> {
-    let kept = assumptions(scenario);
+    let assumed = assumptions(scenario);
     let mut failures = Vec::new();
     for broken in &report.broken {
         let name = broken.invariant.to_string();
         let id = name.split(' ').next().unwrap_or_default().to_owned();
-        if kept.allow(rests_on(&id)) {
+        if assumed.satisfy(required_assumptions(&id)) {
             let kind = FailureKind::Invariant(id);
             failures.push(Failure { kind, at: broken.at.time, what: format!("{name}: {}", broken.seen) });
         }
     }
-    if kept.disks {
-        failures.extend(judge_agreement(report, history));
+    if assumed.disks {
+        failures.extend(check_agreement(report, history));
     }
-    failures.extend(judge_history(scenario, kept, (report, history), coverage));
+    failures.extend(check_history(scenario, assumed, (report, history), coverage));
     if let Some(halt) = report.halted {
         failures.push(Failure { kind: FailureKind::Halted, at: report.end.time, what: halt.to_string() });
     }
-    failures.extend(judge_progress(scenario, report));
+    failures.extend(check_progress(scenario, report));
     failures
 }
 
-/// Once all is mended, a write must be acknowledged, and all live members must have it and hear each other. Only scenarios of classes
-/// that demand it have a claim.
-fn judge_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
+/// After healing, a write must be acknowledged, and all live members must have it and be in contact. Only scenarios of
+/// classes that demand progress have a claim.
+fn check_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
     probe_of(&scenario.world.clients).filter(|_| has_majority(report) && !report.claims.is_empty())?;
     if let Some(claim) = report.claims.iter().find(|claim| !claim.holds) {
         let what = format!("it is not so that {}", claim.name);
         return Some(Failure { kind: FailureKind::NoProgress, at: report.end.time, what });
     }
-    // A removed server that does not know of its removal may disturb the others again and again, so one good moment is enough.
+    // A removed node that does not know of its removal may disrupt the others repeatedly, so converging at one moment
+    // is enough.
     let step = scenario.system.as_raft()?.heartbeat_interval;
-    let (kind, what) = still_missing(&report.cluster, step, scenario.until, together::missing)?;
+    let (kind, what) = run_until_converged(&report.cluster, step, scenario.until, convergence::unmet_condition)?;
     Some(Failure { kind, at: scenario.until, what })
 }
 
-/// Whether a majority of the current configuration is up. That is the one of the most up-to-date log, except for learners' logs:
-/// a removed server may still have an older configuration. Every drawn seed ends with a majority; a reduced scenario may not.
+/// Whether a majority of the current configuration is up. That is the configuration in the most up-to-date non-learner
+/// log, since a removed node may still have an older one. Every generated scenario ends with a majority; a reduced one
+/// may not.
 fn has_majority(report: &RunReport) -> bool {
     let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
     let up: NodeSet = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
@@ -126,13 +129,13 @@ fn has_majority(report: &RunReport) -> bool {
     acting.is_some_and(|acting| acting.quorum().is_reached_by(up))
 }
 
-/// Servers that have applied the same number of entries must hold the same data.
-fn judge_agreement(report: &RunReport, history: &History) -> Option<Failure> {
+/// Nodes that have applied the same number of entries must hold the same data.
+fn check_agreement(report: &RunReport, history: &History) -> Option<Failure> {
     let cluster = &report.cluster;
     let mut keys: Vec<&Key> = history.operations().iter().map(|recorded| &recorded.operation.key).collect();
     netsplit_sim::base::sort(&mut keys);
     keys.dedup();
-    let applied = |node: NodeId| cluster.observation(node).map(|seen| (node, seen.applied_index));
+    let applied = |node: NodeId| cluster.observation(node).map(|observation| (node, observation.applied_index));
     let nodes: Vec<(NodeId, u64)> = cluster.nodes().into_iter().filter_map(applied).collect();
     for (at, &(node, index)) in nodes.iter().enumerate() {
         for &(other, _) in nodes[at + 1..].iter().filter(|(_, other)| *other == index) {
@@ -146,24 +149,24 @@ fn judge_agreement(report: &RunReport, history: &History) -> Option<Failure> {
     None
 }
 
-/// Checks the clients' history, but only if the scenario promises linearizability.
-fn judge_history(
+/// Checks the clients' history, but only if the scenario guarantees linearizability.
+fn check_history(
     scenario: &Scenario,
-    kept: Assumptions,
+    assumed: Assumptions,
     (report, history): (&RunReport, &History),
     coverage: &mut Coverage,
 ) -> Option<Failure> {
     let raft = scenario.system.as_raft().expect("a swarm of Raft runs Raft");
-    if !promises_linearizability(scenario, raft, kept) {
+    if !guarantees_linearizable(scenario, raft, assumed) {
         return None;
     }
     match history::judge(scenario, report, history) {
-        Judgement::Explained => coverage.histories_explained += 1,
-        Judgement::Undecided => coverage.histories_undecided += 1,
-        Judgement::Wrong { at, what } => return Some(Failure { kind: FailureKind::History, at, what }),
-        // The leader that has what was acknowledged may be down before.
-        Judgement::WrongData if !has_time(scenario, patience(raft)) => {}
-        Judgement::WrongData => {
+        HistoryVerdict::Linearizable => coverage.histories_explained += 1,
+        HistoryVerdict::Undecided => coverage.histories_undecided += 1,
+        HistoryVerdict::Violated { at, what } => return Some(Failure { kind: FailureKind::History, at, what }),
+        // Without enough recovery time, the leader that has the acknowledged writes may still be down.
+        HistoryVerdict::WrongFinalData if !has_time_to_recover(scenario, recovery_time(raft)) => {}
+        HistoryVerdict::WrongFinalData => {
             let what = "no order of what was acknowledged explains what the cluster holds in the end".to_owned();
             return Some(Failure { kind: FailureKind::FinalData, at: report.end.time, what });
         }
@@ -173,32 +176,34 @@ fn judge_history(
 
 /// Whether the clients' history must be linearizable: no local reads at followers, no retries after an unknown outcome without a
 /// session, honest disks, and for lease reads clocks within the drift bound.
-fn promises_linearizability(scenario: &Scenario, raft: &RaftConfig, kept: Assumptions) -> bool {
+fn guarantees_linearizable(scenario: &Scenario, raft: &RaftConfig, assumed: Assumptions) -> bool {
     let workloads = scenario.world.clients.iter().filter(|client| client.workload.is_some());
-    let is_careful = workloads.clone().all(|client| client.session || !client.retry.after_unknown);
+    let retries_safely = workloads.clone().all(|client| client.session || !client.retry.after_unknown);
     let clocks_matter = raft.reads == ReadPath::Lease;
-    is_careful && kept.disks && (kept.clocks || !clocks_matter) && !raft.follower_reads.may_be_old()
+    retries_safely && assumed.disks && (assumed.clocks || !clocks_matter) && !raft.follower_reads.may_be_stale()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Class, draw};
+    use crate::{FaultClass, draw};
     use netsplit_protocols::raft::node::Breaks;
     use netsplit_session::session::run_scenario;
 
     #[test]
     fn only_the_hostile_class_breaks_assumptions() {
-        let kept = |class| (0..300).map(move |seed| assumptions(&draw(class, seed, Breaks::NONE)));
-        assert!(kept(Class::Safe).chain(kept(Class::Wipe)).all(|kept| kept.disks && kept.clocks));
-        let hostile: Vec<Assumptions> = kept(Class::Hostile).collect();
-        assert!(hostile.iter().any(|kept| !kept.disks) && hostile.iter().any(|kept| !kept.clocks));
+        let assumed = |class| (0..300).map(move |seed| assumptions(&draw(class, seed, Breaks::NONE)));
+        assert!(
+            assumed(FaultClass::Safe).chain(assumed(FaultClass::Wipe)).all(|assumed| assumed.disks && assumed.clocks)
+        );
+        let hostile: Vec<Assumptions> = assumed(FaultClass::Hostile).collect();
+        assert!(hostile.iter().any(|assumed| !assumed.disks) && hostile.iter().any(|assumed| !assumed.clocks));
     }
 
     /// Progress is checked only if a majority is up, so a seed that ends without one would test nothing.
     #[test]
     fn every_seed_ends_with_a_majority() {
-        for class in [Class::Safe, Class::Wipe] {
+        for class in [FaultClass::Safe, FaultClass::Wipe] {
             for seed in 0..100 {
                 let scenario = draw(class, seed, Breaks::NONE);
                 let report = run_scenario(&scenario, seed, scenario.until, |_| true);
@@ -208,10 +213,14 @@ mod tests {
     }
 
     #[test]
-    fn what_rests_on_a_broken_assumption_is_not_asked_for() {
+    fn invariants_that_need_a_broken_assumption_are_skipped() {
         let lying = Assumptions { disks: false, clocks: true };
-        assert!(!lying.allow(rests_on("R1")) && lying.allow(rests_on("R10")) && !lying.allow(rests_on("R99")));
+        assert!(
+            !lying.satisfy(required_assumptions("R1"))
+                && lying.satisfy(required_assumptions("R10"))
+                && !lying.satisfy(required_assumptions("R99"))
+        );
         let drifting = Assumptions { disks: true, clocks: false };
-        assert!(drifting.allow(rests_on("R1")) && !drifting.allow(rests_on("R12")));
+        assert!(drifting.satisfy(required_assumptions("R1")) && !drifting.satisfy(required_assumptions("R12")));
     }
 }

@@ -1,34 +1,34 @@
-//! Texts for primary/backup replication: timers, messages and decisions.
+//! Descriptions of primary/backup timers, messages and notes.
 
 use netsplit_protocols::backup::node::grant::GrantRefusal;
 use netsplit_protocols::backup::node::{
-    Backup, BackupMessage, BackupNote, COPY_TIMER, COPY_WAIT, Content, Copy, Entry, HAND_OVER_TIMER, Position,
-    SESSION_TIMER, STAND_TIMER, SYNC_TIMER,
+    Backup, BackupMessage, BackupNote, Entry, EntryBatch, EntryContent, FAILOVER_TIMER, LogPosition, REPLICATION_TIMER,
+    REPLICATION_WAIT, SESSION_TIMER, SWITCHOVER_TIMER, SYNC_TIMER,
 };
 use netsplit_sim::base::{TimerId, WaitId};
 
 use crate::describe::{Describe, Names, Vocabulary, count, list};
-use crate::family::raft::words::order_refusal;
+use crate::family::raft::words::admin_rejection_reason;
 
 impl Vocabulary for Backup {
-    fn timer(timer: TimerId) -> &'static str {
+    fn timer_name(timer: TimerId) -> &'static str {
         match timer {
-            COPY_TIMER => "copy timer",
-            STAND_TIMER => "failover timer",
+            REPLICATION_TIMER => "copy timer",
+            FAILOVER_TIMER => "failover timer",
             SYNC_TIMER => "semi-sync timer",
-            HAND_OVER_TIMER => "hand-over timer",
+            SWITCHOVER_TIMER => "hand-over timer",
             SESSION_TIMER => "session timer",
             TimerId(_) => "timer",
         }
     }
 
-    fn is_routine(timer: TimerId) -> bool {
-        matches!(timer, COPY_TIMER | SESSION_TIMER)
+    fn is_routine_timer(timer: TimerId) -> bool {
+        matches!(timer, REPLICATION_TIMER | SESSION_TIMER)
     }
 
-    fn wait(wait: WaitId) -> String {
+    fn describe_wait(wait: WaitId) -> String {
         match wait.kind {
-            COPY_WAIT => format!("copies of write {}", wait.number),
+            REPLICATION_WAIT => format!("copies of write {}", wait.number),
             _ => format!("grants of epoch {}", wait.number),
         }
     }
@@ -36,43 +36,43 @@ impl Vocabulary for Backup {
 
 impl Describe for BackupMessage {
     fn describe(&self, _: &Names<'_>) -> String {
-        about(self)
+        describe_message(self)
     }
 }
 
-fn about(message: &BackupMessage) -> String {
+fn describe_message(message: &BackupMessage) -> String {
     use BackupMessage as Message;
     match message {
-        Message::Copy(copy) => copied(copy),
+        Message::Copy(copy) => describe_replication(copy),
         Message::Have { through, .. } => format!("answer: it has {}", count(*through, "write", "writes")),
         Message::Differs { after, .. } => format!("answer: its log differs after write {after}"),
         Message::Newer { epoch } => format!("refusal: epoch {epoch} has begun"),
-        Message::Stand(ask) => format!("request for epoch {}, {}", ask.epoch, ends(ask.end)),
+        Message::Stand(ask) => format!("request for epoch {}, {}", ask.epoch, describe_log_end(ask.end)),
         Message::Grant { epoch, is_granted: true, .. } => format!("grant of epoch {epoch}"),
         Message::Grant { epoch, known, .. } => format!("no grant of epoch {epoch}: it knows epoch {known}"),
         Message::TakeOver { epoch } => format!("request to take over, from the primary of epoch {epoch}"),
         Message::HandOver { .. } => "an operator's request to hand over".to_owned(),
-        Message::Knowing { message, .. } => about(message),
+        Message::Knowing { message, .. } => describe_message(message),
     }
 }
 
-fn copied(copy: &Copy) -> String {
+fn describe_replication(copy: &EntryBatch) -> String {
     match &copy.entries[..] {
         [] => "question: how much do you have?".to_owned(),
-        [only] => format!("copy of write {}: {}", copy.after + 1, written(only)),
+        [only] => format!("copy of write {}: {}", copy.after + 1, describe_entry(only)),
         all => format!("copies of {} after write {}", count(all.len() as u64, "write", "writes"), copy.after),
     }
 }
 
-fn written(entry: &Entry) -> String {
+fn describe_entry(entry: &Entry) -> String {
     match &entry.content {
-        Content::Opening => format!("the start of epoch {}", entry.epoch),
-        Content::Data(data) => format!("the first data, {}", count(data.len() as u64, "key", "keys")),
-        Content::Operation(operation) => operation.to_string(),
+        EntryContent::Opening => format!("the start of epoch {}", entry.epoch),
+        EntryContent::Data(data) => format!("the first data, {}", count(data.len() as u64, "key", "keys")),
+        EntryContent::Operation(operation) => operation.to_string(),
     }
 }
 
-fn ends(end: Position) -> String {
+fn describe_log_end(end: LogPosition) -> String {
     match end.index {
         0 => "its log is empty".to_owned(),
         index => format!("its log ends with write {index} of epoch {}", end.epoch),
@@ -83,7 +83,7 @@ impl Describe for BackupNote {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
             Self::Took { index, request, .. } => format!("stores write {index}, from {}", names.client(request.client)),
-            Self::Copied { first, last } => format!("copies {}", writes(*first, *last)),
+            Self::Copied { first, last } => format!("copies {}", describe_write_range(*first, *last)),
             Self::Erased => {
                 "has lost its disk, and with it every write that no other server has. It accepts no more writes"
                     .to_owned()
@@ -118,9 +118,9 @@ impl Describe for BackupNote {
             Self::Follows { epoch, primary } => format!("follows {primary}, the primary of epoch {epoch}"),
             Self::Granted { candidate, epoch } => format!("grants epoch {epoch} to {candidate}"),
             Self::GrantRefused { candidate, epoch, why } => {
-                format!("does not grant epoch {epoch} to {candidate}: {}", refusal(*why))
+                format!("does not grant epoch {epoch} to {candidate}: {}", describe_grant_refusal(*why))
             }
-            Self::Cut { first, last, confirmed } => cut(*first, *last, *confirmed),
+            Self::Cut { first, last, confirmed } => describe_truncation(*first, *last, *confirmed),
             Self::HandsOver { to } => format!(
                 "accepts no more writes, and hands over to {to} as soon as {to} has \
                                                everything"
@@ -129,7 +129,7 @@ impl Describe for BackupNote {
             Self::OutOfTouch { request } => {
                 format!("refuses {}: too few backups have answered lately", names.client(request.client))
             }
-            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", order_refusal(*why)),
+            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", admin_rejection_reason(*why)),
             Self::InSync { nodes } if nodes.len() == 1 => "waits for no backup from now on: none keeps up".to_owned(),
             Self::InSync { nodes } => format!("waits from now on until all of {} have a write", list(nodes.iter())),
             Self::StartedEmpty => "starts empty: its data did not outlive the restart".to_owned(),
@@ -137,27 +137,27 @@ impl Describe for BackupNote {
     }
 }
 
-/// "drops writes 4 to 6, which the new primary does not have: 4 and 5 were confirmed, and are lost".
-fn cut(first: u64, last: u64, confirmed: u64) -> String {
-    let dropped = format!("drops {}, which the new primary does not have", writes(first, last));
+/// Describes a log truncation after failover, including which of the dropped writes had been acknowledged.
+fn describe_truncation(first: u64, last: u64, confirmed: u64) -> String {
+    let dropped = format!("drops {}, which the new primary does not have", describe_write_range(first, last));
     match (first + confirmed).checked_sub(1).filter(|_| confirmed > 0) {
         None => dropped,
         Some(only) if only == first && first == last => format!("{dropped}. It was confirmed, and is lost"),
         Some(only) if only == first => format!("{dropped}. Write {first} was confirmed, and is lost"),
-        Some(end) => format!("{dropped}. The confirmed {} are lost", writes(first, end)),
+        Some(end) => format!("{dropped}. The confirmed {} are lost", describe_write_range(first, end)),
     }
 }
 
-fn writes(first: u64, last: u64) -> String {
+fn describe_write_range(first: u64, last: u64) -> String {
     if first == last { format!("write {first}") } else { format!("writes {first} to {last}") }
 }
 
-fn refusal(why: GrantRefusal) -> String {
+fn describe_grant_refusal(why: GrantRefusal) -> String {
     match why {
         GrantRefusal::OldEpoch { known } => format!("it knows epoch {known}"),
         GrantRefusal::Lease { of, left } => format!("it takes {of} for the primary for another {left}"),
         GrantRefusal::LogBehind { theirs, own } => {
-            let place = |at: Position| format!("write {} of epoch {}", at.index, at.epoch);
+            let place = |at: LogPosition| format!("write {} of epoch {}", at.index, at.epoch);
             format!("the backup's log ends with {}, its own with {}", place(theirs), place(own))
         }
         GrantRefusal::NotInSync => "writes were confirmed without it".to_owned(),

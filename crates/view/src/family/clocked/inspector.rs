@@ -1,44 +1,45 @@
-//! The inspector's sheet of a server: what it knows of the time, and its part in each group.
+//! The inspector panel of a clocked node: its clock interval, and its role in each Raft group.
 
-use netsplit_protocols::clocked::node::{CLOCK_TIMER, Clocked, Stamp, Told};
+use netsplit_protocols::clocked::node::{CLOCK_TIMER, Clocked, DisplayTimestamp, Timestamp};
 use netsplit_sim::base::{NodeId, TimerId};
 use netsplit_sim::protocol::Protocol;
 
-use super::words::in_group;
-use crate::describe::length;
-use crate::inspector::{Group, Scene, Sheet, machine};
+use super::words::group_suffix;
+use crate::describe::format_duration;
+use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
 
-pub(super) fn sheet(scene: &Scene<'_, Clocked>, node: NodeId) -> Option<Sheet> {
+pub(super) fn inspect_node(scene: &InspectContext<'_, Clocked>, node: NodeId) -> Option<InspectorPage> {
     let slot = scene.world.node(node)?;
-    let mut sheet = Sheet::new(node.to_string());
+    let mut sheet = InspectorPage::new(node.to_string());
     let (it, clock) = (slot.process(), slot.clock(scene.now));
-    let mut time = Group::new("Time");
+    let mut time = InspectorSection::new("Time");
     let has_stopped = it.is_some_and(Clocked::has_stopped);
-    time.text("process", if has_stopped { "has stopped itself" } else { machine::status(slot.status()) });
+    time.add_text("process", if has_stopped { "has stopped itself" } else { machine::describe_status(slot.status()) });
     let it = it.filter(|_| !has_stopped);
     if let Some(now) = it.and_then(|it| it.interval(clock)) {
-        let [earliest, latest] = [now.earliest, now.latest].map(|l| Told(Stamp { l, c: 0 }).to_string());
+        let [earliest, latest] =
+            [now.earliest, now.latest].map(|l| DisplayTimestamp(Timestamp { l, c: 0 }).to_string());
         let is_hybrid = scene.world.protocol().is_hybrid();
-        time.text(if is_hybrid { "hybrid clock" } else { "earliest" }, earliest);
-        time.text(if is_hybrid { "window ends" } else { "latest" }, latest);
-        time.text("uncertainty", length(now.width()));
+        time.add_text(if is_hybrid { "hybrid clock" } else { "earliest" }, earliest);
+        time.add_text(if is_hybrid { "window ends" } else { "latest" }, latest);
+        time.add_text("uncertainty", format_duration(now.width()));
     }
-    sheet.add(time);
-    let mut groups = Group::new("Groups");
+    sheet.add_section(time);
+    let mut groups = InspectorSection::new("Groups");
     for (it, group) in it.into_iter().flat_map(|it| it.groups().iter().map(move |group| (it, group))) {
-        let (seen, name) = (group.raft().observe(), |what: &str| format!("{what}{}", in_group(group.id())));
-        groups.text(name("role"), format!("{}, term {}", seen.role.word(), seen.epoch));
-        groups.text(name("log"), format!("{} of {} committed", seen.commit_index, seen.last_index));
-        groups.text(name("has all writes up to"), Told(group.safe_time()).to_string());
+        let (seen, name) = (group.raft().observe(), |what: &str| format!("{what}{}", group_suffix(group.id())));
+        groups.add_text(name("role"), format!("{}, term {}", seen.role.word(), seen.epoch));
+        groups.add_text(name("log"), format!("{} of {} committed", seen.commit_index, seen.last_index));
+        groups.add_text(name("has all writes up to"), DisplayTimestamp(group.safe_time()).to_string());
         if let Some(until) = it.lease(group, clock) {
-            groups.text(name("lease until"), Told(until).to_string());
+            groups.add_text(name("lease until"), DisplayTimestamp(until).to_string());
         }
     }
-    sheet.add(groups);
+    sheet.add_section(groups);
     let timers: Vec<TimerId> = (0..=CLOCK_TIMER.0).map(TimerId).collect();
-    sheet.add(machine::timers(scene, slot, &timers));
-    sheet.add(machine::clocks(slot, scene.now));
-    sheet.add(machine::disk(slot));
-    sheet.add(machine::latest(scene, node));
+    sheet.add_section(machine::timers_section(scene, slot, &timers));
+    sheet.add_section(machine::clocks_section(slot, scene.now));
+    sheet.add_section(machine::disk_section(slot));
+    sheet.add_section(machine::recent_events_section(scene, node));
     Some(sheet)
 }

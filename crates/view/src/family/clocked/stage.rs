@@ -1,22 +1,22 @@
-//! Servers of leader groups on the stage: what each leads, and whether it has a lease for that.
+//! Clocked nodes on the stage: which groups each one leads, and whether it holds their leases.
 
-use netsplit_protocols::clocked::node::{Clocked, Group};
+use netsplit_protocols::clocked::node::{Clocked, GroupReplica};
 use netsplit_protocols::raft::node::Term;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::{Protocol, Role};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
 use crate::describe::list;
-use crate::stage::clients::unanswered;
-use crate::stage::clocks::face;
-use crate::stage::nodes::{blank, cut_links, down, oddities, short_value};
-use crate::stage::{Look, NodeFrame, SeenBy};
+use crate::stage::clients::describe_pending_request;
+use crate::stage::clocks::visible_skew;
+use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
+use crate::stage::{DisplayRole, NodeFrame, SeenBy};
 
-pub(super) fn nodes(world: &World<Clocked>, seen_by: SeenBy) -> Vec<NodeFrame> {
-    world.nodes().map(|(id, slot)| node(world, id, slot, seen_by)).collect()
+pub(super) fn node_frames(world: &World<Clocked>, seen_by: SeenBy) -> Vec<NodeFrame> {
+    world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by)).collect()
 }
 
-/// Who leads the latest term of a group, if it runs.
+/// The running leader with the highest term in the group at index `at`, and that term.
 pub(super) fn newest_leader(world: &World<Clocked>, at: usize) -> Option<(Term, NodeId)> {
     let led = |(id, slot): (NodeId, &NodeSlot<Clocked>)| {
         let group = slot.process().filter(|it| !it.has_stopped())?.groups().get(at)?;
@@ -25,51 +25,61 @@ pub(super) fn newest_leader(world: &World<Clocked>, at: usize) -> Option<(Term, 
     world.nodes().filter_map(led).max()
 }
 
-fn node(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen_by: SeenBy) -> NodeFrame {
-    if !seen_by.is_at(id.into()) {
-        let says = belief(world, id, seen_by).unwrap_or_default();
+fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen_by: SeenBy) -> NodeFrame {
+    if !seen_by.can_see(id.into()) {
+        let says = viewer_knowledge(world, id, seen_by).unwrap_or_default();
         let name = if says.is_empty() { format!("{id}, nothing known") } else { format!("{id}, {says}") };
-        return NodeFrame { is_dim: true, ..blank(id, Look::Unknown, says, name) };
+        return NodeFrame { is_hidden: true, ..blank_frame(id, DisplayRole::Unknown, says, name) };
     }
-    let Some(it) = slot.process() else { return down(world, id, seen_by) };
+    let Some(it) = slot.process() else { return down_frame(world, id, seen_by) };
     if it.has_stopped() {
-        return blank(
+        return blank_frame(
             id,
-            Look::Down,
+            DisplayRole::Down,
             "stopped itself".to_owned(),
             format!("{id}, stopped itself: its clock is far off"),
         );
     }
     let led = || it.groups().iter().filter(|group| group.leads());
-    let is_left = |group: &Group| newest_leader(world, group.id().slot()).is_some_and(|(_, newest)| newest != id);
-    let stands = it.groups().iter().any(|group| group.raft().observe().role == Role::Candidate);
-    let (look, mut says) = match leads(world, led()) {
-        Some(says) if seen_by == SeenBy::Observer && led().all(is_left) => (Look::StaleLeader, format!("says: {says}")),
-        Some(says) => (Look::Leader, says),
-        None if stands => (Look::Candidate, "candidate".to_owned()),
-        None => (Look::Follower, "follower".to_owned()),
+    let is_superseded =
+        |group: &GroupReplica| newest_leader(world, group.id().slot()).is_some_and(|(_, newest)| newest != id);
+    let is_candidate = it.groups().iter().any(|group| group.raft().observe().role == Role::Candidate);
+    let (look, mut says) = match leader_label(world, led()) {
+        Some(says) if seen_by == SeenBy::Observer && led().all(is_superseded) => {
+            (DisplayRole::StaleLeader, format!("says: {says}"))
+        }
+        Some(says) => (DisplayRole::Leader, says),
+        None if is_candidate => (DisplayRole::Candidate, "candidate".to_owned()),
+        None => (DisplayRole::Follower, "follower".to_owned()),
     };
     if led().any(|group| it.lease(group, slot.clock(world.now().time)).is_none()) {
         says += ", no lease";
     }
     let is_paused = slot.status() == NodeStatus::Paused;
     let says = if is_paused { format!("frozen, {says}") } else { says };
-    let name = format!("{id}, {says}{}", cut_links(world, id, seen_by));
-    // The wall clock of a server that follows the time master decides nothing.
-    let clock = face(world, id, seen_by).filter(|_| it.master().is_none_or(|master| master == id));
+    let name = format!("{id}, {says}{}", cut_links_suffix(world, id, seen_by));
+    // A node that syncs with the time master does not use its own wall clock.
+    let clock = visible_skew(world, id, seen_by).filter(|_| it.time_master().is_none_or(|master| master == id));
     let first = world.config().data.first().and_then(|(key, _)| it.values(key).pop());
     let value = first.map_or_else(String::new, |value| short_value(&value));
-    NodeFrame { is_paused, value, clock, oddities: oddities(slot, clock), ..blank(id, look, says, name) }
+    NodeFrame {
+        is_paused,
+        value,
+        clock_skew: clock,
+        anomalies: machine_anomalies(slot, clock),
+        ..blank_frame(id, look, says, name)
+    }
 }
 
-/// "leads x and z". A group is called by its first key among the first data, or by its number.
-fn leads<'a>(world: &World<Clocked>, groups: impl Iterator<Item = &'a Group>) -> Option<String> {
-    let name = |group: &Group| {
+/// The label of a leader: "leads x and z". A group is named after its first key in the initial data, or else by its
+/// number.
+fn leader_label<'a>(world: &World<Clocked>, groups: impl Iterator<Item = &'a GroupReplica>) -> Option<String> {
+    let name = |group: &GroupReplica| {
         let mut keys = world.config().data.iter().map(|(key, _)| key);
         let key = keys.find(|key| world.protocol().group_of(key) == group.id().slot());
         key.map_or_else(|| format!("group {}", group.id().0), ToString::to_string)
     };
-    let groups: Vec<&Group> = groups.collect();
+    let groups: Vec<&GroupReplica> = groups.collect();
     let first = groups.first()?;
     Some(match first.id().is_only() {
         true => format!("leader, term {}", first.raft().term()),
@@ -77,14 +87,14 @@ fn leads<'a>(world: &World<Clocked>, groups: impl Iterator<Item = &'a Group>) ->
     })
 }
 
-/// What one party knows about a server: another server knows which groups it leads.
-fn belief(world: &World<Clocked>, other: NodeId, seen_by: SeenBy) -> Option<String> {
+/// A label for what the viewer knows about another node, such as which groups it leads.
+fn viewer_knowledge(world: &World<Clocked>, other: NodeId, seen_by: SeenBy) -> Option<String> {
     match seen_by {
-        SeenBy::Node(eyes) => {
-            let groups = world.node(eyes)?.process()?.groups().iter();
-            leads(world, groups.filter(|group| group.raft().observe().leader == Some(other)))
+        SeenBy::Node(viewer) => {
+            let groups = world.node(viewer)?.process()?.groups().iter();
+            leader_label(world, groups.filter(|group| group.raft().observe().leader == Some(other)))
         }
-        SeenBy::Client(client) => unanswered(world, other, client),
+        SeenBy::Client(client) => describe_pending_request(world, other, client),
         SeenBy::Observer => None,
     }
 }

@@ -1,118 +1,136 @@
 //! Leaderless replicas on the stage: their data, their hints, and the nodes that they suspect.
 
-use netsplit_protocols::leaderless::node::{Leaderless, Phase};
+use netsplit_protocols::leaderless::node::{Leaderless, RequestPhase};
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
 use crate::describe::{count, list};
-use crate::map::{Awaited, Whom};
-use crate::stage::clients::unanswered;
-use crate::stage::clocks::face;
-use crate::stage::nodes::{Counted, blank, cut_links, down, oddities};
-use crate::stage::versions::{self, Holding, Part};
-use crate::stage::{Look, NodeFrame, SeenBy, Tally};
+use crate::map::{QuorumKind, WriteQuorum};
+use crate::stage::clients::describe_pending_request;
+use crate::stage::clocks::visible_skew;
+use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies};
+use crate::stage::versions::{self, Participation, ReplicaKeyState};
+use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
 /// The most keys that are spelled out under a node.
-const KEYS: usize = 2;
+const MAX_LABEL_KEYS: usize = 2;
 
-/// The most letters that fit under a node.
-const LETTERS: usize = 20;
+/// The most characters that fit under a node.
+const MAX_LABEL_CHARS: usize = 20;
 
-pub(super) fn nodes(world: &World<Leaderless>, seen_by: SeenBy) -> Vec<NodeFrame> {
-    let key = versions::in_view(world);
-    let parts = key.as_ref().map(|key| versions::parts(world, key)).unwrap_or_default();
+pub(super) fn node_frames(world: &World<Leaderless>, seen_by: SeenBy) -> Vec<NodeFrame> {
+    let key = versions::key_in_view(world);
+    let parts = key.as_ref().map(|key| versions::participants(world, key)).unwrap_or_default();
     let part = |id: NodeId| parts.iter().find(|(node, _)| *node == id).map(|(_, part)| *part);
-    world.nodes().map(|(id, slot)| node(world, id, slot, seen_by, (key.as_ref(), part(id)))).collect()
+    world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by, (key.as_ref(), part(id)))).collect()
 }
 
-/// A write waits for W copies. If the node that takes it keeps a copy itself, that is the first. Where the key has an owner, it waits for
-/// that one.
-pub(super) fn awaited(world: &World<Leaderless>, contact: NodeId) -> Option<Awaited> {
+/// The replicas that a write waits for: W of them, including the coordinator if it is a replica. If another node owns
+/// the key, the write waits for that owner.
+pub(super) fn write_quorum(world: &World<Leaderless>, contact: NodeId) -> Option<WriteQuorum> {
     let replica = world.node(contact).filter(|slot| slot.status() == NodeStatus::Up)?.process()?;
-    let key = versions::in_view(world).unwrap_or_else(|| Key::from("x"));
+    let key = versions::key_in_view(world).unwrap_or_else(|| Key::from("x"));
     let copies = usize::from(world.protocol().w);
     if let Some(owner) = replica.owner(&key).filter(|owner| *owner != contact) {
-        return Some(Awaited { at: contact, from: NodeSet::EMPTY.with(owner), count: 1, whom: Whom::Copies(copies) });
+        return Some(WriteQuorum {
+            coordinator: contact,
+            responders: NodeSet::EMPTY.with(owner),
+            required: 1,
+            kind: QuorumKind::Replicas(copies),
+        });
     }
     let runs = |node: &NodeId| world.node(*node).is_some_and(|slot| slot.status() == NodeStatus::Up);
-    let home: NodeSet = replica.home(&key).iter().copied().filter(runs).collect();
+    let home: NodeSet = replica.preference_list(&key).iter().copied().filter(runs).collect();
     let count = copies - usize::from(home.contains(contact)).min(copies);
-    Some(Awaited { at: contact, from: home.without(contact), count, whom: Whom::Copies(copies) })
+    Some(WriteQuorum {
+        coordinator: contact,
+        responders: home.without(contact),
+        required: count,
+        kind: QuorumKind::Replicas(copies),
+    })
 }
 
-fn node(
+fn node_frame(
     world: &World<Leaderless>,
     id: NodeId,
     slot: &NodeSlot<Leaderless>,
     seen_by: SeenBy,
-    (key, part): (Option<&Key>, Option<Part>),
+    (key, part): (Option<&Key>, Option<Participation>),
 ) -> NodeFrame {
-    if !seen_by.is_at(id.into()) {
-        let says = belief(world, id, seen_by).unwrap_or_default();
+    if !seen_by.can_see(id.into()) {
+        let says = viewer_knowledge(world, id, seen_by).unwrap_or_default();
         let name = if says.is_empty() { format!("{id}, nothing known") } else { format!("{id}, {says}") };
-        return NodeFrame { is_dim: true, ..blank(id, Look::Unknown, says, name) };
+        return NodeFrame { is_hidden: true, ..blank_frame(id, DisplayRole::Unknown, says, name) };
     }
-    let Some(replica) = slot.process() else { return down(world, id, seen_by) };
+    let Some(replica) = slot.process() else { return down_frame(world, id, seen_by) };
     let is_paused = slot.status() == NodeStatus::Paused;
-    let all = says(replica);
+    let all = data_label(replica);
     let part = part.filter(|_| seen_by == SeenBy::Observer);
-    let holding = key.map(|key| versions::of(replica, key, part));
-    let is_silent = key.map_or_else(|| replica.is_silent(), |key| !replica.copy_counts(key));
+    let holding = key.map(|key| versions::replica_key_state(replica, key, part));
+    let is_silent = key.map_or_else(|| replica.declines_reads(), |key| !replica.can_serve_reads(key));
     let mut says = match &holding {
         Some(holding) if is_silent => format!("{}, catching up", holding.key),
         Some(holding) if replica.owner(&holding.key) == Some(id) => format!("{}, owner", holding.key),
-        Some(holding) => role(holding),
+        Some(holding) => key_status_label(holding),
         None if is_silent => "catching up".to_owned(),
-        None => brief(replica, &all),
+        None => short_data_label(replica, &all),
     };
     if is_paused {
         says = format!("frozen, {says}");
     }
-    let waits = waits(replica);
-    let mut odd: Vec<String> = pocket(replica).into_iter().collect();
+    let waits = pending_quorum(replica);
+    let mut odd: Vec<String> = hints_label(replica).into_iter().collect();
     odd.extend(is_silent.then(|| "does not answer yet".to_owned()));
-    let clock = face(world, id, seen_by);
-    odd.extend(oddities(slot, clock));
-    odd.extend(suspicions(replica));
+    let clock = visible_skew(world, id, seen_by);
+    odd.extend(machine_anomalies(slot, clock));
+    odd.extend(suspicions_label(replica));
     let mut name = format!("{id}, replica, {}{all}", if is_paused { "frozen, " } else { "" });
     if let Some(tally) = waits {
-        name += &format!(", {}", tally.words());
+        name += &format!(", {}", tally.label());
     }
     for words in &odd {
         name += &format!(", {words}");
     }
-    name += &cut_links(world, id, seen_by);
-    let value = holding.as_ref().map_or_else(String::new, Holding::short);
-    NodeFrame { is_paused, value, waits, clock, oddities: odd, holding, ..blank(id, Look::Replica, says, name) }
+    name += &cut_links_suffix(world, id, seen_by);
+    let value = holding.as_ref().map_or_else(String::new, ReplicaKeyState::short_value);
+    NodeFrame {
+        is_paused,
+        value,
+        quorum_progress: waits,
+        clock_skew: clock,
+        anomalies: odd,
+        key_state: holding,
+        ..blank_frame(id, DisplayRole::Replica, says, name)
+    }
 }
 
-/// What another node or a client believes about a node.
-fn belief(world: &World<Leaderless>, other: NodeId, seen_by: SeenBy) -> Option<String> {
-    let eyes = match seen_by {
-        SeenBy::Node(eyes) => eyes,
-        SeenBy::Client(client) => return unanswered(world, other, client),
+/// A label for what the viewing node or client believes about another node.
+fn viewer_knowledge(world: &World<Leaderless>, other: NodeId, seen_by: SeenBy) -> Option<String> {
+    let viewer = match seen_by {
+        SeenBy::Node(viewer) => viewer,
+        SeenBy::Client(client) => return describe_pending_request(world, other, client),
         SeenBy::Observer => return None,
     };
-    let replica = world.node(eyes)?.process()?;
+    let replica = world.node(viewer)?.process()?;
     Some(if replica.is_alive(other) { "seems alive" } else { "seems dead" }.to_owned())
 }
 
-/// What it holds: "x = 1", with siblings "x = a | b".
-fn says(replica: &Leaderless) -> String {
+/// A label for a replica's data: "x = 1", or "x = a | b" with siblings.
+fn data_label(replica: &Leaderless) -> String {
     let shown: Vec<String> = replica
         .cells()
-        .take(KEYS)
+        .take(MAX_LABEL_KEYS)
         .map(|(key, versions)| {
             let held: Vec<String> = versions
                 .contents()
                 .iter()
-                .map(|content| content.value().map_or_else(|| "deleted".to_owned(), short))
+                .map(|content| content.value().map_or_else(|| "deleted".to_owned(), truncated_value))
                 .collect();
             format!("{key} = {}", held.join(" | "))
         })
         .collect();
-    let more = replica.cells().count().saturating_sub(KEYS);
+    let more = replica.cells().count().saturating_sub(MAX_LABEL_KEYS);
     let mut words = if shown.is_empty() { "empty".to_owned() } else { shown.join(", ") };
     if more > 0 {
         words += &format!(", +{more}");
@@ -120,16 +138,16 @@ fn says(replica: &Leaderless) -> String {
     words
 }
 
-/// The text for when no key is in view: the same if it fits, or else the number of keys.
-fn brief(replica: &Leaderless, all: &str) -> String {
-    let is_short = all.chars().count() <= LETTERS;
+/// The label when no key is selected: the full data label if it fits, otherwise the number of keys.
+fn short_data_label(replica: &Leaderless, all: &str) -> String {
+    let is_short = all.chars().count() <= MAX_LABEL_CHARS;
     if is_short { all.to_owned() } else { count(replica.cells().count() as u64, "key", "keys") }
 }
 
-/// The line under a node: the key in view, and what is special about it here.
-fn role(holding: &Holding) -> String {
+/// The label under a node: the selected key and this replica's status for it.
+fn key_status_label(holding: &ReplicaKeyState) -> String {
     let key = &holding.key;
-    match (holding.home, holding.versions.len()) {
+    match (holding.replica_rank, holding.versions.len()) {
         (None, 0) => format!("{key}, no copy"),
         (None, _) => format!("{key}, stand-in"),
         (Some(_), 0) => format!("{key}, nothing yet"),
@@ -138,7 +156,7 @@ fn role(holding: &Holding) -> String {
     }
 }
 
-fn short(value: &Value) -> String {
+fn truncated_value(value: &Value) -> String {
     let text = match value {
         Value::Text(text) => text.to_string(),
         Value::Int(_) | Value::Bytes(_) | Value::List(_) => value.to_string(),
@@ -146,40 +164,46 @@ fn short(value: &Value) -> String {
     if text.chars().count() <= 12 { text } else { text.chars().take(11).chain(['…']).collect() }
 }
 
-/// The hints that it keeps.
-fn pocket(replica: &Leaderless) -> Option<String> {
+/// A label naming the nodes that this replica stores hints for.
+fn hints_label(replica: &Leaderless) -> Option<String> {
     let homes: NodeSet = replica.hints().map(|(home, ..)| home).collect();
     (!homes.is_empty()).then(|| format!("hint for {}", list(homes.iter())))
 }
 
-fn suspicions(replica: &Leaderless) -> Option<String> {
-    let all: NodeSet = replica.ring().places().iter().map(|(_, node)| *node).collect();
+/// A label naming the nodes that this replica suspects of being down.
+fn suspicions_label(replica: &Leaderless) -> Option<String> {
+    let all: NodeSet = replica.ring().vnodes().iter().map(|(_, node)| *node).collect();
     let dead = all.difference(replica.alive());
     match dead.len() {
         0 => None,
         1 | 2 => Some(format!("considers {} dead", list(dead.iter()))),
-        // A list of more would be wider than the room of a node. The inspector names them.
+        // A longer list would not fit under the node. The inspector names them all.
         more => Some(format!("considers {more} others dead")),
     }
 }
 
-/// The progress of the first request that it coordinates and has not answered.
-fn waits(replica: &Leaderless) -> Option<Tally> {
+/// The quorum progress of the first pending request that this replica coordinates.
+fn pending_quorum(replica: &Leaderless) -> Option<QuorumProgress> {
     let open = replica.coordinations().find(|open| !open.is_answered)?;
     let count = |nodes: NodeSet| nodes.len() as u8;
     match &open.phase {
-        Phase::Write { targets, acked, need, .. } => {
+        RequestPhase::Write { targets, acked, need, .. } => {
             let members = targets.len() as u8;
-            Some(Tally { of: Counted::Copies, have: count(*acked), members, need: *need })
+            Some(QuorumProgress { counted: QuorumResponse::Stored, received: count(*acked), members, needed: *need })
         }
-        Phase::Read { asked, replies, declined, need, .. } => {
+        RequestPhase::Read { asked, replies, declined, need, .. } => {
             let members = count(asked.difference(*declined));
-            Some(Tally { of: Counted::Replies, have: replies.len() as u8, members, need: *need })
+            Some(QuorumProgress {
+                counted: QuorumResponse::Replies,
+                received: replies.len() as u8,
+                members,
+                needed: *need,
+            })
         }
-        Phase::WriteBack { holders, need, .. } => {
+        RequestPhase::WriteBack { holders, need, .. } => {
             let members = replica.config().n;
-            Some(Tally { of: Counted::Copies, have: count(*holders), members, need: *need })
+            Some(QuorumProgress { counted: QuorumResponse::Stored, received: count(*holders), members, needed: *need })
         }
-        Phase::Forwarded { .. } | Phase::Behind { .. } => None,
+        RequestPhase::Forwarded { .. } | RequestPhase::Behind { .. } => None,
     }
 }

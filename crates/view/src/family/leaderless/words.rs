@@ -1,17 +1,18 @@
-//! Texts for leaderless replication: timers, waits, messages and decisions.
+//! Descriptions of leaderless replication's timers, waits, messages and notes.
 
 use netsplit_protocols::leaderless::node::{
-    ANTI_ENTROPY_TIMER, CATCH_UP_TIMER, COMPACTION_TIMER, Content, DEADLINE_TIMER, FORWARD_WAIT, GOSSIP_TIMER,
-    HANDOFF_TIMER, Leaderless, LeaderlessMessage, LeaderlessNote, PAST_WAIT, READ_WAIT, Versions, WRITE_WAIT, Way,
+    ANTI_ENTROPY_TIMER, ArrivalPath, CATCH_UP_TIMER, CAUSAL_DEPS_WAIT, COMPACTION_TIMER, DEADLINE_TIMER, FORWARD_WAIT,
+    GOSSIP_TIMER, HANDOFF_TIMER, Leaderless, LeaderlessMessage, LeaderlessNote, READ_WAIT, VersionContent, Versions,
+    WRITE_WAIT,
 };
 use netsplit_sim::base::{NodeId, TimerId, WaitId};
 use netsplit_sim::protocol::Key;
 
-use crate::describe::merge::merge;
+use crate::describe::merge::describe_merge;
 use crate::describe::{Describe, Names, Vocabulary, count, list};
 
 impl Vocabulary for Leaderless {
-    fn timer(timer: TimerId) -> &'static str {
+    fn timer_name(timer: TimerId) -> &'static str {
         match timer {
             GOSSIP_TIMER => "gossip timer",
             DEADLINE_TIMER => "request timer",
@@ -23,15 +24,15 @@ impl Vocabulary for Leaderless {
         }
     }
 
-    fn is_routine(timer: TimerId) -> bool {
+    fn is_routine_timer(timer: TimerId) -> bool {
         timer != DEADLINE_TIMER
     }
 
-    fn wait(wait: WaitId) -> String {
+    fn describe_wait(wait: WaitId) -> String {
         match wait.kind {
             WRITE_WAIT => "acknowledgements of a write",
             READ_WAIT => "what replicas hold",
-            PAST_WAIT => "what the client has seen elsewhere",
+            CAUSAL_DEPS_WAIT => "what the client has seen elsewhere",
             FORWARD_WAIT => "the replica that the request was handed to",
             _ => "acknowledgements of a write-back",
         }
@@ -43,18 +44,18 @@ impl Describe for LeaderlessMessage {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
             Self::Put { key, versions, hint_for: Some(home), .. } => {
-                format!("write of {key} = {}, to be kept for {home}", shown(versions))
+                format!("write of {key} = {}, to be kept for {home}", format_versions(versions))
             }
-            Self::Put { key, versions, way: Way::WriteBack, .. } => {
-                format!("write-back of {key} = {}", shown(versions))
+            Self::Put { key, versions, way: ArrivalPath::WriteBack, .. } => {
+                format!("write-back of {key} = {}", format_versions(versions))
             }
-            Self::Put { key, versions, .. } => format!("write of {key} = {}", shown(versions)),
+            Self::Put { key, versions, .. } => format!("write of {key} = {}", format_versions(versions)),
             Self::PutAck { .. } => "acknowledgement: it is on disk".to_owned(),
             Self::Get { key, .. } => format!("question: what do you have for {key}?"),
-            Self::GetReply { versions: Some(versions), .. } => format!("answer: {}", shown(versions)),
+            Self::GetReply { versions: Some(versions), .. } => format!("answer: {}", format_versions(versions)),
             Self::GetReply { versions: None, .. } => "answer: nothing".to_owned(),
-            Self::Repair { key, versions } => format!("read repair of {key} = {}", shown(versions)),
-            Self::Handoff { key, versions, .. } => format!("hint: {key} = {}, kept for it", shown(versions)),
+            Self::Repair { key, versions } => format!("read repair of {key} = {}", format_versions(versions)),
+            Self::Handoff { key, versions, .. } => format!("hint: {key} = {}, kept for it", format_versions(versions)),
             Self::HandoffAck { key, .. } => format!("acknowledgement of the hint of {key}"),
             Self::Forward(request) => format!("request of {}, passed on", names.client(request.id.client)),
             Self::Forwarded { request, .. } => format!("answer for {}", names.client(request.client)),
@@ -70,7 +71,7 @@ impl Describe for LeaderlessMessage {
             }
             Self::Lacks { keys } => format!("question: what do you have for {}?", list(keys)),
             Self::Causes { cells } => {
-                let cell = |(key, versions): &(_, _)| format!("{key} = {}", shown(versions));
+                let cell = |(key, versions): &(_, _)| format!("{key} = {}", format_versions(versions));
                 format!("answer: {}", list(cells.iter().map(cell)))
             }
             Self::LettersAck { key, .. } => format!("acknowledgement: what was typed in {key} is on disk"),
@@ -84,13 +85,13 @@ impl Describe for LeaderlessMessage {
     }
 }
 
-/// What is held: "1", "a and b", "the deletion".
-fn shown(versions: &Versions) -> String {
+/// Formats the values of a key's versions: "1", "a and b", "the deletion".
+fn format_versions(versions: &Versions) -> String {
     let contents = versions.contents();
-    if contents.is_empty() { "nothing".to_owned() } else { list(contents.iter().map(Content::to_string)) }
+    if contents.is_empty() { "nothing".to_owned() } else { list(contents.iter().map(VersionContent::to_string)) }
 }
 
-fn owner_away(who: &str, key: &Key, owner: NodeId) -> String {
+fn describe_owner_unavailable(who: &str, key: &Key, owner: NodeId) -> String {
     format!("refuses {who} at once: only {owner} takes writes of {key}, and it cannot now")
 }
 
@@ -109,7 +110,9 @@ impl Describe for LeaderlessNote {
                     count(u64::from(*need), "replica", "replicas")
                 )
             }
-            Self::OwnerAway { request, key, owner } => owner_away(&names.client(request.client), key, *owner),
+            Self::OwnerAway { request, key, owner } => {
+                describe_owner_unavailable(&names.client(request.client), key, *owner)
+            }
             Self::GaveUp { request, need, replied } => {
                 let who = names.client(request.client);
                 let have = replied.len();
@@ -123,13 +126,20 @@ impl Describe for LeaderlessNote {
             Self::Enough { request, acked, home } => {
                 let (who, missing) = (names.client(request.client), home.difference(*acked));
                 let open = if missing.is_empty() { String::new() } else { format!("; not {}", list(missing.iter())) };
-                format!("has enough answers for {who}: {} acknowledged the write{open}", have(acked))
+                format!("has enough answers for {who}: {} acknowledged the write{open}", list_with_has_or_have(acked))
             }
             Self::Merged { key, from, way, notes, .. } => {
-                format!("merges {key} from {from} ({}): {}", way_word(*way), list_sentences(&merge(notes)))
+                format!(
+                    "merges {key} from {from} ({}): {}",
+                    mechanism_label(*way),
+                    join_clauses(&describe_merge(notes))
+                )
             }
             Self::Repairs { key, behind } => {
-                format!("notices during a read of {key} that {} behind, and sends what is missing", are(behind))
+                format!(
+                    "notices during a read of {key} that {} behind, and sends what is missing",
+                    list_with_is_or_are(behind)
+                )
             }
             Self::HintKept { home, key } => format!("keeps {key} for {home}, which missed it"),
             Self::HintDelivered { home, key } => format!("drops its hint: {home} has {key} on disk"),
@@ -147,7 +157,7 @@ impl Describe for LeaderlessNote {
             Self::Purged { key } => format!("forgets that {key} was deleted: the grace period is over"),
             Self::Suspects { node } => format!("considers {node} dead: no news of it for too long"),
             Self::Trusts { node } => format!("has news of {node}, and considers it alive again"),
-            Self::Typed { key, typed, struck } => typed_in(key, (*typed, *struck)),
+            Self::Typed { key, typed, struck } => describe_edit(key, (*typed, *struck)),
             Self::HeldBack { key, from, lacks } => {
                 format!("holds back {key} from {from}: it depends on {}, which is not here yet", list(lacks))
             }
@@ -167,7 +177,7 @@ impl Describe for LeaderlessNote {
     }
 }
 
-fn typed_in(key: &Key, (typed, struck): (u64, u64)) -> String {
+fn describe_edit(key: &Key, (typed, struck): (u64, u64)) -> String {
     match (typed, struck) {
         (typed, 0) => format!("stores {} typed in {key}", count(typed, "letter", "letters")),
         (0, struck) => format!("deletes {} from {key}", count(struck, "letter", "letters")),
@@ -175,28 +185,28 @@ fn typed_in(key: &Key, (typed, struck): (u64, u64)) -> String {
     }
 }
 
-fn list_sentences(all: &[String]) -> String {
+fn join_clauses(all: &[String]) -> String {
     all.join("; ")
 }
 
-fn are(nodes: &netsplit_sim::base::NodeSet) -> String {
+fn list_with_is_or_are(nodes: &netsplit_sim::base::NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "is" } else { "are" })
 }
 
-fn have(nodes: &netsplit_sim::base::NodeSet) -> String {
+fn list_with_has_or_have(nodes: &netsplit_sim::base::NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "has" } else { "have" })
 }
 
-/// How versions came to a replica.
-pub(crate) fn way_word(way: Way) -> &'static str {
+/// The name of the mechanism that delivered versions to a replica, such as "read repair".
+pub(crate) fn mechanism_label(way: ArrivalPath) -> &'static str {
     match way {
-        Way::Write => "write",
-        Way::WriteBack => "write-back",
-        Way::ReadRepair => "read repair",
-        Way::Handoff => "hint",
-        Way::AntiEntropy => "comparison",
-        Way::Typing => "typing",
-        Way::Causes => "asked for",
-        Way::CatchingUp => "catching up",
+        ArrivalPath::Write => "write",
+        ArrivalPath::WriteBack => "write-back",
+        ArrivalPath::ReadRepair => "read repair",
+        ArrivalPath::Handoff => "hint",
+        ArrivalPath::AntiEntropy => "comparison",
+        ArrivalPath::Typing => "typing",
+        ArrivalPath::Causes => "asked for",
+        ArrivalPath::CatchingUp => "catching up",
     }
 }

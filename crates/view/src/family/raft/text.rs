@@ -1,30 +1,34 @@
-//! Text boxes at Raft servers: the committed text with the server's own uncommitted changes, and why those are not committed yet.
+//! The collaborative text boxes of Raft nodes: the committed text plus the node's own uncommitted edits, and why those
+//! are not committed yet.
 
 use netsplit_protocols::raft::node::quorum::majority;
-use netsplit_protocols::raft::node::{Letters, Raft};
+use netsplit_protocols::raft::node::{Raft, TextEditCommand};
 use netsplit_sim::base::{Endpoint, NodeId};
 use netsplit_sim::data::TextChange;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
-use crate::apps::{Page, TextBox, closed};
+use crate::apps::{SharedText, TextBox, typing_disabled_reason};
 use crate::describe::count;
 use crate::stage::SeenBy;
 
-/// The text, if the run has one. Every server has a copy.
-pub(super) fn page(world: &World<Raft>) -> Option<Page> {
+/// The collaborative text, if the run has one. Every node holds a replica.
+pub(super) fn shared_text(world: &World<Raft>) -> Option<SharedText> {
     let key = world.protocol().apps.as_ref()?.text.clone()?;
-    Some(Page { key, replicas: world.nodes().map(|(node, _)| node).collect() })
+    Some(SharedText { key, replicas: world.nodes().map(|(node, _)| node).collect() })
 }
 
-/// The box at a server.
+/// The state of the text box at a node.
 pub(super) fn text_box(world: &World<Raft>, node: NodeId, seen_by: SeenBy) -> Option<TextBox> {
     let slot = world.node(node)?;
     let key = world.protocol().apps.as_ref()?.text.as_ref()?;
     let Some(raft) = slot.process() else {
-        let kept = letters(key, &slot.disk().durable().unstored.changes);
+        let kept = describe_edits(key, &slot.disk().durable().unstored.changes);
         let kept = kept.map(|kept| format!("{node} is down. Its disk keeps {kept}"));
-        return Some(TextBox { closed: kept.or_else(|| closed(node, slot.status())), ..TextBox::default() });
+        return Some(TextBox {
+            disabled_reason: kept.or_else(|| typing_disabled_reason(node, slot.status())),
+            ..TextBox::default()
+        });
     };
     let new = || {
         (!raft.can_type()).then(|| {
@@ -34,19 +38,19 @@ pub(super) fn text_box(world: &World<Raft>, node: NodeId, seen_by: SeenBy) -> Op
             )
         })
     };
-    let open =
-        letters(key, raft.unstored()).map(|typed| format!("{typed}, not stored{}", why(world, raft, node, seen_by)));
+    let open = describe_edits(key, raft.uncommitted_edits())
+        .map(|typed| format!("{typed}, not stored{}", uncommitted_reason(world, raft, node, seen_by)));
     Some(TextBox {
-        text: raft.written(),
-        closed: closed(node, slot.status()).or_else(new),
-        stored: Some(raft.store().text(key)),
-        open,
+        text: raft.local_text(),
+        disabled_reason: typing_disabled_reason(node, slot.status()).or_else(new),
+        committed: Some(raft.store().text(key)),
+        pending_notice: open,
     })
 }
 
-/// How many letters these changes type, or else delete; none if they do neither.
-fn letters(key: &Key, changes: &[TextChange]) -> Option<String> {
-    let counts = changes.iter().map(|change| Letters { key: key.clone(), change: change.clone() }.counts());
+/// Describes how many characters these edits insert or, failing that, delete. `None` if they do neither.
+fn describe_edits(key: &Key, changes: &[TextChange]) -> Option<String> {
+    let counts = changes.iter().map(|change| TextEditCommand { key: key.clone(), change: change.clone() }.counts());
     let (typed, struck) = counts.fold((0, 0), |(typed, struck), (more, gone)| (typed + more, struck + gone));
     match (typed, struck) {
         (0, 0) => None,
@@ -55,9 +59,9 @@ fn letters(key: &Key, changes: &[TextChange]) -> Option<String> {
     }
 }
 
-/// Why a server's changes are not committed, as far as the viewer can know: only the observer sees how many voters the server
+/// Why a node's edits are not committed, as far as the viewer can know. Only the observer sees how many voters the node
 /// reaches.
-fn why(world: &World<Raft>, raft: &Raft, node: NodeId, seen_by: SeenBy) -> String {
+fn uncommitted_reason(world: &World<Raft>, raft: &Raft, node: NodeId, seen_by: SeenBy) -> String {
     let voters = raft.configuration().voters;
     let is_up = |from: NodeId, to: NodeId| {
         let ends: (Endpoint, Endpoint) = (from.into(), to.into());

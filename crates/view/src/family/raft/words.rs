@@ -1,12 +1,12 @@
-//! Texts for Raft: timers, waits, entries and messages. Those for notes are in `notes`.
+//! Descriptions of Raft's timers, waits, entries and messages. Notes are described in `notes`.
 
 mod notes;
 
-pub(crate) use notes::order_refusal;
+pub(crate) use notes::admin_rejection_reason;
 
 use netsplit_protocols::raft::node::{
     Append, AppendOutcome, Ballot, CHECK_QUORUM_TIMER, Command, Configuration, ELECTION_TIMER, EXPIRY_TIMER, Entry,
-    HEARTBEAT_TIMER, Index, Letters, LogEnd, PRE_VOTES_WAIT, Proposal, Raft, RaftMessage, TRANSFER_TIMER, Term,
+    HEARTBEAT_TIMER, Index, LogEnd, PRE_VOTES_WAIT, Proposal, Raft, RaftMessage, TRANSFER_TIMER, Term, TextEditCommand,
     VOTES_WAIT,
 };
 use netsplit_sim::base::{TimerId, WaitId};
@@ -14,7 +14,7 @@ use netsplit_sim::base::{TimerId, WaitId};
 use crate::describe::{Describe, Names, Vocabulary, count, list};
 
 impl Vocabulary for Raft {
-    fn timer(timer: TimerId) -> &'static str {
+    fn timer_name(timer: TimerId) -> &'static str {
         match timer {
             ELECTION_TIMER => "election timer",
             HEARTBEAT_TIMER => "heartbeat timer",
@@ -25,11 +25,11 @@ impl Vocabulary for Raft {
         }
     }
 
-    fn is_routine(timer: TimerId) -> bool {
+    fn is_routine_timer(timer: TimerId) -> bool {
         timer == HEARTBEAT_TIMER
     }
 
-    fn wait(wait: WaitId) -> String {
+    fn describe_wait(wait: WaitId) -> String {
         match wait.kind {
             VOTES_WAIT => format!("votes in term {}", wait.number),
             PRE_VOTES_WAIT => format!("pre-votes for term {}", wait.number),
@@ -42,20 +42,20 @@ impl Describe for RaftMessage {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
             Self::RequestVote { term, last, ballot: Ballot::Pre } => {
-                format!("pre-vote request for term {term}, {}", log_end(*last))
+                format!("pre-vote request for term {term}, {}", describe_log_end(*last))
             }
             Self::RequestVote { term, last, ballot: Ballot::Real } => {
-                format!("vote request for term {term}, {}", log_end(*last))
+                format!("vote request for term {term}, {}", describe_log_end(*last))
             }
             Self::RequestVote { term, last, ballot: Ballot::Transfer } => {
-                format!("vote request for term {term}, asked for by the leader itself, {}", log_end(*last))
+                format!("vote request for term {term}, asked for by the leader itself, {}", describe_log_end(*last))
             }
             Self::Vote { term, granted: true, ballot: Ballot::Pre } => format!("pre-vote for term {term}"),
             Self::Vote { term, granted: false, ballot: Ballot::Pre } => format!("no pre-vote: its term is {term}"),
             Self::Vote { term, granted: true, .. } => format!("vote for term {term}"),
             Self::Vote { term, granted: false, .. } => format!("no vote: its term is {term}"),
-            Self::Append(append) => append_words(append, names),
-            Self::AppendReply { term, outcome, .. } => answer(*term, *outcome),
+            Self::Append(append) => describe_append(append, names),
+            Self::AppendReply { term, outcome, .. } => describe_append_reply(*term, *outcome),
             Self::InstallSnapshot(install) => {
                 let LogEnd { term, index } = install.snapshot.last;
                 format!(
@@ -74,18 +74,19 @@ impl Describe for RaftMessage {
             }
             Self::ReadIndexReply { index: None, .. } => "refusal: it is not the leader".to_owned(),
             Self::Forward { commands, .. } => {
-                let each: Vec<String> = commands.iter().take(SPELLED_OUT).map(|it| handed_on(it, names)).collect();
-                let more = if commands.len() > SPELLED_OUT { "; and more" } else { "" };
+                let each: Vec<String> =
+                    commands.iter().take(MAX_LISTED).map(|it| describe_forwarded(it, names)).collect();
+                let more = if commands.len() > MAX_LISTED { "; and more" } else { "" };
                 format!("for the leader's log: {}{more}", each.join("; "))
             }
         }
     }
 }
 
-fn append_words(append: &Append, names: &Names<'_>) -> String {
+fn describe_append(append: &Append, names: &Names<'_>) -> String {
     let what = match &append.entries[..] {
         [] => "heartbeat".to_owned(),
-        entries => contents(append.previous.index.next(), entries, names),
+        entries => describe_entries(append.previous.index.next(), entries, names),
     };
     let after = match append.previous {
         LogEnd { index: Index(0), .. } => "from the start of the log".to_owned(),
@@ -94,9 +95,9 @@ fn append_words(append: &Append, names: &Names<'_>) -> String {
     format!("{what} from the leader of term {}, {after}, committed to {}", append.term, append.commit)
 }
 
-/// One entry of the log: "write x = 1, of Alice, term 2".
+/// Describes a log entry: "write x = 1, of Alice, term 2".
 #[must_use]
-pub fn entry(entry: &Entry, names: &Names<'_>) -> String {
+pub fn describe_entry(entry: &Entry, names: &Names<'_>) -> String {
     let Entry { term, command } = entry;
     match command {
         Command::Noop => format!("empty, opens term {term}"),
@@ -104,21 +105,21 @@ pub fn entry(entry: &Entry, names: &Names<'_>) -> String {
             let Proposal { request, operation, .. } = proposal.as_ref();
             format!("{operation}, of {}, term {term}", names.client(request.client))
         }
-        Command::Configure(next) => format!("membership {}, term {term}", membership(next)),
-        Command::Letters(typed) => format!("{}, term {term}", letters(typed)),
+        Command::Configure(next) => format!("membership {}, term {term}", describe_membership(next)),
+        Command::Letters(typed) => format!("{}, term {term}", describe_edit(typed)),
         Command::Expire(lease) => format!("the end of {}'s lease, term {term}", names.client(lease.client)),
     }
 }
 
-/// What was typed at a server: "page: 3 letters typed at n1".
+/// Describes a text edit and the node where it was typed: "page: 3 letters typed at n1".
 #[must_use]
-pub fn letters(letters: &Letters) -> String {
+pub fn describe_edit(letters: &TextEditCommand) -> String {
     let by = letters.change.dot.actor;
-    format!("{}: {} at {by}", letters.key, typed(letters.counts()))
+    format!("{}: {} at {by}", letters.key, describe_edit_counts(letters.counts()))
 }
 
-/// How many letters were typed and deleted: "3 letters typed, 1 deleted".
-fn typed((typed, struck): (u64, u64)) -> String {
+/// Describes how many characters were typed and deleted: "3 letters typed, 1 deleted".
+fn describe_edit_counts((typed, struck): (u64, u64)) -> String {
     match (typed, struck) {
         (typed, 0) => format!("{} typed", count(typed, "letter", "letters")),
         (0, struck) => format!("{} deleted", count(struck, "letter", "letters")),
@@ -126,36 +127,36 @@ fn typed((typed, struck): (u64, u64)) -> String {
     }
 }
 
-/// The members: "n1, n2 and n3, learning: n4".
+/// Describes a membership: "n1, n2 and n3, learning: n4".
 #[must_use]
-pub fn membership(configuration: &Configuration) -> String {
+pub fn describe_membership(configuration: &Configuration) -> String {
     let Configuration { voters, learners, .. } = configuration;
     let voters = list(voters.iter());
     if learners.is_empty() { voters } else { format!("{voters}, learning: {}", list(learners.iter())) }
 }
 
-fn handed_on(command: &Command, names: &Names<'_>) -> String {
+fn describe_forwarded(command: &Command, names: &Names<'_>) -> String {
     match command {
         Command::Operation(proposal) => format!("{}, of {}", proposal.operation, names.client(proposal.request.client)),
-        Command::Letters(typed) => letters(typed),
+        Command::Letters(typed) => describe_edit(typed),
         Command::Noop | Command::Configure(_) | Command::Expire(_) => "nothing that is ever passed on".to_owned(),
     }
 }
 
-fn contents(first: Index, entries: &[Entry], names: &Names<'_>) -> String {
+fn describe_entries(first: Index, entries: &[Entry], names: &Names<'_>) -> String {
     let last = Index(first.0 + entries.len() as u64 - 1);
-    let label = self::entries(first, last);
-    if entries.len() > SPELLED_OUT {
+    let label = entry_range(first, last);
+    if entries.len() > MAX_LISTED {
         return label;
     }
-    let each: Vec<String> = entries.iter().map(|it| entry(it, names)).collect();
+    let each: Vec<String> = entries.iter().map(|it| describe_entry(it, names)).collect();
     format!("{label} ({})", each.join("; "))
 }
 
 /// The most entries or forwarded commands of a message that are spelled out.
-const SPELLED_OUT: usize = 3;
+const MAX_LISTED: usize = 3;
 
-fn answer(term: Term, outcome: AppendOutcome) -> String {
+fn describe_append_reply(term: Term, outcome: AppendOutcome) -> String {
     match outcome {
         AppendOutcome::Matched(index) => format!("acknowledgement up to index {index}, term {term}"),
         AppendOutcome::Conflict { previous, retry_from } => {
@@ -165,13 +166,13 @@ fn answer(term: Term, outcome: AppendOutcome) -> String {
     }
 }
 
-fn log_end(end: LogEnd) -> String {
+fn describe_log_end(end: LogEnd) -> String {
     match end.index {
         Index(0) => "its log is empty".to_owned(),
         index => format!("its log ends at index {index} of term {}", end.term),
     }
 }
 
-fn entries(first: Index, last: Index) -> String {
+fn entry_range(first: Index, last: Index) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }

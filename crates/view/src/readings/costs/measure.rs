@@ -1,75 +1,73 @@
-//! The figures of a cost that can be compared, of which a lower one is always better: between two runs, and between regions or
-//! persons.
+//! The cost metrics that can be compared between runs, regions or clients. Lower is always better.
 
 use std::cmp::Ordering;
 
-use super::{Cost, Costs, Spread};
+use super::{CostReport, DurationStats, RequestCosts};
 
-/// A figure of a [`Cost`].
+/// One metric of [`RequestCosts`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Measure {
+pub enum CostMetric {
     /// How long a write takes.
-    Write,
+    WriteLatency,
     /// How long a read takes.
-    Read,
+    ReadLatency,
     /// The share of reads that were stale.
-    Stale,
+    StaleRate,
     /// How far behind stale reads were.
-    Behind,
-    /// The share of requests that were refused.
-    Refused,
-    /// The share of requests without an answer.
-    Unknown,
+    StaleLag,
+    /// The share of requests that were rejected.
+    RejectionRate,
+    /// The share of requests with an unknown outcome.
+    TimeoutRate,
 }
 
-/// Fewer requests say little about how long one takes.
-const ENOUGH: usize = 5;
+/// The minimum number of samples for a meaningful latency.
+const MIN_SAMPLES: usize = 5;
 
-/// From this many times the other's figure on, one line for both would hide something.
-const MUCH: u64 = 3;
+/// Clients are listed separately if one's metric is more than this many times another's.
+const BREAKDOWN_RATIO: u64 = 3;
 
-impl Cost {
-    /// The median in microseconds, or the share in millionths. `None` if there was no such
-    /// request.
+impl RequestCosts {
+    /// A metric's value: a median in microseconds, or a rate in millionths. `None` if there were no such requests.
     #[must_use]
-    pub fn weight(&self, measure: Measure) -> Option<u64> {
+    pub fn metric_value(&self, metric: CostMetric) -> Option<u64> {
         let share = |part: usize, all: usize| (part as u64 * 1_000_000).checked_div(all as u64);
-        match measure {
-            Measure::Write => self.write.median.map(|median| median.0),
-            Measure::Read => self.read.median.map(|median| median.0),
-            Measure::Stale => share(self.stale.behind.count, self.stale.reads),
-            Measure::Behind => self.stale.behind.median.map(|median| median.0),
-            Measure::Refused => share(self.refused, self.ended),
-            Measure::Unknown => share(self.unknown, self.ended),
+        match metric {
+            CostMetric::WriteLatency => self.write_latency.median.map(|median| median.0),
+            CostMetric::ReadLatency => self.read_latency.median.map(|median| median.0),
+            CostMetric::StaleRate => share(self.staleness.lag.count, self.staleness.reads),
+            CostMetric::StaleLag => self.staleness.lag.median.map(|median| median.0),
+            CostMetric::RejectionRate => share(self.rejected, self.completed),
+            CostMetric::TimeoutRate => share(self.unknown, self.completed),
         }
     }
 
-    fn says_enough(&self, measure: Measure) -> bool {
-        let has_enough = |spread: &Spread| spread.count >= ENOUGH;
-        match measure {
-            Measure::Write => has_enough(&self.write),
-            Measure::Read => has_enough(&self.read),
-            Measure::Behind => has_enough(&self.stale.behind),
-            Measure::Stale | Measure::Refused | Measure::Unknown => true,
+    fn has_enough_samples(&self, metric: CostMetric) -> bool {
+        let has_enough = |stats: &DurationStats| stats.count >= MIN_SAMPLES;
+        match metric {
+            CostMetric::WriteLatency => has_enough(&self.write_latency),
+            CostMetric::ReadLatency => has_enough(&self.read_latency),
+            CostMetric::StaleLag => has_enough(&self.staleness.lag),
+            CostMetric::StaleRate | CostMetric::RejectionRate | CostMetric::TimeoutRate => true,
         }
     }
 }
 
-impl Costs {
-    /// Whether a figure should be told for each part. For regions that is so unless it is 0 everywhere. For persons it is so if some
-    /// fare much worse than others.
+impl CostReport {
+    /// Whether a metric should be shown for each region or client. Regions are shown unless it is 0 everywhere, and
+    /// clients only if some do much worse than others.
     #[must_use]
-    pub fn is_apart(&self, measure: Measure) -> bool {
-        let told = self.parts.iter().filter(|part| part.says_enough(measure));
-        let weights = || told.clone().filter_map(|part| part.weight(measure));
-        let (least, most) = (weights().min().unwrap_or_default(), weights().max().unwrap_or_default());
-        if self.by_region { most > 0 } else { most > MUCH * least }
+    pub fn should_break_down(&self, metric: CostMetric) -> bool {
+        let with_samples = self.breakdown.iter().filter(|part| part.has_enough_samples(metric));
+        let values = || with_samples.clone().filter_map(|part| part.metric_value(metric));
+        let (least, most) = (values().min().unwrap_or_default(), values().max().unwrap_or_default());
+        if self.by_region { most > 0 } else { most > BREAKDOWN_RATIO * least }
     }
 }
 
 /// Compares two figures. They are equal if they differ by less than a tenth.
 #[must_use]
-pub fn weigh(own: u64, other: u64) -> Ordering {
+pub fn compare_with_tolerance(own: u64, other: u64) -> Ordering {
     let is_close = own.abs_diff(other).saturating_mul(10) < own.max(other) || own == other;
     if is_close { Ordering::Equal } else { own.cmp(&other) }
 }
@@ -80,21 +78,34 @@ mod tests {
     use netsplit_sim::base::SimDuration;
 
     #[test]
-    fn what_is_nearly_the_same_is_neither_better_nor_worse() {
-        assert_eq!([weigh(0, 0), weigh(91, 100), weigh(100, 95)], [Ordering::Equal; 3]);
-        assert_eq!([weigh(0, 1), weigh(90, 100), weigh(1, 80)], [Ordering::Less; 3]);
-        assert_eq!(weigh(100, 50), Ordering::Greater);
+    fn close_values_compare_equal() {
+        assert_eq!(
+            [compare_with_tolerance(0, 0), compare_with_tolerance(91, 100), compare_with_tolerance(100, 95)],
+            [Ordering::Equal; 3]
+        );
+        assert_eq!(
+            [compare_with_tolerance(0, 1), compare_with_tolerance(90, 100), compare_with_tolerance(1, 80)],
+            [Ordering::Less; 3]
+        );
+        assert_eq!(compare_with_tolerance(100, 50), Ordering::Greater);
     }
 
-    fn person(write_ms: u64, count: usize, refused: usize) -> Cost {
-        let write = Spread::of(&mut vec![SimDuration::from_millis(write_ms); count]);
-        Cost { write, ended: 100, refused, ..Cost::default() }
+    fn person(write_ms: u64, count: usize, refused: usize) -> RequestCosts {
+        let write = DurationStats::from_samples(&mut vec![SimDuration::from_millis(write_ms); count]);
+        RequestCosts { write_latency: write, completed: 100, rejected: refused, ..RequestCosts::default() }
     }
 
     #[test]
-    fn persons_have_a_line_each_only_where_they_fare_differently() {
-        let of = |parts: [Cost; 2], by_region| Costs { all: Cost::default(), parts: parts.into(), by_region };
-        let apart = |costs: &Costs| [Measure::Write, Measure::Read, Measure::Refused].map(|it| costs.is_apart(it));
+    fn clients_are_listed_separately_only_if_they_differ() {
+        let of = |parts: [RequestCosts; 2], by_region| CostReport {
+            overall: RequestCosts::default(),
+            breakdown: parts.into(),
+            by_region,
+        };
+        let apart = |costs: &CostReport| {
+            [CostMetric::WriteLatency, CostMetric::ReadLatency, CostMetric::RejectionRate]
+                .map(|it| costs.should_break_down(it))
+        };
         let alike = [person(20, 9, 4), person(30, 9, 5)];
         assert_eq!(apart(&of(alike.clone(), false)), [false; 3]);
         assert_eq!(apart(&of(alike, true)), [true, false, true], "regions always do, and nobody reads");

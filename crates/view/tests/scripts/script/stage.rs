@@ -1,18 +1,18 @@
-//! The commands of golden scripts, carried out on a cluster of Raft servers.
+//! Executes the commands of golden scripts on a Raft cluster.
 
 use netsplit_protocols::Invariants;
 use netsplit_protocols::raft::node::{FollowerReads, Raft, RaftConfig, RaftRole, ReadPath};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, SimDuration, SimTime, TimeSpan};
-use netsplit_sim::protocol::{Operation, Order, Protocol, Role, Update, Value};
-use netsplit_sim::sim::{ClientConfig, Command, LinkPatch, NodeStatus, Wire, World, WorldConfig};
-use netsplit_view::describe::raft::entry;
-use netsplit_view::describe::{Names, outcome};
+use netsplit_sim::protocol::{AdminCommand, Operation, Protocol, Role, Update, Value};
+use netsplit_sim::sim::{ClientConfig, Command, LinkPatch, LinkSpec, NodeStatus, World, WorldConfig};
+use netsplit_view::describe::raft::describe_entry;
+use netsplit_view::describe::{Names, long_outcome};
 
-use super::transcript::{Shown, Transcript};
+use super::transcript::{Transcript, Verbosity};
 
-/// Where a script plays: nothing until its `cluster` line.
+/// The state of a running script. There is no world until the `cluster` command.
 #[derive(Default)]
-pub(crate) struct Stage {
+pub(crate) struct ScriptRunner {
     world: Option<World<Raft>>,
     transcript: Transcript,
     invariants: Invariants,
@@ -20,9 +20,9 @@ pub(crate) struct Stage {
 
 type Lines = Vec<String>;
 
-impl Stage {
-    /// Carries out one line. Gives what is to be read below it.
-    pub(crate) fn perform(&mut self, line: &str) -> Result<Lines, String> {
+impl ScriptRunner {
+    /// Executes one command line and returns its output.
+    pub(crate) fn execute(&mut self, line: &str) -> Result<Lines, String> {
         let mut words = line.split_whitespace();
         let verb = words.next().unwrap_or_default();
         let words: Vec<&str> = words.collect();
@@ -40,9 +40,9 @@ impl Stage {
             "members" => self.members(&words),
             "campaign" => self.campaign(&words),
             _ => {
-                let command = self.command(verb, &words)?;
+                let command = self.parse_command(verb, &words)?;
                 self.world()?.apply(&command).map_err(|error| error.to_string())?;
-                self.news()
+                self.new_output()
             }
         }
     }
@@ -51,23 +51,24 @@ impl Stage {
         self.world.as_mut().ok_or_else(|| "a script begins with `cluster`".to_owned())
     }
 
+    /// The `cluster` command: starts a new world with the given settings.
     fn cluster(&mut self, words: &[&str]) -> Result<Lines, String> {
-        let mut config = WorldConfig { nodes: number(words, "nodes", 3)? as u8, ..WorldConfig::default() };
+        let mut config = WorldConfig { nodes: number_option(words, "nodes", 3)? as u8, ..WorldConfig::default() };
         let mut raft = RaftConfig::default();
-        let seed = number(words, "seed", 1)? as u32;
-        let patience = value(words, "timeout").map_or(Ok(SimDuration::from_secs(1)), length)?;
-        for name in value(words, "clients").unwrap_or("Alice").split(',') {
+        let seed = number_option(words, "seed", 1)? as u32;
+        let patience = option_value(words, "timeout").map_or(Ok(SimDuration::from_secs(1)), parse_duration)?;
+        for name in option_value(words, "clients").unwrap_or("Alice").split(',') {
             let mut client = ClientConfig { name: name.to_owned(), timeout: patience, ..ClientConfig::default() };
-            client.retry.attempts = number(words, "attempts", 8)? as u16;
+            client.retry.attempts = number_option(words, "attempts", 8)? as u16;
             config.clients.push(client);
         }
-        if let Some(sync) = value(words, "sync") {
-            config.disk.sync = Distribution::Constant(length(sync)?);
+        if let Some(sync) = option_value(words, "sync") {
+            config.disk.sync = Distribution::Constant(parse_duration(sync)?);
         }
-        if let Some((min, max)) = value(words, "election").and_then(|span| span.split_once("..")) {
-            raft.election_timeout = TimeSpan { min: length(min)?, max: length(max)? };
+        if let Some((min, max)) = option_value(words, "election").and_then(|span| span.split_once("..")) {
+            raft.election_timeout = TimeSpan { min: parse_duration(min)?, max: parse_duration(max)? };
         }
-        settings(&mut raft, words)?;
+        apply_settings(&mut raft, words)?;
         let nodes = config.nodes;
         let world = World::new(&config, &raft, seed);
         self.transcript = Transcript::after(world.trace().len());
@@ -78,21 +79,21 @@ impl Stage {
 
     fn run(&mut self, words: &[&str]) -> Result<Lines, String> {
         let now = self.world()?.now().time;
-        let until = match (value(words, "until"), value(words, "for")) {
-            (Some(until), None) => SimTime(length(until)?.0),
-            (None, Some(lasts)) => now + length(lasts)?,
+        let until = match (option_value(words, "until"), option_value(words, "for")) {
+            (Some(until), None) => SimTime(parse_duration(until)?.0),
+            (None, Some(lasts)) => now + parse_duration(lasts)?,
             _ => return Err("say `until=1s` or `for=1s`".to_owned()),
         };
         let Self { world, invariants, .. } = self;
         let world = world.as_mut().ok_or("a script begins with `cluster`")?;
         while world.step_until(until) {
-            invariants.see_raft(world);
+            invariants.check_raft(world);
         }
         world.advance(until);
-        self.news()
+        self.new_output()
     }
 
-    /// Runs on without a word, apart from who leads then.
+    /// The `skip` command: like `run`, but prints only who leads at the end.
     fn skip(&mut self, words: &[&str]) -> Result<Lines, String> {
         self.run(words)?;
         let world = self.world()?;
@@ -108,32 +109,34 @@ impl Stage {
         let world = world.as_mut().ok_or("a script begins with `cluster`")?;
         for _ in 0..steps {
             world.step_until(SimTime(u64::MAX));
-            invariants.see_raft(world);
+            invariants.check_raft(world);
         }
-        self.news()
+        self.new_output()
     }
 
-    /// Which invariants the story has broken so far, by their ids.
-    pub(crate) fn broken(&self) -> Vec<&'static str> {
+    /// The ids of the invariants violated so far.
+    pub(crate) fn violations(&self) -> Vec<&'static str> {
         let mut broken: Vec<_> = self.invariants.broken().iter().map(|broken| broken.invariant).collect();
         broken.sort_unstable();
         broken.into_iter().map(|invariant| invariant.id()).collect()
     }
 
+    /// The `show` command: sets how much of the trace is printed.
     fn show(&mut self, words: &[&str]) -> Result<Lines, String> {
         self.transcript.shown = match words {
-            ["story"] => Shown::Story,
-            ["disk"] => Shown::Disk,
-            ["all"] => Shown::All,
+            ["story"] => Verbosity::Story,
+            ["disk"] => Verbosity::Disk,
+            ["all"] => Verbosity::All,
             _ => return Err("say `show story`, `show disk` or `show all`".to_owned()),
         };
         Ok(vec!["ok".to_owned()])
     }
 
-    fn news(&mut self) -> Result<Lines, String> {
+    /// The transcript lines for everything that has happened since the last call.
+    fn new_output(&mut self) -> Result<Lines, String> {
         let Self { world, transcript, .. } = self;
         let world = world.as_ref().ok_or("a script begins with `cluster`")?;
-        let lines = transcript.news(world);
+        let lines = transcript.new_lines(world);
         Ok(if lines.is_empty() { vec!["nothing happens".to_owned()] } else { lines })
     }
 
@@ -150,7 +153,7 @@ impl Stage {
             lines.push(format!("{name}  {ended}, {open} open; would ask {}", view.contact));
         }
         for open in world.open_operations() {
-            let so_far = outcome(&open.operation, &netsplit_sim::sim::Outcome::Unknown);
+            let so_far = long_outcome(&open.operation, &netsplit_sim::sim::Outcome::Unknown);
             lines.push(format!("open: {}, {so_far} so far", open.operation));
         }
         Ok(lines)
@@ -170,7 +173,7 @@ impl Stage {
                     lines.extend(raft.log().iter().map(|(index, it)| {
                         let committed =
                             if index <= raft.commit_index() { "committed" } else { "not known to be committed" };
-                        format!("{node}  {index}  {}, {committed}", entry(it, &names))
+                        format!("{node}  {index}  {}, {committed}", describe_entry(it, &names))
                     }));
                 }
             }
@@ -191,7 +194,7 @@ impl Stage {
             .collect())
     }
 
-    /// Who belongs to the cluster, as far as each server knows.
+    /// The `members` command: the cluster membership as each node sees it.
     fn members(&mut self, words: &[&str]) -> Result<Lines, String> {
         let world = self.world()?;
         let list =
@@ -206,13 +209,13 @@ impl Stage {
         Ok(world.nodes().filter(|(node, _)| is_named(words, *node)).map(line).collect())
     }
 
-    /// Lets a server's election timer run out: nothing reaches it until then.
+    /// The `campaign` command: cuts the links to a node until its election timer fires, then heals them.
     fn campaign(&mut self, words: &[&str]) -> Result<Lines, String> {
-        let candidate = node(words.first().copied())?;
+        let candidate = parse_node(words.first().copied())?;
         let world = self.world()?;
         let others: Vec<NodeId> = world.nodes().map(|(node, _)| node).filter(|node| *node != candidate).collect();
         for other in &others {
-            let command = Command::Cut(Wire::one_way(*other, candidate));
+            let command = Command::Cut(LinkSpec::one_way(*other, candidate));
             world.apply(&command).map_err(|error| error.to_string())?;
         }
         let until = world.now().time + SimDuration::from_secs(2);
@@ -223,66 +226,67 @@ impl Stage {
             stands = matches!(role, Some(RaftRole::PreCandidate(_))) || term(world) != before;
         }
         for other in others {
-            let command = Command::Heal(Wire::one_way(other, candidate));
+            let command = Command::Heal(LinkSpec::one_way(other, candidate));
             world.apply(&command).map_err(|error| error.to_string())?;
         }
-        self.news()
+        self.new_output()
     }
 
-    fn order(&mut self, words: &[&str]) -> Result<Command, String> {
+    fn parse_order(&mut self, words: &[&str]) -> Result<Command, String> {
         let (Some(at), Some(what)) = (words.first(), words.get(1)) else { return Err("who is to do what?".to_owned()) };
-        let at = if *at == "leader" { None } else { Some(node(Some(at))?) };
-        let named = node(words.get(2).copied())?;
+        let at = if *at == "leader" { None } else { Some(parse_node(Some(at))?) };
+        let named = parse_node(words.get(2).copied())?;
         let order = match *what {
-            "transfer" => Order::Transfer { to: named },
-            "add" => Order::AddServer(named),
-            "learn" => Order::AddLearner(named),
-            "remove" => Order::RemoveServer(named),
+            "transfer" => AdminCommand::Transfer { to: named },
+            "add" => AdminCommand::AddServer(named),
+            "learn" => AdminCommand::AddLearner(named),
+            "remove" => AdminCommand::RemoveServer(named),
             _ => return Err(format!("there is no order `{what}`")),
         };
         Ok(Command::Order { node: at, order })
     }
 
-    fn command(&mut self, verb: &str, words: &[&str]) -> Result<Command, String> {
+    fn parse_command(&mut self, verb: &str, words: &[&str]) -> Result<Command, String> {
         let first = words.first().copied();
         Ok(match verb {
-            "cut" => Command::Cut(self.wire(first)?),
+            "cut" => Command::Cut(self.parse_link(first)?),
             "heal" if words.is_empty() => Command::HealAll,
-            "heal" => Command::Heal(self.wire(first)?),
-            "part" => Command::Partition { groups: self.groups(&words.concat())? },
-            "isolate" => Command::Isolate(self.endpoint(first.unwrap_or_default())?),
+            "heal" => Command::Heal(self.parse_link(first)?),
+            "part" => Command::Partition { groups: self.parse_groups(&words.concat())? },
+            "isolate" => Command::Isolate(self.parse_endpoint(first.unwrap_or_default())?),
             "loss" => {
-                let percent: u32 = value(words, "percent").and_then(|text| text.parse().ok()).ok_or("percent=?")?;
+                let percent: u32 =
+                    option_value(words, "percent").and_then(|text| text.parse().ok()).ok_or("percent=?")?;
                 let patch = LinkPatch { loss_ppm: Some(percent * 10_000), ..LinkPatch::default() };
-                Command::SetLink { wire: self.wire(first)?, patch }
+                Command::SetLink { wire: self.parse_link(first)?, patch }
             }
-            "crash" => Command::Crash { node: node(first)?, keep_some: words.contains(&"keep_some") },
-            "restart" => Command::Restart(node(first)?),
-            "wipe" => Command::Wipe(node(first)?),
-            "pause" => Command::Pause(node(first)?),
-            "resume" => Command::Resume(node(first)?),
+            "crash" => Command::Crash { node: parse_node(first)?, keep_some: words.contains(&"keep_some") },
+            "restart" => Command::Restart(parse_node(first)?),
+            "wipe" => Command::Wipe(parse_node(first)?),
+            "pause" => Command::Pause(parse_node(first)?),
+            "resume" => Command::Resume(parse_node(first)?),
             "lie" => Command::SetLying {
-                node: node(first)?,
-                flush_after: Some(length(value(words, "for").ok_or("for=?")?)?),
+                node: parse_node(first)?,
+                flush_after: Some(parse_duration(option_value(words, "for").ok_or("for=?")?)?),
             },
             "sync" => {
-                let takes = length(value(words, "takes").ok_or("takes=?")?)?;
-                Command::SetSync { node: node(first)?, sync: Distribution::Constant(takes) }
+                let takes = parse_duration(option_value(words, "takes").ok_or("takes=?")?)?;
+                Command::SetSync { node: parse_node(first)?, sync: Distribution::Constant(takes) }
             }
             "drift" => {
-                let ppm = value(words, "ppm").and_then(|text| text.parse().ok()).ok_or("ppm=?")?;
-                Command::SetDrift { node: node(first)?, drift: Drift(ppm) }
+                let ppm = option_value(words, "ppm").and_then(|text| text.parse().ok()).ok_or("ppm=?")?;
+                Command::SetDrift { node: parse_node(first)?, drift: Drift(ppm) }
             }
-            "write" | "read" => self.invoke(words)?,
+            "write" | "read" => self.parse_invoke(words)?,
             "join" => Command::AddNode,
-            "order" => self.order(words)?,
+            "order" => self.parse_order(words)?,
             _ => return Err(format!("there is no command `{verb}`")),
         })
     }
 
-    fn invoke(&mut self, words: &[&str]) -> Result<Command, String> {
+    fn parse_invoke(&mut self, words: &[&str]) -> Result<Command, String> {
         let (Some(name), Some(what)) = (words.first(), words.get(1)) else { return Err("who asks what?".to_owned()) };
-        let Endpoint::Client(client) = self.endpoint(name)? else { return Err("only clients ask".to_owned()) };
+        let Endpoint::Client(client) = self.parse_endpoint(name)? else { return Err("only clients ask".to_owned()) };
         let operation = match what.split_once('=') {
             None => Operation { key: (*what).into(), update: Update::Read },
             Some((key, value)) => {
@@ -290,27 +294,27 @@ impl Stage {
                 Operation { key: key.into(), update: Update::Write(value) }
             }
         };
-        let contact = value(words, "at").map(|at| node(Some(at))).transpose()?;
+        let contact = option_value(words, "at").map(|at| parse_node(Some(at))).transpose()?;
         Ok(Command::Invoke { client, operation, contact })
     }
 
-    fn wire(&mut self, text: Option<&str>) -> Result<Wire, String> {
+    fn parse_link(&mut self, text: Option<&str>) -> Result<LinkSpec, String> {
         let text = text.ok_or("which link?")?;
         let one_way = text.split_once("->");
         let (from, to) = one_way.or_else(|| text.split_once('-')).ok_or("a link is `n1-n2` or `n1->n2`")?;
-        let (from, to) = (self.endpoint(from)?, self.endpoint(to)?);
-        Ok(if one_way.is_some() { Wire::one_way(from, to) } else { Wire::both(from, to) })
+        let (from, to) = (self.parse_endpoint(from)?, self.parse_endpoint(to)?);
+        Ok(if one_way.is_some() { LinkSpec::one_way(from, to) } else { LinkSpec::both(from, to) })
     }
 
-    fn groups(&mut self, text: &str) -> Result<Vec<Vec<Endpoint>>, String> {
-        text.split('|').map(|group| group.split(',').map(|name| self.endpoint(name)).collect()).collect()
+    fn parse_groups(&mut self, text: &str) -> Result<Vec<Vec<Endpoint>>, String> {
+        text.split('|').map(|group| group.split(',').map(|name| self.parse_endpoint(name)).collect()).collect()
     }
 
-    fn endpoint(&mut self, name: &str) -> Result<Endpoint, String> {
+    fn parse_endpoint(&mut self, name: &str) -> Result<Endpoint, String> {
         let clients = &self.world()?.config().clients;
         match clients.iter().position(|client| client.name == name) {
             Some(at) => Ok(ClientId(at as u8).into()),
-            None => Ok(node(Some(name))?.into()),
+            None => Ok(parse_node(Some(name))?.into()),
         }
     }
 }
@@ -331,23 +335,25 @@ fn node_status(node: NodeId, status: NodeStatus, process: Option<&Raft>) -> Stri
     format!("{node}  {role} in term {}, {leader}, log to {last}, committed to {commit}{frozen}", seen.epoch)
 }
 
-/// The settings of a `cluster` line.
-fn settings(raft: &mut RaftConfig, words: &[&str]) -> Result<(), String> {
-    let is_on = |name| value(words, name) == Some("on");
-    raft.noop_on_election = value(words, "noop") != Some("off");
+/// Applies the Raft settings of a `cluster` line.
+fn apply_settings(raft: &mut RaftConfig, words: &[&str]) -> Result<(), String> {
+    let is_on = |name| option_value(words, name) == Some("on");
+    raft.noop_on_election = option_value(words, "noop") != Some("off");
     raft.pre_vote = is_on("pre_vote");
     raft.leader_stickiness = is_on("stickiness");
     raft.check_quorum = is_on("check_quorum");
-    raft.max_entries_per_append = number(words, "batch", 64)? as u32;
-    raft.snapshot_after =
-        value(words, "snapshot_after").map(|_| number(words, "snapshot_after", 0)).transpose()?.map(|it| it as u32);
-    raft.reads = match value(words, "reads") {
+    raft.max_entries_per_append = number_option(words, "batch", 64)? as u32;
+    raft.snapshot_after = option_value(words, "snapshot_after")
+        .map(|_| number_option(words, "snapshot_after", 0))
+        .transpose()?
+        .map(|it| it as u32);
+    raft.reads = match option_value(words, "reads") {
         None | Some("log") => ReadPath::Log,
         Some("read_index") => ReadPath::ReadIndex,
         Some("lease") => ReadPath::Lease,
         Some(other) => return Err(format!("reads do not go by `{other}`")),
     };
-    raft.follower_reads = match value(words, "follower_reads") {
+    raft.follower_reads = match option_value(words, "follower_reads") {
         None | Some("refuse") => FollowerReads::Refuse,
         Some("read_index") => FollowerReads::ReadIndex,
         Some("local") => FollowerReads::Local,
@@ -357,26 +363,29 @@ fn settings(raft: &mut RaftConfig, words: &[&str]) -> Result<(), String> {
     Ok(())
 }
 
+/// Whether a command's arguments select this node. No arguments select every node.
 fn is_named(words: &[&str], node: NodeId) -> bool {
     words.is_empty() || words.contains(&node.to_string().as_str())
 }
 
-fn value<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
+/// The value of the argument `name=value`.
+fn option_value<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
     words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn number(words: &[&str], name: &str, default: u64) -> Result<u64, String> {
-    value(words, name).map_or(Ok(default), |text| text.parse().map_err(|_| format!("`{name}` is not a number: {text}")))
+fn number_option(words: &[&str], name: &str, default: u64) -> Result<u64, String> {
+    option_value(words, name)
+        .map_or(Ok(default), |text| text.parse().map_err(|_| format!("`{name}` is not a number: {text}")))
 }
 
-fn node(name: Option<&str>) -> Result<NodeId, String> {
+fn parse_node(name: Option<&str>) -> Result<NodeId, String> {
     let name = name.unwrap_or_default();
     let number = name.strip_prefix('n').and_then(|digits| digits.parse().ok());
     number.filter(|&number| number > 0).map(NodeId).ok_or_else(|| format!("`{name}` is no node"))
 }
 
-/// `250us`, `20ms`, `2s`.
-fn length(text: &str) -> Result<SimDuration, String> {
+/// Parses a duration such as `250us`, `20ms` or `2s`.
+fn parse_duration(text: &str) -> Result<SimDuration, String> {
     let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
     let unit = match &text[digits.len()..] {
         "us" => 1,

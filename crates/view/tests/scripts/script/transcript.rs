@@ -1,5 +1,6 @@
-//! What of a trace is written into a golden script. The describer has the words; this folds heartbeats into one line and
-//! leaves out what only repeats: a sending that is followed by its arrival, a wait that is followed by its end.
+//! Selects the trace records that a golden script prints. The wording comes from the describer. This module folds
+//! heartbeats into one line and omits redundant records, such as a send that is followed by its delivery, or the start
+//! and end of a wait.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,98 +9,99 @@ use netsplit_sim::base::{Endpoint, RecordId};
 use netsplit_sim::sim::{AttemptEnd, Command, Kind, Payload, TraceRecord, World};
 use netsplit_view::describe::Describer;
 
-/// How much is shown.
+/// How much of the trace is printed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Shown {
-    /// What a reader needs to follow the story.
+pub(crate) enum Verbosity {
+    /// Only what a reader needs to follow the run.
     #[default]
     Story,
-    /// Also what goes to disk.
+    /// Disk writes as well.
     Disk,
     /// Every record.
     All,
 }
 
-/// What has been told already.
+/// A cursor into the trace that remembers which records have been printed.
 #[derive(Debug, Default)]
 pub(crate) struct Transcript {
-    pub(crate) shown: Shown,
+    pub(crate) shown: Verbosity,
     next: u64,
 }
 
-/// Heartbeats that mean nothing but "I am here", what became of each by now, and answers that only say "so am I".
+/// The routine heartbeats of a trace, with the outcome of each so far, and the replies that carry nothing new.
 #[derive(Debug, Default)]
-struct Pulse {
-    sent: BTreeMap<RecordId, (Endpoint, Beat, Fate)>,
-    /// Every record that belongs to one.
+struct FoldedHeartbeats {
+    sent: BTreeMap<RecordId, (Endpoint, HeartbeatKind, HeartbeatOutcome)>,
+    /// The records that belong to these exchanges and are not printed individually.
     folded: BTreeSet<RecordId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Beat {
+enum HeartbeatKind {
     /// An append with no entries.
     Heartbeat,
-    /// The same append as the last one to this server, since that has not answered.
+    /// A retransmission of the previous append to a node that has not replied.
     Repeat,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Fate {
-    Answered,
-    Died,
-    AnswerDied,
-    Open,
+enum HeartbeatOutcome {
+    Replied,
+    Dropped,
+    ReplyDropped,
+    Pending,
 }
 
 impl Transcript {
-    /// For what comes after so many records: the processes' first start is no news.
+    /// A transcript that skips the first `records` records, so that the initial start of the nodes is not printed.
     pub(crate) fn after(records: u64) -> Self {
-        Self { shown: Shown::default(), next: records }
+        Self { shown: Verbosity::default(), next: records }
     }
 
-    /// What has happened since the last time, as lines.
-    pub(crate) fn news(&mut self, world: &World<Raft>) -> Vec<String> {
+    /// The lines for everything that has happened since the last call.
+    pub(crate) fn new_lines(&mut self, world: &World<Raft>) -> Vec<String> {
         let trace = world.trace();
         let describer = Describer::new(world.config(), trace);
-        let pulse = Pulse::of(world);
+        let heartbeats = FoldedHeartbeats::collect(world);
         let mut lines = Vec::new();
         let mut folded = Vec::new();
         let mut last_time = None;
         for record in trace.iter_from(RecordId(self.next)) {
-            folded.extend(pulse.sent.get(&record.id).copied());
-            if !self.is_told(&record, &pulse) {
+            folded.extend(heartbeats.sent.get(&record.id).copied());
+            if !self.is_printed(&record, &heartbeats) {
                 continue;
             }
-            lines.extend(fold(&mut folded));
+            lines.extend(summarize(&mut folded));
             let time = record.moment.time;
             let stamp = if last_time == Some(time) { String::new() } else { milliseconds(time.0) };
             last_time = Some(time);
             lines.push(format!("{stamp:>12}  {}", describer.line(&record)));
         }
-        lines.extend(fold(&mut folded));
+        lines.extend(summarize(&mut folded));
         self.next = trace.len();
         lines
     }
 
-    fn is_told(&self, record: &TraceRecord<Raft>, pulse: &Pulse) -> bool {
-        if self.shown == Shown::All {
+    fn is_printed(&self, record: &TraceRecord<Raft>, heartbeats: &FoldedHeartbeats) -> bool {
+        if self.shown == Verbosity::All {
             return true;
         }
         match &record.kind {
             Kind::Sent { .. } | Kind::Awaits { .. } | Kind::Settled { .. } => false,
             Kind::AttemptEnded { end: AttemptEnd::Answered, .. } | Kind::Command(Command::Invoke { .. }) => false,
             Kind::TimerFired { timer, .. } => *timer != HEARTBEAT_TIMER,
-            Kind::Persisting { .. } | Kind::Persisted { .. } => self.shown == Shown::Disk,
-            _ => !pulse.folded.contains(&record.id),
+            Kind::Persisting { .. } | Kind::Persisted { .. } => self.shown == Verbosity::Disk,
+            _ => !heartbeats.folded.contains(&record.id),
         }
     }
 }
 
-impl Pulse {
-    /// A heartbeat is folded if no decision came of it, nor of the answer to it.
-    fn of(world: &World<Raft>) -> Self {
+impl FoldedHeartbeats {
+    /// Finds the heartbeats to fold: those where neither the heartbeat nor its reply caused a trace note or a disk
+    /// write, and the reply was no rejection.
+    fn collect(world: &World<Raft>) -> Self {
         let records: Vec<TraceRecord<Raft>> = world.trace().iter().collect();
-        let mut pulse = Self::default();
+        let mut heartbeats = Self::default();
         let mut last = BTreeMap::new();
         let has_effect = |delivered: RecordId| {
             let effects = records.iter().filter(|record| record.cause == Some(delivered));
@@ -116,26 +118,30 @@ impl Pulse {
                 continue;
             }
             let (fate, path) = follow(&records, record.id);
-            let (asked, answers) = path.split_at(path.iter().take_while(|&&id| !is_answer(&records, id)).count());
-            if !answers.iter().any(|&id| has_effect(id)) && answers.iter().all(|&id| !is_refusal(&records, id)) {
-                pulse.folded.extend(answers);
+            let (asked, answers) = path.split_at(path.iter().take_while(|&&id| !is_append_reply(&records, id)).count());
+            if !answers.iter().any(|&id| has_effect(id)) && answers.iter().all(|&id| !is_rejection(&records, id)) {
+                heartbeats.folded.extend(answers);
                 if !asked.iter().any(|&id| has_effect(id)) {
-                    pulse.folded.extend(asked);
-                    let kind = if repeats && !append.entries.is_empty() { Beat::Repeat } else { Beat::Heartbeat };
-                    pulse.sent.insert(record.id, (*from, kind, fate));
+                    heartbeats.folded.extend(asked);
+                    let kind = if repeats && !append.entries.is_empty() {
+                        HeartbeatKind::Repeat
+                    } else {
+                        HeartbeatKind::Heartbeat
+                    };
+                    heartbeats.sent.insert(record.id, (*from, kind, fate));
                 }
             }
         }
-        pulse.fold_repeated_acknowledgements(&records, has_effect);
-        pulse
+        heartbeats.fold_repeated_acknowledgements(&records, has_effect);
+        heartbeats
     }
 
-    /// An acknowledgement of what was acknowledged already.
+    /// Folds acknowledgements of an index that was already acknowledged.
     fn fold_repeated_acknowledgements(&mut self, records: &[TraceRecord<Raft>], has_effect: impl Fn(RecordId) -> bool) {
         let mut known = BTreeSet::new();
         for record in records {
             let (Kind::Delivered { from, to }, Some(sent)) = (&record.kind, record.cause) else { continue };
-            if let Some(AppendOutcome::Matched(index)) = sent_answer(records, sent)
+            if let Some(AppendOutcome::Matched(index)) = append_reply_outcome(records, sent)
                 && !known.insert((*from, *to, index))
                 && !has_effect(record.id)
             {
@@ -145,32 +151,32 @@ impl Pulse {
     }
 }
 
-fn sent_answer(records: &[TraceRecord<Raft>], id: RecordId) -> Option<AppendOutcome> {
+fn append_reply_outcome(records: &[TraceRecord<Raft>], id: RecordId) -> Option<AppendOutcome> {
     match &records[id.0 as usize].kind {
         Kind::Sent { payload: Payload::Node(RaftMessage::AppendReply { outcome, .. }), .. } => Some(*outcome),
         _ => None,
     }
 }
 
-fn is_answer(records: &[TraceRecord<Raft>], id: RecordId) -> bool {
-    sent_answer(records, id).is_some()
+fn is_append_reply(records: &[TraceRecord<Raft>], id: RecordId) -> bool {
+    append_reply_outcome(records, id).is_some()
 }
 
-fn is_refusal(records: &[TraceRecord<Raft>], id: RecordId) -> bool {
-    sent_answer(records, id).is_some_and(|outcome| !matches!(outcome, AppendOutcome::Matched(_)))
+fn is_rejection(records: &[TraceRecord<Raft>], id: RecordId) -> bool {
+    append_reply_outcome(records, id).is_some_and(|outcome| !matches!(outcome, AppendOutcome::Matched(_)))
 }
 
-/// What became of a heartbeat and of the answers to it, with every record on the way.
-fn follow(records: &[TraceRecord<Raft>], heartbeat: RecordId) -> (Fate, Vec<RecordId>) {
-    let (mut path, mut fate) = (vec![heartbeat], Fate::Open);
+/// Follows a heartbeat and its replies through the trace. Returns the outcome and every record along the way.
+fn follow(records: &[TraceRecord<Raft>], heartbeat: RecordId) -> (HeartbeatOutcome, Vec<RecordId>) {
+    let (mut path, mut fate) = (vec![heartbeat], HeartbeatOutcome::Pending);
     let mut at = 0;
     while let Some(&id) = path.get(at) {
         at += 1;
         for next in records[id.0 as usize..].iter().filter(|record| record.cause == Some(id)) {
             fate = match &next.kind {
-                Kind::Dropped { .. } if id == heartbeat => Fate::Died,
-                Kind::Dropped { .. } => Fate::AnswerDied,
-                Kind::Delivered { to: Endpoint::Node(_), .. } if id != heartbeat => Fate::Answered,
+                Kind::Dropped { .. } if id == heartbeat => HeartbeatOutcome::Dropped,
+                Kind::Dropped { .. } => HeartbeatOutcome::ReplyDropped,
+                Kind::Delivered { to: Endpoint::Node(_), .. } if id != heartbeat => HeartbeatOutcome::Replied,
                 Kind::Delivered { .. } | Kind::Held { .. } | Kind::Sent { .. } => fate,
                 _ => continue,
             };
@@ -184,28 +190,28 @@ fn follow(records: &[TraceRecord<Raft>], heartbeat: RecordId) -> (Fate, Vec<Reco
     (fate, path)
 }
 
-/// "9 heartbeats of n1, all answered": one line for each leader.
-fn fold(pulses: &mut Vec<(Endpoint, Beat, Fate)>) -> Vec<String> {
-    let mut by_leader: BTreeMap<(Endpoint, Beat), BTreeMap<Fate, u32>> = BTreeMap::new();
-    for (leader, beat, fate) in pulses.drain(..) {
-        *by_leader.entry((leader, beat)).or_default().entry(fate).or_default() += 1;
+/// Drains the heartbeats into summary lines such as "9 heartbeats of n1: all answered", one for each leader and kind.
+fn summarize(pulses: &mut Vec<(Endpoint, HeartbeatKind, HeartbeatOutcome)>) -> Vec<String> {
+    let mut by_leader: BTreeMap<(Endpoint, HeartbeatKind), BTreeMap<HeartbeatOutcome, u32>> = BTreeMap::new();
+    for (leader, heartbeat_kind, fate) in pulses.drain(..) {
+        *by_leader.entry((leader, heartbeat_kind)).or_default().entry(fate).or_default() += 1;
     }
-    let words = |(fate, number): (&Fate, &u32)| match fate {
-        Fate::Answered => format!("{number} answered"),
-        Fate::Died => format!("{number} died on the way"),
-        Fate::AnswerDied => format!("{number} answered in vain"),
-        Fate::Open => format!("{number} not answered so far"),
+    let words = |(fate, number): (&HeartbeatOutcome, &u32)| match fate {
+        HeartbeatOutcome::Replied => format!("{number} answered"),
+        HeartbeatOutcome::Dropped => format!("{number} died on the way"),
+        HeartbeatOutcome::ReplyDropped => format!("{number} answered in vain"),
+        HeartbeatOutcome::Pending => format!("{number} not answered so far"),
     };
-    let line = |((leader, beat), fates): ((Endpoint, Beat), BTreeMap<Fate, u32>)| {
+    let line = |((leader, heartbeat_kind), fates): ((Endpoint, HeartbeatKind), BTreeMap<HeartbeatOutcome, u32>)| {
         let total: u32 = fates.values().sum();
-        let what = match beat {
-            Beat::Heartbeat => "heartbeat",
-            Beat::Repeat => "repeated message",
+        let what = match heartbeat_kind {
+            HeartbeatKind::Heartbeat => "heartbeat",
+            HeartbeatKind::Repeat => "repeated message",
         };
         let name = if total == 1 { what.to_owned() } else { format!("{what}s") };
         let what = match fates.keys().collect::<Vec<_>>()[..] {
-            [Fate::Answered] if total > 1 => "all answered".to_owned(),
-            [Fate::Died] if total > 1 => "all died on the way".to_owned(),
+            [HeartbeatOutcome::Replied] if total > 1 => "all answered".to_owned(),
+            [HeartbeatOutcome::Dropped] if total > 1 => "all died on the way".to_owned(),
             _ => fates.iter().map(words).collect::<Vec<_>>().join(", "),
         };
         format!("{:>12}  ({total} {name} of {leader}: {what})", "")

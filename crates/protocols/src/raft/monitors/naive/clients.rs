@@ -1,57 +1,63 @@
-//! R12 (read safety) and R13 (acknowledged is committed).
+//! Checks read safety, and that acknowledged writes are committed.
 
-use netsplit_check::invariant::{Invariant, Report};
+use netsplit_check::invariant::{Invariant, ViolationLog};
 use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
 use netsplit_sim::protocol::{Reply, Value};
 use netsplit_sim::sim::{AttemptEnd, Kind, Outcome, Payload};
 
-use super::{Naive, State};
-use crate::raft::node::store::Store;
-use crate::raft::node::{Command, Entry, Index, RaftMessage, RaftNote, ReadBy};
+use super::{ClusterState, NaiveMonitors};
+use crate::raft::node::store::StateMachine;
+use crate::raft::node::{Command, Entry, Index, RaftMessage, RaftNote, ReadGuarantee};
 
-const R12: Invariant = Invariant::ReadSafety;
-const R13: Invariant = Invariant::AcknowledgedIsCommitted;
+const READ_SAFETY: Invariant = Invariant::ReadSafety;
+const ACKNOWLEDGED_IS_COMMITTED: Invariant = Invariant::AcknowledgedIsCommitted;
 
 /// An attempt, the reply that the log yields, and the index of its entry.
-type Said = (RequestId, Option<Reply>, Index);
+type ExpectedReply = (RequestId, Option<Reply>, Index);
 
-impl Naive {
-    pub(super) fn look_at_clients(&self, report: &mut Report) {
+impl NaiveMonitors {
+    pub(super) fn check_clients(&self, report: &mut ViolationLog) {
         for record in self.new_records() {
             match &record.kind {
-                Kind::Note { node, note: RaftNote::ReadServed { request, index, by } } if *by != ReadBy::Follower => {
-                    report.must(*index >= self.floor(request.op), R12, String::new);
-                    self.check_knows(*node, report);
+                Kind::Note { node, note: RaftNote::ReadServed { request, index, by } }
+                    if *by != ReadGuarantee::Follower =>
+                {
+                    report.require(*index >= self.min_read_index(request.op), READ_SAFETY, String::new);
+                    self.check_committed_in_own_term(*node, report);
                 }
                 Kind::Sent {
                     from: Endpoint::Node(from),
                     payload: Payload::Node(RaftMessage::ReadIndexReply { index: Some(_), .. }),
                     ..
-                } => self.check_knows(*from, report),
+                } => self.check_committed_in_own_term(*from, report),
                 _ => {}
             }
         }
-        let (reference, said) = self.replay(report);
-        self.check_answers(&said, report);
-        self.check_told(report);
+        let (reference, expected) = self.replay(report);
+        self.check_acknowledged(&expected, report);
+        self.check_replies_consistent(report);
         let Some(reference) = reference.filter(|_| !report.is_broken(Invariant::StateMachineSafety)) else { return };
-        for raft in self.now().servers.iter().filter_map(|server| server.process.as_ref()) {
+        for raft in self.now().nodes.iter().filter_map(|capture| capture.process.as_ref()) {
             let has_all = raft.applied_index().0 == self.committed.len() as u64;
-            report.must(!has_all || raft.store().iter().eq(reference.iter()), R13, String::new);
+            report.require(
+                !has_all || raft.store().iter().eq(reference.iter()),
+                ACKNOWLEDGED_IS_COMMITTED,
+                String::new,
+            );
         }
     }
 
-    fn check_knows(&self, node: NodeId, report: &mut Report) {
-        let server = &self.now().servers[node.slot()];
-        let Some(raft) = server.process.as_ref().filter(|_| server.leads()) else { return };
-        report.must(raft.log().term_at(raft.commit_index()) == Some(raft.term()), R12, String::new);
+    fn check_committed_in_own_term(&self, node: NodeId, report: &mut ViolationLog) {
+        let capture = &self.now().nodes[node.slot()];
+        let Some(raft) = capture.process.as_ref().filter(|_| capture.is_leader()) else { return };
+        report.require(raft.log().term_at(raft.commit_index()) == Some(raft.term()), READ_SAFETY, String::new);
     }
 
     /// The highest index that was committed or acknowledged before an operation was invoked.
-    fn floor(&self, op: OpId) -> Index {
+    fn min_read_index(&self, op: OpId) -> Index {
         let is_invocation = |kind: &Kind<_, _>| matches!(kind, Kind::Invoked { op: invoked, .. } if *invoked == op);
         let Some(at) = self.records.iter().position(|record| is_invocation(&record.kind)) else { return Index(0) };
-        let then = self.states.iter().rev().find(|state: &&State| state.first_record <= at);
+        let then = self.states.iter().rev().find(|state: &&ClusterState| state.first_record <= at);
         let committed = then.map_or(0, |state| state.committed_before as u64);
         let mut acknowledged = 0;
         for (end_at, record) in self.records[..at].iter().enumerate() {
@@ -68,23 +74,23 @@ impl Naive {
     }
 
     /// Applies all committed entries to an empty state machine.
-    fn replay(&self, report: &mut Report) -> (Option<Store>, Vec<Said>) {
+    fn replay(&self, report: &mut ViolationLog) -> (Option<StateMachine>, Vec<ExpectedReply>) {
         let data = &self.now().data;
-        let mut store: Option<Store> = Some(data.iter().cloned().collect());
-        let mut said: Vec<Said> = Vec::new();
+        let mut store: Option<StateMachine> = Some(data.iter().cloned().collect());
+        let mut expected: Vec<ExpectedReply> = Vec::new();
         for (at, entered) in self.committed.iter().enumerate() {
             match &entered.entry {
                 Some(Entry { command: Command::Operation(proposal), .. }) => {
-                    let answer = store.as_mut().map(|store| store.apply_once(proposal, true));
-                    let is_repeated = answer.as_ref().is_some_and(|(_, is_repeated)| *is_repeated);
-                    let is_new = said.iter().all(|(request, _, _)| *request != proposal.request);
-                    report.must(is_new || is_repeated, R13, String::new);
-                    said.retain(|(request, _, _)| *request != proposal.request);
-                    said.push((proposal.request, answer.map(|(reply, _)| reply), Index(at as u64 + 1)));
+                    let result = store.as_mut().map(|store| store.apply_once(proposal, true));
+                    let is_repeated = result.as_ref().is_some_and(|(_, is_repeated)| *is_repeated);
+                    let is_new = expected.iter().all(|(request, _, _)| *request != proposal.request);
+                    report.require(is_new || is_repeated, ACKNOWLEDGED_IS_COMMITTED, String::new);
+                    expected.retain(|(request, _, _)| *request != proposal.request);
+                    expected.push((proposal.request, result.map(|(reply, _)| reply), Index(at as u64 + 1)));
                 }
                 Some(Entry { command: Command::Letters(letters), .. }) => {
                     if let Some(store) = &mut store {
-                        store.type_in(letters);
+                        store.apply_text_edit(letters);
                     }
                 }
                 Some(Entry { command: Command::Expire(lease), .. }) => {
@@ -95,7 +101,7 @@ impl Naive {
                 None => store = None,
             }
         }
-        (store, said)
+        (store, expected)
     }
 
     fn is_read(&self, op: OpId) -> bool {
@@ -105,34 +111,38 @@ impl Naive {
         })
     }
 
-    fn check_answers(&self, said: &[Said], report: &mut Report) {
+    fn check_acknowledged(&self, expected: &[ExpectedReply], report: &mut ViolationLog) {
         for record in &self.records {
             let Kind::Ended { outcome: Outcome::Ok { values, swapped }, .. } = &record.kind else { continue };
             let ended = record.cause.map(|cause| &self.records[cause.0 as usize].kind);
             let Some(Kind::AttemptEnded { request, .. }) = ended else { continue };
-            let Some((_, answer, index)) = said.iter().find(|(by, _, _)| by == request) else {
-                report.must(self.is_read(request.op), R13, String::new);
+            let Some((_, result, index)) = expected.iter().find(|(by, _, _)| by == request) else {
+                report.require(self.is_read(request.op), ACKNOWLEDGED_IS_COMMITTED, String::new);
                 continue;
             };
-            report.must(!self.committed[index.0 as usize - 1].is_contradicted, R13, String::new);
-            let is_right = match answer {
+            report.require(
+                !self.committed[index.0 as usize - 1].is_contradicted,
+                ACKNOWLEDGED_IS_COMMITTED,
+                String::new,
+            );
+            let is_right = match result {
                 Some(Reply::Done { values: right, swapped: mark, .. }) => (right, mark) == (values, swapped),
                 Some(Reply::Refused(_) | Reply::GaveUp) => false,
                 None => true,
             };
-            report.must(is_right, R13, String::new);
+            report.require(is_right, ACKNOWLEDGED_IS_COMMITTED, String::new);
         }
     }
 
     /// All replies to one attempt at a write are equal; with a session, so are the replies to all attempts at it.
-    fn check_told(&self, report: &mut Report) {
+    fn check_replies_consistent(&self, report: &mut ViolationLog) {
         let has_session = |op: OpId| {
             self.records.iter().any(|record| {
                 matches!(&record.kind, Kind::Sent { payload: Payload::Request(request), .. }
                     if request.id.op == op && request.session.is_some())
             })
         };
-        let told = |from: usize| {
+        let replies = |from: usize| {
             self.records[from..].iter().filter_map(|record| match &record.kind {
                 Kind::Sent {
                     from: Endpoint::Node(_),
@@ -146,8 +156,8 @@ impl Naive {
             let is_one = a.0 == b.0 || (a.0.op == b.0.op && has_session(a.0.op));
             is_one && (a.1, a.2) != (b.1, b.2) && !self.is_read(a.0.op)
         };
-        for new in told(self.now().first_record) {
-            report.must(!told(0).any(|old| differ(&new, &old)), R13, String::new);
+        for new in replies(self.now().first_record) {
+            report.require(!replies(0).any(|old| differ(&new, &old)), ACKNOWLEDGED_IS_COMMITTED, String::new);
         }
     }
 }

@@ -1,11 +1,11 @@
-//! Texts for Raft's notes: the decisions of a server, with their reasons.
+//! Descriptions of Raft's notes: a node's decisions and their reasons.
 
 use netsplit_protocols::raft::node::{
-    AppendRefusal, Ballot, Index, OrderRefusal, RaftNote, ReadBy, StepDown, Term, VoteRefusal,
+    AppendRefusal, Ballot, Index, OrderRefusal, RaftNote, ReadGuarantee, StepDownReason, Term, VoteRefusal,
 };
 use netsplit_sim::base::RequestId;
 
-use super::{entries, membership};
+use super::{describe_membership, entry_range};
 use crate::describe::{Describe, Names, list};
 
 impl Describe for RaftNote {
@@ -21,19 +21,25 @@ impl Describe for RaftNote {
             Self::BecameLeader { term, votes } => {
                 format!("becomes leader of term {term}, elected by {}", list(votes.iter()))
             }
-            Self::SteppedDown { term, why } => format!("steps down, now in term {term}{}", step_down(*why)),
+            Self::SteppedDown { term, why } => format!("steps down, now in term {term}{}", step_down_reason(*why)),
             Self::Follows { leader, term } => format!("follows {leader}, the leader of term {term}"),
             Self::PreVoteGranted { candidate, term } => format!("would vote for {candidate} in term {term}"),
             Self::VoteGranted { candidate, term } => format!("votes for {candidate} in term {term}"),
             Self::VoteRefused { candidate, term, ballot, why } => {
-                format!("refuses {candidate} its {} in term {term}: {}", ballot_word(*ballot), vote_refusal(*why))
+                format!(
+                    "refuses {candidate} its {} in term {term}: {}",
+                    ballot_label(*ballot),
+                    vote_rejection_reason(*why)
+                )
             }
-            Self::Appended { index, term, request } => appended(*index, *term, request.as_ref(), names),
-            Self::Accepted { first, last } => format!("adds {} to its log", entries(*first, *last)),
+            Self::Appended { index, term, request } => describe_appended(*index, *term, request.as_ref(), names),
+            Self::Accepted { first, last } => format!("adds {} to its log", entry_range(*first, *last)),
             Self::Truncated { first, last } => {
-                format!("drops {}: its leader has a different entry at index {first}", entries(*first, *last))
+                format!("drops {}: its leader has a different entry at index {first}", entry_range(*first, *last))
             }
-            Self::AppendRefused { leader, why } => format!("refuses what {leader} sends: {}", append_refusal(*why)),
+            Self::AppendRefused { leader, why } => {
+                format!("refuses what {leader} sends: {}", append_rejection_reason(*why))
+            }
             Self::Committed { index } => format!("learns that the log is committed up to index {index}"),
             Self::SnapshotTaken { last } => {
                 format!("takes a snapshot up to index {}, and drops the log before it", last.index)
@@ -42,79 +48,85 @@ impl Describe for RaftNote {
                 format!("installs the leader's snapshot up to index {}", last.index)
             }
             Self::AppliedBefore { index, request } => {
-                let whose = whose(request, names);
+                let whose = describe_request(request, names);
                 format!("finds that entry {index}, for {whose}, was applied before, and does not apply it again")
             }
             Self::ReadServed { request, index, by } => {
                 let client = names.client(request.client);
-                format!("answers {client}'s read from its copy up to index {index}: {}", read_by(*by))
+                format!("answers {client}'s read from its copy up to index {index}: {}", read_justification(*by))
             }
             Self::ReadRefused { request } => {
                 format!("refuses a read of {}: its lease has run out", names.client(request.client))
             }
-            Self::Configured { index, configuration } => configured(*index, &membership(configuration)),
+            Self::Configured { index, configuration } => {
+                describe_configured(*index, &describe_membership(configuration))
+            }
             Self::CaughtUp { learner } => format!("sees that {learner} has caught up, and gives it a vote"),
             Self::TransferBegun { to } => format!("begins to hand over to {to}, and accepts no requests meanwhile"),
             Self::TransferFailed { to } => format!("stays the leader: {to} has not taken over in time"),
-            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", order_refusal(*why)),
+            Self::OrderRefused { order, why } => format!("refuses to {order}: {}", admin_rejection_reason(*why)),
             Self::Typed { key, typed, struck } => {
-                format!("stores {} in {key}, not committed yet", super::typed((*typed, *struck)))
+                format!("stores {} in {key}, not committed yet", super::describe_edit_counts((*typed, *struck)))
             }
             Self::TypingRefused { key } => {
                 format!("accepts nothing typed in {key}: it does not know yet what is committed")
             }
             Self::AppendedLetters { index, term, by, typed, struck } => {
-                format!("appends entry {index} in term {term}: {} at {by}", super::typed((*typed, *struck)))
+                format!(
+                    "appends entry {index} in term {term}: {} at {by}",
+                    super::describe_edit_counts((*typed, *struck))
+                )
             }
         }
     }
 }
 
-fn ballot_word(ballot: Ballot) -> &'static str {
+fn ballot_label(ballot: Ballot) -> &'static str {
     match ballot {
         Ballot::Pre => "pre-vote",
         Ballot::Real | Ballot::Transfer => "vote",
     }
 }
 
-/// A client's request: "Alice (op3)".
-fn whose(request: &RequestId, names: &Names<'_>) -> String {
+/// Names a request by its client and operation: "Alice (op3)".
+fn describe_request(request: &RequestId, names: &Names<'_>) -> String {
     format!("{} ({})", names.client(request.client), request.op)
 }
 
-fn appended(index: Index, term: Term, request: Option<&RequestId>, names: &Names<'_>) -> String {
+fn describe_appended(index: Index, term: Term, request: Option<&RequestId>, names: &Names<'_>) -> String {
     match request {
-        Some(request) => format!("appends entry {index} in term {term}, for {}", whose(request, names)),
+        Some(request) => format!("appends entry {index} in term {term}, for {}", describe_request(request, names)),
         None => format!("appends entry {index} of its own in term {term}"),
     }
 }
 
-fn configured(index: Index, membership: &str) -> String {
+fn describe_configured(index: Index, membership: &str) -> String {
     match index {
         Index(0) => format!("uses the first membership: {membership}"),
         _ => format!("uses the membership from entry {index}: {membership}"),
     }
 }
 
-fn step_down(why: StepDown) -> String {
+fn step_down_reason(why: StepDownReason) -> String {
     match why {
-        StepDown::NewerTerm => String::new(),
-        StepDown::HeardLeader { leader } => format!(": {leader} is its leader"),
-        StepDown::LostQuorum { silent_for } => format!(": it has not heard from a majority for {silent_for}"),
-        StepDown::Removed => ": it has no vote any more".to_owned(),
+        StepDownReason::NewerTerm => String::new(),
+        StepDownReason::HeardLeader { leader } => format!(": {leader} is its leader"),
+        StepDownReason::LostQuorum { silent_for } => format!(": it has not heard from a majority for {silent_for}"),
+        StepDownReason::Removed => ": it has no vote any more".to_owned(),
     }
 }
 
-fn read_by(by: ReadBy) -> &'static str {
+/// Explains on what basis a node served a read.
+fn read_justification(by: ReadGuarantee) -> &'static str {
     match by {
-        ReadBy::ReadIndex => "a majority has answered since the read arrived",
-        ReadBy::Lease => "its lease still runs",
-        ReadBy::Follower => "it is a follower and has asked nobody",
-        ReadBy::Nobody => "it has asked nobody",
+        ReadGuarantee::ReadIndex => "a majority has answered since the read arrived",
+        ReadGuarantee::Lease => "its lease still runs",
+        ReadGuarantee::Follower => "it is a follower and has asked nobody",
+        ReadGuarantee::Nobody => "it has asked nobody",
     }
 }
 
-fn vote_refusal(why: VoteRefusal) -> String {
+fn vote_rejection_reason(why: VoteRefusal) -> String {
     match why {
         VoteRefusal::OldTerm { current } => format!("that term is over, the current one is {current}"),
         VoteRefusal::AlreadyVoted { candidate } => format!("it has voted for {candidate} in this term"),
@@ -131,7 +143,7 @@ fn vote_refusal(why: VoteRefusal) -> String {
     }
 }
 
-fn append_refusal(why: AppendRefusal) -> String {
+fn append_rejection_reason(why: AppendRefusal) -> String {
     match why {
         AppendRefusal::OldTerm { current } => format!("its term is over, the current one is {current}"),
         AppendRefusal::Missing { previous, last } => format!("the log ends at index {last}, before index {previous}"),
@@ -141,8 +153,8 @@ fn append_refusal(why: AppendRefusal) -> String {
     }
 }
 
-/// Why an order is refused.
-pub(crate) fn order_refusal(why: OrderRefusal) -> String {
+/// Explains why an operator's request was rejected.
+pub(crate) fn admin_rejection_reason(why: OrderRefusal) -> String {
     match why {
         OrderRefusal::NotLeader { hint: Some(leader) } => format!("{leader} is the leader"),
         OrderRefusal::NotLeader { hint: None } => "it is not the leader and does not know who is".to_owned(),

@@ -1,0 +1,50 @@
+//! Checks that a dot identifies a single write. If two writes shared a dot, a replica that has seen one would treat the
+//! other as seen too and silently drop it, losing an update.
+
+use std::collections::BTreeMap;
+
+use netsplit_check::invariant::{Invariant, ViolationLog};
+use netsplit_sim::base::{NodeId, SharedMap};
+use netsplit_sim::data::Dot;
+use netsplit_sim::protocol::Key;
+
+use super::input::MonitorInput;
+use crate::leaderless::node::{SiblingValue, Versions};
+
+/// Detects dot reuse by remembering the write that each dot was first seen on.
+///
+/// Only disks are checked: a dot that is neither durable nor sent to another node may be lost in a crash and assigned
+/// again. A dot that was once on a disk is never free again, even if no disk still has it: a client may have read its
+/// write, and would overwrite the other write without having read that.
+#[derive(Clone, Debug, Default)]
+pub(super) struct DotMonitor {
+    disks: BTreeMap<NodeId, SharedMap<Key, Versions>>,
+    writes: BTreeMap<(Key, Dot), SiblingValue>,
+}
+
+impl DotMonitor {
+    pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
+        for (node, slot) in input.touched() {
+            let disk = &slot.disk().durable().cells;
+            let before = self.disks.insert(node, disk.clone()).unwrap_or_default();
+            for (key, versions) in disk.unshared(&before) {
+                let versions = if let Versions::Resting(with_deps) = versions { &with_deps.versions } else { versions };
+                if let Versions::Siblings(siblings) = versions {
+                    for version in siblings.versions() {
+                        self.check_dot_unique(key, version.dot, &version.value, report);
+                    }
+                }
+            }
+        }
+    }
+
+    fn check_dot_unique(&mut self, key: &Key, dot: Dot, written: &SiblingValue, report: &mut ViolationLog) {
+        let first = self.writes.entry((key.clone(), dot)).or_insert_with(|| written.clone());
+        report.require(first == written, Invariant::NoLostUpdate, || {
+            format!(
+                "{dot} of {key} names two writes, {} and {}, so a node that has one drops the other",
+                first.content, written.content
+            )
+        });
+    }
+}

@@ -1,0 +1,244 @@
+//! Describes the actual state of whatever a predicate asks about, whether or not it is the expected one. Authors see
+//! this next to a claim that fails.
+
+use netsplit_check::{Facts, Verdict};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId};
+use netsplit_sim::protocol::{Key, Role, Value};
+use netsplit_sim::sim::{NodeStatus, Outcome};
+
+use super::fact::{Fact, FactContext, highest_term};
+use super::{Literal, Predicate};
+
+/// Describes facts in words, given a run at one moment and the names of its clients.
+#[derive(Clone, Copy)]
+pub struct FactDescriber<'t> {
+    /// The state in which facts are evaluated.
+    pub sight: FactContext<'t>,
+    pub clients: &'t [String],
+}
+
+impl Predicate {
+    /// Describes the actual state for a predicate that does not hold. Only covers the facts that are not as expected.
+    #[must_use]
+    pub fn describe_mismatch(&self, describer: &FactDescriber<'_>) -> String {
+        let is_wrong = |literal: &&Literal| literal.fact.evaluate(&describer.sight) != Ok(literal.holds);
+        join_unique(self.literals().iter().filter(is_wrong).map(|literal| describer.describe(&literal.fact)))
+    }
+
+    /// Describes the actual state for a predicate that holds although it shouldn't.
+    #[must_use]
+    pub fn describe_match(&self, describer: &FactDescriber<'_>) -> String {
+        let is_right = |literal: &&Literal| literal.fact.evaluate(&describer.sight) == Ok(literal.holds);
+        join_unique(self.literals().iter().filter(is_right).map(|literal| describer.describe(&literal.fact)))
+    }
+}
+
+/// Joins descriptions without duplicates, since several facts may ask about the same thing.
+fn join_unique(told: impl Iterator<Item = String>) -> String {
+    let mut all: Vec<String> = Vec::new();
+    for one in told {
+        if !all.contains(&one) {
+            all.push(one);
+        }
+    }
+    all.join("; ")
+}
+
+impl FactDescriber<'_> {
+    fn facts(&self) -> &dyn Facts {
+        self.sight.facts
+    }
+
+    fn describe(&self, fact: &Fact) -> String {
+        let facts = self.facts();
+        match fact {
+            Fact::Leaders(_) | Fact::LeadersInOneTerm(_) | Fact::Leads(_) => self.describe_leaders(),
+            Fact::Role { node, .. } => self.describe_role(*node),
+            Fact::Node { node, .. } => format!("{node} {}", status_phrase(facts.status(*node))),
+            Fact::Running(_) => {
+                let is_up = |node: &NodeId| facts.status(*node) == Some(NodeStatus::Up);
+                let up: Vec<NodeId> = facts.nodes().into_iter().filter(is_up).collect();
+                if up.is_empty() { "no server runs".to_owned() } else { format!("these run: {}", format_nodes(&up)) }
+            }
+            Fact::Term { node, .. } => self.describe_number("the term", *node, |seen| seen.epoch),
+            Fact::Committed { node, .. } => self.describe_number("the commit index", *node, |seen| seen.commit_index),
+            Fact::LastIndex { node, .. } => self.describe_number("the last log index", *node, |seen| seen.last_index),
+            Fact::Elections(_) => format!("elections begun: {}", highest_term(facts).saturating_sub(self.sight.epoch)),
+            Fact::Value { node, key, .. } => self.describe_value(*node, key),
+            Fact::Agree { key } => {
+                let values: Vec<String> =
+                    facts.nodes().into_iter().map(|node| self.describe_value(node, key)).collect();
+                values.join(", ")
+            }
+            Fact::Holds { node, key, value } => self.describe_value_holders(*node, key, value),
+            Fact::Hints { node, .. } => {
+                let kept = |node: NodeId| format!("{node} keeps {}", facts.hints(node).unwrap_or(0));
+                format!("hints: {}", self.selected_nodes(*node).into_iter().map(kept).collect::<Vec<_>>().join(", "))
+            }
+            Fact::Sides(_) | Fact::SideSizes(_) => self.describe_sides(),
+            Fact::Cut(link) => {
+                let ways: Vec<String> = link.directed().map(|(from, to)| self.describe_link(from, to)).collect();
+                ways.join(", ")
+            }
+            Fact::Isolated(end) => self.describe_reachable(*end),
+            Fact::Broken(invariant) => {
+                let is_broken = self.sight.invariants.is_some_and(|seen| seen.is_broken(*invariant));
+                format!("{invariant}: {}", if is_broken { "broken" } else { "not broken" })
+            }
+            Fact::Operations { client, .. } => self.describe_operations(*client),
+            Fact::LastOutcome { client, .. } => match facts.last_outcome(*client) {
+                None => format!("no operation of {} has ended", self.client_name(*client)),
+                Some(last) => format!("{}'s last operation {}", self.client_name(*client), outcome_phrase(last)),
+            },
+            Fact::Outcome { client, nth, .. } => {
+                let how = match facts.operation(*client, *nth) {
+                    None => "was never begun",
+                    Some(None) => "is still open",
+                    Some(Some(ended)) => outcome_phrase(&ended),
+                };
+                format!("operation {nth} of {} {how}", self.client_name(*client))
+            }
+            Fact::LastRead { client, .. } => match facts.last_read(*client) {
+                None => format!("{} has read nothing", self.client_name(*client)),
+                Some(values) => format!("{} has read {}", self.client_name(*client), format_values(values)),
+            },
+            Fact::LastTook { client, .. } => match facts.last_took(*client) {
+                None => format!("no operation of {} is ok", self.client_name(*client)),
+                Some(took) => format!("{}'s last good operation took {took}", self.client_name(*client)),
+            },
+            Fact::Satisfies(consistency) | Fact::Violates(consistency) => match facts.verdict(*consistency) {
+                Verdict::Satisfied(()) => "a checker finds nothing wrong with the history".to_owned(),
+                Verdict::Violated(_) => "a checker finds that the history breaks it".to_owned(),
+                Verdict::Undecided(why) => format!("a checker cannot decide it: {why}"),
+            },
+            Fact::StaleReads(_) => format!("reads that returned an old value: {}", facts.stale_reads()),
+            Fact::Believes(_) | Fact::Believers(_) => self.describe_lock_holders(),
+            Fact::BytesSent(_) => format!("bytes sent: {}", facts.bytes_sent()),
+        }
+    }
+
+    fn describe_lock_holders(&self) -> String {
+        let names: Vec<String> =
+            self.facts().believers().into_iter().map(|it| self.client_name(it).to_string()).collect();
+        if names.is_empty() {
+            "nobody believes that they hold a lock".to_owned()
+        } else {
+            format!("these believe that they hold a lock: {}", names.join(", "))
+        }
+    }
+
+    /// The node that a fact is about, or all of them.
+    fn selected_nodes(&self, node: Option<NodeId>) -> Vec<NodeId> {
+        node.map_or_else(|| self.facts().nodes(), |node| vec![node])
+    }
+
+    fn describe_value_holders(&self, node: Option<NodeId>, key: &Key, value: &Value) -> String {
+        let holds = |node: &NodeId| self.facts().holds(*node, key, value);
+        let holders: Vec<NodeId> = self.selected_nodes(node).into_iter().filter(holds).collect();
+        match (holders.as_slice(), node) {
+            ([], Some(node)) => format!("{node} does not hold {key} = {value}"),
+            ([], None) => format!("nobody holds {key} = {value}"),
+            (some, _) => format!("{key} = {value} is held by {}", format_nodes(some)),
+        }
+    }
+
+    fn client_name(&self, client: ClientId) -> String {
+        self.clients.get(client.slot()).cloned().unwrap_or_else(|| client.to_string())
+    }
+
+    fn endpoint_name(&self, end: Endpoint) -> String {
+        end.client().map_or_else(|| end.to_string(), |client| self.client_name(client))
+    }
+
+    fn describe_leaders(&self) -> String {
+        let term = |node: NodeId| self.facts().observation(node).filter(|seen| seen.role == Role::Leader);
+        let leaders = self.facts().nodes().into_iter().filter_map(|node| Some((node, term(node)?.epoch)));
+        let named: Vec<String> = leaders.map(|(node, term)| format!("{node} leads in term {term}")).collect();
+        if named.is_empty() { "nobody leads".to_owned() } else { named.join(", ") }
+    }
+
+    fn describe_role(&self, node: NodeId) -> String {
+        match self.facts().observation(node).map(|seen| seen.role) {
+            None => format!("{node} {}", status_phrase(self.facts().status(node))),
+            Some(role) => format!("{node} is a {}", role.word()),
+        }
+    }
+
+    fn describe_number(
+        &self,
+        what: &str,
+        node: Option<NodeId>,
+        of: fn(netsplit_sim::protocol::Observation) -> u64,
+    ) -> String {
+        let told = |node: NodeId| self.facts().observation(node).map(|seen| format!("{} at {node}", of(seen)));
+        let told: Vec<String> = self.selected_nodes(node).into_iter().filter_map(told).collect();
+        if told.is_empty() { "no such process runs".to_owned() } else { format!("{what} is {}", told.join(", ")) }
+    }
+
+    fn describe_value(&self, node: NodeId, key: &Key) -> String {
+        match self.facts().values(node, key) {
+            None => format!("{node} {}", status_phrase(self.facts().status(node))),
+            Some(values) if values.is_empty() => format!("{node} has no {key}"),
+            Some(values) => format!("{node} has {key} = {}", format_values(&values)),
+        }
+    }
+
+    fn describe_operations(&self, client: Option<ClientId>) -> String {
+        let tally = self.facts().tally(client);
+        let open = tally.invoked - tally.ok - tally.failed - tally.unknown;
+        let whose = client.map_or("all clients'".to_owned(), |client| format!("{}'s", self.client_name(client)));
+        format!("{whose} operations: {} ok, {} failed, {} unknown, {open} open", tally.ok, tally.failed, tally.unknown)
+    }
+
+    fn describe_link(&self, from: Endpoint, to: Endpoint) -> String {
+        let way = if self.facts().passes(from, to) { "reaches" } else { "does not reach" };
+        format!("{} {way} {}", self.endpoint_name(from), self.endpoint_name(to))
+    }
+
+    fn describe_reachable(&self, end: Endpoint) -> String {
+        let reaches = |node: &NodeId| {
+            let other = Endpoint::Node(*node);
+            other != end && (self.facts().passes(end, other) || self.facts().passes(other, end))
+        };
+        let reached: Vec<NodeId> = self.facts().nodes().into_iter().filter(reaches).collect();
+        let whom = if reached.is_empty() { "nobody".to_owned() } else { format_nodes(&reached) };
+        format!("{} has a link to {whom}", self.endpoint_name(end))
+    }
+
+    /// Describes the sides of a partition, by grouping the nodes that reach the same nodes.
+    fn describe_sides(&self) -> String {
+        let nodes = self.facts().nodes();
+        let reached = |node: NodeId| -> Vec<NodeId> {
+            let is_there = |other: &NodeId| *other == node || self.facts().passes(node.into(), (*other).into());
+            nodes.iter().copied().filter(is_there).collect()
+        };
+        let sides = join_unique(nodes.iter().map(|node| format_nodes(&reached(*node))));
+        format!("the sides are: {sides}")
+    }
+}
+
+fn status_phrase(status: Option<NodeStatus>) -> &'static str {
+    match status {
+        None => "does not exist",
+        Some(NodeStatus::Up) => "is up",
+        Some(NodeStatus::Paused) => "is frozen",
+        Some(NodeStatus::Down) => "is down",
+    }
+}
+
+fn outcome_phrase(outcome: &Outcome) -> &'static str {
+    match outcome {
+        Outcome::Ok { .. } => "is ok",
+        Outcome::Failed(_) => "has failed",
+        Outcome::Unknown => "has an unknown end",
+    }
+}
+
+fn format_values(values: &[Value]) -> String {
+    let values: Vec<String> = values.iter().map(Value::to_string).collect();
+    if values.is_empty() { "nothing".to_owned() } else { values.join(" beside ") }
+}
+
+fn format_nodes(nodes: &[NodeId]) -> String {
+    nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,93 @@
+//! Finds stale reads, and acknowledged writes that were lost.
+
+use netsplit_check::Facts;
+use netsplit_sim::base::{OpId, RecordId};
+use netsplit_sim::protocol::{Update, Value};
+use netsplit_sim::sim::Outcome;
+
+use crate::playback::Playback;
+use crate::readings::reported_loss;
+use crate::trace_index::{KeyEventKind, LockEvent, OperationSpan};
+
+/// How many recent operations are searched for a write that a read missed.
+const OPERATIONS_SEARCHED: usize = 256;
+
+/// How many recent key events are searched for lost writes.
+const EVENTS_SEARCHED: usize = 4_096;
+
+/// Whether a read returned an overwritten value: another write started after that value's write had ended, and was
+/// acknowledged before the read began. Only applies to keys whose values are written as a whole.
+#[must_use]
+pub fn is_stale_read(playback: &Playback, read: &OperationSpan) -> bool {
+    let Some((_, Outcome::Ok { values, .. })) = read.ended.as_ref().filter(|_| read.operation.update.is_read()) else {
+        return false;
+    };
+    let found = match values.as_slice() {
+        [] => None,
+        [value] => Some(value),
+        _ => return false,
+    };
+    let all = playback.trace_index().operations();
+    let before = &all[..all.partition_point(|op_span| op_span.record < read.record)];
+    let writes = || {
+        let recent = before.iter().rev().take(OPERATIONS_SEARCHED);
+        recent.filter(|op_span| op_span.operation.key == read.operation.key && !op_span.operation.update.is_read())
+    };
+    if writes().any(|op_span| value_after(op_span).is_none()) {
+        return false;
+    }
+    let given = || playback.session().scenario().world.data.iter().find(|(key, _)| *key == read.operation.key);
+    let began_after = match writes().find(|op_span| value_after(op_span) == Some(found)) {
+        // If that write never ended, no other write is certain to have come after it.
+        Some(op_span) => op_span.ended.as_ref().map(|(end, _)| Some(end.record)),
+        None => (given().map(|(_, value)| value) == found).then_some(None),
+    };
+    let Some(after) = began_after else { return false };
+    writes().any(|op_span| {
+        let is_acked =
+            op_span.is_acknowledged() && op_span.ended.as_ref().is_some_and(|(end, _)| end.record < read.record);
+        is_acked && value_after(op_span) != Some(found) && after.is_none_or(|after| op_span.record > after)
+    })
+}
+
+/// The key's value after an update that replaces it as a whole (`Some(None)` for a delete). `None` for other updates.
+fn value_after(op_span: &OperationSpan) -> Option<Option<&Value>> {
+    match &op_span.operation.update {
+        Update::Write(value) | Update::CompareAndSet { value, .. } => Some(Some(value)),
+        Update::Delete => Some(None),
+        _ => None,
+    }
+}
+
+/// The acknowledged writes that have been lost or undone by the cursor.
+pub(crate) fn lost_writes(playback: &Playback) -> Vec<OpId> {
+    lost_writes_since(playback, RecordId(0))
+}
+
+/// The acknowledged writes that were lost or undone between a trace record and the cursor.
+pub(crate) fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
+    let (trace_index, seen) = (playback.trace_index(), playback.records_at_cursor());
+    let events = trace_index.key_events();
+    let passed = &events[..events.partition_point(|event| event.when.record.0 < seen)];
+    let mut lost_ops = Vec::new();
+    for event in passed.iter().rev().take(EVENTS_SEARCHED).take_while(|event| event.when.record >= since) {
+        match &event.kind {
+            KeyEventKind::Replica(event) => lost_ops.extend(reported_loss(event).map(|(op, _)| op)),
+            KeyEventKind::Lock(LockEvent::Overwritten { lost, .. }) => lost_ops.push(lost.by.op),
+            KeyEventKind::EntriesLost(at) => {
+                let cells = trace_index.losses()[*at].entries.iter().filter(|lost| lost.is_lost_acked_write());
+                lost_ops.extend(cells.filter_map(|lost| lost.entry.request).map(|request| request.op));
+            }
+            _ => {}
+        }
+    }
+    lost_ops
+}
+
+/// Whether any replica still serves a write's value. One replica may have discarded it while another hasn't heard of
+/// the winning write yet.
+pub(crate) fn is_still_served(playback: &Playback, write: &OperationSpan) -> bool {
+    let (cluster, Update::Write(value)) = (playback.session().cluster(), &write.operation.update) else { return false };
+    let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
+    cluster.as_leaderless().is_some() && cluster.nodes().into_iter().any(serves)
+}

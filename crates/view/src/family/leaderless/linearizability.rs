@@ -1,0 +1,46 @@
+//! Why leaderless replicas with these settings do not guarantee linearizability. Each clause is a fact about the
+//! settings or the operations so far. None claims to be the cause of a particular anomaly.
+
+use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
+use netsplit_session::lesson::Scenario;
+use netsplit_sim::protocol::{Key, Update};
+
+use crate::readings::RunPrefix;
+use crate::trace_index::OperationSpan;
+
+/// The reasons why a key is not guaranteed to be linearizable, one clause for each.
+pub(super) fn caveats(config: &LeaderlessConfig, seen: &RunPrefix<'_>, key: &Key) -> Vec<&'static str> {
+    let by_stamps = config.conflicts_of(key) == Conflicts::LastWriterWins;
+    let of_key = || seen.operations().iter().filter(|op_span| op_span.operation.key == *key);
+    let changes = |op_span: &OperationSpan| {
+        !matches!(op_span.operation.update, Update::Read | Update::ReadAt(_) | Update::Write(_) | Update::Delete)
+    };
+    let is_forgotten = |op_span: &OperationSpan| {
+        op_span.operation.update == Update::Delete
+            && op_span.invoked_at.0.saturating_add(config.tombstone_grace.0) < seen.now.0
+    };
+    let has_owner = config.has_owner(key);
+    let overlap = config.quorums_overlap();
+    let all = [
+        (config.sloppy, "other nodes may stand in for a key's replicas"),
+        (!overlap, "a read may ask other servers than those that have the write: R + W is not greater than N"),
+        (
+            overlap && config.read_repair != ReadRepair::Blocking && config.r < config.n,
+            "a read is answered before enough replicas hold what it found",
+        ),
+        (
+            by_stamps && seen.has_clock_skew && !config.ask_first && !has_owner,
+            "the later timestamp wins, although clocks differ",
+        ),
+        (by_stamps && !has_owner && of_key().any(changes), "of two changes made at once, one is thrown away"),
+        (!by_stamps, "writes made at once have no order"),
+        (of_key().any(is_forgotten), "deletions are forgotten after a while"),
+        (retries_unknown_writes(seen.scenario), "a retried write may count twice"),
+    ];
+    all.into_iter().filter_map(|(is_so, clause)| is_so.then_some(clause)).collect()
+}
+
+/// Whether some client retries a write whose outcome is unknown.
+fn retries_unknown_writes(scenario: &Scenario) -> bool {
+    scenario.world.clients.iter().any(|client| client.retry.after_unknown)
+}

@@ -1,0 +1,371 @@
+//! Extracts the input of the stage layout from one moment of a run, and computes the layout from it.
+
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, RecordId};
+
+use crate::layout::{
+    CROWDED_NODE_COUNT, ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index,
+};
+use crate::map;
+use crate::stage::{DiscContent, DisplayRole, LinkState, StageFrame};
+use crate::trace_index::TraceIndex;
+
+/// The nodes, clients and groups on the stage, as far as the layout depends on them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LayoutInput {
+    nodes: Vec<NodeId>,
+    /// Each client, the node that it currently contacts, and the node that it must be placed next to, if any.
+    clients: Vec<(ClientId, NodeId, Option<NodeId>)>,
+    /// The groups into which the network is partitioned; empty without a partition.
+    groups: Vec<NodeSet>,
+    /// The cut and slow links, and how each is drawn.
+    faulty_links: Vec<(NodeId, NodeId, LinkShape)>,
+    /// In large clusters, the groups of nodes that display the same value.
+    same_value_groups: Vec<NodeSet>,
+    /// The positions of nodes and clients on the map; empty without a map.
+    sites: Vec<(Endpoint, Point)>,
+    /// Whether the sides of a partition are stacked vertically.
+    is_stacked: bool,
+    /// Whether the stage shows collaborative text boxes.
+    has_text: bool,
+}
+
+impl LayoutInput {
+    #[must_use]
+    pub fn from_frame(frame: &StageFrame) -> Self {
+        let wires = frame.links.iter().filter_map(|link| {
+            let hang = match link.state {
+                LinkState::Cut => LinkShape::Cut,
+                LinkState::Slow => LinkShape::Sagging,
+                LinkState::Up | LinkState::OneWay | LinkState::Flapping | LinkState::Lossy => return None,
+            };
+            Some((link.from.node()?, link.to.node()?, hang))
+        });
+        Self {
+            nodes: frame.nodes.iter().map(|node| node.id).collect(),
+            clients: frame
+                .clients
+                .iter()
+                .enumerate()
+                .map(|(at, client)| (client.id, client.contact, anchor_node(frame, at)))
+                .collect(),
+            groups: partition_groups(frame),
+            faulty_links: wires.collect(),
+            same_value_groups: if frame.nodes.len() < CROWDED_NODE_COUNT { Vec::new() } else { group_by_value(frame) },
+            sites: frame
+                .map
+                .iter()
+                .flat_map(|it| &it.sites)
+                .map(|(who, site)| (*who, map::project_site(site)))
+                .collect(),
+            is_stacked: false,
+            has_text: !frame.texts.is_empty(),
+        }
+    }
+
+    /// Stacks the sides of a partition vertically, for an embedded frame on a touch screen. Vertical swipes scroll the
+    /// host page there, so a horizontal swipe must be able to separate the sides.
+    #[must_use]
+    pub fn stacked(self) -> Self {
+        Self { is_stacked: true, ..self }
+    }
+
+    /// The same input with all links healed.
+    #[must_use]
+    pub fn healed(self) -> Self {
+        Self { groups: Vec::new(), faulty_links: Vec::new(), ..self }
+    }
+
+    /// The layout input at a trace record. Clients are positioned correctly, but their current contact nodes are
+    /// unknown.
+    #[must_use]
+    pub fn at_record(trace_index: &TraceIndex, record: RecordId) -> Self {
+        let (nodes, bound) = trace_index.participants();
+        let nodes: Vec<NodeId> = NodeSet::first(nodes).iter().collect();
+        let sides = trace_index.sides_at(record);
+        let groups: Vec<NodeSet> =
+            if sides.len() > 1 { sides.iter().map(|side| side.nodes).collect() } else { Vec::new() };
+        let client = |(at, bound): (usize, &Option<NodeId>)| (ClientId(at as u8), NodeId(1), *bound);
+        let pairs =
+            nodes.iter().flat_map(|one| nodes.iter().filter(move |other| one < other).map(move |other| (*one, *other)));
+        let is_torn =
+            |(one, other): &(NodeId, NodeId)| groups.iter().any(|it| it.contains(*one) != it.contains(*other));
+        Self {
+            clients: bound.iter().enumerate().map(client).collect(),
+            faulty_links: pairs.filter(is_torn).map(|(one, other)| (one, other, LinkShape::Cut)).collect(),
+            sites: trace_index.sites_at(record).iter().map(|(who, site)| (*who, map::project_site(site))).collect(),
+            same_value_groups: Vec::new(),
+            is_stacked: false,
+            has_text: false,
+            nodes,
+            groups,
+        }
+    }
+
+    /// Whether both have the same partition and the same positions on the map.
+    #[must_use]
+    pub fn has_same_placement(&self, other: &Self) -> bool {
+        (&self.groups, &self.sites) == (&other.groups, &other.sites)
+    }
+
+    /// Computes the layout, with dragged nodes where the user dropped them.
+    #[must_use]
+    pub fn layout(&self, size: StageSize, places: &[(NodeId, f32, f32)]) -> Layout {
+        self.layout_while_dragging(size, places, None)
+    }
+
+    /// Computes the layout while a node or client (`held`) is being dragged across the map.
+    #[must_use]
+    pub fn layout_while_dragging(
+        &self,
+        size: StageSize,
+        places: &[(NodeId, f32, f32)],
+        held: Option<(Endpoint, Point)>,
+    ) -> Layout {
+        let count = self.nodes.len().max(1);
+        let near = |at: usize| {
+            nearest_node_index(at, self.clients.len(), count).and_then(|place| self.nodes.get(place)).copied()
+        };
+        let caller = |(at, (client, contact, bound)): (usize, &(ClientId, NodeId, Option<NodeId>))| ClientAnchor {
+            client: *client,
+            home_node: bound.or_else(|| near(at)).unwrap_or(*contact),
+            contact: *contact,
+        };
+        let callers: Vec<ClientAnchor> = self.clients.iter().enumerate().map(caller).collect();
+        let map = (!self.sites.is_empty()).then_some(MapSites {
+            positions: &self.sites,
+            visible_area: map::REGIONS_BOUNDS,
+            dragged: held,
+        });
+        let (nodes, groups, wires, stacks) = (&self.nodes, &self.groups, &self.faulty_links, self.is_stacked);
+        // A node that was dragged away leaves its group.
+        let dragged: NodeSet = places.iter().map(|(node, ..)| *node).collect();
+        let alike: Vec<NodeSet> = self.same_value_groups.iter().map(|set| set.difference(dragged)).collect();
+        Layout::new(
+            size,
+            &StageContents {
+                nodes,
+                clients: &callers,
+                dragged: places,
+                groups,
+                link_shapes: wires,
+                map,
+                same_value_sets: &alike,
+                force_vertical: stacks,
+                has_text: self.has_text,
+            },
+        )
+    }
+}
+
+/// Groups the running nodes by the value that they display, omitting groups of one.
+fn group_by_value(frame: &StageFrame) -> Vec<NodeSet> {
+    let mut sets: Vec<(&DiscContent, NodeSet)> = Vec::new();
+    for node in frame.nodes.iter().filter(|node| node.role != DisplayRole::Down && !node.is_paused && !node.is_hidden) {
+        match sets.iter_mut().find(|(shown, _)| **shown == node.disc) {
+            Some((_, set)) => _ = set.insert(node.id),
+            None => sets.push((&node.disc, NodeSet::EMPTY.with(node.id))),
+        }
+    }
+    sets.into_iter().map(|(_, set)| set).filter(|set| set.len() > 1).collect()
+}
+
+/// The groups into which the network is partitioned. In a large cluster, groups of two or more that are joined only by
+/// a single bridge node count as separate, and the bridge belongs to neither. A link that works in one direction still
+/// joins its nodes, since the link itself shows the direction.
+pub(crate) fn partition_groups(frame: &StageFrame) -> Vec<NodeSet> {
+    let all: NodeSet = frame.nodes.iter().map(|node| node.id).collect();
+    let is_up = |one: NodeId, other: NodeId| {
+        frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
+    };
+    let side = |node: NodeId| frame.sides.iter().position(|side| side.nodes.contains(node));
+    let touch = |one: NodeId, other: NodeId| {
+        side(one) == side(other)
+            || frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward || link.passes_backward)
+    };
+    let mut sides = connected_components(all, &touch);
+    netsplit_sim::base::sort_by_key(&mut sides, |part| part.iter().map(side).min());
+    let mut groups = Vec::with_capacity(sides.len());
+    for side in sides {
+        // Smaller clusters show all their links, and each can be cut individually.
+        let is_crowded = frame.nodes.len() >= CROWDED_NODE_COUNT;
+        let parts = |bridge: NodeId| {
+            let parts = connected_components(side.without(bridge), &is_up);
+            (parts.len() > 1 && parts.iter().all(|part| part.len() > 1)).then_some(parts)
+        };
+        match side.iter().filter(|_| is_crowded).find_map(parts) {
+            Some(parts) => groups.extend(parts),
+            None => groups.push(side),
+        }
+    }
+    if groups.len() > 1 { groups } else { Vec::new() }
+}
+
+/// Splits a set of nodes into its connected components.
+fn connected_components(mut left: NodeSet, is_up: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<NodeSet> {
+    let mut parts = Vec::new();
+    while let Some(first) = left.iter().next() {
+        let mut part = NodeSet::EMPTY.with(first);
+        while let Some(next) = left.difference(part).iter().find(|node| part.iter().any(|other| is_up(*node, other))) {
+            part.insert(next);
+        }
+        left = left.difference(part);
+        parts.push(part);
+    }
+    parts
+}
+
+/// The node to place a client next to, overriding its default position: the node that it is pinned to, or one that it
+/// can still reach if a partition separates it from its default neighbour.
+fn anchor_node(frame: &StageFrame, at: usize) -> Option<NodeId> {
+    let client = &frame.clients[at];
+    let beside =
+        nearest_node_index(at, frame.clients.len(), frame.nodes.len()).and_then(|slot| frame.nodes.get(slot))?.id;
+    client
+        .pinned_node
+        .or_else(|| client.reachable_nodes.iter().next().filter(|_| !client.reachable_nodes.contains(beside)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::layout::{NodeLayout, Rect};
+    use crate::stage::LinkFrame;
+    use crate::stage::nodes::blank_frame;
+    use netsplit_session::lesson::regions;
+
+    /// Stages in windows from 320 x 256 to 2560 x 1440.
+    const STAGES: [(f32, f32); 8] = [
+        (320.0, 200.0),
+        (358.0, 392.0),
+        (480.0, 190.0),
+        (640.0, 496.0),
+        (856.0, 320.0),
+        (1_216.0, 300.0),
+        (1_376.0, 396.0),
+        (2_496.0, 900.0),
+    ];
+
+    /// A layout input whose nodes and clients are assigned to the given regions in turn.
+    fn input_in_regions(nodes: usize, clients: usize, ids: &[&str]) -> LayoutInput {
+        let nodes: Vec<NodeId> = (0..nodes).map(NodeId::from_slot).collect();
+        let clients: Vec<_> = (0..clients).map(|at| (ClientId(at as u8), nodes[at % nodes.len()], None)).collect();
+        let ends = nodes.iter().map(|node| Endpoint::from(*node));
+        let ends = ends.chain(clients.iter().map(|(client, ..)| Endpoint::from(*client)));
+        let place = |id: &str| {
+            let region = regions().find(|region| region.id == id).expect("it is in the table");
+            map::project(region.north, region.east)
+        };
+        let sites = ends.zip(ids.iter().cycle()).map(|(end, id)| (end, place(id))).collect();
+        LayoutInput { nodes, clients, sites, ..LayoutInput::default() }
+    }
+
+    /// The width of a name in the widest of the usual fonts.
+    fn name_width(name: &str) -> f32 {
+        7.8 * name.chars().count() as f32
+    }
+
+    #[test]
+    fn nothing_on_the_map_overlaps_at_any_window_size() {
+        let europe = ["london", "amsterdam", "frankfurt", "dublin"];
+        let world = ["virginia", "frankfurt", "tokyo", "sydney", "sao-paulo", "johannesburg"];
+        let mut faults = Vec::new();
+        for (width, height) in STAGES {
+            for (ids, nodes, clients) in [&europe[..], &world, &["virginia"], &["washington", "sydney"]]
+                .into_iter()
+                .flat_map(|ids| (1..=9).flat_map(move |nodes| (0..=4).map(move |clients| (ids, nodes, clients))))
+            {
+                let layout = input_in_regions(nodes, clients, ids).layout(StageSize { width, height }, &[]);
+                let scene = format!("{nodes} nodes, {clients} clients in {} at {width} x {height}", ids[0]);
+                let map = layout.map.clone().expect("it is a map");
+                if layout.nodes.len() < nodes || !layout.nodes.iter().all(|node| node.outline.is_within(map.bounds)) {
+                    faults.push(format!("not on the map: {scene}"));
+                }
+                let mut all: Vec<Rect> = layout.nodes.iter().map(|node| node.outline).collect();
+                all.extend(layout.clients.iter().map(|client| client.card));
+                if (0..all.len()).any(|at| all[..at].iter().any(|other| all[at].overlaps(*other))) {
+                    faults.push(format!("overlaps: {scene}"));
+                }
+                let used: Vec<_> = ids.iter().filter_map(|id| regions().find(|it| it.id == *id)).collect();
+                let used: Vec<_> = used.iter().map(netsplit_session::lesson::Region::site).collect();
+                let named = map::place_labels(&layout, &used.iter().collect::<Vec<_>>(), &name_width);
+                let is_covered = |at: &Point| all.iter().any(|rect| rect.contains(*at));
+                if named.iter().filter_map(|place| place.label_centre.as_ref()).any(is_covered) {
+                    faults.push(format!("a name is covered: {scene}"));
+                }
+            }
+        }
+        assert!(faults.is_empty(), "{} of them:\n{}", faults.len(), faults.join("\n"));
+    }
+
+    #[test]
+    fn a_lone_node_is_drawn_exactly_at_its_site() {
+        let scene = input_in_regions(3, 1, &["virginia", "frankfurt", "tokyo"]);
+        let layout = scene.layout(StageSize { width: 1_376.0, height: 396.0 }, &[]);
+        let map = layout.map.as_ref().expect("it is a map");
+        for (end, place) in scene.sites.iter().take(3) {
+            let node = end.node().and_then(|node| layout.node(node)).expect("it is on the stage");
+            assert!(node.centre.distance(map.to_stage(*place)) < 1.0, "{end}");
+        }
+        assert_eq!(layout.clients[0].map_pin, None, "Alice is where n1 is");
+        let held = Some((NodeId(2).into(), Point::new(600.0, 200.0)));
+        let carried = scene.layout_while_dragging(layout.size, &[], held);
+        assert_eq!(carried.node(NodeId(2)).map(|node| node.centre), Some(Point::new(600.0, 200.0)));
+        assert_eq!(carried.nodes[0], layout.nodes[0], "the others stay");
+    }
+
+    #[test]
+    fn nodes_with_the_same_value_are_drawn_as_one_cluster() {
+        let set = |ids: &[u8]| ids.iter().map(|id| NodeId(*id)).collect::<NodeSet>();
+        let all = input_in_regions(9, 2, &[]);
+        let (old, new) = (set(&[2, 3, 5, 6, 8, 9]), set(&[1, 4]));
+        for (width, height) in STAGES {
+            let scene = LayoutInput { same_value_groups: vec![old, new], ..all.clone() };
+            let layout = scene.layout(StageSize { width, height }, &[]);
+            assert_eq!(layout.merged_sets, [new, old], "the first has the smallest number, at {width} x {height}");
+            let shape = |node: NodeId| layout.merged_sets.iter().position(|set| set.contains(node));
+            for one in &layout.nodes {
+                let others = || layout.nodes.iter().filter(|other| other.node != one.node);
+                let touches = |other: &NodeLayout| one.centre.distance(other.centre) < one.radius + other.radius;
+                let (inside, outside): (Vec<_>, Vec<_>) =
+                    others().partition(|other| shape(one.node).is_some() && shape(one.node) == shape(other.node));
+                assert_eq!(inside.into_iter().any(touches), shape(one.node).is_some(), "{} at {width}", one.node);
+                assert!(!outside.into_iter().any(touches), "{} touches another shape at {width}", one.node);
+                assert!(one.outline.is_within(layout.pieces[0].rect()), "{} is over the edge at {width}", one.node);
+            }
+            let dragged = scene.layout(StageSize { width, height }, &[(NodeId(2), 0.1, 0.1)]);
+            assert!(!dragged.merged_sets[1].contains(NodeId(2)), "who was dragged away stands alone");
+        }
+    }
+
+    #[test]
+    fn a_single_bridge_node_does_not_hide_a_partition() {
+        let torn = |nodes: u8, is_up: &dyn Fn(u8, u8) -> bool| {
+            let node = |id| blank_frame(NodeId(id), DisplayRole::Replica, String::new(), String::new());
+            let link = |(from, to): (u8, u8)| LinkFrame {
+                from: NodeId(from).into(),
+                to: NodeId(to).into(),
+                passes_forward: is_up(from, to),
+                passes_backward: is_up(from, to),
+                state: if is_up(from, to) { LinkState::Up } else { LinkState::Cut },
+                delay: String::new(),
+                round_trip: None,
+                loss: String::new(),
+                accessible_name: String::new(),
+                is_hidden: false,
+            };
+            let pairs = (1..=nodes).flat_map(|from| (from + 1..=nodes).map(move |to| (from, to)));
+            let links = pairs.map(link).collect();
+            let frame = StageFrame { nodes: (1..=nodes).map(node).collect(), links, ..StageFrame::default() };
+            partition_groups(&frame).iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+        };
+        let bridged = |one: u8, other: u8| one == 4 || other == 4 || (one < 4) == (other < 4);
+        assert_eq!(torn(7, &bridged), "{n1, n2, n3} {n5, n6, n7}");
+        assert_eq!(
+            torn(5, &|one, other| one == 3 || other == 3 || (one < 3) == (other < 3)),
+            "",
+            "its wires are in sight"
+        );
+        assert_eq!(torn(5, &|one, other| (one, other) != (1, 2)), "", "one wire is no tear");
+        assert_eq!(torn(3, &|one, other| (one, other) != (1, 3)), "", "n2 still joins all three");
+    }
+}

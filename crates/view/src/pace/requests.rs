@@ -1,0 +1,139 @@
+//! The pace for [`Speed::Requests`](super::Speed::Requests): slow while a request that will succeed is in progress,
+//! with a pause when its response arrives. Everything in between passes quickly: elections, heartbeats and unanswered
+//! requests.
+
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::ScreenTime;
+use super::curve::{Curve, SCALE};
+use super::plan::{peak_rate, skip_duration};
+use crate::trace_index::{Attempt, OperationSpan, TraceIndex};
+
+/// The screen time that a request takes to travel from its client to the node, in microseconds.
+const REQUEST_FLIGHT_US: u64 = 500_000;
+/// The most screen time from a request to its response.
+const MAX_ROUND_TRIP_US: u64 = 2_400_000;
+/// How long playback pauses at a response.
+const PAUSE_US: u64 = 600_000;
+/// Responses share one pause if they are closer in simulated time than the request's latency divided by this.
+const SHARED_PAUSE_DIVISOR: u64 = 2;
+/// The most screen time for one planned step of the gap between requests.
+const MAX_GAP_US: u64 = 700_000;
+/// The most simulated time that is planned in one step while no successful request is in progress.
+const IDLE_STEP_US: u64 = 1_000_000;
+
+/// Incrementally plans a pace that follows clients' requests.
+#[derive(Clone, Debug)]
+pub(super) struct RequestPlanner {
+    /// The simulated time up to which everything is planned.
+    planned_through: u64,
+    last_pause_at: Option<u64>,
+}
+
+/// The simulated interval from a request to its response, and the rate at which it is played.
+#[derive(Clone, Copy, Debug)]
+struct RoundTrip {
+    from: u64,
+    to: u64,
+    rate: u64,
+    request_latency: u64,
+}
+
+impl RequestPlanner {
+    pub(super) fn new(from: SimTime) -> Self {
+        Self { planned_through: from.0, last_pause_at: None }
+    }
+
+    pub(super) fn plan(
+        &mut self,
+        curve: &mut Curve,
+        trace_index: &TraceIndex,
+        known_through: SimTime,
+        screen: ScreenTime,
+    ) {
+        let settled = settled_until(trace_index, known_through);
+        let trips = round_trips(trace_index, self.planned_through, settled);
+        while curve.end().0 < screen && self.plan_one(curve, &trips, settled) {}
+    }
+
+    /// Plans up to the next request or response. Returns whether that was possible.
+    fn plan_one(&mut self, curve: &mut Curve, trips: &[RoundTrip], settled: u64) -> bool {
+        let edges = trips.iter().flat_map(|trip| [trip.from, trip.to]).filter(|edge| *edge > self.planned_through);
+        let rate = rate_at(trips, self.planned_through);
+        let next = match edges.min() {
+            Some(next) => next,
+            None if rate.is_none() => self.planned_through + IDLE_STEP_US,
+            None => return false,
+        };
+        let next = if rate.is_none() { next.min(self.planned_through + IDLE_STEP_US) } else { next };
+        if next >= settled {
+            return false;
+        }
+        let after = rate_at(trips, next);
+        match rate {
+            Some(rate) => curve.extend_to(SimTime(next), rate, after.unwrap_or(rate).min(rate), None),
+            None => {
+                let length = next - self.planned_through;
+                let quick = skip_duration(length).min(MAX_GAP_US);
+                // A short gap ends before the rate has ramped up, so enforce a minimum rate to keep time moving.
+                let least = (u128::from(length) * SCALE / u128::from(quick)) as u64;
+                let steady = peak_rate(length, quick, curve.end_rate(), after.unwrap_or(0)).max(least).max(1);
+                curve.extend_to(SimTime(next), steady, after.unwrap_or(steady), None);
+            }
+        }
+        let answer = trips.iter().find(|trip| trip.to == next);
+        if let Some(trip) = answer
+            && self.last_pause_at.is_none_or(|held| next > held + trip.request_latency / SHARED_PAUSE_DIVISOR)
+        {
+            curve.pause(PAUSE_US);
+            self.last_pause_at = Some(next);
+        }
+        self.planned_through = next;
+        true
+    }
+}
+
+/// The slowest rate of the requests under way at a time.
+fn rate_at(trips: &[RoundTrip], at: u64) -> Option<u64> {
+    trips.iter().filter(|trip| (trip.from..trip.to).contains(&at)).map(|trip| trip.rate).min()
+}
+
+/// The time before which the result of every attempt is known.
+fn settled_until(trace_index: &TraceIndex, known_through: SimTime) -> u64 {
+    if let Some(halted) = trace_index.halted_at() {
+        return halted.0;
+    }
+    let open = trace_index
+        .operations()
+        .iter()
+        .filter(|op_span| op_span.ended.is_none())
+        .filter_map(|op_span| op_span.attempts.last());
+    let waiting = open.filter(|attempt| attempt.ended.is_none()).map(|attempt| attempt.started.at);
+    waiting.min().unwrap_or(known_through).min(known_through).0
+}
+
+/// The round trips of the acknowledged operations between two times, using each one's last attempt.
+fn round_trips(trace_index: &TraceIndex, from: u64, until: u64) -> Vec<RoundTrip> {
+    let answered = trace_index.operations().iter().filter(|op_span| op_span.is_acknowledged());
+    let trip = |op_span: &OperationSpan| {
+        let (attempt, (ended, _)) = (op_span.attempts.last()?, op_span.ended.as_ref()?);
+        let (began, ended) = (attempt.started.at.0, ended.at.0);
+        (ended > from && began < until).then(|| round_trip(began, ended, request_latency(trace_index, attempt)))
+    };
+    answered.filter_map(trip).collect()
+}
+
+/// Builds a round trip and chooses its playback rate.
+fn round_trip(from: u64, to: u64, flight: SimDuration) -> RoundTrip {
+    let rate = |length: u64, screen: u64| (u128::from(length) * SCALE / u128::from(screen)) as u64;
+    let rate = rate(flight.0, REQUEST_FLIGHT_US).max(rate(to - from, MAX_ROUND_TRIP_US)).max(1);
+    RoundTrip { from, to, rate, request_latency: flight.0 }
+}
+
+/// How long an attempt's request took to reach its node.
+fn request_latency(trace_index: &TraceIndex, attempt: &Attempt) -> SimDuration {
+    let spans = trace_index.messages();
+    let first = spans.partition_point(|span| span.message < attempt.started.record);
+    let sent = spans[first..].iter().find(|span| span.from.client().is_some() && span.to == attempt.to.into());
+    sent.and_then(|span| Some(span.end?.at.since(span.sent_at))).unwrap_or_default()
+}

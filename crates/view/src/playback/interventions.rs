@@ -1,0 +1,74 @@
+//! Interventions during playback. Each changes the session and restarts the lookahead from there.
+
+use netsplit_session::session::{BranchId, Session, SessionError};
+use netsplit_sim::sim::Command;
+
+use super::Playback;
+use super::lookahead::Lookahead;
+
+impl Playback {
+    /// Applies a command at the cursor. In the past, that opens a branch.
+    ///
+    /// # Errors
+    /// When the command cannot be carried out; nothing has changed then.
+    pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
+        let common = self.records_at_cursor();
+        self.session.apply(command)?;
+        self.lookahead.fork(&self.session, common);
+        self.restart_pace();
+        // While playback is paused, caption the command at once: no time passes in which a queued caption could get its turn.
+        let before = (!self.is_playing).then(|| std::mem::take(&mut self.captions));
+        self.update_captions();
+        if let Some(before) = before.filter(|_| self.captions.shown().is_none()) {
+            self.captions = before;
+        }
+        Ok(())
+    }
+
+    /// Undoes the last command, on a new branch.
+    ///
+    /// # Errors
+    /// When there is none.
+    pub fn undo(&mut self) -> Result<(), SessionError> {
+        self.session.undo()?;
+        self.lookahead.fork(&self.session, self.session.cluster().records());
+        self.reset_at_cursor();
+        Ok(())
+    }
+
+    /// Returns to the state before the last undo.
+    pub fn redo(&mut self) -> Result<(), SessionError> {
+        self.session.redo()?;
+        self.rebuild_lookahead();
+        Ok(())
+    }
+
+    /// Switches to another branch.
+    ///
+    /// # Errors
+    /// When there is no such branch.
+    pub fn switch_to(&mut self, branch: BranchId) -> Result<(), SessionError> {
+        self.session.switch_to(branch)?;
+        self.rebuild_lookahead();
+        Ok(())
+    }
+
+    pub fn rename_branch(&mut self, name: &str) {
+        self.session.rename_branch(name);
+    }
+
+    /// Replaces the session, for other settings or another run.
+    pub fn replace(&mut self, session: Session) {
+        self.session = session;
+        self.rebuild_lookahead();
+    }
+
+    fn rebuild_lookahead(&mut self) {
+        self.lookahead = if self.lookahead.checks_invariants() {
+            Lookahead::new(&self.session)
+        } else {
+            Lookahead::without_invariants(&self.session)
+        };
+        self.reset_at_cursor();
+    }
+}

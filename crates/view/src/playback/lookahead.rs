@@ -1,0 +1,174 @@
+//! The lookahead: a copy of the run that is simulated beyond the cursor, with its trace indexed and its invariants
+//! checked. An intervention discards everything after that point.
+
+use netsplit_check::InvariantBroken;
+use netsplit_protocols::Invariants;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::{Cluster, Session};
+use netsplit_sim::base::{Moment, SimDuration, SimTime};
+
+use crate::trace_index::TraceIndex;
+
+/// A copy of the run that is simulated ahead of the cursor. It is a full session, since commands may be scheduled in
+/// the future.
+#[derive(Debug)]
+pub(super) struct Lookahead {
+    session: Session,
+    trace_index: TraceIndex,
+    /// `None` while invariants are not checked.
+    monitor: Option<RewindableMonitor>,
+}
+
+/// The invariant monitors at the end of the lookahead, with snapshots of earlier states to rewind to.
+#[derive(Debug)]
+struct RewindableMonitor {
+    invariants: Invariants,
+    snapshots: Vec<(Moment, Invariants)>,
+    /// The number of events from one snapshot to the next.
+    snapshot_interval: u64,
+}
+
+/// How far the lookahead advances in one step.
+const STRIDE: SimDuration = SimDuration::from_millis(50);
+
+/// The most snapshots that are kept. Beyond that, every other one is dropped.
+const MAX_SNAPSHOTS: usize = 64;
+
+impl Lookahead {
+    /// A lookahead that covers everything a session's branch has run, with all invariants checked.
+    pub(super) fn new(session: &Session) -> Self {
+        let mut lookahead = Self::at_start(session);
+        lookahead.replay_to(session.furthest().now(), u64::MAX);
+        lookahead
+    }
+
+    /// Like [`Lookahead::new`], but without checking invariants.
+    pub(super) fn without_invariants(session: &Session) -> Self {
+        let mut lookahead = Self::at_start_without_invariants(session);
+        lookahead.replay_to(session.furthest().now(), u64::MAX);
+        lookahead
+    }
+
+    /// A lookahead positioned before the session's first event, which checks invariants. The run still has to be
+    /// replayed.
+    pub(super) fn at_start(session: &Session) -> Self {
+        let start = Cluster::new(session.scenario(), session.seed());
+        Self { monitor: Some(RewindableMonitor::new(&start)), ..Self::at_start_without_invariants(session) }
+    }
+
+    fn at_start_without_invariants(session: &Session) -> Self {
+        let mut lookahead = Self { session: session.clone(), trace_index: TraceIndex::default(), monitor: None };
+        lookahead.session.seek_moment(Moment::default());
+        lookahead
+    }
+
+    /// Whether the invariants are checked.
+    pub(super) fn checks_invariants(&self) -> bool {
+        self.monitor.is_some()
+    }
+
+    /// Restarts at the cursor after an intervention. Only the first `common` records are still valid.
+    pub(super) fn fork(&mut self, session: &Session, common: u64) {
+        self.trace_index.truncate(common);
+        let from = self.monitor.as_mut().map_or_else(|| session.now(), |monitor| monitor.rewind(session.now()));
+        self.session = session.clone();
+        self.session.seek_moment(from);
+        self.replay_to(session.now(), u64::MAX);
+    }
+
+    /// Advances until it is not behind the cursor.
+    pub(super) fn catch_up_with(&mut self, session: &Session) {
+        while self.session.now() < session.now() && self.advance() {}
+    }
+
+    /// Advances by one stride. Returns whether that was possible.
+    pub(super) fn advance(&mut self) -> bool {
+        let until = self.session.now().time + STRIDE;
+        if self.session.cluster().halted().is_some() || self.session.now().time >= Scenario::UNTIL_MAX {
+            return false;
+        }
+        if let Some(monitor) = &mut self.monitor {
+            while self.session.step_until(until) {
+                monitor.check(self.session.cluster());
+            }
+        }
+        self.session.advance(until);
+        self.trace_index.catch_up(self.session.cluster());
+        true
+    }
+
+    /// The time up to which everything is known.
+    pub(super) fn known_through(&self) -> SimTime {
+        self.session.now().time
+    }
+
+    pub(super) fn trace_index(&self) -> &TraceIndex {
+        &self.trace_index
+    }
+
+    pub(super) fn violations(&self) -> &[InvariantBroken] {
+        self.monitor.as_ref().map_or(&[], |monitor| monitor.invariants.broken())
+    }
+
+    /// Replays the run up to a moment. When checking invariants, it goes event by event and stops after `events`
+    /// events. Returns whether it got there.
+    pub(super) fn replay_to(&mut self, end: Moment, events: u64) -> bool {
+        let last = self.session.now().events.saturating_add(events);
+        let Some(monitor) = &mut self.monitor else {
+            self.session.seek_moment(end);
+            self.trace_index.catch_up(self.session.cluster());
+            return true;
+        };
+        while self.session.now() < end && self.session.step_until(end.time) {
+            monitor.check(self.session.cluster());
+            if self.session.now().events >= last && self.session.now() < end {
+                return false;
+            }
+        }
+        self.session.advance(end.time);
+        self.trace_index.catch_up(self.session.cluster());
+        true
+    }
+}
+
+impl RewindableMonitor {
+    fn new(start: &Cluster) -> Self {
+        let mut invariants = Invariants::default();
+        // What happened before the first event can only be observed now.
+        start.check_invariants(&mut invariants);
+        let kept = vec![(Moment::default(), invariants.clone())];
+        Self { invariants, snapshots: kept, snapshot_interval: 1_024 }
+    }
+
+    /// Checks the invariants after an event, and takes a snapshot if one is due.
+    fn check(&mut self, cluster: &Cluster) {
+        cluster.check_invariants(&mut self.invariants);
+        let now = cluster.now();
+        let last = self.snapshots.last().map_or(0, |(moment, _)| moment.events);
+        if now.events >= last + self.snapshot_interval {
+            self.snapshots.push((now, self.invariants.clone()));
+            if self.snapshots.len() > MAX_SNAPSHOTS {
+                self.thin_out();
+            }
+        }
+    }
+
+    /// Drops every other snapshot and doubles the interval between them.
+    fn thin_out(&mut self) {
+        let mut at = 0;
+        self.snapshots.retain(|_| {
+            at += 1;
+            at % 2 == 1
+        });
+        self.snapshot_interval *= 2;
+    }
+
+    /// Goes back to the latest snapshot before a moment. Returns the moment of the snapshot.
+    fn rewind(&mut self, moment: Moment) -> Moment {
+        let after = self.snapshots.partition_point(|(at, _)| *at < moment);
+        self.snapshots.truncate(after.max(1));
+        let (at, invariants) = self.snapshots.last().expect("the first state is never dropped");
+        self.invariants = invariants.clone();
+        *at
+    }
+}

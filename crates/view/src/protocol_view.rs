@@ -1,0 +1,87 @@
+//! What a protocol family provides for displaying a run, besides its descriptions ([`Vocabulary`]) and its summaries
+//! for the trace index ([`Indexable`]). Methods with a default cover features that only some families have.
+
+use netsplit_protocols::raft::node::Configuration;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::Key;
+use netsplit_sim::protocol::storage::Storage;
+use netsplit_sim::sim::World;
+
+use super::apps::{SharedText, TextBox};
+use super::clock_board::ClockBoard;
+use super::describe::Vocabulary;
+use super::inspector::{InspectContext, InspectorPage};
+use super::locks::LockGrant;
+use super::log_board::LogBoard;
+use super::map::WriteQuorum;
+use super::partition_preview::AvailabilityRule;
+use super::readings::RunPrefix;
+use super::stage::{NodeFrame, SeenBy};
+use super::trace_index::Indexable;
+
+/// A protocol family whose runs can be displayed.
+pub(crate) trait ProtocolView: Vocabulary + Indexable {
+    /// How each node is drawn on the stage, from the viewpoint `seen_by`.
+    fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame>;
+
+    /// The contents of the inspector panel for a node.
+    fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage>;
+
+    /// The rules that decide what a side of a partitioned network can do.
+    fn partition_rules(world: &World<Self>) -> AvailabilityRule;
+
+    /// The replicas that a write sent to `contact` waits for before it is acknowledged. `None` if no node would accept
+    /// it.
+    fn write_quorum(world: &World<Self>, contact: NodeId) -> Option<WriteQuorum>;
+
+    /// The newest membership that any node knows.
+    fn membership(_: &World<Self>) -> Option<Configuration> {
+        None
+    }
+
+    /// The node that an operator should promote, when there is no leader and none will emerge automatically.
+    fn promotion_candidate(_: &World<Self>) -> Option<NodeId> {
+        None
+    }
+
+    /// The number of entries that some log holds and that fewer than a majority of the voters have on disk.
+    fn under_replicated_entries(_: &World<Self>, _voters: NodeSet) -> u64 {
+        0
+    }
+
+    /// The reasons why a key is not guaranteed to be linearizable, given the settings and the operations so far. One
+    /// clause for each.
+    fn linearizability_caveats(_: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {
+        Vec::new()
+    }
+
+    /// Who holds a lock, according to the lock service.
+    fn lock_holder(_: &World<Self>, _: &Key) -> Option<LockGrant> {
+        None
+    }
+
+    /// The storage that the lock protects, if this node plays that role.
+    fn storage(&self) -> Option<&Storage> {
+        None
+    }
+
+    /// The panel that shows each node's clock interval, for protocols that track clock uncertainty.
+    fn clock_board(_: &World<Self>, _: SeenBy) -> Option<ClockBoard> {
+        None
+    }
+
+    /// The panel that shows each node's term, vote and log, for protocols that elect a leader.
+    fn log_board(_: &World<Self>, _: SeenBy) -> Option<LogBoard> {
+        None
+    }
+
+    /// The collaboratively edited text, if the run has one.
+    fn shared_text(_: &World<Self>) -> Option<SharedText> {
+        None
+    }
+
+    /// The state of the collaborative text editor at a node.
+    fn text_box(_: &World<Self>, _: &Key, _: NodeId, _: SeenBy) -> Option<TextBox> {
+        None
+    }
+}

@@ -1,0 +1,58 @@
+//! The sides of a partition, with labels that say what each can still do.
+
+use std::cmp::Reverse;
+
+use netsplit_sim::base::{Endpoint, NodeSet};
+use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
+
+use crate::ProtocolView;
+use crate::describe::{count, list};
+use crate::sides::{self, Side};
+
+/// The sides of the partition, or an empty list if there is none. In systems without voting, what a side can do depends
+/// on each key's replicas, so quorums aren't counted.
+pub(super) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
+    let all: NodeSet = world.nodes().map(|(node, _)| node).collect();
+    let running = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
+    let up: Vec<(Endpoint, Endpoint)> =
+        world.links().filter(|(_, _, link)| link.health() == LinkHealth::Up).map(|(from, to, _)| (from, to)).collect();
+    let voters = P::membership(world).map_or(NodeSet::EMPTY, |members| members.voters);
+    let sides = sides::sides(all, voters, running, |from, to| up.contains(&(from.into(), to.into())));
+    if sides.len() > 1 { sides } else { Vec::new() }
+}
+
+/// A side's name, which lists its nodes: "n1 alone", "n2 and n3".
+#[must_use]
+pub fn side_name(nodes: NodeSet) -> String {
+    let all = list(nodes.iter());
+    if nodes.len() == 1 { format!("{all} alone") } else { all }
+}
+
+/// The colour index of a side, ranked by size with the largest first. A side keeps its colour when its availability
+/// changes.
+#[must_use]
+pub fn side_colour(sides: &[Side], at: usize) -> usize {
+    let rank = |side: &Side| (Reverse(side.nodes.len()), side.nodes.iter().next());
+    sides.iter().filter(|other| rank(other) < rank(&sides[at])).count()
+}
+
+/// The label of a side's area. The nodes are already named there, so it says what they can do: "2 of 5, no majority".
+/// In systems without majorities, it names the nodes if there are only a few.
+#[must_use]
+pub fn side_label(side: &Side) -> String {
+    if side.total_voters == 0 {
+        return if side.nodes.len() > 3 { side_size(side) } else { side_name(side.nodes) };
+    }
+    let power = if side.has_quorum() { "majority" } else { "no majority" };
+    format!("{}, {power}", side_size(side))
+}
+
+/// How large a side is: "2 of 5", or "2 nodes" where no majority is counted.
+#[must_use]
+pub fn side_size(side: &Side) -> String {
+    if side.total_voters == 0 {
+        count(side.nodes.len() as u64, "node", "nodes")
+    } else {
+        format!("{} of {}", side.size(), side.total_voters)
+    }
+}

@@ -1,0 +1,212 @@
+//! The key times of a run that is presented as a story. If the scenario doesn't name the main event, it is the first
+//! fault, else the first wrong or missing response, else the end of the period that the claims cover.
+
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Session;
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::sim::{Command, Outcome};
+
+use crate::pace::{ScreenTime, TimedSegment};
+use crate::readings::reported_loss;
+use crate::trace_index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
+
+/// The key times of a story, in order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StorySchedule {
+    /// Where the page opens the run: one request before the main event.
+    pub start: SimTime,
+    /// The time of the fault or anomaly that the story is about.
+    pub main_event: SimTime,
+    /// Where playback pauses for the user's prediction.
+    pub prediction_at: Option<SimTime>,
+    /// Where the story ends.
+    pub end: SimTime,
+    /// For the story of a database under a partition: the times of Alice's second write, Bob's write and the heal.
+    pub database_milestones: Option<[SimTime; 3]>,
+}
+
+/// The maximum screen time for the part before the main event, not counting 1.5 s in which the rest is skipped.
+const LEAD_IN_SCREEN_TIME: ScreenTime = ScreenTime(6_000_000);
+/// The maximum screen time for the part up to the prediction, and for the part after it, not counting 1.5 s in which
+/// the rest is skipped.
+const PART_SCREEN_TIME: ScreenTime = ScreenTime(9_000_000);
+
+/// How much of a run is searched for an anomaly if neither its faults nor its claims say where to look.
+const SEARCH_LIMIT: SimTime = SimTime::from_secs(30);
+
+/// How long before the main event a request may be for the story to open with it.
+const MAX_LEAD_IN: SimDuration = SimDuration::from_secs(2);
+/// How long before the main event the story opens if there is no recent request.
+const DEFAULT_LEAD_IN: SimDuration = SimDuration::from_millis(200);
+
+/// A run without a prediction that lasts longer than this isn't paced as a story, and none of it is skipped.
+const MAX_STORY_LENGTH: SimDuration = SimDuration::from_secs(30);
+
+/// How long the story continues after the last scheduled event.
+const TAIL_TIME: SimDuration = SimDuration::from_secs(1);
+
+impl StorySchedule {
+    /// The parts of the story, each with its screen time budget.
+    #[must_use]
+    pub fn paced_parts(&self) -> Vec<TimedSegment> {
+        if let Some([again, bob, mended]) = self.database_milestones {
+            // Message by message, her writes would take all the time, and the failover and the loss none. One write is followed.
+            let part = |until, ms: u64, is_even| TimedSegment {
+                until,
+                budget: ScreenTime(ms * 1_000),
+                is_constant_rate: is_even,
+            };
+            return vec![
+                part(self.main_event, 1_200, true),
+                part(self.prediction_at.unwrap_or(self.main_event), 1_000, true),
+                part(again, 2_600, false),
+                part(bob, 2_000, true),
+                part(mended, 3_400, true),
+                part(self.end, 3_000, true),
+            ];
+        }
+        let part = |until, within| TimedSegment { until, budget: within, is_constant_rate: false };
+        let later = match self.prediction_at {
+            Some(bet) => vec![part(bet, PART_SCREEN_TIME), part(self.end, PART_SCREEN_TIME)],
+            None if self.end.since(self.main_event) <= MAX_STORY_LENGTH => {
+                vec![part(self.end, ScreenTime(2 * PART_SCREEN_TIME.0))]
+            }
+            None => Vec::new(),
+        };
+        std::iter::once(part(self.main_event, LEAD_IN_SCREEN_TIME)).chain(later).collect()
+    }
+
+    /// The same story, extended past its end to show the partition healing.
+    #[must_use]
+    pub fn extended_for_heal(self) -> Self {
+        Self { prediction_at: None, end: self.end + TAIL_TIME + TAIL_TIME, ..self }
+    }
+
+    /// The times at which playback pauses by itself. It doesn't pause for a prediction that has been answered.
+    #[must_use]
+    pub fn pause_times(&self, is_answered: bool) -> Vec<SimTime> {
+        self.prediction_at.filter(|_| !is_answered).into_iter().chain([self.end]).collect()
+    }
+}
+
+/// Searches for a story's main event while the run is simulated.
+#[derive(Debug)]
+pub struct MainEventSearch {
+    /// The time of the main event, if it is known before the run.
+    planned_event: Option<SimTime>,
+    /// The end of the period that the scenario's claims cover.
+    claims_end: Option<SimTime>,
+    /// The time at which the search stops.
+    deadline: SimTime,
+    trace_index: TraceIndex,
+}
+
+impl MainEventSearch {
+    #[must_use]
+    pub fn new(scenario: &Scenario, seed: u32) -> Self {
+        let schedule = scenario.world_config(seed).schedule;
+        let fault = schedule.iter().find(|(at, command)| *at > SimTime::ZERO && is_fault(command)).map(|(at, _)| *at);
+        let planned = scenario.story.event.or(fault);
+        let claimed = scenario.claims.iter().filter_map(|claim| claim.until).max();
+        let last = planned.or(claimed).unwrap_or(scenario.until.min(SEARCH_LIMIT));
+        Self { planned_event: planned, claims_end: claimed, deadline: last, trace_index: TraceIndex::new() }
+    }
+
+    /// How far the run has to be simulated.
+    #[must_use]
+    pub fn deadline(&self) -> SimTime {
+        self.deadline
+    }
+
+    /// Whether an unplanned main event has been found in the run so far.
+    pub fn is_found(&mut self, session: &Session) -> bool {
+        self.planned_event.is_none() && self.first_anomaly(session).is_some()
+    }
+
+    /// The time of the first failed request, stale read or lost write.
+    fn first_anomaly(&mut self, session: &Session) -> Option<SimTime> {
+        self.trace_index.catch_up(session.cluster());
+        let is_wrong = |beat: &&KeyEvent| match &beat.kind {
+            KeyEventKind::OperationEnded { outcome, .. } => !matches!(outcome, Outcome::Ok { .. }),
+            KeyEventKind::Replica(ReplicaEvent::StaleRead { .. }) | KeyEventKind::EntriesLost(_) => true,
+            KeyEventKind::Replica(it) => reported_loss(it).is_some(),
+            _ => false,
+        };
+        self.trace_index.key_events().iter().find(is_wrong).map(|beat| beat.when.at)
+    }
+
+    /// Rewinds the session to the start of the story and forgets everything after it. `None` if the run has no main
+    /// event.
+    pub fn open_story(mut self, session: &mut Session) -> Option<StorySchedule> {
+        let found = self.planned_event.or_else(|| self.first_anomaly(session)).or(self.claims_end);
+        let Some(event) = found.filter(|event| *event > SimTime::ZERO) else {
+            // Nothing but what its reader does will happen: it begins at its beginning.
+            session.seek(SimTime::ZERO);
+            session.forget_ahead();
+            return None;
+        };
+        self.trace_index.catch_up(session.cluster());
+        let answered =
+            self.trace_index.operations().iter().filter(|bar| bar.is_acknowledged() && bar.invoked_at < event);
+        let latest = answered.map(|bar| bar.invoked_at).max().filter(|at| event.since(*at) <= MAX_LEAD_IN);
+        let from =
+            latest.map_or(SimTime(event.0.saturating_sub(DEFAULT_LEAD_IN.0)), |at| SimTime(at.0.saturating_sub(1)));
+        session.seek(from);
+        session.forget_ahead();
+        let scenario = session.scenario();
+        let bet = scenario.story.bet.as_ref();
+        let planned = scenario.world.schedule.iter().map(|(at, _)| *at);
+        let looked_at = scenario.claims.iter().map(|claim| claim.until.unwrap_or(claim.from));
+        let last = planned.chain(looked_at).chain([event]).max().unwrap_or(event) + TAIL_TIME;
+        let end = bet.map_or(last.min(scenario.until), |bet| bet.decided);
+        Some(StorySchedule {
+            start: from,
+            main_event: event,
+            prediction_at: bet.map(|bet| bet.at),
+            end,
+            database_milestones: find_database_milestones(scenario),
+        })
+    }
+}
+
+/// For the story of a database under a partition: the times of the second write, the last write and the heal.
+fn find_database_milestones(scenario: &Scenario) -> Option<[SimTime; 3]> {
+    let schedule = scenario.world.schedule.iter().filter(|_| scenario.story.is_of_database());
+    let is_write = |it: &Command| matches!(it, Command::Invoke { operation, .. } if !operation.update.is_read());
+    let mut writes = schedule.clone().filter(|(_, it)| is_write(it)).map(|(at, _)| *at);
+    let (mended, _) = schedule.clone().find(|(_, it)| *it == Command::HealAll)?;
+    Some([writes.nth(1)?, writes.next_back()?, *mended])
+}
+
+/// Whether a command injects a fault.
+fn is_fault(command: &Command) -> bool {
+    match command {
+        Command::Cut(_)
+        | Command::CutMany(_)
+        | Command::Partition { .. }
+        | Command::Isolate(_)
+        | Command::SetLink { .. }
+        | Command::Flap { .. }
+        | Command::Crash { .. }
+        | Command::Wipe(_)
+        | Command::Pause(_)
+        | Command::Sleep { .. }
+        | Command::SetService { .. }
+        | Command::SetSync { .. }
+        | Command::SetLying { .. }
+        | Command::SetDrift { .. }
+        | Command::StepWall { .. } => true,
+        Command::Heal(_)
+        | Command::HealAll
+        | Command::HealMany(_)
+        | Command::Restart(_)
+        | Command::Resume(_)
+        | Command::Wake(_)
+        | Command::Invoke { .. }
+        | Command::SetWorkload { .. }
+        | Command::AddNode
+        | Command::Order { .. }
+        | Command::Type { .. }
+        | Command::Move { .. } => false,
+    }
+}

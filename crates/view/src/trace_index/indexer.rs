@@ -1,0 +1,310 @@
+//! Processes trace records in order and fills the index's tables. Nodes' notes are handled in `notes`, and messages in
+//! `messages`.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_session::lesson::current_sites;
+use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, SharedMap, SimTime};
+use netsplit_sim::sim::{AttemptEnd, Command, Kind, Outcome, TraceRecord, World};
+
+use super::faults::FaultTracker;
+use super::key_events::KeyEventKind;
+use super::locks::LockEvent;
+use super::logs::LogModel;
+use super::messages::InFlightReply;
+use super::replicas::ReplicaTracker;
+use super::spans::{Attempt, LeadershipRole, Locations, MembershipChange, OperationSpan, TracePoint, TracedEntry};
+use super::summary::{Indexable, WaitFor};
+use super::tables::Tables;
+use super::waits::QuorumWaits;
+
+/// The state needed to index the next trace record. A clone serves as a checkpoint.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Indexer {
+    pub(super) faults: FaultTracker,
+    pub(super) nodes: Vec<IndexedNode>,
+    pub(super) current_input: CurrentInput,
+    /// The log entries carried by each message in flight.
+    pub(super) entries_in_flight: SharedMap<RecordId, Arc<[Arc<TracedEntry>]>>,
+    /// The vote and append replies in flight, by message.
+    pub(super) replies_in_flight: SharedMap<RecordId, InFlightReply>,
+    pub(super) waits: QuorumWaits,
+    /// The voters, according to the leader of the latest term.
+    pub(super) voters: NodeSet,
+    pub(super) learners: NodeSet,
+    /// The highest term in which a leader was elected.
+    pub(super) latest_term: u64,
+    /// The highest index that any node knew to be committed.
+    pub(super) committed: u64,
+    /// The membership with which every new process starts.
+    initial_members: NodeSet,
+    /// The state tracked for leaderless replicas.
+    pub(super) replicas: ReplicaTracker,
+    /// For each client, the node that it is pinned to, if any.
+    pub(super) pinned_nodes: Arc<[Option<NodeId>]>,
+}
+
+/// What the trace has revealed about one node so far.
+#[derive(Clone, Debug, Default)]
+pub(super) struct IndexedNode {
+    pub(super) log: LogModel,
+    pub(super) term: u64,
+    /// Whether a message or note has revealed the term since the process started.
+    pub(super) is_term_known: bool,
+    /// The index of its open leadership span, if it is a leader, candidate or pre-candidate.
+    pub(super) leadership_span: Option<usize>,
+    pub(super) voters: NodeSet,
+    pub(super) learners: NodeSet,
+    /// Messages that it has handled but not replied to, in order: the sender, and the index into the message table.
+    pub(super) unanswered: VecDeque<(Endpoint, usize)>,
+    /// Whether its disk was erased and it has not restarted since.
+    is_wiping: bool,
+}
+
+/// The input that a node is handling, which causes the records that follow.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct CurrentInput {
+    /// The index into the message table, if the input is a message.
+    pub(super) message: Option<usize>,
+    pub(super) is_timer: bool,
+}
+
+impl Indexer {
+    pub(super) fn new<P: Indexable>(world: &World<P>, tables: &mut Tables) -> Self {
+        let config = world.config();
+        let members = if P::needs_majority(world.protocol()) { world.initial_members() } else { NodeSet::EMPTY };
+        let from = TracePoint { record: RecordId(0), at: SimTime::ZERO };
+        tables.memberships.push(MembershipChange { from, voters: members, learners: NodeSet::EMPTY });
+        tables.locations.push(Locations { from, sites: current_sites(config, &[]).into() });
+        let preloaded = u64::from(!config.data.is_empty());
+        let node =
+            IndexedNode { log: LogModel::from_snapshot(preloaded, 0), voters: members, ..IndexedNode::default() };
+        let leaderless = P::leaderless_config(world.protocol());
+        Self {
+            replicas: leaderless.map(|leaderless| ReplicaTracker::new(leaderless, config)).unwrap_or_default(),
+            pinned_nodes: config.clients.iter().map(|client| client.contact.pinned_node()).collect(),
+            faults: FaultTracker::new(config.nodes, config.clients.len() as u8),
+            nodes: vec![node; usize::from(config.nodes)],
+            voters: members,
+            initial_members: members,
+            committed: preloaded,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn index_record<P: Indexable>(&mut self, record: TraceRecord<P>, tables: &mut Tables) {
+        let when = TracePoint { record: record.id, at: record.moment.time };
+        let cause = record.cause;
+        match record.kind {
+            Kind::Command(command) => self.on_command(command, when, tables),
+            Kind::Started { node, .. } => self.on_started(node, when, tables),
+            Kind::Stopped { node, lost_writes } => self.on_stopped(node, lost_writes, when, tables),
+            Kind::Sent { from, to, payload } => self.on_sent::<P>((from, to), &payload, cause, when, tables),
+            Kind::Duplicated { .. } => self.on_duplicated(cause, when, tables),
+            Kind::Dropped { why, .. } => self.on_dropped(cause, why, when, tables),
+            Kind::Held { .. } => self.on_queued(cause, when, tables),
+            Kind::Delivered { .. } => self.on_delivered(cause, when, tables),
+            Kind::TimerFired { node, timer } => {
+                self.current_input = CurrentInput { message: None, is_timer: true };
+                if P::is_election_timer(timer) {
+                    tables.push_event(when, KeyEventKind::ElectionTimeout { node });
+                }
+            }
+            Kind::Persisting { node, token } => self.on_persist_started(node, token, when),
+            Kind::Persisted { node, token } => self.on_persisted(node, token),
+            Kind::Note { node, note } => {
+                self.on_note(node, P::summarize_note(&note), when, tables);
+                if let Some(note) = P::as_leaderless_note(&note) {
+                    let first_event = tables.key_events.len();
+                    self.replicas.on_note(node, note, when, tables);
+                    self.record_merge(node, note, when, first_event, tables);
+                }
+            }
+            Kind::Awaits { node, wait, request, members, need } => {
+                let counts_self = self.node(node).voters.contains(node) || P::counts_itself(wait);
+                self.waits.begin(node, P::classify_wait(wait), request, (members, need), counts_self);
+            }
+            Kind::Settled { node, wait } => self.waits.end(node, P::classify_wait(wait)),
+            Kind::WaitingFor { .. } => {}
+            Kind::Invoked { op, client, operation } => {
+                self.replicas.on_invoked(op, &operation, u64::from(client.0));
+                let (record, invoked_at) = (when.record, when.at);
+                let (attempts, ended, committed) = (Vec::new(), None, None);
+                tables.operations.push(OperationSpan {
+                    op,
+                    client,
+                    operation,
+                    record,
+                    invoked_at,
+                    attempts,
+                    ended,
+                    committed,
+                });
+            }
+            Kind::Attempted { request, to } => {
+                if let Some(op_span) = tables.operation_mut(request.op) {
+                    op_span.attempts.push(Attempt { to, started: when, ended: None });
+                }
+            }
+            Kind::AttemptEnded { request, end } => on_attempt_ended(request, end, when, tables),
+            Kind::Ended { op, outcome } => {
+                on_operation_ended(op, outcome.clone(), when, tables);
+                if let Some(more) =
+                    tables.operation(op).and_then(|op_span| self.replicas.on_operation_ended(op_span, &outcome))
+                {
+                    tables.push_event(when, KeyEventKind::Replica(more));
+                }
+            }
+            Kind::Flapped { from, to, is_up } => {
+                self.faults.on_flapped((from, to), is_up, when, tables);
+                tables.push_event(when, KeyEventKind::LinkFlapped { from, to, is_up });
+                self.check_quorum(when, tables);
+            }
+            Kind::LeaseOver { client } => {
+                tables.push_event(when, KeyEventKind::Lock(LockEvent::ExpiredAtClient { client }))
+            }
+            Kind::Halted(halt) => tables.push_event(when, KeyEventKind::Halted(halt)),
+        }
+    }
+
+    /// The state of a node, created on first use.
+    pub(super) fn node(&mut self, node: NodeId) -> &mut IndexedNode {
+        let slot = node.slot();
+        if slot >= self.nodes.len() {
+            let fresh = IndexedNode {
+                log: LogModel::from_snapshot(0, 0),
+                voters: self.initial_members,
+                ..IndexedNode::default()
+            };
+            self.nodes.resize(slot + 1, fresh);
+        }
+        &mut self.nodes[slot]
+    }
+
+    /// Adds a key event if a majority has become unreachable, or reachable again.
+    pub(super) fn check_quorum(&mut self, when: TracePoint, tables: &mut Tables) {
+        self.faults.check_quorum(self.voters, when, tables);
+    }
+
+    fn on_command(&mut self, command: Command, when: TracePoint, tables: &mut Tables) {
+        self.current_input = CurrentInput { message: None, is_timer: false };
+        self.faults.apply_command(&command, when, tables);
+        let mut wiped = None;
+        match &command {
+            Command::Wipe(node) => {
+                let state = self.node(*node);
+                let taken = state.log.wipe();
+                state.is_wiping = true;
+                self.record_crash_loss(*node, taken, when, tables);
+                wiped = Some(*node);
+            }
+            Command::Move { who, to, .. } => {
+                let others = tables.locations.last().into_iter().flat_map(|places| places.sites.iter());
+                let mut sites: Vec<_> = others.filter(|(other, _)| other != who).cloned().collect();
+                sites.push((*who, to.clone()));
+                netsplit_sim::base::sort_by_key(&mut sites, |(end, _)| *end);
+                tables.locations.push(Locations { from: when, sites: sites.into() });
+            }
+            Command::SetLying { node, flush_after } => self.node(*node).log.set_lying(flush_after.is_some()),
+            _ => {}
+        }
+        tables.push_event(when, KeyEventKind::Command(command));
+        if let Some(node) = wiped {
+            self.replicas.on_wiped(node, when, tables);
+        }
+        self.check_quorum(when, tables);
+    }
+
+    fn on_started(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        self.current_input = CurrentInput { message: None, is_timer: false };
+        self.faults.on_started(node, when, tables);
+        self.replicas.on_started(node);
+        let state = self.node(node);
+        state.is_term_known = false;
+        state.is_wiping = false;
+        self.check_quorum(when, tables);
+    }
+
+    fn on_stopped(&mut self, node: NodeId, lost_writes: u32, when: TracePoint, tables: &mut Tables) {
+        self.faults.on_stopped(node, when, tables);
+        self.waits.forget(node);
+        self.replicas.on_stopped(node, lost_writes, when, tables);
+        self.end_leadership_span(node, when, tables);
+        let state = self.node(node);
+        state.unanswered.clear();
+        if !state.is_wiping {
+            let taken = state.log.on_stopped(lost_writes);
+            self.record_crash_loss(node, taken, when, tables);
+        }
+        self.check_quorum(when, tables);
+    }
+
+    fn on_persist_started(&mut self, node: NodeId, token: PersistToken, when: TracePoint) {
+        self.node(node).log.on_persist_started(token);
+        self.replicas.on_persist_started(node, when);
+    }
+
+    fn on_persisted(&mut self, node: NodeId, token: PersistToken) {
+        self.current_input = CurrentInput { message: None, is_timer: false };
+        self.node(node).log.on_persisted(token);
+    }
+
+    /// Closes the node's open leadership span, if any, and returns its role and term.
+    pub(super) fn end_leadership_span(
+        &mut self,
+        node: NodeId,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) -> Option<(LeadershipRole, u64)> {
+        let at = self.node(node).leadership_span.take()?;
+        let role_span = &mut tables.leadership_spans[at];
+        role_span.until = Some(when);
+        Some((role_span.role, role_span.term))
+    }
+
+    /// Adds a key event for each wait that failed to reach its quorum.
+    pub(super) fn report_missed_quorums(
+        &self,
+        node: NodeId,
+        all: Vec<super::waits::MissedQuorum>,
+        tables: &mut Tables,
+    ) {
+        for missed in all {
+            let tally = missed.tally;
+            let what = match missed.wait {
+                WaitFor::Acks(index) => KeyEventKind::TooFewAcks { node, index, request: missed.request, tally },
+                WaitFor::Votes(term) => KeyEventKind::TooFewVotes { node, term, is_pre: false, tally },
+                WaitFor::PreVotes(term) => KeyEventKind::TooFewVotes { node, term, is_pre: true, tally },
+                // A leaderless coordinator reports giving up in a note of its own.
+                WaitFor::Replicas(..) => continue,
+            };
+            tables.push_event(missed.when, what);
+        }
+    }
+}
+
+fn on_attempt_ended(request: netsplit_sim::base::RequestId, end: AttemptEnd, when: TracePoint, tables: &mut Tables) {
+    let Some(op_span) = tables.operation_mut(request.op) else { return };
+    let Some(attempt) = op_span.attempts.get_mut(usize::from(request.attempt).saturating_sub(1)) else { return };
+    attempt.ended = Some((when, end));
+    let node = attempt.to;
+    match end {
+        AttemptEnd::Answered => {}
+        AttemptEnd::Refused(refusal) => {
+            tables.push_event(when, KeyEventKind::AttemptRejected { request, node, refusal })
+        }
+        AttemptEnd::TimedOut | AttemptEnd::Reset | AttemptEnd::GaveUp => {
+            tables.push_event(when, KeyEventKind::AttemptUnanswered { request, node, end });
+        }
+    }
+}
+
+fn on_operation_ended(op: OpId, outcome: Outcome, when: TracePoint, tables: &mut Tables) {
+    let Some(op_span) = tables.operation_mut(op) else { return };
+    op_span.ended = Some((when, outcome.clone()));
+    let last = op_span.attempts.last().and_then(|attempt| attempt.ended);
+    let timed_out = matches!(last, Some((_, AttemptEnd::TimedOut)));
+    let client = op_span.client;
+    tables.push_event(when, KeyEventKind::OperationEnded { op, client, outcome, timed_out });
+}

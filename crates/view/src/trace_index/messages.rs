@@ -1,0 +1,286 @@
+//! Indexes messages as they are sent, duplicated, delivered, queued and dropped. A routine message is background
+//! traffic unless it changes its receiver's state; a reply is foreground traffic if its request is.
+
+use std::sync::Arc;
+
+use netsplit_sim::base::{Endpoint, NodeId, OpId, RecordId};
+use netsplit_sim::data::WireSize as _;
+use netsplit_sim::sim::{AttemptEnd, DropReason, Payload};
+
+use super::indexer::{CurrentInput, Indexer};
+use super::key_events::KeyEventKind;
+use super::kinds::MessageKind;
+use super::logs::LogModel;
+use super::spans::{Attempt, MessageEnd, MessageOutcome, MessageSpan, TracePoint, TracedEntry};
+use super::summary::{Indexable, MessageContent, MessageSummary, WaitFor};
+use super::tables::Tables;
+
+impl Indexer {
+    pub(super) fn on_sent<P: Indexable>(
+        &mut self,
+        (from, to): (Endpoint, Endpoint),
+        payload: &Payload<P::Message>,
+        cause: Option<RecordId>,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let (mut carried_write, mut is_refusal) = (payload.request().map(|request| request.op), false);
+        let (kind, is_foreground) = match payload {
+            Payload::Node(message) => {
+                let summary = P::summarize_message(message);
+                if let MessageContent::Entries(entries) = &summary.content {
+                    carried_write = entries.last().and_then(|entry| Some(entry.request?.op));
+                }
+                is_refusal =
+                    matches!(summary.content, MessageContent::Vote(_, false) | MessageContent::AppendReply(None));
+                let own = payload.request().and_then(|request| tables.operation(request.op));
+                let own = own.map(|op_span| op_span.operation.key.clone());
+                let stamps = P::version_timestamps(message).into_iter();
+                let carried: Vec<_> =
+                    stamps.filter_map(|(key, stamp)| Some((key.or_else(|| own.clone())?, stamp))).collect();
+                let write = P::carried_write(message).map(|request| request.op);
+                carried_write = self.replicas.carried_write(&carried, tables).or(write).or(carried_write);
+                self.replicas.on_sent(when.record, carried);
+                self.track_node_message((from, to), summary, when, tables)
+            }
+            Payload::Request(_) => (MessageKind::Request, true),
+            Payload::Reply { .. } => (MessageKind::Reply, true),
+            Payload::Reset { .. } => (MessageKind::Reset, true),
+        };
+        let is_carrier =
+            matches!(kind, MessageKind::Request | MessageKind::Forward | MessageKind::Append | MessageKind::Version);
+        let is_change = |op: &OpId| tables.operation(*op).is_some_and(|op_span| !op_span.operation.update.is_read());
+        let carried_write = carried_write.filter(|_| is_carrier).filter(is_change);
+        tables.messages.push(MessageSpan {
+            message: when.record,
+            from,
+            to,
+            kind,
+            is_sent_as_foreground: is_foreground,
+            promoted_at: None,
+            sent_at: when.at,
+            end: None,
+            dequeued: None,
+            bytes: wire_size(payload),
+            request: payload.request(),
+            carried_write,
+            is_rejection: is_refusal,
+            cause,
+        });
+    }
+
+    /// Updates the indexer's state for a message between nodes. Returns its kind, and whether it is foreground traffic.
+    fn track_node_message(
+        &mut self,
+        (from, to): (Endpoint, Endpoint),
+        summary: MessageSummary,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) -> (MessageKind, bool) {
+        let (Some(from), Some(to)) = (from.node(), to.node()) else { return (summary.kind, true) };
+        if let Some(term) = summary.term {
+            self.observe_term(from, term, when, tables);
+        }
+        // Messages sent by a timer (heartbeats and retransmissions) are background traffic until they turn out to have
+        // an effect.
+        let is_foreground_entry = !self.current_input.is_timer;
+        match summary.content {
+            MessageContent::Entries(entries) => {
+                if let (Some(first), Some(last)) = (entries.first(), entries.last()) {
+                    let asked = self.waits.ack_waits(from, first.index, last.index);
+                    self.waits.on_request_sent(from, asked, to);
+                    let shared = entries.iter().map(|entry| self.intern_entry(from, entry)).collect();
+                    self.entries_in_flight.insert(when.record, shared);
+                }
+                (summary.kind, is_foreground_entry)
+            }
+            MessageContent::AppendReply(matched) => {
+                let Some(request_index) = self.take_unanswered(from, to) else { return (summary.kind, true) };
+                let asked = &tables.messages[request_index];
+                let is_routine = asked.kind == MessageKind::Heartbeat && matched.is_some();
+                self.track_append_reply(when.record, matched);
+                (if is_routine { MessageKind::HeartbeatAck } else { summary.kind }, asked.is_foreground())
+            }
+            MessageContent::Vote(wait, is_granted) => {
+                self.track_vote_reply(when.record, wait, is_granted);
+                (summary.kind, true)
+            }
+            MessageContent::VoteRequest(wait) => {
+                self.waits.on_request_sent(from, [wait], to);
+                (summary.kind, true)
+            }
+            MessageContent::Snapshot | MessageContent::Other => (summary.kind, true),
+            MessageContent::Routine => (summary.kind, false),
+        }
+    }
+
+    /// Removes and returns the oldest message from `asker` that `node` has handled but not replied to. Replies are sent
+    /// in request order.
+    fn take_unanswered(&mut self, node: NodeId, asker: NodeId) -> Option<usize> {
+        let owed = &mut self.node(node).unanswered;
+        let at = owed.iter().position(|(from, _)| *from == asker.into())?;
+        owed.remove(at).map(|(_, span)| span)
+    }
+
+    /// Shares the entry in the leader's log model if it is identical, to save an allocation; otherwise clones it.
+    fn intern_entry(&mut self, leader: NodeId, entry: &TracedEntry) -> Arc<TracedEntry> {
+        let own = self.node(leader).log.get(entry.index).filter(|own| ***own == *entry);
+        own.map_or_else(|| Arc::new(entry.clone()), Arc::clone)
+    }
+
+    pub(super) fn on_duplicated(&mut self, original: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
+        let Some(at) = original.and_then(|message| tables.message_index(message)) else { return };
+        let first = &tables.messages[at];
+        self.replicas.on_duplicated(first.message, when.record);
+        if let Some(carried) = self.entries_in_flight.get(&first.message).cloned() {
+            self.entries_in_flight.insert(when.record, carried);
+        }
+        if let Some(reply) = self.replies_in_flight.get(&first.message).copied() {
+            self.replies_in_flight.insert(when.record, reply);
+        }
+        let copy = MessageSpan { message: when.record, cause: original, end: None, promoted_at: None, ..first.clone() };
+        tables.messages.push(copy);
+    }
+
+    /// A message arrived at a paused or busy node, and waits in its inbox.
+    pub(super) fn on_queued(&mut self, message: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
+        let Some(at) = message.and_then(|message| tables.message_index(message)) else { return };
+        tables.messages[at].end = Some(message_end(when, MessageOutcome::Queued));
+    }
+
+    pub(super) fn on_delivered(&mut self, message: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
+        let at = message.and_then(|message| tables.message_index(message));
+        self.current_input = CurrentInput { message: at, is_timer: false };
+        let Some(at) = at else { return };
+        tables.messages[at].finish(message_end(when, MessageOutcome::Delivered));
+        let (from, to, kind) = (tables.messages[at].from, tables.messages[at].to, tables.messages[at].kind);
+        let Some(receiver) = to.node() else { return };
+        self.replicas.on_delivered(tables.messages[at].message, receiver, when);
+        if matches!(kind, MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot) {
+            self.node(receiver).unanswered.push_back((from, at));
+        }
+        let reply = self.replies_in_flight.remove(&tables.messages[at].message);
+        if let (Some(reply), Some(from)) = (reply, from.node()) {
+            let waits = self.waits_affected_by(receiver, reply);
+            let short = self.waits.on_reply(receiver, waits, (from, reply.is_positive()), when);
+            self.report_missed_quorums(receiver, short, tables);
+        }
+    }
+
+    pub(super) fn on_dropped(
+        &mut self,
+        message: Option<RecordId>,
+        why: DropReason,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let Some(at) = message.and_then(|message| tables.message_index(message)) else { return };
+        let span = &mut tables.messages[at];
+        span.finish(message_end(when, MessageOutcome::Dropped(why)));
+        let (message, kind, from, to) = (span.message, span.kind, span.from, span.to);
+        self.replicas.on_dropped(message);
+        let carried = self.entries_in_flight.remove(&message);
+        let reply = self.replies_in_flight.remove(&message);
+        let (Some(from), Some(to)) = (from.node(), to.node()) else {
+            return if why == DropReason::Cut {
+                report_dropped_client_message(message, when, tables)
+            };
+        };
+        let (asker, other, waits) = match (kind, carried, reply) {
+            (MessageKind::VoteRequest | MessageKind::PreVoteRequest, _, _) => (from, to, self.waits.vote_waits(from)),
+            (_, Some(carried), _) => {
+                let (first, last) =
+                    (carried.first().map_or(1, |entry| entry.index), carried.last().map_or(0, |entry| entry.index));
+                (from, to, self.waits.ack_waits(from, first, last))
+            }
+            (_, None, Some(reply)) if reply.is_positive() => (to, from, self.waits_affected_by(to, reply)),
+            (_, None, Some(_) | None) => return,
+        };
+        let short = self.waits.on_reply(asker, waits, (other, false), when);
+        self.report_missed_quorums(asker, short, tables);
+    }
+
+    /// The quorum waits that a reply counts toward. A rejected vote does not say which candidacy it rejects.
+    fn waits_affected_by(&self, asker: NodeId, reply: InFlightReply) -> Vec<WaitFor> {
+        match reply {
+            InFlightReply::Matched(index) => self.waits.ack_waits(asker, 0, index),
+            InFlightReply::VoteGranted(wait) => vec![wait],
+            InFlightReply::VoteRejected => self.waits.vote_waits(asker),
+        }
+    }
+
+    fn track_append_reply(&mut self, message: RecordId, matched: Option<u64>) {
+        if let Some(index) = matched {
+            self.replies_in_flight.insert(message, InFlightReply::Matched(index));
+        }
+    }
+
+    fn track_vote_reply(&mut self, message: RecordId, wait: WaitFor, is_granted: bool) {
+        self.replies_in_flight
+            .insert(message, if is_granted { InFlightReply::VoteGranted(wait) } else { InFlightReply::VoteRejected });
+    }
+}
+
+/// Adds a key event for a client's request or response that was dropped on a cut link. Skipped if an earlier attempt
+/// already went unanswered, since the operation's outcome covers that.
+fn report_dropped_client_message(message: RecordId, when: TracePoint, tables: &mut Tables) {
+    let Some(span) = tables.message_index(message).map(|at| &tables.messages[at]) else { return };
+    let is_answer = span.from.node().is_some();
+    let node = span.from.node().or(span.to.node());
+    let (Some(node), Some(request)) = (node, span.request) else { return };
+    let Some(op_span) = tables.operation(request.op).filter(|op_span| op_span.ended.is_none()) else { return };
+    let was_refused = |attempt: &Attempt| matches!(attempt.ended, Some((_, AttemptEnd::Refused(_))));
+    let Some((last, before)) = op_span.attempts.split_last() else { return };
+    if last.ended.is_none() && usize::from(request.attempt) == op_span.attempts.len() && before.iter().all(was_refused)
+    {
+        tables.push_event(when, KeyEventKind::ClientMessageDropped { request, node, is_response: is_answer });
+    }
+}
+
+/// A reply in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum InFlightReply {
+    /// The logs match up to this index.
+    Matched(u64),
+    /// The vote or pre-vote was granted.
+    VoteGranted(WaitFor),
+    /// The vote or pre-vote was rejected.
+    VoteRejected,
+}
+
+impl InFlightReply {
+    /// Whether the reply counts toward a quorum.
+    fn is_positive(self) -> bool {
+        match self {
+            Self::Matched(_) | Self::VoteGranted(_) => true,
+            Self::VoteRejected => false,
+        }
+    }
+}
+
+impl MessageSpan {
+    /// Records that the message was handled or dropped, possibly after being queued.
+    fn finish(&mut self, end: MessageEnd) {
+        if self.end.is_some() {
+            self.dequeued = Some(end);
+        } else {
+            self.end = Some(end);
+        }
+    }
+}
+
+fn message_end(when: TracePoint, how: MessageOutcome) -> MessageEnd {
+    MessageEnd { record: when.record, at: when.at, how }
+}
+
+/// The size of a message in bytes, in the trace's encoding.
+fn wire_size<M: serde::Serialize>(payload: &Payload<M>) -> u32 {
+    u32::try_from(payload.wire_size()).unwrap_or(u32::MAX)
+}
+
+impl Indexer {
+    /// Whether a leader's own disk has reported an entry as durable.
+    pub(super) fn is_durable(log: &LogModel, index: u64) -> bool {
+        log.durable_index() >= index
+    }
+}

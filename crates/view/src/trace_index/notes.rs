@@ -1,0 +1,278 @@
+//! Indexes the notes in which nodes report their decisions, and derives logs, roles, terms, commits and lost entries
+//! from them.
+
+use std::sync::Arc;
+
+use netsplit_sim::base::{NodeId, NodeSet, RequestId};
+
+use super::indexer::Indexer;
+use super::key_events::KeyEventKind;
+use super::kinds::MessageKind;
+use super::locks::{LockEvent, index_storage_note};
+use super::spans::{
+    Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, OperationSpan,
+    TermChange, TracePoint, TracedCommand, TracedEntry,
+};
+use super::summary::{NoteSummary, WaitFor};
+use super::tables::Tables;
+
+impl Indexer {
+    pub(super) fn on_note(&mut self, node: NodeId, summary: NoteSummary, when: TracePoint, tables: &mut Tables) {
+        match summary {
+            NoteSummary::Other => {}
+            NoteSummary::Rejected => self.promote_to_foreground(when, tables),
+            NoteSummary::Campaigns { term, role } => self.on_campaign(node, term, role, when, tables),
+            NoteSummary::Elected { term, votes } => self.on_elected(node, term, votes, when, tables),
+            NoteSummary::StepsDown { term, why } => {
+                self.observe_term(node, term, when, tables);
+                self.promote_to_foreground(when, tables);
+                if let Some((was, was_term)) = self.end_leadership_span(node, when, tables) {
+                    let why = why.with_sender(self.current_sender(tables));
+                    tables.push_event(when, KeyEventKind::StepsDown { node, was, was_term, term, why });
+                }
+            }
+            NoteSummary::Follows { term } => {
+                self.observe_term(node, term, when, tables);
+                self.promote_to_foreground(when, tables);
+            }
+            NoteSummary::InTerm(term) => self.observe_term(node, term, when, tables),
+            NoteSummary::HeardTerm(term) => {
+                let state = self.node(node);
+                if !state.is_term_known || term > state.term {
+                    self.observe_term(node, term, when, tables);
+                }
+            }
+            NoteSummary::Appended { index, term, request } => {
+                self.on_leader_append(node, (index, term), request, tables)
+            }
+            NoteSummary::AppendedOwn { index, term, content } => {
+                self.node(node).log.push(Arc::new(TracedEntry { index, term, content, request: None }));
+            }
+            NoteSummary::Accepted { first, last } => {
+                self.promote_to_foreground(when, tables);
+                self.on_follower_append(node, first, last, tables);
+            }
+            NoteSummary::Truncated { first } => {
+                self.promote_to_foreground(when, tables);
+                self.on_truncated(node, first, when, tables);
+            }
+            NoteSummary::Committed { index } => self.on_committed(node, index, when, tables),
+            NoteSummary::SnapshotTaken { index, term } => self.node(node).log.compact(index, term),
+            NoteSummary::SnapshotInstalled { index, term } => {
+                self.promote_to_foreground(when, tables);
+                self.node(node).log.compact(index, term);
+            }
+            NoteSummary::Configured { index, voters, learners } => {
+                self.on_configured(node, index, (voters, learners), when, tables)
+            }
+            NoteSummary::LeaseEnded { client } => {
+                tables.push_event(when, KeyEventKind::Lock(LockEvent::LeaseEnded { client }))
+            }
+            NoteSummary::LeaseExpiredLocally { client } => {
+                tables.push_event(when, KeyEventKind::Lock(LockEvent::ExpiredAtNode { node, client }))
+            }
+            NoteSummary::Storage(note) => index_storage_note(note, when, tables),
+            NoteSummary::Clock(what) => {
+                if what == super::ClockEvent::SelfShutdown {
+                    self.end_leadership_span(node, when, tables);
+                }
+                tables.push_event(when, KeyEventKind::Clock { node, what });
+            }
+            NoteSummary::LearnerPromoted { learner } => {
+                tables.push_event(when, KeyEventKind::LearnerPromoted { node, learner })
+            }
+            NoteSummary::AdminRequestRejected { order, why } => {
+                tables.push_event(when, KeyEventKind::AdminRequestRejected { node, order, why })
+            }
+        }
+    }
+
+    /// Records the term that a node's message or note reveals.
+    pub(super) fn observe_term(&mut self, node: NodeId, term: u64, when: TracePoint, tables: &mut Tables) {
+        let state = self.node(node);
+        let is_new = if state.is_term_known { term > state.term } else { term != state.term };
+        state.is_term_known = true;
+        if is_new {
+            state.term = term;
+            tables.terms.push(TermChange { node, term, from: when });
+        }
+    }
+
+    /// Marks the routine message being handled as foreground traffic, because it had an effect. Skips messages that
+    /// were queued, since they arrived long before.
+    fn promote_to_foreground(&self, when: TracePoint, tables: &mut Tables) {
+        let Some(span) = self.current_input.message.and_then(|at| tables.messages.get_mut(at)) else { return };
+        let is_direct = span.end.is_some_and(|end| end.how == MessageOutcome::Delivered);
+        if is_direct && !span.is_sent_as_foreground && span.promoted_at.is_none() {
+            span.promoted_at = Some(when);
+        }
+    }
+
+    /// The node whose message is being handled.
+    fn current_sender(&self, tables: &Tables) -> Option<NodeId> {
+        tables.messages.get(self.current_input.message?)?.from.node()
+    }
+
+    fn on_campaign(&mut self, node: NodeId, term: u64, role: LeadershipRole, when: TracePoint, tables: &mut Tables) {
+        // A pre-candidate campaigns for the term after its own.
+        let own = if role == LeadershipRole::PreCandidate { term.saturating_sub(1) } else { term };
+        self.observe_term(node, own, when, tables);
+        let handled = self.current_input.message.and_then(|at| tables.messages.get(at));
+        let is_transfer = handled.is_some_and(|span| span.kind == MessageKind::TimeoutNow);
+        self.begin_leadership_span(node, term, role, when, tables);
+        tables.push_event(when, KeyEventKind::Campaigns { node, term, role, is_transfer });
+    }
+
+    fn begin_leadership_span(
+        &mut self,
+        node: NodeId,
+        term: u64,
+        role: LeadershipRole,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        self.end_leadership_span(node, when, tables);
+        tables.leadership_spans.push(LeadershipSpan { node, term, role, from: when, until: None });
+        self.node(node).leadership_span = Some(tables.leadership_spans.len() - 1);
+    }
+
+    fn on_elected(&mut self, node: NodeId, term: u64, votes: NodeSet, when: TracePoint, tables: &mut Tables) {
+        self.begin_leadership_span(node, term, LeadershipRole::Leader, when, tables);
+        let role_spans = self.nodes.iter().filter_map(|state| Some(tables.leadership_spans[state.leadership_span?]));
+        let rival = role_spans.filter(|role_span| role_span.role == LeadershipRole::Leader && role_span.node != node);
+        let rival = rival.map(|role_span| (role_span.term, role_span.node)).max().map(|(term, node)| (node, term));
+        let state = self.node(node);
+        let (voters, learners) = (state.voters, state.learners);
+        tables.push_event(when, KeyEventKind::Elected { node, term, votes, voters: voters.len() as u8, rival });
+        if term >= self.latest_term {
+            self.latest_term = term;
+            self.adopt_membership((voters, learners), when, tables);
+        }
+    }
+
+    fn adopt_membership(&mut self, (voters, learners): (NodeSet, NodeSet), when: TracePoint, tables: &mut Tables) {
+        if (self.voters, self.learners) != (voters, learners) {
+            (self.voters, self.learners) = (voters, learners);
+            tables.memberships.push(MembershipChange { from: when, voters, learners });
+        }
+        self.check_quorum(when, tables);
+    }
+
+    fn on_leader_append(
+        &mut self,
+        node: NodeId,
+        (index, term): (u64, u64),
+        request: Option<RequestId>,
+        tables: &Tables,
+    ) {
+        let operation =
+            request.and_then(|request| tables.operation(request.op)).map(|op_span| op_span.operation.clone());
+        let content = operation.map_or(TracedCommand::Noop, TracedCommand::Operation);
+        self.node(node).log.push(Arc::new(TracedEntry { index, term, content, request }));
+    }
+
+    fn on_follower_append(&mut self, node: NodeId, first: u64, last: u64, tables: &Tables) {
+        let message = self.current_input.message.and_then(|at| tables.messages.get(at)).map(|span| span.message);
+        let Some(carried) = message.and_then(|message| self.entries_in_flight.remove(&message)) else { return };
+        let log = &mut self.node(node).log;
+        for entry in carried.iter().filter(|entry| (first..=last).contains(&entry.index)) {
+            log.push(entry.clone());
+        }
+    }
+
+    fn on_truncated(&mut self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
+        let dropped = self.node(node).log.truncate(first);
+        if dropped.is_empty() {
+            return;
+        }
+        let entries = dropped.into_iter().map(|entry| self.classify_lost_entry(entry, tables)).collect();
+        tables.losses.push(LogLoss { by_crash: false, when, node, entries });
+        tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));
+    }
+
+    /// Losing entries in a crash is normal, so they are recorded only if an acknowledged write is among them.
+    pub(super) fn record_crash_loss(
+        &mut self,
+        node: NodeId,
+        taken: Vec<Arc<TracedEntry>>,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let entries: Vec<LostEntry> = taken.into_iter().map(|entry| self.classify_lost_entry(entry, tables)).collect();
+        if entries.iter().any(LostEntry::is_lost_acked_write) {
+            tables.losses.push(LogLoss { by_crash: true, when, node, entries });
+            tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));
+        }
+    }
+
+    /// Determines whether a dropped entry was acknowledged, and whether it survives in some log.
+    fn classify_lost_entry(&self, entry: Arc<TracedEntry>, tables: &Tables) -> LostEntry {
+        let op_span = entry.request.and_then(|request| tables.operation(request.op));
+        let is_held = |index, term| self.nodes.iter().any(|state| state.log.covers(index, term));
+        let survives_as_retry = op_span.is_some_and(|op_span| {
+            let Some(committed) = op_span.committed else { return false };
+            let first = tables.commits.partition_point(|commit| commit.when < committed);
+            let known = tables.commits[first..].iter().take_while(|commit| commit.when == committed);
+            let mut own = known.filter(|commit| commit.request.is_some_and(|request| request.op == op_span.op));
+            own.any(|commit| is_held(commit.index, commit.term))
+        });
+        LostEntry {
+            was_acknowledged: op_span.is_some_and(OperationSpan::is_acknowledged),
+            is_gone: !is_held(entry.index, entry.term) && !survives_as_retry,
+            entry,
+        }
+    }
+
+    fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
+        if index <= self.committed {
+            return;
+        }
+        let first = self.committed + 1;
+        self.committed = index;
+        let state = self.node(node);
+        let is_leader = state.leadership_span.is_some();
+        let log = state.log.clone();
+        let mut last_request = None;
+        for index in first..=index {
+            let Some(entry) = log.get(index) else { continue };
+            let request = entry.request;
+            tables.commits.push(Commit { when, node, index, term: entry.term, request });
+            last_request = request;
+            if let Some(op_span) = request.and_then(|request| tables.operation_mut(request.op)) {
+                op_span.committed = op_span.committed.or(Some(when));
+            }
+        }
+        if is_leader {
+            self.promote_to_foreground(when, tables);
+        }
+        let tally = self.waits.tally(node, WaitFor::Acks(index), Self::is_durable(&log, index));
+        tables.push_event(when, KeyEventKind::Committed { node, first, last: index, request: last_request, tally });
+    }
+
+    fn on_configured(
+        &mut self,
+        node: NodeId,
+        index: u64,
+        (voters, learners): (NodeSet, NodeSet),
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let state = self.node(node);
+        (state.voters, state.learners) = (voters, learners);
+        let leads = state
+            .leadership_span
+            .map(|at| tables.leadership_spans[at])
+            .filter(|role_span| role_span.role == LeadershipRole::Leader);
+        if leads.is_some() {
+            // The leader's note about appending this entry came just before, and did not include its content.
+            let amend = |entry: &TracedEntry| TracedEntry {
+                content: TracedCommand::Membership { voters, learners },
+                ..entry.clone()
+            };
+            state.log.amend(index, amend);
+        }
+        if leads.is_some_and(|role_span| role_span.term >= self.latest_term) {
+            self.adopt_membership((voters, learners), when, tables);
+        }
+    }
+}

@@ -1,0 +1,389 @@
+//! Turns the notes of leaderless replicas into key events. From the trace alone, it tracks which writes were
+//! acknowledged, who had seen which, and which node may hold which version. When in doubt, it reports nothing.
+
+mod merges;
+mod versions;
+
+use std::sync::Arc;
+
+use netsplit_check::{Datum, LiveRegisters, Model, ReadAge, Setup, completion_of, request_of};
+use netsplit_protocols::leaderless::node::{ArrivalPath, Break, LeaderlessConfig, LeaderlessNote, VersionContent};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, RequestId, SharedMap, SharedVec};
+use netsplit_sim::data;
+use netsplit_sim::protocol::{Key, Operation, Update};
+use netsplit_sim::sim::{Outcome, WorldConfig};
+
+use super::client_history::is_acknowledged;
+use super::faults::partitioned_since;
+use super::key_events::KeyEventKind;
+use super::replica_events::{HintEvent, ReplicaEvent};
+use super::spans::{OperationSpan, QuorumWrite, TracePoint};
+use super::tables::Tables;
+use versions::VersionTracker;
+
+/// The indexer's state for leaderless replication. Clones share their maps.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReplicaTracker {
+    nodes: NodeSet,
+    config: Option<Arc<LeaderlessConfig>>,
+    /// The incremental history checker that detects stale reads.
+    registers: Option<LiveRegisters>,
+    /// Writes by key and timestamp, under last-writer-wins.
+    lww_writes: SharedMap<(Key, data::LwwTimestamp), LwwWrite>,
+    /// The operations that wrote each value of a key.
+    writers: SharedMap<(Key, VersionContent), SharedVec<OpId>>,
+    /// The coordinator that accepted each operation's latest attempt, and when.
+    coordinators: SharedMap<OpId, (NodeId, TracePoint)>,
+    /// By key and coordinator, the latest write that reached its write quorum.
+    last_quorum_write: SharedMap<(Key, NodeId), OpId>,
+    /// For each key, the number of outages when it was last reported as written on both sides of a partition.
+    split_reported_at: SharedMap<Key, usize>,
+    /// Operations that were already reported as lost or undone, and are not reported again.
+    reported_lost: SharedMap<OpId, ()>,
+    /// Writes that were discarded before being acknowledged, each with the value that won.
+    discarded_before_ack: SharedMap<OpId, VersionContent>,
+    versions: VersionTracker,
+    /// The keys and timestamps of the versions carried by each message in flight.
+    versions_in_flight: SharedMap<RecordId, Arc<[(Key, data::LwwTimestamp)]>>,
+    /// The stored hints, as (holder, home replica, key).
+    hints: SharedMap<(NodeId, NodeId, Key), ()>,
+    /// The tombstones that each replica has purged.
+    purged: SharedMap<(NodeId, Key), ()>,
+    /// The sets of siblings that some replica has already merged.
+    seen_siblings: SharedMap<(Key, Vec<VersionContent>), ()>,
+    /// For each node, the nodes that suspect it of being down.
+    suspected: SharedMap<NodeId, NodeSet>,
+}
+
+/// A write under last-writer-wins.
+#[derive(Clone, Debug)]
+struct LwwWrite {
+    op: OpId,
+    /// The timestamp of the version that its coordinator held before.
+    overwrites: Option<data::LwwTimestamp>,
+    /// Whether the coordinator stores a replica of the key itself.
+    has_copy: bool,
+}
+
+impl ReplicaTracker {
+    pub(super) fn new(config: &LeaderlessConfig, world: &WorldConfig) -> Self {
+        let mut setup = Setup::new(Model::Any);
+        setup.data = world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
+        let registers = Some(LiveRegisters::new(setup));
+        let nodes = NodeSet::first(world.nodes);
+        Self { nodes, config: Some(Arc::new(config.clone())), registers, ..Self::default() }
+    }
+
+    pub(super) fn on_started(&mut self, node: NodeId) {
+        self.nodes.insert(node);
+    }
+
+    /// Whether the scenario deliberately switches off this protocol rule.
+    fn is_rule_disabled(&self, rule: Break) -> bool {
+        self.config.as_ref().is_some_and(|config| config.breaks(rule))
+    }
+
+    pub(super) fn on_invoked(&mut self, op: OpId, operation: &Operation, session: u64) {
+        if let Some(registers) = self.registers.as_mut() {
+            let number = registers.invoke(session, Some(operation.key.name().clone()), request_of(&operation.update));
+            debug_assert_eq!(number + 1, op.0 as usize, "operations are numbered from 1 as they are invoked");
+        }
+    }
+
+    /// The extra key event that an outcome implies, if any: the write was already discarded, or the read is stale.
+    pub(super) fn on_operation_ended(&mut self, op_span: &OperationSpan, outcome: &Outcome) -> Option<ReplicaEvent> {
+        let update = &op_span.operation.update;
+        self.registers.as_mut()?.complete(op_span.op.0 as usize - 1, completion_of(update, Some(outcome)));
+        if !matches!(outcome, Outcome::Ok { .. }) {
+            return None;
+        }
+        // A later write on another replica may have built on it since.
+        if let Some(kept) = self.discarded_before_ack.remove(&op_span.op)
+            && self.surviving_writes(&op_span.operation.key, None).all(|op| op != op_span.op)
+        {
+            self.reported_lost.insert(op_span.op, ());
+            return Some(ReplicaEvent::AckedAfterDiscard { op: op_span.op, kept });
+        }
+        let observation =
+            self.registers.as_ref()?.last_read(op_span.operation.key.name()).filter(|_| update.is_read())?;
+        match observation.age {
+            ReadAge::Behind { missed, .. } if observation.op + 1 == op_span.op.0 as usize => {
+                Some(ReplicaEvent::StaleRead { op: op_span.op, missed: OpId(missed as u32 + 1) })
+            }
+            ReadAge::Behind { .. } | ReadAge::Fresh | ReadAge::Nowhere => None,
+        }
+    }
+
+    /// The write that produced a message's only version. `None` for a sum, which includes more than the last addition.
+    pub(super) fn carried_write(&self, carried: &[(Key, data::LwwTimestamp)], tables: &Tables) -> Option<OpId> {
+        let [version] = carried else { return None };
+        let op = self.lww_writes.get(version)?.op;
+        matches!(tables.operation(op)?.operation.update, Update::Write(_) | Update::Delete).then_some(op)
+    }
+
+    /// Records the versions that a message carries.
+    pub(super) fn on_sent(&mut self, message: RecordId, versions: Vec<(Key, data::LwwTimestamp)>) {
+        if !versions.is_empty() {
+            self.versions_in_flight.insert(message, versions.into());
+        }
+    }
+
+    pub(super) fn on_duplicated(&mut self, original: RecordId, copy: RecordId) {
+        if let Some(carried) = self.versions_in_flight.get(&original).cloned() {
+            self.versions_in_flight.insert(copy, carried);
+        }
+    }
+
+    pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, when: TracePoint) {
+        for (key, stamp) in self.versions_in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
+            self.versions.on_received(node, key, *stamp, when.at);
+        }
+    }
+
+    pub(super) fn on_dropped(&mut self, message: RecordId) {
+        self.versions_in_flight.remove(&message);
+    }
+
+    pub(super) fn on_persist_started(&mut self, node: NodeId, when: TracePoint) {
+        self.versions.on_persist_started(node, when.at);
+    }
+
+    /// A disk is erased.
+    pub(super) fn on_wiped(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        self.drop_hints(node, true, when, tables);
+        for (key, stamp) in self.versions.on_wiped(node) {
+            self.purged.remove(&(node, key.clone()));
+            self.report_if_last_copy(key, stamp, when, tables);
+        }
+    }
+
+    /// A process stops. It loses its memory and all writes that were not durable, even if its disk reported otherwise.
+    pub(super) fn on_stopped(&mut self, node: NodeId, lost_writes: u32, when: TracePoint, tables: &mut Tables) {
+        self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
+        if self.is_rule_disabled(Break::HintDroppedOnRestart) {
+            self.drop_hints(node, false, when, tables);
+        }
+        for (key, stamp) in self.versions.on_stopped(node, lost_writes) {
+            // A coordinator that is not a replica of the key may still hand the write off.
+            if self.lww_writes.get(&(key.clone(), stamp)).is_some_and(|write| write.has_copy) {
+                self.report_if_last_copy(key, stamp, when, tables);
+            }
+        }
+    }
+
+    /// Reports an acknowledged write as lost if this was its last copy.
+    fn report_if_last_copy(&mut self, key: Key, stamp: data::LwwTimestamp, when: TracePoint, tables: &mut Tables) {
+        let is_elsewhere = self.versions.may_exist(&key, stamp)
+            || self
+                .versions_in_flight
+                .values()
+                .any(|carried| carried.iter().any(|(other, held)| *other == key && *held >= stamp));
+        let op = self.lww_writes.get(&(key, stamp)).map(|write| write.op);
+        if let Some(op) = op.filter(|op| !is_elsewhere && is_acknowledged(tables, *op)) {
+            self.reported_lost.insert(op, ());
+            push_event(tables, when, ReplicaEvent::LastCopyLost { op });
+        }
+    }
+
+    /// Forgets all hints that a node stored, and reports their loss.
+    fn drop_hints(&mut self, node: NodeId, by_wipe: bool, when: TracePoint, tables: &mut Tables) {
+        let own: Vec<_> = self.hints.keys().filter(|(keeper, ..)| *keeper == node).cloned().collect();
+        for hint in &own {
+            self.hints.remove(hint);
+        }
+        if !own.is_empty() {
+            push_event(tables, when, ReplicaEvent::HintsLost { node, hints: own.len() as u32, by_wipe });
+        }
+    }
+
+    /// A replica reports a decision.
+    pub(super) fn on_note(&mut self, node: NodeId, note: &LeaderlessNote, when: TracePoint, tables: &mut Tables) {
+        match note {
+            LeaderlessNote::TooFewAlive { request, need, alive, .. } => {
+                push_event(
+                    tables,
+                    when,
+                    ReplicaEvent::TooFewAlive { node, request: *request, need: *need, alive: *alive },
+                );
+            }
+            LeaderlessNote::OwnerAway { request, key, owner } => {
+                push_event(
+                    tables,
+                    when,
+                    ReplicaEvent::OwnerUnavailable { node, request: *request, key: key.clone(), owner: *owner },
+                );
+            }
+            LeaderlessNote::GaveUp { request, need, replied } => {
+                push_event(
+                    tables,
+                    when,
+                    ReplicaEvent::GaveUp { node, request: *request, need: *need, replied: *replied },
+                );
+            }
+            LeaderlessNote::Wrote { request, key, content, stamps, has_copy } => {
+                self.on_write_accepted(node, request.op, (key, content.as_ref()), *stamps, *has_copy, when, tables);
+            }
+            LeaderlessNote::Enough { request, acked, home } => {
+                self.on_write_quorum(node, *request, (*acked, *home), when, tables);
+            }
+            LeaderlessNote::Merged { key, from, way, held, notes } => {
+                let context = MergeContext { node, from: *from, way: *way, when };
+                self.on_merged(context, key, (notes, *held), tables);
+            }
+            LeaderlessNote::Repairs { key, behind } => {
+                push_event(tables, when, ReplicaEvent::ReadRepair { node, key: key.clone(), behind: *behind });
+            }
+            LeaderlessNote::HintKept { home, key } => self.on_hint((node, *home, key), HintEvent::Stored, when, tables),
+            LeaderlessNote::HintDelivered { home, key } => {
+                self.on_hint((node, *home, key), HintEvent::Delivered, when, tables)
+            }
+            LeaderlessNote::HintExpired { home, key } => {
+                self.on_hint((node, *home, key), HintEvent::Expired, when, tables)
+            }
+            LeaderlessNote::HintForgotten { home, key } => {
+                self.on_hint((node, *home, key), HintEvent::DroppedOnSend, when, tables)
+            }
+            LeaderlessNote::TreesDiffer { with, leaves, sent } => {
+                push_event(
+                    tables,
+                    when,
+                    ReplicaEvent::TreesDiffer { node, with: *with, leaves: *leaves, sent: sent.clone() },
+                );
+            }
+            LeaderlessNote::Purged { key } => {
+                self.purged.insert((node, key.clone()), ());
+                self.versions.on_purged(node, key);
+                push_event(tables, when, ReplicaEvent::Purged { node, key: key.clone() });
+            }
+            LeaderlessNote::Suspects { node: whom } => self.on_suspected(node, *whom, when, tables),
+            LeaderlessNote::Trusts { node: whom } => self.on_trusted(node, *whom, when, tables),
+            // Typing is visible in the local text box, and the receiving replicas report its arrival.
+            LeaderlessNote::Typed { .. } | LeaderlessNote::NoText { .. } | LeaderlessNote::NotYet { .. } => {}
+            LeaderlessNote::Erased => push_event(tables, when, ReplicaEvent::CatchUpStarted { node }),
+            LeaderlessNote::CaughtUp { with } => push_event(tables, when, ReplicaEvent::CaughtUp { node, with: *with }),
+            LeaderlessNote::HeldBack { key, lacks, .. } => {
+                push_event(tables, when, ReplicaEvent::HeldBack { node, key: key.clone(), missing: lacks.clone() });
+            }
+            LeaderlessNote::Behind { request, lacks } => {
+                push_event(
+                    tables,
+                    when,
+                    ReplicaEvent::BehindClient { node, request: *request, missing: lacks.clone() },
+                );
+            }
+        }
+    }
+
+    /// Reports only the first node to suspect another, and the last to trust it again, since the rest would be
+    /// repetitive.
+    fn on_suspected(&mut self, node: NodeId, whom: NodeId, when: TracePoint, tables: &mut Tables) {
+        let by = self.suspected.get(&whom).copied().unwrap_or_default();
+        if by.is_empty() {
+            push_event(tables, when, ReplicaEvent::Suspects { node, whom });
+        }
+        self.suspected.insert(whom, by.with(node));
+    }
+
+    fn on_trusted(&mut self, node: NodeId, whom: NodeId, when: TracePoint, tables: &mut Tables) {
+        let by = self.suspected.get(&whom).copied().unwrap_or_default();
+        if by == NodeSet::EMPTY.with(node) {
+            push_event(tables, when, ReplicaEvent::Trusts { node, whom });
+        }
+        self.suspected.insert(whom, by.without(node));
+    }
+
+    fn on_hint(
+        &mut self,
+        (node, home, key): (NodeId, NodeId, &Key),
+        kind: HintEvent,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let name = (node, home, key.clone());
+        if kind == HintEvent::Stored {
+            self.hints.insert(name, ());
+        } else {
+            self.hints.remove(&name);
+        }
+        push_event(tables, when, ReplicaEvent::Hint { node, home, key: key.clone(), kind });
+    }
+
+    #[expect(clippy::too_many_arguments, reason = "the parts of one note")]
+    fn on_write_accepted(
+        &mut self,
+        node: NodeId,
+        op: OpId,
+        (key, content): (&Key, Option<&VersionContent>),
+        stamps: Option<(data::LwwTimestamp, Option<data::LwwTimestamp>)>,
+        has_copy: bool,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        self.coordinators.insert(op, (node, when));
+        if has_copy {
+            self.purged.remove(&(node, key.clone()));
+        }
+        let Some(content) = content else { return };
+        let writers = self.writers.get_or_insert_with((key.clone(), content.clone()), SharedVec::default);
+        if writers.last() != Some(&op) {
+            writers.push(op);
+        }
+        if let Some((stamp, over)) = stamps {
+            self.lww_writes.insert((key.clone(), stamp), LwwWrite { op, overwrites: over, has_copy });
+            if has_copy {
+                self.versions.on_received(node, key, stamp, when.at);
+            }
+        }
+        if *content == VersionContent::Deleted {
+            push_event(tables, when, ReplicaEvent::Deleted { node, key: key.clone() });
+        }
+    }
+
+    fn on_write_quorum(
+        &mut self,
+        node: NodeId,
+        request: RequestId,
+        (acked, home): (NodeSet, NodeSet),
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let Some(key) = tables.operation(request.op).map(|op_span| op_span.operation.key.clone()) else { return };
+        let rival = self.write_across_partition(node, &key, tables);
+        self.last_quorum_write.insert((key.clone(), node), request.op);
+        if rival.is_some() {
+            self.split_reported_at.insert(key.clone(), tables.outages.len());
+        }
+        tables.quorum_writes.push(QuorumWrite { when, key, acked });
+        push_event(tables, when, ReplicaEvent::WriteQuorum { request, acked, home, rival });
+    }
+
+    /// An acknowledged write to the key whose coordinator has been partitioned from this node ever since accepting that
+    /// write.
+    fn write_across_partition(&self, node: NodeId, key: &Key, tables: &Tables) -> Option<OpId> {
+        if self.split_reported_at.get(key) == Some(&tables.outages.len())
+            || tables.outages.iter().all(|it| it.until.is_some())
+        {
+            return None;
+        }
+        let others = self.last_quorum_write.iter().filter(|((other, at), _)| other == key && *at != node);
+        let mut others = others.map(|(_, op)| *op);
+        others.find(|op| {
+            let Some((at, since)) = self.coordinators.get(op) else { return false };
+            is_acknowledged(tables, *op) && partitioned_since(&tables.outages, self.nodes, (*at, node), *since)
+        })
+    }
+}
+
+/// The circumstances of a merge: the replica, the sender, the mechanism and the time.
+#[derive(Clone, Copy)]
+struct MergeContext {
+    node: NodeId,
+    from: NodeId,
+    /// The mechanism that delivered the versions, such as read repair or anti-entropy.
+    way: ArrivalPath,
+    when: TracePoint,
+}
+
+fn push_event(tables: &mut Tables, when: TracePoint, kind: ReplicaEvent) {
+    tables.push_event(when, KeyEventKind::Replica(kind));
+}

@@ -1,0 +1,108 @@
+//! Tracks which replica may hold which version of a key, as far as the trace shows. It over-approximates, so a version
+//! that no replica may hold is definitely gone.
+
+use netsplit_sim::base::{NodeId, SharedMap, SimTime};
+use netsplit_sim::data::LwwTimestamp;
+use netsplit_sim::protocol::Key;
+
+/// Tracks the latest version of each key that each replica may hold.
+#[derive(Clone, Debug, Default)]
+pub(super) struct VersionTracker {
+    latest: SharedMap<(NodeId, Key), HeldVersion>,
+    /// The disk write counters of each replica.
+    disks: SharedMap<NodeId, DiskWriteCount>,
+}
+
+/// The latest version of a key that a replica may hold.
+#[derive(Clone, Copy, Debug)]
+struct HeldVersion {
+    stamp: LwwTimestamp,
+    /// The timestamp of the version that it replaced.
+    replaced: Option<LwwTimestamp>,
+    /// The number of disk writes started before it arrived. None of those can contain it.
+    writes_before: u64,
+}
+
+/// Counts the disk writes that a replica has started and not lost.
+#[derive(Clone, Copy, Debug, Default)]
+struct DiskWriteCount {
+    total: u64,
+    /// When the last write started. A write may be recorded before the version that it stores, hence `before_last`.
+    last_at: SimTime,
+    /// The number of writes started strictly before `last_at`.
+    before_last: u64,
+}
+
+impl DiskWriteCount {
+    fn started_before(self, now: SimTime) -> u64 {
+        if now == self.last_at { self.before_last } else { self.total }
+    }
+}
+
+impl VersionTracker {
+    fn write_count(&self, node: NodeId) -> DiskWriteCount {
+        self.disks.get(&node).copied().unwrap_or_default()
+    }
+
+    pub(super) fn on_persist_started(&mut self, node: NodeId, now: SimTime) {
+        let writes = self.write_count(node);
+        self.disks.insert(
+            node,
+            DiskWriteCount { total: writes.total + 1, last_at: now, before_last: writes.started_before(now) },
+        );
+    }
+
+    pub(super) fn on_received(&mut self, node: NodeId, key: &Key, stamp: LwwTimestamp, now: SimTime) {
+        let name = (node, key.clone());
+        let over = self.latest.get(&name).map(|held| held.stamp);
+        if over.is_none_or(|over| over < stamp) {
+            self.latest.insert(
+                name,
+                HeldVersion { stamp, replaced: over, writes_before: self.write_count(node).started_before(now) },
+            );
+        }
+    }
+
+    pub(super) fn on_purged(&mut self, node: NodeId, key: &Key) {
+        self.latest.remove(&(node, key.clone()));
+    }
+
+    /// Whether any replica may hold this version or a later one.
+    pub(super) fn may_exist(&self, key: &Key, stamp: LwwTimestamp) -> bool {
+        self.latest.iter().any(|((_, other), held)| other == key && held.stamp >= stamp)
+    }
+
+    /// A disk is erased. Returns the versions lost with it.
+    pub(super) fn on_wiped(&mut self, node: NodeId) -> Vec<(Key, LwwTimestamp)> {
+        self.remove_after(node, 0, |_| None)
+    }
+
+    /// A process stops and loses its last disk writes. Returns the versions that no surviving write can contain.
+    pub(super) fn on_stopped(&mut self, node: NodeId, lost_writes: u32) -> Vec<(Key, LwwTimestamp)> {
+        let writes = self.write_count(node);
+        let all = writes.total.saturating_sub(lost_writes.into());
+        self.disks.insert(node, DiskWriteCount { total: all, before_last: writes.before_last.min(all), ..writes });
+        self.remove_after(node, all, |held| held.replaced)
+    }
+
+    /// Removes and returns the versions that a replica received after its first `writes` disk writes. `fallback` gives
+    /// the version that remains instead.
+    fn remove_after(
+        &mut self,
+        node: NodeId,
+        writes: u64,
+        fallback: fn(HeldVersion) -> Option<LwwTimestamp>,
+    ) -> Vec<(Key, LwwTimestamp)> {
+        let own = self.latest.iter().filter(|((at, _), held)| *at == node && held.writes_before >= writes);
+        let own: Vec<(Key, HeldVersion)> = own.map(|((_, key), held)| (key.clone(), *held)).collect();
+        for (key, held) in &own {
+            match fallback(*held) {
+                Some(stamp) => {
+                    self.latest.insert((node, key.clone()), HeldVersion { stamp, replaced: None, writes_before: 0 })
+                }
+                None => self.latest.remove(&(node, key.clone())),
+            };
+        }
+        own.into_iter().map(|(key, held)| (key, held.stamp)).collect()
+    }
+}

@@ -1,0 +1,290 @@
+//! The rows of the trace index's tables: messages, operations, roles, terms, faults, lost entries and commits. These
+//! are plain values, independent of how they are derived and drawn.
+
+use std::sync::Arc;
+
+use netsplit_protocols::leaderless::{self, node::ArrivalPath};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, OpId, RecordId, RequestId, SimDuration, SimTime};
+use netsplit_sim::data::MergeNote;
+use netsplit_sim::protocol::{Key, Operation};
+use netsplit_sim::sim::{AttemptEnd, DropReason, Outcome, Site};
+
+use super::kinds::MessageKind;
+
+/// A point in the trace: a record and its simulated time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TracePoint {
+    pub record: RecordId,
+    pub at: SimTime,
+}
+
+/// The lifetime of one message, or of one duplicate, from sending to delivery or loss.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageSpan {
+    /// The record of its sending or duplication, which identifies it.
+    pub message: RecordId,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub kind: MessageKind,
+    /// Whether it was sent on behalf of a client, an election or a repair.
+    pub is_sent_as_foreground: bool,
+    /// Set if a background message turned out to have an effect: the record of that effect.
+    pub promoted_at: Option<TracePoint>,
+    pub sent_at: SimTime,
+    /// How it arrived or was dropped; `None` while it is in flight.
+    pub end: Option<MessageEnd>,
+    /// What happened to a queued message in the end: it was handled, or dropped when its receiver stopped.
+    pub dequeued: Option<MessageEnd>,
+    /// Its size.
+    pub bytes: u32,
+    /// The client's attempt that it belongs to, if any.
+    pub request: Option<RequestId>,
+    /// The client's write that it carries, if any.
+    pub carried_write: Option<OpId>,
+    /// Whether it rejects a vote request or an append.
+    pub is_rejection: bool,
+    /// The record that led to its sending; for a duplicate, the original.
+    pub cause: Option<RecordId>,
+}
+
+impl MessageSpan {
+    /// Whether it belongs to a client's operation, an election or a repair. All others are background, such as heartbeats.
+    #[must_use]
+    pub fn is_foreground(&self) -> bool {
+        self.is_sent_as_foreground || self.promoted_at.is_some()
+    }
+}
+
+/// When and how a message stopped being in flight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MessageEnd {
+    /// The record that shows it.
+    pub record: RecordId,
+    pub at: SimTime,
+    pub how: MessageOutcome,
+}
+
+/// Whether a message was delivered, queued or dropped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageOutcome {
+    /// The receiver handled the message.
+    Delivered,
+    /// The message arrived, and waits in the inbox of a paused or busy receiver.
+    Queued,
+    /// It was dropped on the way or at its receiver.
+    Dropped(DropReason),
+}
+
+/// One client operation from its invocation to its outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OperationSpan {
+    pub op: OpId,
+    pub client: ClientId,
+    pub operation: Operation,
+    /// The record of its invocation.
+    pub record: RecordId,
+    pub invoked_at: SimTime,
+    /// Its attempts, oldest first.
+    pub attempts: Vec<Attempt>,
+    /// When it ended for the client, and its outcome; `None` while it is pending.
+    pub ended: Option<(TracePoint, Outcome)>,
+    /// When its log entry was first known to be committed.
+    pub committed: Option<TracePoint>,
+}
+
+impl OperationSpan {
+    /// Whether the operation was acknowledged to its client as successful.
+    #[must_use]
+    pub fn is_acknowledged(&self) -> bool {
+        matches!(self.ended, Some((_, Outcome::Ok { .. })))
+    }
+}
+
+/// A merge at a leaderless replica that had to reconcile incoming versions with its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Merge {
+    pub when: TracePoint,
+    /// The replica.
+    pub node: NodeId,
+    /// The sender of the versions.
+    pub from: NodeId,
+    /// The mechanism that delivered the versions, such as read repair or anti-entropy.
+    pub way: ArrivalPath,
+    pub key: Key,
+    /// The decisions.
+    pub notes: Arc<[MergeNote<leaderless::node::VersionContent>]>,
+    /// Operations that the merge discards or undoes although the winning write had not seen them. They may be
+    /// acknowledged before or after the merge.
+    pub undoes: Vec<OpId>,
+    /// How long the message that brought the versions was in flight.
+    pub latency: SimDuration,
+}
+
+/// A leaderless write that enough replicas have on disk for it to be acknowledged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QuorumWrite {
+    pub when: TracePoint,
+    pub key: Key,
+    /// The nodes that acknowledged the write.
+    pub acked: NodeSet,
+}
+
+/// One attempt at an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Attempt {
+    /// The contacted node.
+    pub to: NodeId,
+    pub started: TracePoint,
+    /// How it ended for the client; `None` while it is pending.
+    pub ended: Option<(TracePoint, AttemptEnd)>,
+}
+
+/// The role that a node believes it has, other than follower.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LeadershipRole {
+    /// It asks for pre-votes.
+    PreCandidate,
+    /// It stands for election.
+    Candidate,
+    /// It believes that it is the leader.
+    Leader,
+}
+
+/// A period in which a node believed itself to be leader, candidate or pre-candidate. It continues while a stale leader
+/// is partitioned away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LeadershipSpan {
+    pub node: NodeId,
+    /// The term; for a pre-candidate, the one that it would lead.
+    pub term: u64,
+    pub role: LeadershipRole,
+    pub from: TracePoint,
+    /// The end; `None` while the span is open.
+    pub until: Option<TracePoint>,
+}
+
+/// A node enters a term. After a restart, the term is only known from the node's first message or note.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TermChange {
+    pub node: NodeId,
+    pub term: u64,
+    pub from: TracePoint,
+}
+
+/// A fault and the period for which it lasts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outage {
+    pub fault: OutageKind,
+    /// The record that began it: a command, a flap, or the stop of a process.
+    pub from: TracePoint,
+    /// The record that ended it; `None` while it lasts.
+    pub until: Option<TracePoint>,
+}
+
+/// The kind of fault behind an outage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum OutageKind {
+    /// A process is down.
+    Down(NodeId),
+    /// A process is paused.
+    Paused(NodeId),
+    /// No message passes in this direction: the link is cut, or flapping and down.
+    Link { from: Endpoint, to: Endpoint },
+    /// A partition command, in effect until all its cuts are healed or another partition replaces it.
+    Partition(Arc<[Vec<Endpoint>]>),
+}
+
+/// A log entry, reconstructed from the trace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TracedEntry {
+    pub index: u64,
+    pub term: u64,
+    pub content: TracedCommand,
+    /// The client request that proposed it.
+    pub request: Option<RequestId>,
+}
+
+/// The command in a log entry, in protocol-independent terms.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TracedCommand {
+    /// A no-op that opens a leader's term.
+    Noop,
+    /// A client's operation.
+    Operation(Operation),
+    /// A new membership.
+    Membership {
+        /// Nodes that vote.
+        voters: NodeSet,
+        /// Nodes that receive the log and have no vote.
+        learners: NodeSet,
+    },
+    /// The end of a client's lease.
+    LeaseExpiry(ClientId),
+    /// An edit of the collaborative text.
+    TextEdit {
+        /// The node at which the edit was typed.
+        by: NodeId,
+        /// The number of characters inserted.
+        typed: u64,
+        /// The number of characters deleted.
+        deleted: u64,
+    },
+}
+
+/// Entries dropped from a node's log: overwritten by those of its leader, or lost in a crash. The latter are listed only if
+/// an acknowledged write is lost with them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogLoss {
+    /// Whether a crash or an erased disk lost them. Otherwise they were overwritten.
+    pub by_crash: bool,
+    pub when: TracePoint,
+    pub node: NodeId,
+    /// The dropped entries, in the order of the log.
+    pub entries: Vec<LostEntry>,
+}
+
+/// One dropped entry.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostEntry {
+    pub entry: Arc<TracedEntry>,
+    /// Whether its operation had been acknowledged to the client.
+    pub was_acknowledged: bool,
+    /// Whether no log holds this entry any more, or any other committed entry for the same operation.
+    pub is_gone: bool,
+}
+
+impl LostEntry {
+    /// Whether an acknowledged write is lost.
+    #[must_use]
+    pub fn is_lost_acked_write(&self) -> bool {
+        self.was_acknowledged && self.is_gone
+    }
+}
+
+/// The first time in the run that a log index is committed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Commit {
+    /// When a node first knew it to be committed.
+    pub when: TracePoint,
+    pub node: NodeId,
+    pub index: u64,
+    pub term: u64,
+    /// The client request that proposed the entry.
+    pub request: Option<RequestId>,
+}
+
+/// Where nodes and clients are on the map from a moment on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Locations {
+    pub from: TracePoint,
+    pub sites: Arc<[(Endpoint, Site)]>,
+}
+
+/// A membership that takes effect at a point in the trace, according to the leader of the latest term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MembershipChange {
+    pub from: TracePoint,
+    pub voters: NodeSet,
+    /// Nodes that receive the log and have no vote.
+    pub learners: NodeSet,
+}

@@ -1,0 +1,32 @@
+//! Shows the PACELC class that follows from the candidate's design. The class is derived, never chosen.
+
+use leptos::prelude::*;
+use netsplit_sim::protocol::{OnPartition, Otherwise};
+use netsplit_view::databases::examples_of_class;
+
+use super::use_interview;
+use crate::ui::url_parameters::Query;
+
+/// The PACELC class of the current design, with its two letters explained.
+#[component]
+pub(super) fn ResultingClass() -> impl IntoView {
+    let interview = use_interview();
+    let designed = Memo::new(move |_| interview.designed_run().filter(|id| interview.question().run(*id).has_class));
+    move || {
+        let scenario = interview.question().scenario(designed.get()?);
+        let class = scenario.system.class(scenario.world.nodes)?;
+        let when_cut = match class.when_cut {
+            OnPartition::Refuse => ("C", "Consistent when cut: the smaller side cannot write."),
+            OnPartition::Answer => ("A", "Available when cut: an ok may be lost later."),
+        };
+        let otherwise = match class.otherwise {
+            Otherwise::Wait => ("C", "Consistent otherwise: a read has every confirmed write."),
+            Otherwise::BeFast => ("L", "Low latency otherwise: a read may be old."),
+        };
+        let alike = examples_of_class(&interview.known_systems.read(), class, Query::read().system.as_deref())
+            .map(|it| format!(" {it}."));
+        let lines = [when_cut, otherwise].map(|(letter, means)| view! { <p><b>{letter}</b> <span>{means}</span></p> });
+        let name = format!("PACELC, which adds “Else” to CAP, calls that {class}.{}", alike.unwrap_or_default());
+        Some(view! { <div class="follows">{lines} <p class="quiet" title=name.clone()>{name.clone()}</p></div> })
+    }
+}

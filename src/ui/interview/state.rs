@@ -1,0 +1,268 @@
+//! The state of the interview page and every change to it: the current question, the progress in it, and the run on the
+//! stage.
+
+use std::sync::Arc;
+
+use leptos::html::H1;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_interview::{Attempt, CountedRun, Interview, InterviewPhase, RunId};
+use netsplit_session::lesson::{MeasuredSystem, Tool};
+use netsplit_session::session::Session;
+use wasm_bindgen::JsValue;
+
+use super::storage;
+use crate::ui::catalogue;
+use crate::ui::lessons::scroll_text_to_top;
+use crate::ui::run_state::RunState;
+use crate::ui::url_parameters::Query;
+
+/// The state of the interview page. It holds only handles, so it is `Copy`.
+#[derive(Clone, Copy)]
+pub(super) struct InterviewState {
+    pub(super) run_state: RunState,
+    pub(super) questions: StoredValue<Vec<Arc<Interview>>>,
+    /// Well-known databases, used to name those in the same PACELC class as the design.
+    pub(super) known_systems: RwSignal<Vec<MeasuredSystem>>,
+    /// The index of the open question; `None` while the list is shown.
+    pub(super) current_question: RwSignal<Option<usize>>,
+    /// The index of the question that `attempt` belongs to. It is kept while the list is shown.
+    last_question: StoredValue<usize>,
+    /// The candidate's choices, grades and position in the question.
+    pub(super) attempt: RwSignal<Attempt>,
+    /// The answer that the candidate has typed.
+    pub(super) answer_text: RwSignal<String>,
+    /// The run on the stage.
+    pub(super) shown_run: RwSignal<Option<RunId>>,
+    /// Whether the run on the stage has yet to reach its end.
+    pub(super) is_run_unfinished: RwSignal<bool>,
+    /// The results of this question's runs that have been simulated so far.
+    results_cache: StoredValue<Vec<(RunId, Arc<CountedRun>)>>,
+    /// The page heading, which receives the focus after navigation.
+    pub(super) heading: NodeRef<H1>,
+}
+
+pub(super) fn use_interview() -> InterviewState {
+    expect_context::<InterviewState>()
+}
+
+impl InterviewState {
+    pub(super) fn new(run_state: RunState, questions: Arc<Vec<Interview>>) -> Self {
+        let interview = Self {
+            run_state,
+            questions: StoredValue::new(Arc::unwrap_or_clone(questions).into_iter().map(Arc::new).collect()),
+            known_systems: RwSignal::new(Vec::new()),
+            current_question: RwSignal::new(None),
+            last_question: StoredValue::new(0),
+            attempt: RwSignal::new(Attempt::default()),
+            answer_text: RwSignal::new(String::new()),
+            shown_run: RwSignal::new(None),
+            is_run_unfinished: RwSignal::new(false),
+            results_cache: StoredValue::new(Vec::new()),
+            heading: NodeRef::new(),
+        };
+        // Fetch them now, because the page may be offline later.
+        spawn_local(async move {
+            interview.known_systems.try_set(catalogue::fetch_systems().await.unwrap_or_default());
+        });
+        Effect::new(move |_| {
+            let now = run_state.status.get().time;
+            let has_ended = |id: &RunId| {
+                interview.is_run_unfinished.get_untracked() && now >= interview.run_results(*id).playback_range().1
+            };
+            if let Some(id) = interview.shown_run.get_untracked().filter(has_ended) {
+                interview.is_run_unfinished.set(false);
+                // A run shown by the model answer doesn't count as the candidate's own.
+                if interview.part() != InterviewPhase::Model {
+                    interview.update_attempt(|attempt| attempt.mark_seen(id));
+                }
+            }
+        });
+        interview
+    }
+
+    pub(super) fn question(self) -> Arc<Interview> {
+        self.questions.with_value(|all| all[self.last_question.get_value()].clone())
+    }
+
+    /// The part of the question that is open. Untracked.
+    pub(super) fn part(self) -> InterviewPhase {
+        self.attempt.read_untracked().part
+    }
+
+    /// The parts that the question has.
+    pub(super) fn parts(self) -> Vec<InterviewPhase> {
+        let question = self.question();
+        let has = |part: &InterviewPhase| match part {
+            InterviewPhase::Design | InterviewPhase::Model => true,
+            InterviewPhase::FollowUps => question.tasks.iter().any(|task| task.follows.is_some()),
+            InterviewPhase::Ask | InterviewPhase::Grade | InterviewPhase::Keep => !question.is_exercise,
+        };
+        InterviewPhase::ALL.into_iter().filter(has).collect()
+    }
+
+    /// Changes the attempt and saves it for the next visit.
+    pub(super) fn update_attempt(self, change: impl FnOnce(&mut Attempt)) {
+        self.attempt.update(change);
+        storage::save_attempt(&self.question(), &self.attempt.read_untracked());
+    }
+
+    /// Opens a question where the candidate left off, or the list if `at` is `None`.
+    pub(super) fn open(self, at: Option<usize>) {
+        self.clear_stage();
+        self.current_question.set(at);
+        let (mut name, mut title) = (String::new(), "Interview".to_owned());
+        if let Some(at) = at {
+            self.last_question.set_value(at);
+            let question = self.question();
+            (name, title) = (format!("&question={}", question.id), question.title.clone());
+            self.results_cache.set_value(Vec::new());
+            self.answer_text.set(storage::load_answer(&question.id));
+            self.attempt.set(storage::load_attempt(&question));
+            let (part, task) = self.attempt.with_untracked(|attempt| (attempt.part, attempt.task));
+            self.select_task(if self.parts().contains(&part) { part } else { self.parts()[0] }, Some(task));
+        }
+        document().set_title(&format!("{title} – Netsplit"));
+        let own = Query::read().system.map(|word| format!("&system={}", js_sys::encode_uri_component(&word)));
+        let address = format!("?page=interview{name}{}", own.unwrap_or_default());
+        if let Ok(history) = window().history() {
+            let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+        }
+    }
+
+    /// Goes to the first task of a part.
+    pub(super) fn go_to_part(self, part: InterviewPhase) {
+        self.go_to(part, None);
+    }
+
+    /// Goes to a part and task, scrolls to the top and focuses the heading.
+    pub(super) fn go_to(self, part: InterviewPhase, task: Option<usize>) {
+        self.select_task(part, task);
+        request_animation_frame(move || {
+            scroll_text_to_top();
+            if let Some(heading) = self.heading.get_untracked() {
+                let _ = heading.focus();
+            }
+        });
+    }
+
+    fn select_task(self, part: InterviewPhase, task: Option<usize>) {
+        let question = self.question();
+        self.update_attempt(|attempt| {
+            // The follow-up that was open last may not apply to a different design.
+            attempt.task = task.unwrap_or(0);
+            let tasks = attempt.tasks(&question, part);
+            (attempt.part, attempt.task) =
+                (part, task.filter(|it| tasks.contains(it)).or(tasks.first().copied()).unwrap_or(0));
+        });
+        self.show_design();
+    }
+
+    fn clear_stage(self) {
+        self.run_state.pause();
+        self.is_run_unfinished.set(false);
+        self.shown_run.set(None);
+    }
+
+    /// The run that matches the current choices for the open task, once all of them are made. Tracked.
+    pub(super) fn designed_run(self) -> Option<RunId> {
+        let (attempt, question) = (self.attempt.read(), self.question());
+        attempt.tasks(&question, attempt.part).contains(&attempt.task).then(|| attempt.run(&question, attempt.task))?
+    }
+
+    /// Shows the open task's run: at its end if it has been watched, otherwise at its start.
+    fn show_design(self) {
+        self.clear_stage();
+        let task = self.attempt.read_untracked().task;
+        match untrack(|| self.designed_run()) {
+            Some(id) if self.attempt.read_untracked().seen.contains(&id) => self.show_run(id, true),
+            Some(id) => self.show_run(id, false),
+            // All designs have the same nodes and clients, so any run will do.
+            None if matches!(self.part(), InterviewPhase::Design | InterviewPhase::FollowUps) => {
+                self.show_run(RunId { task, run: 0 }, false)
+            }
+            None => {}
+        }
+    }
+
+    /// Chooses an alternative. If another design for this task has been watched, the new one plays immediately.
+    pub(super) fn pick(self, decision: usize, alternative: usize) {
+        self.update_attempt(|attempt| _ = attempt.picks.insert(decision, alternative));
+        let has_before = |id: &RunId| self.attempt.read_untracked().previous_design(*id).is_some();
+        match untrack(|| self.designed_run()).filter(has_before) {
+            Some(id) => self.play(id),
+            None => self.show_design(),
+        }
+    }
+
+    /// Adopts the choices behind a run, and plays it.
+    pub(super) fn play_design(self, id: RunId) {
+        let question = self.question();
+        let task = &question.tasks[id.task];
+        self.update_attempt(|attempt| {
+            attempt.picks.extend(task.decisions.iter().copied().zip(question.run(id).picks.iter().copied()));
+            (attempt.part, attempt.task) =
+                (if task.follows.is_some() { InterviewPhase::FollowUps } else { InterviewPhase::Design }, id.task);
+        });
+        self.play(id);
+    }
+
+    /// Simulates a run to its end and returns its results, cached per question.
+    pub(super) fn run_results(self, id: RunId) -> Arc<CountedRun> {
+        let known =
+            self.results_cache.with_value(|all| all.iter().find(|(other, _)| *other == id).map(|(_, it)| it.clone()));
+        known.unwrap_or_else(|| {
+            let played = Arc::new(self.question().play(id));
+            self.results_cache.update_value(|all| all.push((id, played.clone())));
+            played
+        })
+    }
+
+    /// Puts a run on the stage, paused at its start or, if `is_over`, at its end.
+    fn show_run(self, id: RunId, is_over: bool) {
+        let played = self.run_results(id);
+        let (begins, ends) = played.playback_range();
+        match Session::new(&played.scenario, played.scenario.seed) {
+            Ok(session) => {
+                self.run_state.load_inline(session, 0);
+                self.run_state.update(|playback| {
+                    playback.seek(if is_over { ends } else { begins });
+                    playback.set_schedule(played.parts(), Vec::new());
+                    playback.stop_at(Some(ends));
+                });
+                self.shown_run.set(Some(id));
+                self.is_run_unfinished.set(!is_over);
+                // A run can't be played until its design is complete.
+                let is_designed = self.part() == InterviewPhase::Model || untrack(|| self.designed_run()).is_some();
+                self.run_state.guided.allowed_tools.set(Some(if is_designed {
+                    vec![Tool::Play, Tool::Step]
+                } else {
+                    Vec::new()
+                }));
+            }
+            Err(error) => self.run_state.notice.set(Some(format!("This run cannot be shown: {error}"))),
+        }
+    }
+
+    /// Plays a run on the stage from its beginning.
+    pub(super) fn play(self, id: RunId) {
+        self.show_run(id, false);
+        self.run_state.play();
+        // On a phone the stage is below the choices.
+        request_animation_frame(|| scroll_to(".stages"));
+    }
+
+    /// Goes to the end of the run on the stage.
+    pub(super) fn skip_to_end(self) {
+        let Some(id) = self.shown_run.get_untracked() else { return };
+        self.run_state.pause();
+        self.run_state.update(|playback| playback.seek(self.run_results(id).playback_range().1));
+    }
+}
+
+/// Scrolls the first element that matches `selector` to the top of the window, if the page scrolls at all.
+pub(super) fn scroll_to(selector: &str) {
+    if let Ok(Some(element)) = document().query_selector(selector) {
+        window().scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top());
+    }
+}

@@ -1,0 +1,340 @@
+//! Loads what the URL asks for: a scenario by name, a run from a link, a lesson, or the home screen's run.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_interview::Interview;
+use netsplit_session::lesson::{Lesson, Remedy, Scenario};
+use netsplit_session::session::link::{self, LinkError};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_view::changed_run_notice::divergence_notice;
+use netsplit_view::playback::PlaybackLoader;
+use netsplit_view::story::{MainEventSearch, StorySchedule};
+use netsplit_view::{databases, first_screen};
+
+use crate::ui::deferred::use_deferred_mount;
+use crate::ui::lessons::{self, SharedRun};
+use crate::ui::run_state::{ComparisonRun, RunState};
+use crate::ui::stage::fetch_coast;
+use crate::ui::time_slice::TimeSlice;
+use crate::ui::url_parameters::Query;
+use crate::ui::{catalogue, interview, prefs, story};
+
+/// The scenario of the home screen.
+const HOME_SCENARIO: &str = "pull-the-cable";
+
+/// What the main page has loaded, or why loading failed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum LoadState {
+    /// Loading is pending.
+    Waiting,
+    /// The home screen.
+    Home,
+    /// A scenario, or a run from a link.
+    Scenario,
+    /// A lesson, the step to begin with, and the run of a link, if there is one.
+    Lesson(Arc<Lesson>, usize, SharedRun),
+    /// The interview questions, and the one to begin with.
+    Interview(Arc<Vec<Interview>>, Option<usize>),
+    /// The lesson could not be loaded, and why.
+    NoLesson(String),
+    /// The run could not be loaded, and why.
+    Failed(String),
+    /// The run in the URL can't be decoded, and why.
+    Unreadable(String),
+}
+
+/// Starts loading what the URL asks for.
+pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
+    let loaded = RwSignal::new(LoadState::Waiting);
+    let linked = SharedRun::new_local(None);
+    let (query, mount) = (query.clone(), use_deferred_mount());
+    spawn_local(async move {
+        let came = load(run_state, &query, linked).await;
+        loaded.set(came.unwrap_or_else(LoadState::Failed));
+        if !run_state.status.get_untracked().is_playing {
+            mount.mount_rest();
+        }
+    });
+    loaded
+}
+
+async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<LoadState, String> {
+    let record = match link::decode(&query.fragment) {
+        Ok(record) => Some(record),
+        Err(LinkError::NoRun) => None,
+        // Show no other run instead: it would be taken for the one that was shared.
+        Err(error) if query.lesson.is_none() => return Ok(LoadState::Unreadable(error.to_string())),
+        Err(error) => {
+            run_state.notice.set(Some(format!(
+                "The run in this link cannot be opened: {error}. The step starts from the \
+                                         beginning"
+            )));
+            None
+        }
+    };
+    if let Some(id) = &query.lesson {
+        let (lesson, step) = match lessons::fetch(id, query.step.as_deref()).await {
+            Ok(found) => found,
+            Err(reason) => return Ok(LoadState::NoLesson(reason)),
+        };
+        if let Some(record) = record {
+            match replay_record(run_state, record).await {
+                Ok(run) => linked.set_value(Some((run.session, query.option()))),
+                Err(error) => run_state.notice.set(Some(format!("The link cannot be opened: {error}"))),
+            }
+        }
+        return Ok(LoadState::Lesson(lesson, step, linked));
+    }
+    if query.is_interview() && !query.is_scene {
+        return load_interview(run_state, query).await;
+    }
+    if let Some(record) = record {
+        let run = replay_record(run_state, record).await?;
+        show_run(run_state, run).await;
+        return Ok(LoadState::Scenario);
+    }
+    let (scenario, reference) = requested_scenario(query).await?;
+    let seed = requested_seed(run_state, query, &scenario);
+    let mut run = LoadedRun::new(&scenario, seed, reference)?;
+    if query.scenario.is_none() && query.source.is_none() && query.system.is_none() {
+        run_state.load(run.session, run.reference);
+        start_home_run(run_state, !query.is_scene);
+        return Ok(LoadState::Home);
+    }
+    let start = requested_start(run_state, query);
+    if start > SimTime::ZERO {
+        run_to(&mut run.session, start.min(scenario.until)).await;
+        show_run(run_state, run).await;
+        return Ok(LoadState::Scenario);
+    }
+    let mut course = find_event(&mut run.session).await;
+    if let Some(course) = &mut course {
+        // With another seed, the story's prediction question may have a different answer.
+        course.prediction_at = course.prediction_at.filter(|_| seed == scenario.seed);
+        if let Some((store, _)) = &mut run.second_store {
+            run_to(store, course.start).await;
+        }
+    }
+    show_run(run_state, run).await;
+    if let Some(course) = course {
+        if let Some(word) = query.beside.as_ref().filter(|_| query.scenario.is_none()) {
+            show_beside(run_state, &scenario, word, course.start).await?;
+        }
+        story::start_story(run_state, course, !query.is_scene);
+    }
+    Ok(LoadState::Scenario)
+}
+
+/// Opens a comparison run of the database named `word`, under the same partition.
+async fn show_beside(run_state: RunState, scenario: &Scenario, word: &str, from: SimTime) -> Result<(), String> {
+    let (own, other) = (catalogue::fetch_system(&scenario.id).await?, catalogue::fetch_system(word).await?);
+    let remedy = databases::remedy(&own, &other);
+    let (own, other) = (own.system, other.system);
+    let beside = other.partition_scenario_beside(&own);
+    let mut session = Session::new(&beside, beside.seed).map_err(|error| error.to_string())?;
+    run_to(&mut session, from).await;
+    let comparison = run_state.new_comparison();
+    comparison.load(session, ScenarioRef::Inline(Box::new(beside)));
+    let value = |of: fn(&Remedy) -> &String| remedy.as_ref().map(|it| format!("{} = {}", it.setting, of(it)));
+    let labels = (value(|it| &it.here).unwrap_or(own.name), value(|it| &it.there).unwrap_or(other.name));
+    let remedy = remedy.map(Arc::new);
+    run_state.set_comparison(Some(ComparisonRun {
+        run_state: comparison,
+        main_label: Some(labels.0),
+        label: Some(labels.1),
+        lesson_start: None,
+        stores: None,
+        remedy,
+    }));
+    Ok(())
+}
+
+/// The seed in the URL, or else the scenario's own.
+fn requested_seed(run_state: RunState, query: &Query, scenario: &Scenario) -> u32 {
+    let own = scenario.seed;
+    query.seed().map_or_else(
+        |text| {
+            let words = "is not a seed. Seeds are whole numbers from 0 to";
+            let instead = format!("This run uses the scenario's own seed, {own}, instead");
+            run_state.notice.set(Some(format!("“{text}” {words} {}. {instead}", u32::MAX)));
+            own
+        },
+        |asked| asked.unwrap_or(own),
+    )
+}
+
+/// The start time in the URL, or else zero.
+fn requested_start(run_state: RunState, query: &Query) -> SimTime {
+    query.start().unwrap_or_else(|text| {
+        let words =
+            "is not a moment to start at: that must be a number of simulated milliseconds. The run starts from the \
+             beginning";
+        run_state.notice.set(Some(format!("“{text}” {words}")));
+        SimTime::ZERO
+    })
+}
+
+/// Runs a session until its story's main event is found, then seeks to where the story starts.
+async fn find_event(session: &mut Session) -> Option<StorySchedule> {
+    let mut search = MainEventSearch::new(session.scenario(), session.seed());
+    let (mut reached, mut slice) = (SimTime::ZERO, TimeSlice::start());
+    while reached < search.deadline() && !search.is_found(session) {
+        reached = (reached + SIM_TIME_PER_CHECK).min(search.deadline());
+        session.seek(reached);
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+    search.open_story(session)
+}
+
+/// Loads the interview questions and finds the one that the URL names.
+async fn load_interview(run_state: RunState, query: &Query) -> Result<LoadState, String> {
+    let questions = interview::fetch().await?;
+    // Some questions use the map, and nothing may be fetched later.
+    fetch_coast(run_state);
+    let first = questions.iter().position(|question| Some(&question.id) == query.question.as_ref());
+    if let (Some(id), None) = (&query.question, first) {
+        run_state.notice.set(Some(format!("There is no interview question “{id}”. The list has them all.")));
+    }
+    Ok(LoadState::Interview(questions, first))
+}
+
+/// Fetches the scenario that the URL names, or else the first screen's.
+async fn requested_scenario(query: &Query) -> Result<(Rc<Scenario>, ScenarioRef), String> {
+    if let Some(source) = &query.source {
+        let scenario = catalogue::fetch_external(source).await?;
+        let reference = ScenarioRef::Inline(Box::new((*scenario).clone()));
+        return Ok((scenario, reference));
+    }
+    let scenario = async |id: &str| catalogue::fetch_scenario(id).await.map_err(|error| error.to_string());
+    if let Some(word) = &query.system {
+        let known = catalogue::fetch_system(word).await?.system;
+        let it = match (&query.scenario, &query.beside) {
+            (Some(id), _) => databases::scenario_on_database(&known, &*scenario(id).await?),
+            (None, Some(other)) => known.partition_scenario_beside(&catalogue::fetch_system(other).await?.system),
+            (None, None) => known.partition_scenario(),
+        };
+        return Ok((Rc::new(it.clone()), ScenarioRef::Inline(Box::new(it))));
+    }
+    let id = query.scenario.clone().unwrap_or_else(|| HOME_SCENARIO.to_owned());
+    Ok((scenario(&id).await?, ScenarioRef::Named(id)))
+}
+
+/// Runs a session up to a time, in time slices.
+async fn run_to(session: &mut Session, time: SimTime) {
+    let (mut reached, mut slice) = (SimTime::ZERO, TimeSlice::start());
+    while reached < time {
+        reached = (reached + SIM_TIME_PER_CHECK).min(time);
+        session.seek(reached);
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+}
+
+/// Starts the first screen's run. It plays if `plays` is set, unless the user prefers reduced motion; an embedded one
+/// waits for a cut.
+fn start_home_run(run_state: RunState, plays: bool) {
+    run_state.is_home.set(true);
+    run_state.update(|playback| playback.seek(first_screen::START_TIME));
+    if plays && !prefs::prefers_reduced_motion() {
+        run_state.play();
+    }
+}
+
+/// Restarts the first screen's run with no partition.
+pub(crate) fn restart_home_run(run_state: RunState) {
+    spawn_local(async move {
+        let scenario = catalogue::fetch_scenario(HOME_SCENARIO).await.map_err(|error| error.to_string());
+        let run = scenario.and_then(|it| LoadedRun::new(&it, it.seed, ScenarioRef::Named(HOME_SCENARIO.to_owned())));
+        match run {
+            Ok(run) => {
+                run_state.set_comparison(None);
+                run_state.load(run.session, run.reference);
+                start_home_run(run_state, true);
+            }
+            Err(error) => run_state.notice.set(Some(format!("The run cannot begin again: {error}"))),
+        }
+    });
+}
+
+/// A run that is ready to be shown.
+pub(super) struct LoadedRun {
+    pub(super) session: Session,
+    /// The session of a second data store on the same nodes, and the scenario that has both.
+    pub(super) second_store: Option<(Session, Scenario)>,
+    /// How share links refer to the scenario.
+    reference: ScenarioRef,
+}
+
+impl LoadedRun {
+    /// A run before its first event.
+    fn new(scenario: &Scenario, seed: u32, reference: ScenarioRef) -> Result<Self, String> {
+        let begin = |store: &Scenario| Session::new(store, seed).map_err(|error| error.to_string());
+        let stores = scenario.per_store();
+        let session = begin(&stores[0])?;
+        let store = stores.get(1).map(begin).transpose()?.map(|store| (store, scenario.clone()));
+        Ok(Self { session, second_store: store, reference })
+    }
+}
+
+/// Replays a recorded run in time slices, so that the page stays responsive.
+pub(super) async fn replay_record(run_state: RunState, record: RunRecord) -> Result<LoadedRun, String> {
+    let scenario: Scenario = match &record.scenario {
+        ScenarioRef::Named(id) => (*catalogue::fetch_scenario(id).await.map_err(|error| error.to_string())?).clone(),
+        ScenarioRef::Inline(scenario) => (**scenario).clone(),
+    };
+    let beside = record.of_store(0);
+    let mut run = LoadedRun::new(&scenario, record.seed, record.scenario.clone())?;
+    run.session = replay_session(run_state, run.session.scenario(), record).await?;
+    if let Some(((session, _), record)) = run.second_store.as_mut().zip(beside) {
+        *session = replay_session(run_state, session.scenario(), record).await?;
+    }
+    Ok(run)
+}
+
+/// Replays one store's record in time slices, and warns the user if the trace hash differs from the recorded one.
+async fn replay_session(run_state: RunState, scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
+    let mut replay = Replay::new(scenario, record.clone()).map_err(|error| error.to_string())?;
+    let mut slice = TimeSlice::start();
+    while !replay.advance_lenient(EVENTS_PER_CHECK) {
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+    let left_out = replay.skipped_count();
+    let session = replay.finish().map_err(|error| error.to_string())?;
+    if session.trace_hash() != record.hash {
+        run_state.notice.set(Some(divergence_notice(scenario, &record, left_out)));
+    }
+    Ok(session)
+}
+
+/// Puts a run on the page. One that has already advanced may be long, so it is indexed in time slices.
+pub(super) async fn show_run(run_state: RunState, run: LoadedRun) {
+    if run.session.now().events == 0 {
+        run_state.load(run.session, run.reference.clone());
+    } else {
+        let (mut opening, mut slice) = (PlaybackLoader::new(run.session), TimeSlice::start());
+        while !opening.advance_some(EVENTS_PER_CHECK) {
+            if slice.is_over() {
+                slice.yield_now().await;
+            }
+        }
+        run_state.load_playback(opening.finish(run_state.speed.get_untracked()), run.reference.clone());
+    }
+    if let Some((session, scenario)) = run.second_store {
+        run_state.show_store(session, &scenario, run.reference);
+    }
+}
+
+/// Events between two checks of the wall clock.
+const EVENTS_PER_CHECK: u64 = 500;
+
+/// Simulated time between two checks of the wall clock.
+const SIM_TIME_PER_CHECK: SimDuration = SimDuration::from_millis(100);

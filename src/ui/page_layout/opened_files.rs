@@ -1,0 +1,103 @@
+//! Opens a saved run from a file that was picked or dropped on the page. The user can still return to what was open
+//! before.
+
+use js_sys::Reflect;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use leptos::wasm_bindgen::JsCast;
+use netsplit_session::session::link::{self, LinkError};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DragEvent, File, FileList};
+
+use super::load::{LoadState, replay_record, show_run};
+use crate::ui::dialogs::page_url;
+use crate::ui::first_screen::home;
+use crate::ui::run_state::RunState;
+
+/// The size limit for a saved run, with room for an editor having re-saved it as UTF-16.
+const BYTES_MAX: f64 = 3_000_000.0;
+
+/// Context: opens saved runs in place of what the page shows.
+#[derive(Clone, Copy)]
+pub(crate) struct SavedRuns(pub(super) RwSignal<LoadState>);
+
+impl SavedRuns {
+    /// Opens the run in a file. Whatever the page shows stays if that fails.
+    ///
+    /// # Errors
+    /// When the file contains no run, or one that cannot be replayed: the reason, with the file's name.
+    pub(crate) async fn open_file(self, run_state: RunState, file: File) -> Result<(), String> {
+        let opened = if file.size() > BYTES_MAX {
+            Err("it is too large for a Netsplit run".to_owned())
+        } else {
+            match JsFuture::from(file.text()).await {
+                Ok(text) => self.open(run_state, &text.as_string().unwrap_or_default()).await,
+                Err(_) => Err("this browser could not read it".to_owned()),
+            }
+        };
+        opened.map_err(|reason| format!("{} cannot be opened: {reason}", file.name()))
+    }
+
+    async fn open(self, run_state: RunState, text: &str) -> Result<(), String> {
+        let record = link::decode(text).map_err(|error| match error {
+            LinkError::NoRun | LinkError::NotOurs => "it does not contain a Netsplit run".to_owned(),
+            LinkError::Damaged => "the run in it is damaged or cut short. Save or copy it again, whole".to_owned(),
+            error => error.to_string(),
+        })?;
+        if matches!(self.0.get_untracked(), LoadState::Lesson(..) | LoadState::Interview(..)) {
+            // Lessons have runs of their own. The browser's Back key returns to the step.
+            let address = format!("{}#{}", page_url(), link::encode_whole(&record));
+            return window().location().set_href(&address).map_err(|_| "this browser stays in the lesson".to_owned());
+        }
+        let run = replay_record(run_state, record).await?;
+        let is_alone = run.second_store.is_none() && run_state.other_store().is_none();
+        run_state.set_comparison(None);
+        if is_alone {
+            run_state.save_for_undo(&run.session);
+        }
+        run_state.is_home.set(false);
+        home::leave(run_state);
+        show_run(run_state, run).await;
+        self.0.set(LoadState::Scenario);
+        if is_alone {
+            run_state.announcement.set("The saved run is open. Undo returns to the run before it.".to_owned());
+        }
+        Ok(())
+    }
+
+    /// Opens a file that is dropped anywhere on the page.
+    pub(super) fn listen_for_drops(self, run_state: RunState) {
+        // The browser would leave the page and show the file instead.
+        let over = window_event_listener(leptos::ev::dragover, move |event| {
+            if has_files(&event) {
+                event.prevent_default();
+            }
+        });
+        let dropped = window_event_listener(leptos::ev::drop, move |event| {
+            let Some(file) = files(&event).and_then(|files| files.get(0)) else { return };
+            event.prevent_default();
+            spawn_local(async move {
+                match self.open_file(run_state, file).await {
+                    Ok(()) => run_state.dialog.set(None),
+                    Err(reason) => run_state.notice.set(Some(reason)),
+                }
+            });
+        });
+        on_cleanup(move || {
+            over.remove();
+            dropped.remove();
+        });
+    }
+}
+
+/// Whether files are being dragged, rather than text or an image from the page. Their contents are unknown until they
+/// are dropped.
+fn has_files(event: &DragEvent) -> bool {
+    let types = Reflect::get(event, &"dataTransfer".into()).and_then(|data| Reflect::get(&data, &"types".into()));
+    types.is_ok_and(|types| js_sys::Array::from(&types).includes(&"Files".into(), 0))
+}
+
+fn files(event: &DragEvent) -> Option<FileList> {
+    let data = Reflect::get(event, &"dataTransfer".into()).ok()?;
+    Reflect::get(&data, &"files".into()).ok()?.dyn_into().ok()
+}

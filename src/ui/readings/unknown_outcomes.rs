@@ -1,0 +1,51 @@
+//! The clients that don't know the outcome of an operation, or are still waiting for a response.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Reading as Asked;
+use netsplit_view::describe::{Names, list};
+use netsplit_view::readings::Readings;
+
+use super::parts::{figure, select_button};
+use super::{MetricSpec, any_system};
+use crate::ui::run_state::RunState;
+use crate::ui::time_labels::format_duration;
+
+pub(super) const METRIC: MetricSpec = MetricSpec {
+    title: "People without a clear answer",
+    selectors: &[(Asked::Availability, any_system)],
+    has_value: Readings::has_operations,
+    view: |shown| shown.render(render),
+};
+
+fn render(run_state: RunState, all: &Readings) -> AnyView {
+    let it = &all.unresolved;
+    let people = it.client_count();
+    if people == 0 {
+        return view! { {figure("", "0")} <p class="detail">"Everybody who asked got a clear answer."</p> }.into_any();
+    }
+    let who = run_state.with_playback(|playback| {
+        let names = Names::new(playback.session().cluster().config());
+        let unknown =
+            it.unknown.iter().map(|(client, count)| format!("{} {}", names.client(*client), format_times(*count)));
+        let mut waits: Vec<String> = it.pending.iter().map(|waiting| names.client(waiting.client)).collect();
+        waits.dedup();
+        let waits = match waits.as_slice() {
+            [] => None,
+            [one] => Some(format!("{one} is waiting")),
+            several => Some(format!("{} are waiting", list(several))),
+        };
+        unknown.chain(waits).collect::<Vec<_>>().join(", ")
+    });
+    let longest = it.longest.map(|(op, span)| {
+        view! { " · longest " {select_button(run_state, format_duration(span), op)} }
+    });
+    view! { {figure("unknown", people.to_string())} <p class="detail">{who} {longest}</p> }.into_any()
+}
+
+fn format_times(count: u32) -> String {
+    match count {
+        1 => "once".to_owned(),
+        2 => "twice".to_owned(),
+        more => format!("{more} times"),
+    }
+}

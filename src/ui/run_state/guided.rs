@@ -1,0 +1,53 @@
+//! What a lesson, an interview or a host page controls: which tools the learner may use, and what the page shows,
+//! highlights and hides.
+
+use leptos::prelude::*;
+use netsplit_session::lesson;
+use netsplit_view::lessons::prediction::CardPrediction;
+use netsplit_view::timeline::LessonStepMarker;
+
+/// The restrictions and highlights in force. Outside lessons, nothing is restricted.
+#[derive(Clone, Copy)]
+pub(crate) struct Guidance {
+    /// The tools that a lesson allows; `None` allows all.
+    pub(crate) allowed_tools: RwSignal<Option<Vec<lesson::Tool>>>,
+    /// The metrics that a lesson shows; `None` shows all.
+    pub(crate) readings: RwSignal<Option<Vec<lesson::Reading>>>,
+    /// Whether to hide captions, metrics and responses, which would give away the answer to the current question.
+    pub(crate) hides_outcomes: RwSignal<bool>,
+    /// The responses that the learner predicts clients will get.
+    pub(crate) predictions: RwSignal<Vec<CardPrediction>>,
+    /// What is highlighted on the stage, by a lesson or where two runs diverge.
+    pub(crate) highlights: RwSignal<Vec<lesson::StageHighlight>>,
+    /// The tool that a lesson highlights.
+    pub(crate) cued_tool: RwSignal<Option<lesson::Tool>>,
+    /// The panels that a lesson opens, in order.
+    pub(crate) panels: RwSignal<Vec<lesson::Panel>>,
+    /// The query string that identifies the lesson and step in share links. Empty outside lessons.
+    pub(crate) lesson_query: RwSignal<String>,
+    /// How many commands of the run are the lesson's own: undo stops there.
+    pub(crate) undo_floor: RwSignal<usize>,
+    /// The lesson's steps, as markers on the timeline.
+    pub(crate) steps: RwSignal<Vec<LessonStepMarker>>,
+    /// Called with a step's index when its marker is clicked.
+    pub(crate) go_to_step: StoredValue<Option<Callback<usize>>>,
+}
+
+impl Guidance {
+    /// Nothing is restricted.
+    pub(crate) fn unrestricted() -> Self {
+        Self {
+            allowed_tools: RwSignal::new(None),
+            readings: RwSignal::new(None),
+            hides_outcomes: RwSignal::new(false),
+            predictions: RwSignal::new(Vec::new()),
+            highlights: RwSignal::new(Vec::new()),
+            cued_tool: RwSignal::new(None),
+            panels: RwSignal::new(Vec::new()),
+            lesson_query: RwSignal::new(String::new()),
+            undo_floor: RwSignal::new(0),
+            steps: RwSignal::new(Vec::new()),
+            go_to_step: StoredValue::new(None),
+        }
+    }
+}

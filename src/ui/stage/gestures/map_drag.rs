@@ -1,0 +1,81 @@
+//! Moving nodes and clients on the map. During a drag the stage previews the location underneath, and the drop sends
+//! one command.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Tool;
+use netsplit_sim::base::Endpoint;
+use netsplit_view::layout::{Direction, Point, StageHit};
+use netsplit_view::map::{DropTarget, drop_target_at, next_region, project_site};
+
+use super::Gestures;
+use crate::ui::interventions;
+use crate::ui::stage::layout_state::MapDrag;
+
+impl Gestures {
+    /// Whether the stage is a map on which the user may move nodes and clients.
+    pub(crate) fn can_move_on_map(self) -> bool {
+        self.layout_state.current().map.is_some() && untrack(|| self.run_state.allows(Tool::LinkSettings))
+    }
+
+    /// The node or client that a drag from here would move on the map.
+    pub(super) fn draggable_on_map(self, on: Option<StageHit>) -> Option<Endpoint> {
+        let who = match on? {
+            StageHit::Node(node) => node.into(),
+            StageHit::Client(client) => client.into(),
+            StageHit::Link(..) => return None,
+        };
+        self.can_move_on_map().then_some(who)
+    }
+
+    /// Previews moving a node or client to a point on the stage.
+    pub(super) fn drag_on_map(self, who: Endpoint, at: Point) {
+        let layout = self.layout_state.current();
+        if let Some(map) = &layout.map {
+            self.show_map_drag(MapDrag { endpoint: who, at, target: drop_target_at(map.to_map(at), map.scale) });
+        }
+    }
+
+    fn show_map_drag(self, held: MapDrag) {
+        self.layout_state.is_dragging.set_value(true);
+        self.resume_animation_soon();
+        self.layout_state.map_drag.set(Some(held));
+    }
+
+    /// Ends the drag, moving the node or client to the previewed site.
+    pub(crate) fn drop_on_map(self) {
+        if let Some(held) = self.layout_state.map_drag.get_untracked() {
+            self.layout_state.map_drag.set(None);
+            interventions::move_to(self.run_state, held.endpoint, held.target.site);
+        }
+    }
+
+    /// Moves an endpoint to where the user clicked: to a site on a map, or otherwise a node to that position on the
+    /// stage.
+    pub(super) fn move_to_click(self, who: Endpoint, at: Point) {
+        if self.can_move_on_map() {
+            self.drag_on_map(who, at);
+            self.drop_on_map();
+        } else if let Some(node) = who.node() {
+            self.move_node(node, at);
+        }
+    }
+
+    /// Drags an endpoint with an arrow key, to the next region in that direction or by `by` pixels. Returns the site
+    /// where it would land.
+    pub(crate) fn drag_by_key(self, who: Endpoint, way: Direction, by: Option<Point>) -> Option<DropTarget> {
+        let layout = self.layout_state.current();
+        let map = layout.map.as_ref()?;
+        let held = self.layout_state.map_drag.get_untracked().filter(|held| held.endpoint == who);
+        let frame = self.run_state.frame.get_untracked();
+        let here = held.as_ref().map(|held| &held.target.site).or_else(|| frame.map.as_ref()?.site(who));
+        let at = held.as_ref().map(|held| held.at).or_else(|| Some(map.to_stage(project_site(here?))));
+        match by {
+            Some(by) => self.drag_on_map(who, at?.plus(by)),
+            None => {
+                let aim = DropTarget::from(next_region(here?, way)?);
+                self.show_map_drag(MapDrag { endpoint: who, at: map.to_stage(project_site(&aim.site)), target: aim });
+            }
+        }
+        self.layout_state.map_drag.get_untracked().map(|held| held.target)
+    }
+}

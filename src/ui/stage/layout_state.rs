@@ -1,0 +1,190 @@
+//! The layout of the stage on this screen: follows the stage's size and its nodes and clients, and animates from one layout to
+//! the next. Knows nothing of what is drawn there.
+
+use std::sync::Arc;
+
+use leptos::html::Div;
+use leptos::prelude::*;
+use netsplit_sim::base::Endpoint;
+use netsplit_view::layout::{Layout, Point, StageSize};
+use netsplit_view::layout_input::LayoutInput;
+use netsplit_view::map::{DropTarget, RoundTrips};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::ResizeObserver;
+
+use crate::ui::embed::{is_touch_device, use_scene};
+use crate::ui::run_state::RunState;
+use crate::ui::time_slice;
+
+/// A layout that is compared by identity: it differs only after it was computed again.
+#[derive(Clone, Debug)]
+pub(crate) struct SharedLayout(pub(crate) Arc<Layout>);
+
+impl PartialEq for SharedLayout {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl std::ops::Deref for SharedLayout {
+    type Target = Layout;
+
+    fn deref(&self) -> &Layout {
+        &self.0
+    }
+}
+
+/// A node or client that is being dragged over the map.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct MapDrag {
+    pub(crate) endpoint: Endpoint,
+    /// Its current position on the stage.
+    pub(crate) at: Point,
+    /// The site where it would land.
+    pub(crate) target: DropTarget,
+}
+
+/// The stage's reactive layout, including the animation between layouts.
+#[derive(Clone, Copy)]
+pub(crate) struct LayoutState {
+    /// The stage's size in CSS pixels.
+    pub(crate) size: RwSignal<StageSize>,
+    /// Whether the user is dragging a node, which must follow the pointer without an animation.
+    pub(crate) is_dragging: StoredValue<bool>,
+    /// The layout as it is shown, also in the middle of an animation.
+    pub(crate) layout: RwSignal<SharedLayout>,
+    /// The drag over the map that is in progress.
+    pub(crate) map_drag: RwSignal<Option<MapDrag>>,
+    /// The nodes and clients to lay out.
+    participants: Memo<LayoutInput>,
+    /// The layout that the animation is heading for.
+    target: Memo<SharedLayout>,
+    /// The round-trip times on the map. During a drag, the times that a drop would produce.
+    pub(crate) round_trips: Memo<RoundTrips>,
+}
+
+/// The duration of an animation, in milliseconds.
+const ANIMATION_MS: f64 = 600.0;
+
+impl LayoutState {
+    /// Creates a layout that follows an element's size and a run's nodes and clients.
+    pub(crate) fn new(run_state: RunState, ground: NodeRef<Div>) -> LayoutState {
+        let size = RwSignal::new(StageSize::default());
+        observe_size(ground, size);
+        let stacks = use_scene().is_some_and(|scene| !scene.has_tools()) && is_touch_device();
+        let who = Memo::new(move |_| {
+            let who = LayoutInput::from_frame(&run_state.frame.read());
+            if stacks { who.stacked() } else { who }
+        });
+        let held = RwSignal::new(None::<MapDrag>);
+        let trips = Memo::new(move |_| {
+            let (frame, held) = (run_state.frame.read(), held.read());
+            let Some(map) = &frame.map else { return RoundTrips::default() };
+            let moves = held.as_ref().map(|held| map.move_command(held.endpoint, held.target.site.clone()));
+            moves.map_or_else(|| map.round_trips.clone(), |command| map.round_trips.after_move(&command))
+        });
+        let target = Memo::new(move |_| {
+            let (size, who, places) = (size.get(), who.get(), run_state.node_positions.get());
+            SharedLayout(Arc::new(who.layout_while_dragging(
+                size,
+                &places,
+                held.read().as_ref().map(|held| (held.endpoint, held.at)),
+            )))
+        });
+        let layout = RwSignal::new(target.get_untracked());
+        let placing = LayoutState {
+            size,
+            layout,
+            is_dragging: StoredValue::new(false),
+            map_drag: held,
+            participants: who,
+            target,
+            round_trips: trips,
+        };
+        let run = StoredValue::new(0_u32);
+        Effect::watch(
+            move || target.get(),
+            move |to, from, _| {
+                run.update_value(|run| *run = run.wrapping_add(1));
+                match from {
+                    Some(from) if !placing.is_dragging.get_value() && should_animate(from, to) => {
+                        placing.animate(run, placing.layout.get_untracked(), to.clone())
+                    }
+                    _ => placing.layout.set(to.clone()),
+                }
+            },
+            // Call it at once: the size may be known already.
+            true,
+        );
+        placing
+    }
+
+    /// The layout that is shown, untracked.
+    pub(crate) fn current(self) -> SharedLayout {
+        self.layout.get_untracked()
+    }
+
+    /// Shows the sides of a partition pushed together by a fraction from 0 to 1.
+    pub(super) fn preview_heal(self, share: f32) {
+        let torn = self.target.get_untracked();
+        let whole = self.participants.get_untracked().healed().layout(self.size.get_untracked(), &[]);
+        let pushed = whole.interpolate_from(&torn, share.clamp(0.0, 0.97));
+        self.layout.set(if share > 0.0 { SharedLayout(Arc::new(pushed)) } else { torn });
+    }
+
+    /// Animates from one layout to another.
+    fn animate(self, run: StoredValue<u32>, from: SharedLayout, to: SharedLayout) {
+        let (own, began) = (run.get_value(), time_slice::now());
+        fn step(
+            placing: LayoutState,
+            run: StoredValue<u32>,
+            own: u32,
+            began: f64,
+            from: SharedLayout,
+            to: SharedLayout,
+        ) {
+            if run.try_get_value() != Some(own) {
+                return;
+            }
+            let share = ((time_slice::now() - began) / ANIMATION_MS).clamp(0.0, 1.0) as f32;
+            if share >= 1.0 {
+                placing.layout.try_set(to);
+                return;
+            }
+            let eased = share * share * (3.0 - 2.0 * share);
+            placing.layout.try_set(SharedLayout(Arc::new(to.interpolate_from(&from, eased))));
+            request_animation_frame(move || step(placing, run, own, began, from, to));
+        }
+        step(self, run, own, began, from, to);
+    }
+}
+
+/// Only a new arrangement of the same nodes at the same size is animated, and only if the user wants motion.
+fn should_animate(from: &SharedLayout, to: &SharedLayout) -> bool {
+    from.size == to.size && from.nodes.len() == to.nodes.len() && !crate::ui::prefs::prefers_reduced_motion()
+}
+
+fn observe_size(ground: NodeRef<Div>, size: RwSignal<StageSize>) {
+    Effect::new(move |_| {
+        let Some(ground) = ground.get() else { return };
+        let element: web_sys::Element = (*ground).clone().unchecked_into();
+        let measure = {
+            let element = element.clone();
+            move || {
+                let (width, height) = (element.client_width() as f32, element.client_height() as f32);
+                let now = StageSize { width, height };
+                if size.try_get_untracked().is_some_and(|size| size != now) {
+                    size.try_set(now);
+                }
+            }
+        };
+        measure();
+        let on_resize = Closure::<dyn FnMut()>::new(measure);
+        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+            observer.observe(&element);
+            on_cleanup(move || observer.disconnect());
+        }
+        on_resize.forget();
+    });
+}
