@@ -182,7 +182,7 @@ impl Layout {
                 && free.width > 18.0 * self.font_size;
             if has_text {
                 let height = (0.36 * free.height).min(6.0 * self.font_size);
-                // Away from the tear, where cables hang.
+                // Away from the tear, where the cut links hang.
                 let (line, rest) =
                     if self.is_tall && slot > 0 { (free.bottom() - height, free.y) } else { (free.y, free.y + height) };
                 self.text_areas.push((piece.nodes, Rect { y: line, height, ..free }));

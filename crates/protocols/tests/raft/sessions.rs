@@ -37,7 +37,7 @@ fn a_retry_at_another_leader_is_applied_once() {
     }
     assert!(group.count_notes(|note| matches!(note, RaftNote::AppliedBefore { .. })) >= 1);
     let without = RaftConfig { break_it: Break::NoSessions.into(), ..RaftConfig::default() };
-    assert_eq!(retried_at_the_next_leader(&without).at(2).value("x"), text("aa"), "W24");
+    assert_eq!(retried_at_the_next_leader(&without).at(2).value("x"), text("aa"));
 }
 
 /// n3 was partitioned away and catches up from a snapshot, which must include the client sessions.

@@ -226,7 +226,7 @@ pub(super) mod tests {
         let (dot, notes) = key.put(NodeId(1), read_by_peter, "v3");
         let kept = MergeNote::KeptBoth { ours: vec!["v2"], theirs: vec!["v3"] };
         assert_eq!(notes, [MergeNote::Replaced { old: "v1", by: vec!["v3"] }, kept]);
-        assert_eq!((key.context().to_string(), dot.to_string()), ("n1:3".to_owned(), "n1:3".to_owned()), "W10");
+        assert_eq!((key.context().to_string(), dot.to_string()), ("n1:3".to_owned(), "n1:3".to_owned()));
         assert_eq!(key.versions()[0].causality(&key.versions()[1]), Causality::Concurrent);
         assert_eq!(key.wire_size(), 15, "two versions: a name, a past and two letters with their length each");
     }

@@ -207,7 +207,7 @@ mod tests {
         let (dot, notes) = set.put(NodeId(1), &read_by_peter, "v3");
         let kept = MergeNote::KeptBoth { ours: vec!["v2"], theirs: vec!["v3"] };
         assert_eq!(notes, [MergeNote::Replaced { old: "v1", by: vec!["v3"] }, kept]);
-        assert_eq!((set.context().to_string(), dot.to_string()), ("n1:3".to_owned(), "n1:3".to_owned()), "W10");
+        assert_eq!((set.context().to_string(), dot.to_string()), ("n1:3".to_owned(), "n1:3".to_owned()));
         assert_eq!(set.values().collect::<Vec<_>>(), [&"v2", &"v3"]);
         assert_eq!(set.wire_size(), 10, "one clock entry, and two letters with their length for each value");
     }

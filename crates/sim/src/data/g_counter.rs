@@ -90,7 +90,7 @@ mod tests {
         let shared =
             |counter: &mut GCounter, _: NodeId, number: usize, what: u8| count(counter, NodeId(1), number, what);
         let broken = Subject { start: GCounter::new(), update: shared, merge, matches_spec: sum }.check();
-        broken.expect_err("W35: the greater share is taken, not the sum");
+        broken.expect_err("the greater share is taken, not the sum");
     }
 
     #[test]

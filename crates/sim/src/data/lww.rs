@@ -159,7 +159,7 @@ mod tests {
         assert_eq!(
             note,
             Some(MergeNote::Newer { kept, dropped, has_come: false }),
-            "W1: an acknowledged write is lost"
+            "an acknowledged write is lost"
         );
         assert_eq!(register.value(), Some(&"a"));
         assert_eq!(
@@ -179,7 +179,7 @@ mod tests {
         };
         let (mut a, b) = (five(1, 1, 6), five(1, 2, 6));
         a.merge(&b);
-        assert_eq!(a.value(), Some(&6), "W12: two increments of 5, and one is lost");
+        assert_eq!(a.value(), Some(&6), "two increments of 5, and one is lost");
     }
 
     #[test]

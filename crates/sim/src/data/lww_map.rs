@@ -152,7 +152,7 @@ mod tests {
             map.purge(Wall(i64::MAX));
         };
         let broken = Subject { start: Map::new(), update: forgetful, merge, matches_spec: latest }.check();
-        broken.expect_err("W8: the key comes back");
+        broken.expect_err("the key comes back");
     }
 
     #[test]
@@ -171,7 +171,7 @@ mod tests {
         let mut map = LwwMap::new();
         map.set(stamp(200, 1), "x", 1);
         let note = map.remove(stamp(110, 2), "x");
-        assert!(matches!(note, Some(MergeNote::Newer { has_come: false, .. })), "W9: {note:?}");
+        assert!(matches!(note, Some(MergeNote::Newer { has_come: false, .. })), "{note:?}");
         assert_eq!((map.get(&"x"), map.tombstones().count()), (Some(&1), 0));
         map.remove(stamp(3_600_000, 2), "x");
         map.set(stamp(600_000, 1), "x", 2);

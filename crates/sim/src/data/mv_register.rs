@@ -102,7 +102,7 @@ mod tests {
         a.write(NodeId(1), "x");
         b.write(NodeId(2), "x");
         assert_eq!(a.merge(&b), [MergeNote::KeptBoth { ours: vec!["x"], theirs: vec!["x"] }]);
-        assert_eq!(a.values().collect::<Vec<_>>(), [&"x", &"x"], "W37");
+        assert_eq!(a.values().collect::<Vec<_>>(), [&"x", &"x"]);
         let both = a.wire_size();
         assert_eq!(a.write(NodeId(1), "y").len(), 2, "a write over both has seen both");
         assert_eq!((a.values().collect::<Vec<_>>(), both, a.wire_size()), (vec![&"y"], 11, 10));

@@ -154,7 +154,7 @@ mod tests {
     fn two_replicas_with_one_id_lose_additions() {
         let shared = |set: &mut Set, _: NodeId, number: usize, what: u8| change(set, NodeId(1), number, what);
         let broken = Subject { start: Set::new(), update: shared, merge, matches_spec }.check();
-        broken.expect_err("W35: what the other has under that name seems to have been removed here");
+        broken.expect_err("what the other has under that name seems to have been removed here");
     }
 
     #[test]
@@ -209,7 +209,7 @@ mod tests {
         let mut away = here.clone();
         here.remove(&"cup");
         away.add(laptop, "cup");
-        assert_eq!(here.merge(&away), [MergeNote::AddWins { element: "cup" }], "W34");
+        assert_eq!(here.merge(&away), [MergeNote::AddWins { element: "cup" }]);
     }
 
     #[test]
@@ -218,6 +218,6 @@ mod tests {
         a.add(NodeId(1), 1);
         b.add(NodeId(1), 2);
         a.merge(&b);
-        assert_eq!(a.iter().count(), 0, "W35");
+        assert_eq!(a.iter().count(), 0);
     }
 }

@@ -170,7 +170,7 @@ pub(super) mod tests {
         assert!(here.remove(&"x") && !here.remove(&"x"));
         there.add(n2, "x");
         let removed = here.clone();
-        assert_eq!(here.merge(&there), [MergeNote::AddWins { element: "x" }], "W34");
+        assert_eq!(here.merge(&there), [MergeNote::AddWins { element: "x" }]);
         assert_eq!(there.merge(&removed), [MergeNote::AddWins { element: "x" }], "from the other side too");
         assert_eq!(here, there);
         assert_eq!(here.dots(&"x").collect::<Vec<_>>(), [Dot { actor: n2, count: 1 }]);

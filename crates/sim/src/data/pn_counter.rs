@@ -116,7 +116,7 @@ mod tests {
         left.add(NodeId(1), -1);
         right.add(NodeId(2), -1);
         assert_eq!(left.merge(&right), [MergeNote::Decrements { by: NodeId(2), from: 0, to: 1 }]);
-        assert_eq!(left.value(), -1, "W38: each sold the last one");
+        assert_eq!(left.value(), -1, "each sold the last one");
         assert_eq!(left.wire_size(), 8);
     }
 
@@ -128,6 +128,6 @@ mod tests {
         a.add(NodeId(1), 1);
         b.add(NodeId(2), 1);
         a.merge(&b);
-        assert_eq!(a.value(), 7, "W12, its control");
+        assert_eq!(a.value(), 7, "a counter keeps both increments");
     }
 }

@@ -153,6 +153,6 @@ mod tests {
         let notes = key.put(NodeId(1), &VersionVector::new(), "v2");
         assert_eq!(notes, [MergeNote::Replaced { old: "v1", by: vec!["v2"] }], "v2 had never seen v1");
         key.put(NodeId(1), &read_by_peter, "v3");
-        assert_eq!(key.values().collect::<Vec<_>>(), [&"v3"], "W10: v2 is lost");
+        assert_eq!(key.values().collect::<Vec<_>>(), [&"v3"], "v2 is lost");
     }
 }

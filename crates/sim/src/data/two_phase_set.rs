@@ -130,7 +130,7 @@ mod tests {
             }
         };
         let broken = Subject { start: Set::new(), update: lenient, merge, matches_spec }.check();
-        broken.expect_err("C5: an element that was removed is there again");
+        broken.expect_err("an element that was removed is there again");
     }
 
     #[test]
@@ -139,7 +139,7 @@ mod tests {
         assert!(here.add("x"));
         let mut there = here.clone();
         assert!(here.remove(&"x") && !here.remove(&"x") && !here.remove(&"y"));
-        assert!(!here.add("x"), "W34: a removal is for ever");
+        assert!(!here.add("x"), "a removal is for ever");
         assert_eq!(here.merge(&there), [MergeNote::StaysRemoved { element: "x" }]);
         assert_eq!(there.merge(&here), [MergeNote::Removed { element: "x" }]);
         assert_eq!((there.iter().count(), there.tombstones().count(), there.wire_size()), (0, 1, 4));

@@ -47,7 +47,7 @@ fn same_actor_twice(expect: &Value) {
     a.add(A, 1);
     b.add(A, 2);
     a.merge(&b);
-    assert_eq!(elements(&a), expect["a"], "W35");
+    assert_eq!(elements(&a), expect["a"]);
 }
 
 fn multi_value(expect: &Value) {

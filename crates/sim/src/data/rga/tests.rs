@@ -69,7 +69,7 @@ fn agree(both: &RgaAndReference, _: &VisibleUpdates<'_>) -> bool {
 fn it_is_the_walk_through_the_tree() {
     Subject { start: RgaAndReference::default(), update: edit, merge, matches_spec: agree }
         .check()
-        .expect("C1, C2 and C7");
+        .expect("replicas converge on a valid order of letters");
 }
 
 /// Merging whole texts relies on this.
@@ -100,7 +100,7 @@ fn no_letter_is_lost_or_doubled() {
             && deleted == unique.iter().filter(|id| is_deleted(id)).count() as u64
     };
     let start = RgaAndReference::default();
-    Subject { start: start.clone(), update: edit, merge, matches_spec }.check().expect("C7");
+    Subject { start: start.clone(), update: edit, merge, matches_spec }.check().expect("the order of letters is preserved");
     let shared = |both: &mut RgaAndReference, _: NodeId, number: usize, what: u8| edit(both, NodeId(1), number, what);
     let letters = |both: &RgaAndReference, history: &VisibleUpdates<'_>| {
         let typed = |what: u8| [1, 2, 3, 5][usize::from(what % 4)] * if what == 7 { LONG as u64 } else { 1 };
@@ -169,7 +169,7 @@ fn a_letter_after_a_deleted_one_stays() {
     there.insert(id(4, 2), Some(id(2, 1)), "Q").expect("y is here");
     assert_eq!(here.merge(&there), [MergeNote::Typed { by: NodeId(2), letters: 1 }]);
     assert_eq!(there.merge(&here), [MergeNote::Struck { letters: 1 }]);
-    assert_eq!((here.text(), there.text()), ("xQz".to_owned(), "xQz".to_owned()), "W37");
+    assert_eq!((here.text(), there.text()), ("xQz".to_owned(), "xQz".to_owned()));
     assert_eq!((here.index_of(id(2, 1)), here.id_at(1)), (Some(1), Some(id(4, 2))), "a caret after x stays there");
 }
 
@@ -190,7 +190,7 @@ fn words_interleave_when_they_are_typed_backwards_and_only_then() {
         a.text()
     };
     assert_eq!(typed(["hello", "WORLD"], false), "WORLDhello");
-    assert_eq!(typed(["olleh", "DLROW"], true), "WhOeRlLlDo", "W36");
+    assert_eq!(typed(["olleh", "DLROW"], true), "WhOeRlLlDo");
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn matches_spec(text: &Text, history: &VisibleUpdates<'_>) -> bool {
 
 #[test]
 fn replicas_with_the_same_changes_are_equal() {
-    Subject { start: Text::new(), update: edit, merge, matches_spec }.check().expect("C1 and C2");
+    Subject { start: Text::new(), update: edit, merge, matches_spec }.check().expect("replicas converge, and merge obeys its laws");
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn changes_may_come_in_any_order_and_twice() {
         assert!(text.waiting().is_empty(), "all that was missing has come");
         text.text()
     };
-    holds(case(), |case| any_order(case, causal)).expect("C3");
+    holds(case(), |case| any_order(case, causal)).expect("concurrent edits commute");
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn all_replicas_see_parts_of_one_order() {
         }
         Ok(())
     };
-    holds(case(), property).expect("C7");
+    holds(case(), property).expect("the order of letters is preserved");
 }
 
 /// A text field that applies the patches shows the text.
