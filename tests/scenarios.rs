@@ -1,5 +1,5 @@
 //! The built-in scenarios: each one parses, its claims hold with its own seed, and the generated files are current.
-//! `UPDATE_GOLDEN=1 cargo test scenarios::` regenerates those files.
+//! `UPDATE_GOLDEN=1 cargo test --workspace` regenerates those files.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeSet;
@@ -135,7 +135,7 @@ fn the_schema_is_current() {
 
 #[test]
 fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test scenarios:: -->\n";
+    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
     let path = root().join("docs/scenarios.md");
     let text = fs::read_to_string(&path).expect("the documentation can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");

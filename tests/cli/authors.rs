@@ -172,7 +172,7 @@ fn user_content_cannot_replace_built_in_content() {
     fs::write(&other, question.replacen(&title, "title = \"Another\"", 1)).expect("a file can be written");
     for (kind, file, of) in [
         ("lesson", text(&lesson), "lessons"),
-        ("scenario", scenario.as_str(), ""),
+        ("scenario", scenario.as_str(), "scenarios"),
         ("lesson", text(&other), "interviews"),
     ] {
         let page = page(&format!("taken-{kind}-{of}"), of);

@@ -1,5 +1,5 @@
 //! Lessons: every built-in lesson parses and its claims hold, every validation rule has a fixture with the exact error
-//! message, and every way of walking through a lesson reaches the same state. `UPDATE_GOLDEN=1 cargo test lessons::`
+//! message, and every way of walking through a lesson reaches the same state. `UPDATE_GOLDEN=1 cargo test --workspace`
 //! regenerates the expected files; review them before committing.
 
 use std::fs;
@@ -62,7 +62,7 @@ fn no_input_makes_the_reader_panic() {
 
 #[test]
 fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test lessons:: -->\n";
+    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
     let path = root().join("docs/lessons.md");
     let text = fs::read_to_string(&path).expect("the documentation can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");

@@ -158,7 +158,7 @@ fn an_attempt_round_trips_and_obsolete_entries_are_ignored() {
 #[test]
 #[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
 fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test interviews:: -->\n";
+    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
     for (name, tables) in [("docs/interviews.md", file::tables()), ("docs/interviews-1.md", format::tables())] {
         let path = root().join(name);
         let text = fs::read_to_string(&path).expect("the documentation can be read");

@@ -5,8 +5,7 @@ use netsplit_sim::switches;
 
 switches! {
     of super::config_and_defaults::RaftConfig;
-    /// Term and vote are not written to disk before a vote is granted (figure 2), so a node can vote twice after a
-    /// crash.
+    /// Term and vote are not written to disk before a vote is given (figure 2): after a crash a server votes twice.
     VoteWithoutPersisting = "vote_without_persisting",
     /// Entries are acknowledged, and counted by their leader, before they are on disk (figure 2).
     AcknowledgeBeforePersisting = "acknowledge_before_persisting",
@@ -18,11 +17,11 @@ switches! {
     IgnoreLogUpToDateness = "ignore_log_up_to_dateness",
     /// A leader commits an entry of an older term once a majority holds it (section 5.4.2 and figure 8).
     CommitOldTermsByCounting = "commit_old_terms_by_counting",
-    /// A node applies entries as soon as they are in its log, committed or not (section 5.3).
+    /// A server applies entries as soon as they are in its log, committed or not (section 5.3).
     ApplyBeforeCommit = "apply_before_commit",
     /// A leader counts an entry as replicated as soon as it has sent it (section 5.3).
     CountSentAsMatched = "count_sent_as_matched",
-    /// A node increments its term before it requests pre-votes (thesis, 9.6).
+    /// A server raises its term before it asks for pre-votes (thesis, 9.6).
     PreVoteRaisesTerm = "pre_vote_raises_term",
     /// A leader counts what it sends as a sign that others hear it (thesis, 6.2).
     CheckQuorumCountsSends = "check_quorum_counts_sends",
@@ -32,14 +31,13 @@ switches! {
     LeaseFromReceipt = "lease_from_receipt",
     /// A leader keeps its lease while it hands over leadership (thesis, 6.4.1).
     TransferKeepsLease = "transfer_keeps_lease",
-    /// A restarted node votes at once, although it may have promised a leader not to (thesis, 6.4.1).
+    /// A restarted server votes at once, although it may have promised a leader not to (thesis, 6.4.1).
     RestartForgetsLeader = "restart_forgets_leader",
-    /// A node that believes it is the leader serves reads from its own state without confirming its leadership (section
-    /// 8).
+    /// A server that believes it is the leader answers reads from its own state without asking anyone (section 8).
     ServeReadsLocally = "serve_reads_locally",
     /// A new leader serves read-index reads before it has committed an entry of its own term (section 8).
     ReadIndexBeforeOwnTerm = "read_index_before_own_term",
-    /// A write is acknowledged as soon as the leader has it (section 5.3).
+    /// A write is confirmed as soon as the leader has it (section 5.3).
     AcknowledgeBeforeReplicating = "acknowledge_before_replicating",
     /// A repeated request is applied again (section 8, thesis 6.3).
     NoSessions = "no_sessions",
@@ -49,13 +47,13 @@ switches! {
     MembershipWithoutCorrection = "membership_without_correction",
     /// A leader begins a change of membership while another is not yet committed (thesis, 4.1).
     ManyChangesAtOnce = "many_changes_at_once",
-    /// Fencing tokens restart from the beginning whenever no lock is held, like the versions of a deleted key.
+    /// Tokens are counted from the beginning whenever no lock is held, like the versions of a key that was deleted.
     TokensStartAgain = "tokens_start_again",
-    /// The storage forgets the highest fencing token it has seen when it restarts.
+    /// A storage that has restarted no longer knows which tokens it has seen.
     StorageForgetsTokens = "storage_forgets_tokens",
-    /// A storage that should check fencing tokens accepts every write.
+    /// A storage that should check tokens takes every save.
     StorageSkipsCheck = "storage_skips_check",
-    /// A lease expiry takes effect even if a renewal was committed and acknowledged before it.
+    /// The end of a lease counts although a renewal was committed before it, and confirmed.
     ExpiryIgnoresRenewal = "expiry_ignores_renewal",
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 switches! {
     of RedlockConfig;
-    /// A restarted node grants locks at once, although it has forgotten those that it granted before.
+    /// A server that has restarted grants locks at once, although it has forgotten those that it granted before.
     NoDelayedRestart = "no_delayed_restart",
 }
 
