@@ -1,4 +1,4 @@
-//! The page: it mounts the user interface, and `netsplit::ui` is where that is.
+//! The web page's entry point. It mounts the user interface, which lives in `netsplit::ui`.
 
 fn main() {
     netsplit::ui::mount();

@@ -25,7 +25,8 @@ pub(super) use model::ModelArg;
 use read::EventFile;
 use report::{CheckReport, FileReport};
 
-/// Returns the exit code of the worst verdict.
+/// `netsplit check`: checks history files against a model, prints the report, and returns the worst verdict's exit
+/// code.
 pub(super) fn check(arguments: &CheckArguments) -> Result<u8, Failure> {
     let checker = Checker::new(arguments)?;
     let mut report = CheckReport::new(arguments.model.name(), checker.dialect, arguments.budget, arguments.merge);
@@ -80,6 +81,7 @@ struct Checker {
 }
 
 impl Checker {
+    /// Builds the checker from the command's arguments, and rejects options that contradict each other.
     fn new(arguments: &CheckArguments) -> Result<Self, Failure> {
         let setup = initial_values::setup(arguments)?;
         let dialect = arguments.dialect.unwrap_or(arguments.model.dialect());
@@ -108,6 +110,8 @@ impl Checker {
         Ok(Self { model: arguments.model, dialect, setup, builder, order })
     }
 
+    /// Checks one file's history. If no order was given and its lines contradict its indexes or timestamps, checks both
+    /// orders and fails unless the verdicts agree.
     fn check_file(&self, source: EventFile) -> Result<FileReport, Failure> {
         let sources = [source];
         if let Some(order) = self.order {
@@ -169,6 +173,7 @@ impl Checker {
         Ok(self.report(&history, &judged, notes::merge_notes(&history, self.builder.clock_error)))
     }
 
+    /// Runs the chosen model's consistency checker on a history.
     fn check_history(&self, history: &HistoryFile) -> Result<CheckerResult, Failure> {
         initial_values::check_data_applies(history, &self.setup)?;
         let judged = judge::run_checker(self.model, &history.observed, &self.setup);
@@ -176,6 +181,7 @@ impl Checker {
         Ok(judged)
     }
 
+    /// Builds a file's report from the checker's result, adding caveats and suggestions to the given `notes`.
     fn report(&self, history: &HistoryFile, judged: &CheckerResult, mut notes: Vec<String>) -> FileReport {
         notes.extend(notes::notes(self.model, self.dialect, history, judged, &self.setup));
         FileReport::from_result(history, judged, self.model).with_notes(notes, self.dialect)

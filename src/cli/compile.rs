@@ -11,7 +11,7 @@ use crate::folder::{self, write_if_changed};
 use crate::library::SCENARIOS;
 use crate::{Failure, interrupt, library, load, output};
 
-/// Reads every file. The error lists all problems of all files.
+/// Loads scenario files, keyed by id. The error lists all problems of all files.
 fn load_all(files: &[PathBuf]) -> Result<BTreeMap<String, Scenario>, Failure> {
     let mut scenarios: BTreeMap<String, Scenario> = BTreeMap::new();
     let mut problems = Vec::new();
@@ -31,7 +31,7 @@ fn load_all(files: &[PathBuf]) -> Result<BTreeMap<String, Scenario>, Failure> {
     if problems.is_empty() { Ok(scenarios) } else { Err(Failure::Input(problems.join("\n"))) }
 }
 
-/// `netsplit scenario check`.
+/// `netsplit scenario check`: validates scenario files, and prints how many claims (expected results) each has.
 pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
     let scenarios = load_all(files)?;
     let mut out = output::stdout();
@@ -43,7 +43,8 @@ pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// `netsplit scenario build`.
+/// `netsplit scenario build`: compiles scenario files into `folder` for the web page, and updates its index. `gallery`
+/// is a file that lists the featured scenarios.
 pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) -> Result<bool, Failure> {
     let scenarios = load_all(files)?;
     if scenarios.contains_key("index") {
@@ -92,13 +93,14 @@ fn load_existing_index(folder: &Path, new: &[ScenarioEntry]) -> Result<ScenarioI
     Ok(index)
 }
 
+/// Parses the file that lists the Explore page's groups of featured scenarios and its common questions.
 fn read_gallery(file: &Path, scenarios: &[ScenarioEntry]) -> Result<(Vec<GalleryGroup>, Vec<CommonQuestion>), Failure> {
     let text = fs::read_to_string(file).map_err(|error| error.to_string());
     let gallery = text.and_then(|text| format::gallery::parse(&text, scenarios));
     gallery.map_err(|problem| Failure::Input(format!("error: {}: {problem}", file.display())))
 }
 
-/// `netsplit scenario schema`.
+/// `netsplit scenario schema`: prints the schema of scenario files.
 pub(super) fn schema() -> Result<bool, Failure> {
     let mut out = output::stdout();
     out.write_all(format::schema().as_bytes())?;

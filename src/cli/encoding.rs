@@ -28,6 +28,7 @@ pub(super) fn to_utf8(bytes: Vec<u8>) -> Result<Vec<u8>, EncodingError> {
     Ok(text)
 }
 
+/// Converts UTF-16 to UTF-8. `unit` reads a code unit in the file's byte order.
 fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Vec<u8>, EncodingError> {
     let (pairs, rest) = bytes.as_chunks();
     let mut text = String::with_capacity(pairs.len());

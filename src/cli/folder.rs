@@ -56,7 +56,7 @@ pub(super) fn upsert<T>(list: &mut Vec<T>, new: impl IntoIterator<Item = T>, id:
     }
 }
 
-/// Rejects an index in a newer format, which this program would overwrite with its own.
+/// Rejects a folder's index whose `format` version is newer than this program's `own`, which would overwrite it.
 pub(super) fn check_format(folder: &Path, format: u32, own: u32) -> Result<(), Failure> {
     if format <= own {
         return Ok(());
@@ -65,11 +65,11 @@ pub(super) fn check_format(folder: &Path, format: u32, own: u32) -> Result<(), F
     Err(Failure::Input(format!("error: a newer Netsplit made the list in {there}: build with that version")))
 }
 
-/// An id with its title.
+/// The id and title of a scenario, lesson or interview question.
 pub(super) type IdAndTitle = (String, String);
 
-/// Rejects new entries that would replace a built-in one, since links and other lessons point to it. An entry with the
-/// same title counts as a newer version and is allowed.
+/// Rejects `new` entries that would replace a built-in (`shipped`) one `listed` in the folder's index, since links and
+/// other lessons point to it. An entry with the same title counts as a newer version and is allowed.
 pub(super) fn reject_builtin_clashes(
     folder: &Path,
     library: &Library,
@@ -92,7 +92,8 @@ pub(super) fn reject_builtin_clashes(
     if problems.is_empty() { Ok(()) } else { Err(Failure::Input(problems.join("\n"))) }
 }
 
-/// Writes readable JSON, and next to it the packed form that the page reads. Returns whether either changed.
+/// Writes a value as readable JSON, and next to it as the packed `.bin` file that the page reads. Returns whether
+/// either changed.
 pub(super) fn write_if_changed(path: &Path, value: &impl Serialize) -> Result<bool, Failure> {
     let mut json = serde_json::to_vec(value).expect("what is compiled is plain data");
     json.push(b'\n');
@@ -114,7 +115,7 @@ pub(super) fn write_bytes(path: &Path, bytes: &[u8]) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Removes the stale compressed copies of a file.
+/// Removes a file's `.gz` and `.br` copies for which `is_stale(copy, file)` holds.
 fn remove_stale_compressed(path: &Path, is_stale: impl Fn(&Path, &Path) -> bool) -> Result<(), Failure> {
     let copies = COMPRESSED_EXTENSIONS.map(|extension| path.with_added_extension(extension));
     let stale = copies.iter().filter(|copy| copy.is_file() && is_stale(copy, path));

@@ -15,7 +15,7 @@ use crate::args::GradeArguments;
 use crate::library::LESSONS;
 use crate::{Failure, interrupt, lesson, load, output};
 
-/// The maximum number of other files that a flag lists by name.
+/// The most files that a warning about copied or duplicate homework lists by name. More are only counted.
 const LISTED_FILES_MAX: usize = 3;
 
 /// The grading result for one submitted file.
@@ -33,6 +33,8 @@ struct GradedFile {
     remarks: Vec<String>,
 }
 
+/// `netsplit grade`: grades homework files, compares them for copying and prints a table. Returns whether none is
+/// flagged.
 pub(super) fn run(arguments: &GradeArguments) -> Result<bool, Failure> {
     let own = lesson::load_and_prove(&arguments.lesson)?;
     let mut lessons: BTreeMap<String, Option<Arc<Lesson>>> =
@@ -86,6 +88,7 @@ fn collect_files(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     Ok(files)
 }
 
+/// Reads a homework file into an ungraded row, flagged if it is unreadable, edited or made for another name.
 fn read_submission(file: &Path) -> GradedFile {
     let mut row = GradedFile { file: file.display().to_string(), ..GradedFile::default() };
     let text = match load::source(file, &LESSONS) {
@@ -118,6 +121,7 @@ fn find_lesson(id: &str) -> Result<Option<Arc<Lesson>>, Failure> {
     Ok(lesson::load_and_prove(slice::from_ref(&path))?.pop().filter(|lesson| lesson.id == id))
 }
 
+/// Grades a row's homework by replaying it against its lesson, and flags a wrong seed or goals that don't replay.
 fn grade_submission(row: &mut GradedFile, lesson: Option<&Lesson>) {
     let Some(homework) = &row.homework else { return };
     let Some(lesson) = lesson else {
@@ -142,15 +146,15 @@ fn grade_submission(row: &mut GradedFile, lesson: Option<&Lesson>) {
     row.marks = Some(marks);
 }
 
-/// The goals that a learner has reached by actions of their own.
+/// The lesson steps whose goal a learner reached by actions of their own, sorted by step.
 fn solved_goals(homework: &Homework) -> Vec<&StepWork> {
     let mut all: Vec<&StepWork> = homework.steps.iter().filter(|work| work.actions.is_some()).collect();
     all.sort_by_key(|work| &work.step);
     all
 }
 
-/// Compares a file with the others, and returns flags and remarks. Where a goal has an obvious solution, many learners
-/// take the same actions, but no two take the same number of milliseconds.
+/// Compares the homework `rows[at]` with the others to detect copying, and returns flags and milder remarks. Where a
+/// goal has an obvious solution, many learners take the same actions, but no two take the same number of milliseconds.
 fn find_similarities(at: usize, rows: &[GradedFile]) -> (Vec<String>, Vec<String>) {
     let Some(own) = rows[at].homework.as_ref().filter(|_| rows[at].other_name.is_none()) else {
         return Default::default();

@@ -13,12 +13,14 @@ use crate::args::HashesArguments;
 use crate::progress::ProgressReporter;
 use crate::{Failure, interrupt, load, output};
 
+/// The JSON output of `netsplit hashes`: the hash function's name and the trace hash of each run.
 #[derive(Serialize)]
 struct Hashes {
     hash: &'static str,
     runs: Vec<RunHash>,
 }
 
+/// The trace hash and the event and record counts of one run of a scenario with one seed.
 #[derive(Serialize)]
 struct RunHash {
     scenario: String,
@@ -28,6 +30,7 @@ struct RunHash {
     records: u64,
 }
 
+/// `netsplit hashes`: runs each scenario with each seed and prints the trace hashes, for comparing builds.
 pub(super) fn run(arguments: &HashesArguments) -> Result<bool, Failure> {
     let stores = |name: &PathBuf| load::scenario(name).map(|scenario| scenario.per_store());
     let scenarios: Vec<Vec<Scenario>> = arguments.scenarios.iter().map(stores).collect::<Result<_, _>>()?;
@@ -58,7 +61,8 @@ pub(super) fn run(arguments: &HashesArguments) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Runs in slices, so that Ctrl-C takes effect before the end. The slices do not change the hash.
+/// Runs a scenario with a seed and returns its trace hash. It runs in slices, so that Ctrl-C takes effect before the
+/// end; they do not change the hash.
 fn hash(scenario: &Scenario, seed: u32) -> Result<RunHash, Failure> {
     const SLICES: u64 = 64;
     let mut cluster = Cluster::new(scenario, seed);

@@ -21,7 +21,8 @@ pub(super) use new::new;
 /// Lessons by id, each with its source.
 type Lessons = BTreeMap<String, (SourceFile, Arc<Lesson>)>;
 
-/// `netsplit lesson check`.
+/// `netsplit lesson check`: verifies lessons and interview questions by simulation, and returns whether all pass. With
+/// `each`, prints every run of a question.
 pub(super) fn check(files: &[PathBuf], each: bool) -> Result<bool, Failure> {
     let (questions, files): (Vec<PathBuf>, Vec<PathBuf>) =
         files.iter().cloned().partition(|file| question::is_question(file));
@@ -32,7 +33,7 @@ pub(super) fn check(files: &[PathBuf], each: bool) -> Result<bool, Failure> {
     Ok(is_good)
 }
 
-/// `netsplit lesson build`.
+/// `netsplit lesson build`: verifies lessons or interview questions, and compiles them into `folder` for the web page.
 pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     let questions = files.iter().filter(|file| question::is_question(file)).count();
     if questions == files.len() {
@@ -67,7 +68,8 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// `netsplit lesson seeds`.
+/// `netsplit lesson seeds`: prints up to `count` of the seeds `1..=tries` with which a lesson still holds, for
+/// homework. Returns whether it found any.
 pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failure> {
     let mut lessons = load_all(std::slice::from_ref(file))?;
     // The existing seeds may no longer pass, which may be why the user wants new ones.
@@ -95,7 +97,7 @@ pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failu
     Ok(!found.is_empty())
 }
 
-/// Reads lessons without proving them.
+/// Reads lesson files without verifying their statements by simulation.
 pub(super) fn read_all(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
     Ok(load_all(files)?.into_values().map(|(_, lesson)| lesson).collect())
 }
@@ -135,7 +137,7 @@ pub(super) fn sort_by_prerequisites(mut left: Vec<LessonEntry>) -> Vec<LessonEnt
     entries
 }
 
-/// Reads every file. The error lists all problems of all files.
+/// Loads lesson files, keyed by id. The error lists all problems of all files.
 fn load_all(files: &[PathBuf]) -> Result<Lessons, Failure> {
     let mut lessons = Lessons::new();
     let mut problems = Vec::new();
@@ -169,7 +171,7 @@ fn known_ids(files: &[PathBuf]) -> Vec<String> {
     all.iter().filter_map(id).chain(load::known_ids(&LESSONS)).collect()
 }
 
-/// Reads a lesson.
+/// Reads and parses a lesson file. `lessons` are the ids of the lessons that it may refer to.
 fn read(path: &Path, lessons: &[String]) -> Result<(SourceFile, Lesson), Failure> {
     let source = load::source(path, &LESSONS)?;
     let scenarios = load::known_ids(&SCENARIOS);
@@ -185,7 +187,7 @@ fn read(path: &Path, lessons: &[String]) -> Result<(SourceFile, Lesson), Failure
     }
 }
 
-/// Proves lessons, and prints the result of each. Returns whether all are good.
+/// Verifies each lesson's statements by simulation, and prints the result. Returns whether all hold.
 fn prove_all(lessons: &Lessons, out: &mut dyn Write) -> Result<bool, Failure> {
     let mut is_good = true;
     for (id, (source, lesson)) in lessons {

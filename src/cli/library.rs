@@ -57,6 +57,7 @@ impl Library {
     }
 }
 
+/// Parses the built-in scenario with this id.
 fn scenario(id: &str) -> Result<Scenario, String> {
     let source = SCENARIOS.text(id).ok_or("there is no such scenario")?;
     format::parse(source, id, Some(id)).map_err(|problems| problems.to_string())

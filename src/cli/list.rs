@@ -5,12 +5,14 @@ use std::io::Write;
 
 use crate::{Failure, library, output};
 
+/// The output of `netsplit list`: the built-in scenarios and lessons.
 #[derive(Serialize)]
 struct List {
     scenarios: Vec<ListEntry>,
     lessons: Vec<ListEntry>,
 }
 
+/// A built-in scenario or lesson in the output of `netsplit list`.
 #[derive(Serialize)]
 struct ListEntry {
     id: String,
@@ -18,6 +20,7 @@ struct ListEntry {
     summary: String,
 }
 
+/// `netsplit list`: prints the built-in scenarios and lessons, as text or JSON.
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     let scenarios = library::scenarios().into_iter();
     let lessons = library::lessons().into_iter();

@@ -13,7 +13,7 @@ use crate::{Failure, saved};
 /// The maximum number of bytes read from a file. No compiled scenario is larger.
 const BYTES_MAX: usize = 16 << 20;
 
-/// A source text.
+/// The contents of a scenario, lesson or other input file, with the name to use in messages.
 pub(super) struct SourceFile {
     /// Its name in messages.
     pub(super) file: String,
@@ -22,7 +22,7 @@ pub(super) struct SourceFile {
     pub(super) text: Vec<u8>,
 }
 
-/// The scenario in a file, as source or compiled, or the one with a name.
+/// Loads the scenario that an argument names: a TOML source file, a compiled JSON file, or a scenario's id.
 pub(super) fn scenario(argument: &Path) -> Result<Scenario, Failure> {
     let SourceFile { file, id, text } = source(argument, &SCENARIOS)?;
     if saved::is_saved_run(&text) {
@@ -36,8 +36,8 @@ pub(super) fn scenario(argument: &Path) -> Result<Scenario, Failure> {
     format::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
-/// The text of a file, or the one with a name: from the project around the current folder, else from those that come with the
-/// program.
+/// Reads the text that an argument names: a file, or an id of `library`'s kind, looked up in the project around the
+/// current folder and then among the built-in files.
 pub(super) fn source(argument: &Path, library: &Library) -> Result<SourceFile, Failure> {
     let is_file = argument.components().count() > 1 || argument.extension().is_some() || argument.is_file();
     let id = argument.to_string_lossy();
@@ -93,6 +93,7 @@ fn read(path: &Path, id: Option<String>) -> Result<SourceFile, Failure> {
     Ok(SourceFile { file, id, text })
 }
 
+/// Parses and validates a scenario compiled to JSON. `name` is its file name, for error messages.
 fn parse_compiled(bytes: &[u8], name: &str) -> Result<Scenario, Failure> {
     if bytes.len() > BYTES_MAX {
         return Err(Failure::Input(format!("{name}: a compiled scenario has {BYTES_MAX} bytes at most")));

@@ -13,6 +13,7 @@ use netsplit::session::pacelc::{Anomaly, PacelcError, PacelcMeasurement, measure
 use crate::args::PlaceArguments;
 use crate::{Failure, interrupt, load, output, systems};
 
+/// The output of `netsplit place`: a system's measured PACELC class, with the latencies and counts behind it.
 #[derive(Serialize)]
 struct PacelcReport<'s> {
     scenario: &'s str,
@@ -52,6 +53,7 @@ struct ClassBeforeFallback {
     for_ms: f64,
 }
 
+/// `netsplit place`: measures and prints the PACELC class of a scenario's system or of a known database.
 pub(super) fn run(arguments: &PlaceArguments) -> Result<bool, Failure> {
     let system = arguments.system.as_deref();
     let scenario = match (&arguments.scenario, system) {
@@ -81,6 +83,7 @@ pub(super) fn run(arguments: &PlaceArguments) -> Result<bool, Failure> {
     Ok(true)
 }
 
+/// Measures the PACELC class of a scenario's system. `store` names the system if the scenario compares several.
 fn build_report<'s>(id: &'s str, scenario: &Scenario, store: Option<String>) -> Result<PacelcReport<'s>, Failure> {
     let it = measure(scenario)?;
     Ok(PacelcReport {
@@ -126,6 +129,7 @@ fn print_no_class(id: &str, is_json: bool) -> Result<bool, Failure> {
     Ok(true)
 }
 
+/// A simulated duration in milliseconds.
 pub(super) fn ms(length: SimDuration) -> f64 {
     length.0 as f64 / 1_000.0
 }
@@ -143,6 +147,7 @@ pub(super) fn measure(scenario: &Scenario) -> Result<PacelcMeasurement, Failure>
     })
 }
 
+/// Prints a PACELC report as text.
 fn write(out: &mut impl Write, it: &PacelcReport<'_>) -> std::io::Result<()> {
     let store = it.store.as_ref().map_or(String::new(), |store| format!(", store {store}"));
     writeln!(out, "{}{store}: {}", it.scenario, it.class)?;

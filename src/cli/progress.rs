@@ -4,12 +4,14 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::{self, IsTerminal};
 use std::time::Duration;
 
+/// Real time, as opposed to simulated time.
 #[expect(clippy::disallowed_types, reason = "how long a person has waited is no part of any run")]
 type WallClock = std::time::Instant;
 
-/// Shorter runs show no bar.
+/// How long a task must have run before its progress bar appears.
 const SHOW_AFTER: Duration = Duration::from_millis(700);
 
+/// A progress bar on stderr that appears only at a terminal, and only once the task has taken a while.
 pub(super) struct ProgressReporter {
     bar: Option<ProgressBar>,
     total: u64,
@@ -19,6 +21,7 @@ pub(super) struct ProgressReporter {
 }
 
 impl ProgressReporter {
+    /// Starts timing a task of `whole` units, with `what` as the bar's label.
     pub(super) fn new(whole: u64, what: &'static str) -> Self {
         Self {
             bar: None,

@@ -18,8 +18,8 @@ pub(super) fn is_question(argument: &Path) -> bool {
         || (argument.extension().is_none() && load::known_ids(&INTERVIEWS).iter().any(|id| Path::new(id) == argument))
 }
 
-/// Reads and proves questions, and prints the result of each. With `each`, prints every run too. Returns `None` if any
-/// fails.
+/// Reads interview questions, verifies them by simulation, and prints the result of each. With `each`, prints every run
+/// too. Returns `None` if any fails.
 pub(super) fn load_and_prove(
     files: &[PathBuf],
     each: bool,
@@ -55,13 +55,13 @@ pub(super) fn load_and_prove(
     Ok(is_good.then(|| questions.into_iter().map(|(.., question)| question).collect()))
 }
 
-/// A run with its headline and its counts.
+/// A line of output for one simulated run of an interview question: its name, its outcome's headline and its counts.
 fn run_summary_line(question: &Interview, id: RunId, played: &CountedRun) -> String {
     let (headline, _) = question.tasks[id.task].outcome_text(id.run, &played.counts).unwrap_or_default();
     format!("{}: \u{201c}{headline}\u{201d} {}", question.name_of(id), played.counts)
 }
 
-/// Compiles questions into one file.
+/// Verifies interview questions by simulation, and compiles them into the index file in `folder`.
 pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     let mut out = output::stdout();
     let Some(questions) = load_and_prove(files, false, &mut out)? else {
@@ -94,7 +94,7 @@ fn load_existing_index(folder: &Path, new: &[Interview]) -> Result<Vec<Interview
     Ok(questions)
 }
 
-/// `netsplit lesson cards`.
+/// `netsplit lesson cards`: prints interview questions as flash cards for Anki.
 pub(super) fn cards(files: &[PathBuf]) -> Result<bool, Failure> {
     let questions = load_all(files)?;
     let mut out = output::stdout();
@@ -103,7 +103,7 @@ pub(super) fn cards(files: &[PathBuf]) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Reads every file. The error lists all problems of all files.
+/// Loads interview question files, each as source, parsed and compiled. The error lists all problems of all files.
 fn load_all(files: &[PathBuf]) -> Result<Vec<(SourceFile, ParsedQuestion, Interview)>, Failure> {
     let (mut questions, mut problems) = (Vec::<(SourceFile, ParsedQuestion, Interview)>::new(), Vec::new());
     for path in files {

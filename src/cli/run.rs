@@ -21,7 +21,8 @@ use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, saved, sy
 /// How many lines are written between two checks for Ctrl-C.
 const LINES_PER_INTERRUPT_CHECK: usize = 4_096;
 
-/// Returns the exit code, which says whether the run passed in every store.
+/// `netsplit run`: runs a scenario or replays a saved run, and prints a summary. The exit code says whether it passed
+/// in every store (each system that the scenario compares).
 pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
     let saved = saved::read(&arguments.scenario)?;
     if saved.is_some() && arguments.seed.is_some() {
@@ -47,7 +48,7 @@ pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
     Ok([CHECK_FAILED, UNDECIDED].into_iter().find(|code| codes.contains(code)).unwrap_or_default())
 }
 
-/// The store selected by `--store`, or all of them, each with its index.
+/// The store (one of the systems that a scenario compares) selected by `--store`, or all of them, each with its index.
 fn selected_stores(scenario: &Scenario, arguments: &RunArguments) -> Result<Vec<(usize, Scenario)>, Failure> {
     let names: Vec<&str> = scenario.stores.iter().flat_map(Stores::names).collect();
     let all: Vec<(usize, Scenario)> = scenario.per_store().into_iter().enumerate().collect();
@@ -71,10 +72,12 @@ fn selected_stores(scenario: &Scenario, arguments: &RunArguments) -> Result<Vec<
     }
 }
 
+/// The paths given to `--trace` and `--history`.
 fn output_paths(arguments: &RunArguments) -> impl Iterator<Item = &PathBuf> {
     [&arguments.trace, &arguments.history].into_iter().flatten()
 }
 
+/// Runs a single-system scenario or replays `saved` on it, writes the trace and history if asked to, and summarizes it.
 fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArguments) -> Result<Summary, Failure> {
     let seed = arguments.seed.or(saved.as_ref().map(|record| record.seed)).unwrap_or(scenario.seed);
     let is_saved = saved.is_some();
@@ -121,13 +124,14 @@ fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArgum
     Ok(summary)
 }
 
-/// The results of a run with several stores.
+/// The JSON output for a scenario that runs several systems (stores) side by side: a summary of each.
 #[derive(Serialize)]
 struct MultiStoreSummary<'s> {
     scenario: &'s str,
     stores: &'s [Summary],
 }
 
+/// Prints the summaries of a scenario's runs to stdout, as text or JSON.
 fn print(scenario: &Scenario, summaries: &[Summary], is_json: bool) -> Result<(), Failure> {
     let mut out = output::stdout();
     match summaries {
@@ -154,6 +158,7 @@ fn drop_quickly(report: RunReport) {
     std::mem::forget::<Cluster>(report.cluster);
 }
 
+/// A visitor that collects the commands in a world's trace, each with its time.
 struct ReadCommands;
 
 impl Visit for ReadCommands {
@@ -199,6 +204,7 @@ fn kind_and_data(kind: &impl Serialize) -> Result<(String, Value), Failure> {
     Ok((kind, data))
 }
 
+/// A visitor that writes a world's trace as JSON lines.
 struct WriteTrace<'o>(&'o mut dyn Write);
 
 impl Visit for WriteTrace<'_> {
@@ -224,6 +230,7 @@ impl Visit for WriteTrace<'_> {
     }
 }
 
+/// Writes the history of client operations as JSON lines, in the given dialect.
 fn write_history(history: &History, dialect: Dialect, clients: u8, out: &mut dyn Write) -> Result<(), Failure> {
     for (at, event) in history.events(dialect, clients).enumerate() {
         if at.is_multiple_of(LINES_PER_INTERRUPT_CHECK) {
@@ -234,6 +241,7 @@ fn write_history(history: &History, dialect: Dialect, clients: u8, out: &mut dyn
     Ok(())
 }
 
+/// Writes a value as one line of JSON.
 fn write_line(out: &mut dyn Write, line: &impl Serialize) -> Result<(), Failure> {
     let mut bytes = serde_json::to_vec(line).map_err(std::io::Error::from)?;
     bytes.push(b'\n');

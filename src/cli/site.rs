@@ -23,6 +23,7 @@ use crate::{Failure, folder, lesson, load, output};
 
 pub(super) use serve::serve;
 
+/// The built web page, embedded as its npm package (a gzipped tar archive).
 const PACKAGE: &[u8] = include_bytes!("../../assets/page.tgz");
 
 /// A marker that every version of the page has in its `index.html`.
@@ -52,6 +53,7 @@ impl Site {
         Ok(site)
     }
 
+    /// Adds the files of the built-in page by extracting the embedded archive.
     fn unpack(&mut self) -> io::Result<()> {
         for entry in tar::Archive::new(GzDecoder::new(PACKAGE)).entries()? {
             let (mut entry, mut bytes) = (entry?, Vec::new());
@@ -62,7 +64,7 @@ impl Site {
         Ok(())
     }
 
-    /// Reads a folder and those in it, without the compressed copies.
+    /// Adds the files of a folder and its direct subfolders under the URL path `prefix`, without the compressed copies.
     fn read(&mut self, folder: &Path, prefix: &str) -> io::Result<()> {
         for entry in fs::read_dir(folder)? {
             let entry = entry?;
@@ -76,18 +78,22 @@ impl Site {
         Ok(())
     }
 
+    /// The contents of the file at a URL path, as text; empty if there is none.
     fn text(&self, name: &str) -> String {
         self.0.get(name).map(|bytes| String::from_utf8_lossy(bytes).into_owned()).unwrap_or_default()
     }
 
+    /// The contents of `index.html`.
     fn html(&self) -> String {
         self.text("index.html")
     }
 
+    /// The site's list of lessons; `None` if it is missing or unreadable.
     fn index(&self) -> Option<LessonIndex> {
         packed::unpack(self.0.get("lessons/index.bin")?).ok()
     }
 
+    /// Adds the lessons' compiled files to the site and its lesson index, replacing lessons with the same id.
     fn add_lessons(&mut self, lessons: &[Arc<Lesson>]) {
         let mut index = self.index().expect("that was looked at when the page was opened");
         folder::upsert(&mut index.lessons, lessons.iter().map(|it| LessonEntry::of(it)), |entry| &entry.id);
@@ -96,6 +102,7 @@ impl Site {
         lessons.iter().for_each(|lesson| self.compile(&lesson.id, lesson.as_ref()));
     }
 
+    /// Adds a value to the site's `lessons` folder, as both `name.json` and packed `name.bin`.
     fn compile(&mut self, name: &str, value: &impl serde::Serialize) {
         let json = serde_json::to_vec(value).expect("what is compiled is plain data");
         self.0.insert(format!("lessons/{name}.json"), json.into());
@@ -103,7 +110,7 @@ impl Site {
     }
 }
 
-/// Loads and proves an author's lesson. Rejects it if it would replace a built-in one.
+/// Loads an author's lesson and verifies it by simulation. Rejects it if it would replace a built-in one.
 fn load_author_lesson(file: &PathBuf) -> Result<Arc<Lesson>, Failure> {
     let lesson = lesson::load_and_prove(slice::from_ref(file))?.remove(0);
     let is_taken = |it: &LessonEntry| it.id == lesson.id && it.title != lesson.title;
@@ -130,7 +137,7 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
     packer.write_all(bytes).and_then(|()| packer.finish()).expect("a vector takes all bytes")
 }
 
-/// `netsplit page`.
+/// `netsplit page`: writes the web page, with the author's lessons, to a folder or a single HTML file.
 pub(super) fn write(arguments: &PageArguments) -> Result<bool, Failure> {
     let (mut site, to) = (Site::open(arguments.page.as_deref())?, &arguments.out);
     let own: Vec<Arc<Lesson>> =

@@ -15,6 +15,7 @@ use netsplit::view::readings::CostReport;
 
 use crate::{CHECK_FAILED, UNDECIDED};
 
+/// The results that `netsplit run` prints: leaders, operations, latency, messages, expected results and invariants.
 #[derive(Debug, Serialize)]
 pub(super) struct Summary {
     scenario: String,
@@ -63,6 +64,7 @@ struct ScenarioDefaults {
     until: SimTime,
 }
 
+/// A period in which one node was leader, in a run's summary.
 #[derive(Debug, Serialize)]
 struct LeadershipSummary {
     node: String,
@@ -71,6 +73,7 @@ struct LeadershipSummary {
     until_us: Option<u64>,
 }
 
+/// How many client operations a run invoked, and how many succeeded, failed, ended unknown or are still pending.
 #[derive(Debug, Serialize)]
 struct OperationCounts {
     invoked: u64,
@@ -89,6 +92,7 @@ struct Latency {
     max_us: Option<u64>,
 }
 
+/// How many messages a run sent, delivered and dropped.
 #[derive(Debug, Serialize)]
 struct MessageCounts {
     sent: u64,
@@ -96,6 +100,7 @@ struct MessageCounts {
     dropped: u64,
 }
 
+/// A command carried out during a run, such as a fault, with its time and description.
 #[derive(Debug, Serialize)]
 struct CommandSummary {
     time_us: u64,
@@ -103,6 +108,7 @@ struct CommandSummary {
     command: Command,
 }
 
+/// Whether one of a scenario's claims (the results it expects of its run) held, and when that was decided.
 #[derive(Debug, Serialize)]
 struct ClaimSummary {
     name: String,
@@ -112,6 +118,7 @@ struct ClaimSummary {
     decided_at_us: Option<u64>,
 }
 
+/// An invariant that a run violated, with the time and what was observed.
 #[derive(Debug, Serialize)]
 struct ViolationSummary {
     /// The invariant's short id.
@@ -169,7 +176,8 @@ impl Summary {
         }
     }
 
-    /// Adapts the summary to a saved run. A user has intervened in it, so the scenario's claims don't apply.
+    /// Adapts the summary to a saved run. A user has intervened in it, so the scenario's expected results don't apply.
+    /// `otherwise` is the message to print if the replay diverged.
     pub(super) fn for_saved_run(self, otherwise: Option<String>) -> Self {
         let is_safe = self.halted.is_none() && self.invariants.iter().all(|broken| broken.is_claimed);
         Self {
@@ -192,6 +200,7 @@ impl Summary {
     }
 }
 
+/// Converts the verdict on a claim (a result that the scenario expects) to its row in the summary.
 fn summarize_claim(verdict: &netsplit::lesson::ClaimVerdict) -> ClaimSummary {
     let decided_at_us = verdict.decided_at.map(|SimTime(us)| us);
     let (name, undecided) = (verdict.name.clone(), verdict.undecided.clone());
@@ -213,15 +222,18 @@ fn summarize_leadership(leadership: &LeadershipPeriod) -> LeadershipSummary {
     LeadershipSummary { node: node.to_string(), term, from_us: from.0, until_us: until.map(|SimTime(us)| us) }
 }
 
+/// Extracts the counts of client operations by outcome from a run's counters.
 fn operations(counters: &Counters) -> OperationCounts {
     let Counters { invoked, ok, failed, unknown, .. } = *counters;
     OperationCounts { invoked, ok, failed, unknown, open: invoked.saturating_sub(ok + failed + unknown) }
 }
 
+/// Extracts the counts of sent, delivered and dropped messages from a run's counters.
 fn messages(counters: &Counters) -> MessageCounts {
     MessageCounts { sent: counters.sent, delivered: counters.delivered, dropped: counters.dropped }
 }
 
+/// The median, 99th percentile and maximum latency of a history's operations. Pending ones count up to `end`.
 fn latency(history: &History, end: SimTime) -> Latency {
     let all = history.latencies(end);
     // The nearest-rank percentile: the smallest value that is not exceeded by this percentage of all values.

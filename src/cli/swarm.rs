@@ -24,14 +24,14 @@ use crate::{Failure, interrupt, load, output};
 use report::{FailedSeed, ReductionSummary, SwarmReport};
 use target::TestTarget;
 
-/// How many failures are reduced. The others are only listed.
+/// How many failing seeds are shrunk to a smaller scenario. The others are only listed.
 const REDUCED_MAX: usize = 3;
-/// How many runs may be spent on reducing one failure.
+/// How many simulation runs may be spent on shrinking one failing scenario.
 const REDUCTION_RUNS: u32 = 600;
 /// How long to wait for the next result before checking for Ctrl-C.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// The jobs to run: every fault class with every seed of the shard.
+/// The randomized test runs to perform: every class of faults with every seed in this shard of the seed range.
 struct SwarmPlan {
     classes: Vec<FaultClass>,
     first_seed: u32,
@@ -64,16 +64,17 @@ impl SwarmPlan {
         Ok(Self { classes, first_seed: first, count: u64::from(count), shard, target: tested })
     }
 
-    /// How many seeds of each class fall into this shard.
+    /// How many seeds of the range fall into this shard. Each is run with every fault class.
     fn seeds_in_shard(&self) -> u64 {
         (self.count + self.shard.of - 1 - self.shard.at) / self.shard.of
     }
 
+    /// The total number of runs: this shard's seeds times the fault classes.
     fn len(&self) -> u64 {
         self.seeds_in_shard() * self.classes.len() as u64
     }
 
-    /// The n-th job. All classes of a seed are adjacent.
+    /// The fault class and seed of the `n`th run; `None` past the end. All classes of a seed are adjacent.
     fn job(&self, n: u64) -> Option<(FaultClass, u32)> {
         let classes = self.classes.len() as u64;
         let seed = u64::from(self.first_seed) + self.shard.at + n / classes * self.shard.of;
@@ -81,7 +82,7 @@ impl SwarmPlan {
     }
 }
 
-/// Returns whether no seed failed.
+/// `netsplit swarm`: tests many randomly generated scenarios and prints a report. Returns whether no seed failed.
 pub(super) fn run(arguments: &SwarmArguments) -> Result<bool, Failure> {
     if let Some(path) = &arguments.replay {
         return replay(path, arguments.json);
@@ -106,7 +107,8 @@ pub(super) fn run(arguments: &SwarmArguments) -> Result<bool, Failure> {
     Ok(report.failures.is_empty())
 }
 
-/// Runs every job, and returns those that failed, sorted by class and seed.
+/// Runs every seed of the plan on worker threads, adds the results to `report`, and returns the failed runs, sorted by
+/// fault class and seed.
 fn run_all(
     plan: &SwarmPlan,
     arguments: &SwarmArguments,
@@ -154,7 +156,7 @@ fn run_all(
     failing
 }
 
-/// Reduces a failing scenario and writes it to a file, if the arguments ask for that.
+/// Shrinks a failing scenario and writes it to a file, if the arguments ask for that. Records both in `failed`.
 fn reduce_and_save(scenario: &Scenario, arguments: &SwarmArguments, failed: &mut FailedSeed) -> Result<(), Failure> {
     let mut shown = scenario.clone();
     if !arguments.no_reduce

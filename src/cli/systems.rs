@@ -15,6 +15,8 @@ use netsplit::view::databases;
 use crate::library::SYSTEMS;
 use crate::{Failure, folder, load, output, place};
 
+/// A real-world database in `netsplit systems --json`: its published and measured PACELC class, and how it behaves in a
+/// partition.
 #[derive(Serialize)]
 struct SystemReport<'s> {
     id: &'s str,
@@ -48,6 +50,7 @@ struct SystemReport<'s> {
     sources: &'s [String],
 }
 
+/// `netsplit systems`: lists the built-in profiles of real-world databases, as text or as JSON with measurements.
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     let all = load_all()?;
     let mut out = output::stdout();
@@ -66,7 +69,7 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Compiles all known systems for the page, with their measurements.
+/// Measures every real-world database profile, and writes them into the folder `to` for the web page.
 pub(super) fn build(to: &Path) -> Result<bool, Failure> {
     let placed = |system: KnownSystem| {
         let place = system.published.class.map(|_| place::measure(&system.scenario())).transpose()?;
@@ -84,6 +87,7 @@ pub(super) fn build(to: &Path) -> Result<bool, Failure> {
     Ok(true)
 }
 
+/// Simulates a database profile to measure its PACELC class and its behaviour in a partition.
 fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
     let scenario = it.scenario();
     let place = it.published.class.map(|_| place::measure(&scenario)).transpose()?;
@@ -112,17 +116,18 @@ fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
     })
 }
 
-/// All known systems, in the order of their ids.
+/// Loads all profiles of real-world databases, in the order of their ids.
 fn load_all() -> Result<Vec<KnownSystem>, Failure> {
     load::known_ids(&SYSTEMS).iter().map(|id| read(id)).collect()
 }
 
+/// Loads and parses a database profile, given its id or its file's path.
 fn read(id: &str) -> Result<KnownSystem, Failure> {
     let load::SourceFile { file, id, text } = load::source(Path::new(id), &SYSTEMS)?;
     known::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
-/// Finds a known system by any of its names, or loads one from the user's file.
+/// Finds a real-world database's profile by any of its names, or loads one from the user's file.
 pub(super) fn find_by_name(word: &str) -> Result<KnownSystem, Failure> {
     if is_file(word) {
         return read(word);
@@ -144,7 +149,7 @@ pub(super) fn is_file(word: &str) -> bool {
     Path::new(word).extension().is_some_and(|extension| extension.eq_ignore_ascii_case(SYSTEMS.extension))
 }
 
-/// Moves a scenario onto a known system, or returns it unchanged if none is named.
+/// Adapts a scenario to run on the database profile named by `--system`, or returns it unchanged if none is named.
 pub(super) fn with_system(scenario: Scenario, system: Option<&str>) -> Result<Scenario, Failure> {
     let Some(word) = system else { return Ok(scenario) };
     if scenario.stores.is_some() {

@@ -41,6 +41,8 @@ impl AnimationLoop {
         self.request_frame(tick);
     }
 
+    /// Calls `tick` on the next animation frame with the microseconds elapsed, then schedules the frame that it asks
+    /// for.
     fn request_frame(self, tick: impl Fn(u64) -> NextFrame + Clone + 'static) {
         request_animation_frame(move || {
             let now = time_slice::now();

@@ -13,6 +13,7 @@ use crate::ui::databases::DatabasesPage;
 use crate::ui::gallery::GalleryPage;
 use crate::ui::lessons::{CataloguePage, TeachersPage};
 
+/// The root component: sets up theme and preferences, and shows the page that the URL asks for.
 #[component]
 pub(crate) fn App() -> impl IntoView {
     let query = Query::read();

@@ -13,10 +13,10 @@ use crate::ui::run_state::use_run_state;
 use client::ClientCard;
 use text_box::TextCard;
 
-/// How many text boxes are shown: enough to type on both sides of a partition.
+/// How many editors of the replicated text are shown: enough to type on both sides of a partition.
 const TEXT_BOX_COUNT: usize = 2;
 
-/// The row of apps, if the run has any.
+/// The row of demo apps (text editors, carts, feeds) that use the simulated database, once deferred parts are mounted.
 #[component]
 pub(crate) fn Apps() -> impl IntoView {
     let mount = use_deferred_mount();
@@ -27,6 +27,7 @@ pub(crate) fn Apps() -> impl IntoView {
     }
 }
 
+/// The editors of the replicated text and a card of demo apps for each client; empty if the run has neither.
 #[component]
 fn AppRow() -> impl IntoView {
     let run_state = use_run_state();
@@ -66,11 +67,12 @@ fn AppRow() -> impl IntoView {
     }
 }
 
+/// The demo apps, such as a cart or a feed, that belong to one client.
 fn apps_of(apps: &[ClientApp], owner: ClientId) -> Vec<ClientApp> {
     apps.iter().filter(|app| app.client == owner).cloned().collect()
 }
 
-/// The two text boxes, initially at the first and the last replica.
+/// The two editors of a replicated text, initially at its first and its last replica.
 fn text_boxes(page: &SharedText) -> impl IntoView + use<> {
     let ends = [page.replicas.first().copied(), page.replicas.last().copied()];
     let shown = page.replicas.len().min(TEXT_BOX_COUNT);

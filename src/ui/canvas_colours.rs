@@ -12,11 +12,12 @@ use super::prefs::use_theme;
 /// Media queries for the system's colour settings.
 const QUERIES: [&str; 2] = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
 
+/// The current theme's colours for drawing on canvases, from the context.
 pub(crate) fn use_palette() -> Memo<Palette> {
     expect_context()
 }
 
-/// Provides the colours as context. The theme must be provided first.
+/// Provides the canvas colours as context, and rereads them when the theme changes. The theme must be provided first.
 pub(crate) fn provide_palette() {
     let (theme, turns) = (use_theme(), RwSignal::new(0_u32));
     for query in QUERIES.into_iter().filter_map(media_query) {
@@ -42,7 +43,7 @@ pub(crate) fn matches_media(words: &str) -> bool {
     media_query(words).is_some_and(|query| query.matches())
 }
 
-/// The colours by what they mean.
+/// The current theme's colours and font, for drawing on canvases.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Palette {
     /// The text colour.
@@ -56,7 +57,7 @@ pub(crate) struct Palette {
     pub(crate) font: String,
 }
 
-/// The hues that have a colour of their own.
+/// The hues (colour categories of stored values) for which the theme defines a colour.
 const HUES: [Hue; 5] = [Hue::Neutral, Hue::Stale, Hue::First, Hue::Second, Hue::Third];
 
 impl Palette {
@@ -95,6 +96,7 @@ impl Palette {
     }
 }
 
+/// Whether the system forces its own colours, as in Windows' high-contrast mode.
 fn has_forced_colours() -> bool {
     media_query(QUERIES[1]).is_some_and(|query| query.matches())
 }

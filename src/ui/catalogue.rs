@@ -8,6 +8,7 @@ use std::rc::Rc;
 use netsplit_session::lesson::{INDEX_FORMAT, MeasuredSystem, Scenario, ScenarioIndex, packed};
 use netsplit_view::databases::find_by_name;
 
+/// The folder of compiled scenarios, relative to the page's URL.
 const FOLDER: &str = "scenarios";
 
 /// Fetches the list of scenarios.
@@ -55,6 +56,7 @@ impl ScenarioCache {
     }
 }
 
+/// Fetches the compiled scenario that an entry of the scenario list refers to.
 pub(crate) async fn fetch_entry(entry: &ScenarioEntry) -> Result<Rc<Scenario>, FetchError> {
     fetch::packed(&format!("{FOLDER}/{}.bin", entry.id)).await.map(Rc::new)
 }

@@ -8,7 +8,7 @@ use netsplit_view::describe::list;
 
 use crate::ui::run_state::use_run_state;
 
-/// The clock board; empty in runs whose protocol has no such clocks.
+/// A chart of each node's clock, uncertainty interval and timestamps; empty in runs whose protocol has no such clocks.
 #[component]
 pub(crate) fn ClockBoardView() -> impl IntoView {
     let run_state = use_run_state();
@@ -21,7 +21,8 @@ pub(crate) fn ClockBoardView() -> impl IntoView {
     move || Some(board_view(board.read().as_ref()?, &run_state.tracked_scenario()?.story.things))
 }
 
-/// `things` maps keys to the story's names for them.
+/// Renders the chart of the nodes' clocks: a legend, a row per node and a time axis. `things` maps keys to display
+/// names.
 fn board_view(board: &ClockBoard, things: &[(Key, String)]) -> AnyView {
     let reach = board.half_range.0.min(i64::MAX.unsigned_abs()) as i64;
     let middle = if board.shows_true_time { "true time" } else { "" };
@@ -36,6 +37,8 @@ fn board_view(board: &ClockBoard, things: &[(Key, String)]) -> AnyView {
     .into_any()
 }
 
+/// One node's row in the clock chart: its uncertainty interval, commit wait and timestamps. `things` maps keys to
+/// display names.
 fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> AnyView {
     let thing =
         |key: &Key| things.iter().find(|(it, _)| it == key).map_or_else(|| key.to_string(), |(_, it)| it.clone());

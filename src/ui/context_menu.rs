@@ -16,7 +16,7 @@ use crate::ui::stage::{Gestures, OpenMenu, focus_on};
 use entries::{MenuEntry, MenuGroup, MenuPage};
 use position::MenuAnchor;
 
-/// The open menu, if there is one.
+/// The context menu of a node, link or client, if one is open.
 #[component]
 pub(crate) fn ContextMenu() -> impl IntoView {
     let gestures = expect_context::<Gestures>();
@@ -37,6 +37,8 @@ pub(crate) fn ContextMenu() -> impl IntoView {
     }
 }
 
+/// Renders the menu `opened` near the last pointer press, `pressed`. `is_more` shows its rarer entries, and `more`
+/// holds the menu that was switched to them.
 #[component]
 fn OpenContextMenu(
     opened: OpenMenu,
@@ -109,6 +111,7 @@ fn group_view(it: MenuGroup, close: impl Fn() + Copy + Send + 'static) -> impl I
     }
 }
 
+/// A menu entry as a button that closes the menu and runs the entry's action.
 fn entry_view((_, words, action): MenuEntry, close: impl Fn() + Send + 'static) -> impl IntoView {
     view! {
         <button
@@ -125,7 +128,7 @@ fn entry_view((_, words, action): MenuEntry, close: impl Fn() + Send + 'static) 
     }
 }
 
-/// Converts window coordinates to pixels from the stage's corner.
+/// Converts window coordinates to pixels from the top left corner of the stage (the cluster diagram).
 fn to_stage_coords(gestures: Gestures, point: Option<Point>) -> Option<Point> {
     let (room, _) = gestures.window_and_stage_rects();
     // The available area is the window minus an equal margin on all sides.
@@ -133,6 +136,7 @@ fn to_stage_coords(gestures: Gestures, point: Option<Point>) -> Option<Point> {
     point.map(|point| point.plus(Point::new(room.x - margin, room.y - margin)))
 }
 
+/// The menu's heading: the name of the node (with its role), client or link that it is for.
 fn title(run_state: RunState, on: Selected) -> String {
     let frame = run_state.frame.get();
     match on {
@@ -177,7 +181,7 @@ fn handle_key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
     false
 }
 
-/// The next entry after this one that begins with a letter.
+/// The index of the next menu entry after index `here` whose label begins with `letter`, wrapping around.
 fn next_starting_with(list: &HtmlElement, here: usize, letter: &str) -> Option<usize> {
     let entries = list.query_selector_all("button").ok()?;
     let count = entries.length() as usize;
@@ -198,6 +202,7 @@ fn focused_index(list: &HtmlElement) -> (usize, usize) {
     (here.unwrap_or(0) as usize, entries.length() as usize)
 }
 
+/// Moves the keyboard focus to the menu entry at index `at`.
 fn focus_entry(list: &HtmlElement, at: usize) {
     let entry = list.query_selector_all("button").ok().and_then(|entries| entries.item(at as u32));
     if let Some(entry) = entry.and_then(|entry| entry.dyn_into::<HtmlElement>().ok()) {

@@ -14,6 +14,7 @@ use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::ListHeader;
 
+/// The profiles of real-world databases, each with its measured PACELC class and latencies.
 type Databases = Arc<Vec<MeasuredSystem>>;
 
 /// Starts fetching the databases. The signal is `None` until they arrive.
@@ -25,7 +26,7 @@ fn fetch_databases() -> RwSignal<Option<Result<Databases, FetchError>>> {
     all
 }
 
-/// Asks which database the user works with, once the first screen's story is over.
+/// Asks which database the user works with, with links to popular ones, once the home page's intro is over.
 #[component]
 pub(crate) fn WhichDatabase() -> impl IntoView {
     let all = fetch_databases();
@@ -49,6 +50,7 @@ pub(crate) fn WhichDatabase() -> impl IntoView {
     }
 }
 
+/// The page that compares real-world databases by PACELC class and by their behaviour in a partition.
 #[component]
 pub(crate) fn DatabasesPage() -> impl IntoView {
     let all = fetch_databases();
@@ -72,6 +74,7 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
     }
 }
 
+/// The searchable overview of databases: a PACELC grid, a table of behaviour in a partition, and details of each.
 #[component]
 fn DatabaseList(all: Databases) -> impl IntoView {
     let search = RwSignal::new(String::new());
@@ -145,6 +148,7 @@ fn quadrant(class: Class, all: Databases, search: RwSignal<String>) -> impl Into
     }
 }
 
+/// A database's table row: what happens to writes and reads cut off by a partition, and how long the other side waits.
 fn table_row(it: &MeasuredSystem) -> impl IntoView + use<> {
     let KnownSystem { id, name, cut, .. } = it.system.clone();
     let tone = match cut.write {
@@ -188,6 +192,7 @@ fn ComparePicker(all: Databases) -> impl IntoView {
     }
 }
 
+/// A collapsible card on a database: its setup, PACELC class, latencies, what the simulation omits, and sources.
 fn database_card(it: &MeasuredSystem) -> impl IntoView + use<> {
     let KnownSystem { name, setup, published, missing, sources, .. } = it.system.clone();
     let items = |all: Vec<String>| all.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();

@@ -30,11 +30,13 @@ impl DeferredMount {
     }
 }
 
+/// The context that says whether the page's deferred parts (those not needed for the first paint) are mounted.
 pub(crate) fn use_deferred_mount() -> DeferredMount {
     expect_context()
 }
 
-/// Provides the context. If the argument is true, nothing is deferred.
+/// Provides the context that delays mounting parts of the page until after the first paint. With `is_here`, nothing is
+/// deferred.
 pub(crate) fn provide_deferred_mount(is_here: bool) {
     provide_context(DeferredMount(RwSignal::new(is_here)));
 }

@@ -38,6 +38,7 @@ pub(crate) enum DetailsTab {
 impl DetailsTab {
     const ALL: [Self; 5] = [Self::Run, Self::EventLog, Self::Inspector, Self::Settings, Self::Branches];
 
+    /// The tab's visible label.
     fn name(self) -> &'static str {
         match self {
             Self::Run => "What happened",
@@ -48,6 +49,7 @@ impl DetailsTab {
         }
     }
 
+    /// The DOM id of the tab's button.
     fn id(self) -> &'static str {
         match self {
             Self::Run => "tab-run",
@@ -108,6 +110,7 @@ impl DetailsState {
         self.is_open.set(true);
     }
 
+    /// Opens or closes the *Details* panel, and remembers that in the browser's storage.
     fn toggle(self) {
         let is_open = !self.is_open.get_untracked();
         prefs::write(STORAGE_KEY, if is_open { OPEN } else { "" });
@@ -118,10 +121,12 @@ impl DetailsState {
     }
 }
 
+/// The state of the *Details* panel (whether it is open, and on which tab), from the context.
 pub(crate) fn use_details() -> DetailsState {
     expect_context()
 }
 
+/// Moves the keyboard focus to the element with this DOM id.
 fn focus(id: &str) {
     let element = document().get_element_by_id(id).and_then(|it| it.dyn_into::<HtmlElement>().ok());
     if let Some(element) = element {
@@ -166,7 +171,7 @@ pub(crate) struct RenderTick {
     time: SimTime,
 }
 
-/// The minimum time between two renderings while the run plays, in milliseconds.
+/// The minimum time between two renderings of the *Details* tabs while the run plays, in milliseconds.
 const MIN_RENDER_INTERVAL_MS: f64 = 500.0;
 
 /// Context: the run's metrics, shared by the title bar and the *Details* panel.
@@ -190,6 +195,7 @@ impl SharedMetrics {
     }
 }
 
+/// The *Details* panel, with tabs for the run's metrics, event list, inspector, settings and branches.
 #[component]
 pub(crate) fn DetailsPanel() -> impl IntoView {
     let (run_state, details) = (use_run_state(), use_details());
@@ -239,6 +245,7 @@ pub(crate) fn DetailsPanel() -> impl IntoView {
     }
 }
 
+/// The button that selects one tab of the *Details* panel; hidden while that tab is unavailable.
 #[component]
 fn TabButton(it: DetailsTab) -> impl IntoView {
     let (run_state, details) = (use_run_state(), use_details());

@@ -20,7 +20,7 @@ use preferences::Preferences;
 use share::Share;
 pub(crate) use share::{page_url, share_url};
 
-/// The open dialog.
+/// Renders whichever modal dialog is open, such as sharing, keyboard help or preferences.
 #[component]
 pub(crate) fn Dialogs() -> impl IntoView {
     let run_state = use_run_state();
@@ -40,6 +40,7 @@ pub(crate) fn Dialogs() -> impl IntoView {
     }
 }
 
+/// A native modal `<dialog>` with a title, the given content and a Close button.
 #[component]
 fn Modal(title: &'static str, children: Children) -> impl IntoView {
     let run_state = use_run_state();

@@ -71,6 +71,7 @@ pub(crate) struct Scene {
     preview_target: StoredValue<Option<slide_deck::PreviewTarget>>,
 }
 
+/// The state of the embedded view (scene); `None` unless the app is embedded in another page or a slide.
 pub(crate) fn use_scene() -> Option<Scene> {
     use_context::<Scene>()
 }
@@ -81,12 +82,12 @@ pub(crate) fn is_touch_device() -> bool {
 }
 
 impl Scene {
-    /// Whether the stage has its tools around it.
+    /// Whether the embedded view shows its full controls, including the toolbar for injecting faults.
     pub(crate) fn has_tools(self) -> bool {
         self.controls.get() == Controls::Full
     }
 
-    /// Whether it is on a slide.
+    /// Whether the embedded view is presented as a slide, in a deck or in the projector window.
     pub(crate) fn is_slide(self) -> bool {
         matches!(self.mode(), EmbedMode::Present | EmbedMode::Projector)
     }
@@ -96,7 +97,8 @@ impl Scene {
         self.mode() == EmbedMode::Projector
     }
 
-    /// The window that may control the scene: the host page, or the teacher's window that opened the projector window.
+    /// The window that may control this embedded view: the host page, or the teacher's window that opened the projector
+    /// window.
     fn controller_window(self) -> Option<web_sys::Window> {
         let opener = || window().opener().ok().filter(|it| self.is_projector() && it.is_truthy());
         new_window::host_window().or_else(|| opener().map(wasm_bindgen::JsCast::unchecked_into))
@@ -107,7 +109,7 @@ impl Scene {
         remote::handle_or_forward(self, remote::RemotePress::Forward, "PageDown");
     }
 
-    /// Whether the right answers are marked from the start.
+    /// Whether the URL asks for the right answers to a lesson's questions to be marked from the start.
     pub(crate) fn shows_answers(self) -> bool {
         self.options.with_value(|options| options.answers == AnswerReveal::Show)
     }
@@ -117,7 +119,7 @@ impl Scene {
         self.player.set(Some(player));
     }
 
-    /// The position at which the run was loaded.
+    /// The position at which the run was loaded; `None` in a lesson or before loading.
     fn initial_moment(self) -> Option<Moment> {
         self.initial_session.with_value(|first| first.as_ref().map(Session::now))
     }
@@ -127,16 +129,19 @@ impl Scene {
         self.options.with_value(|options| options.end)
     }
 
+    /// What the embedded view is for, as its URL says: a lesson, free exploration, a slide, a projector or a quiz.
     fn mode(self) -> EmbedMode {
         self.options.with_value(|options| options.mode)
     }
 
+    /// Whether the embedded view was asked to show this optional panel.
     fn has_panel(self, extra: EmbedPanel) -> bool {
         self.panels.read().as_ref().is_some_and(|panels| panels.contains(&extra))
     }
 }
 
-/// Creates the scene's state, starts loading its run, and connects the URL options, the host page and the remote.
+/// Creates the embedded view's state, starts loading its run, and connects the URL options, the host page and the
+/// presentation remote.
 fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     let (options, problems) = EmbedOptions::parse(&Query::pairs());
     let run_state = RunState::new();
@@ -190,6 +195,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     (scene, options)
 }
 
+/// The page shown when the app is embedded in an iframe or a slide: the cluster diagram, its text and its controls.
 #[component]
 pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     let (scene, options) = set_up(&query);
@@ -243,7 +249,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     }
 }
 
-/// The bottom bar when the scene has minimal controls.
+/// The bottom bar of an embedded view without full controls: Play and, unless controls are off, undo, restart and open.
 #[component]
 fn MinimalControls(scene: Scene) -> impl IntoView {
     let is_bare = move || scene.controls.get() == Controls::None;

@@ -26,7 +26,7 @@ const INLINED_PROPERTIES: [&str; 14] = [
     "paint-order",
 ];
 
-/// PNG pixels per stage pixel.
+/// The pixels of an exported PNG per CSS pixel of the cluster diagram.
 const PNG_SCALE: f64 = 2.0;
 
 fn descendants(root: &Element) -> Vec<Element> {
@@ -34,7 +34,7 @@ fn descendants(root: &Element) -> Vec<Element> {
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()
 }
 
-/// The current stage as an SVG document; `None` if there is no stage.
+/// The current stage (the cluster diagram) as a standalone SVG document; `None` if there is no stage.
 pub(crate) fn svg() -> Option<String> {
     let ground = document().query_selector(".ground").ok().flatten()?;
     let stage = ground.query_selector("svg").ok().flatten()?;
@@ -71,9 +71,10 @@ pub(crate) fn svg() -> Option<String> {
     ))
 }
 
-/// The current stage as a PNG `data:` URL.
+/// The current stage (the cluster diagram) as a PNG `data:` URL.
 ///
 /// # Errors
+///
 /// If there is no stage, or the browser can't render the image.
 pub(crate) async fn png() -> Result<String, String> {
     let svg = svg().ok_or("there is no picture yet")?;

@@ -22,7 +22,7 @@ pub(crate) enum FetchError {
     Content { file: String, reason: String },
 }
 
-/// Fetches and unpacks a file.
+/// Fetches a file in the project's packed binary format, and deserializes it.
 pub(crate) async fn packed<T: DeserializeOwned>(file: &str) -> Result<T, FetchError> {
     let bytes = bytes(file).await?;
     packed::unpack(&bytes).map_err(|error| FetchError::Content { file: file.to_owned(), reason: error.to_string() })
@@ -33,6 +33,7 @@ pub(crate) async fn text(file: &str) -> Result<String, FetchError> {
     Ok(String::from_utf8_lossy(&bytes(file).await?).into_owned())
 }
 
+/// Fetches the contents of the URL `file`, and fails on an error status.
 pub(crate) async fn bytes(file: &str) -> Result<Vec<u8>, FetchError> {
     let no_answer = |_: JsValue| FetchError::NoResponse { file: file.to_owned() };
     let response = JsFuture::from(window().fetch_with_str(file)).await.map_err(no_answer)?;

@@ -20,6 +20,7 @@ const SANDBOX_SCENARIO: &str = "own-cluster";
 /// The simulated time that the sandbox's thumbnail shows.
 const SANDBOX_THUMBNAIL_US: u64 = 4_000_000;
 
+/// The Explore page: fetches the scenario index and shows the gallery, or a loading or error message.
 #[component]
 pub(crate) fn GalleryPage() -> impl IntoView {
     let index = RwSignal::new(None::<Result<Arc<ScenarioIndex>, FetchError>>);
@@ -53,6 +54,7 @@ fn GalleryFailed(error: FetchError) -> impl IntoView {
     }
 }
 
+/// The Explore page's content: the sandbox's card, the scenario search, and the groups of featured runs.
 #[component]
 fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
     let search = RwSignal::new(String::new());
@@ -76,7 +78,7 @@ fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
     }
 }
 
-/// A titled group of featured runs.
+/// A titled group of featured runs. `at` is its index on the page, and `all` lists every scenario.
 fn group_section(
     at: usize,
     group: &GalleryGroup,
@@ -94,6 +96,7 @@ fn group_section(
     }
 }
 
+/// A featured scenario's card in the gallery: its thumbnail, linked title and description.
 fn run_card(card: &GalleryCard, entry: &ScenarioEntry, pictures: ThumbnailQueue) -> impl IntoView + use<> {
     view! {
         <li class="card">

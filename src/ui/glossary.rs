@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement, PointerEvent};
 /// How long the popover stays open after the pointer has left the term, so that the pointer can reach it.
 const LINGER: Duration = Duration::from_millis(250);
 
-/// A term as a button, with its popover.
+/// A glossary term as a button, with a popover that shows its meaning on hover or click.
 #[component]
 pub(crate) fn Term(
     word: &'static str,
@@ -91,9 +91,11 @@ fn put_below(button: &HtmlElement, card: &HtmlElement) {
 
 /// The width of a popover including its border, in pixels.
 const POPOVER_WIDTH: f64 = 300.0;
+/// The height in pixels that a glossary popover needs below its term. With less room, it opens above.
 const POPOVER_MAX_HEIGHT: f64 = 140.0;
 
-/// Calls a method that has no binding yet. In a browser without popovers, only screen readers get the meaning.
+/// Calls a popover's JavaScript method, such as `showPopover`, that has no Rust binding yet. In a browser without
+/// popovers, only screen readers get the term's meaning.
 fn call_method(card: &HtmlElement, method: &str) {
     let found = js_sys::Reflect::get(card, &method.into()).ok().and_then(|it| it.dyn_into::<js_sys::Function>().ok());
     if let Some(method) = found {

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use super::deferred::use_deferred_mount;
 use super::run_state::{Dialog, use_run_state};
 
+/// The page's header: the logo, the site navigation and the Share button.
 #[component]
 pub(crate) fn Header() -> impl IntoView {
     let (run_state, mount) = (use_run_state(), use_deferred_mount());
@@ -21,7 +22,7 @@ pub(crate) fn Header() -> impl IntoView {
     }
 }
 
-/// The way back to the first screen.
+/// The site's logo, which links to the home page.
 #[component]
 fn Logo() -> impl IntoView {
     view! { <a class="logo" href="./">"net"<i>"/"</i>"split"</a> }

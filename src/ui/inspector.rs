@@ -16,6 +16,8 @@ use overview::Overview;
 use ring::RingDiagram;
 use trees::MerkleDiagram;
 
+/// The panel with the details of what is selected in the run, or an overview if nothing is. It refreshes when `beat`
+/// changes.
 #[component]
 pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -89,7 +91,7 @@ pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     }
 }
 
-/// The perspective and name of the selected node or client.
+/// The viewpoint that shows only what the selected node or client knows, with its name. `None` for other selections.
 fn perspective_of(selected: Selected) -> Option<(SeenBy, String)> {
     let run_state = use_run_state();
     match selected {
@@ -102,9 +104,10 @@ fn perspective_of(selected: Selected) -> Option<(SeenBy, String)> {
     }
 }
 
-/// How many groups of facts are shown before the chain of causes.
+/// How many of the inspector's sections are shown above the chain of causes.
 const GROUPS_BEFORE_CAUSES: usize = 3;
 
+/// Renders one section of the inspector: its title, labelled rows, plain rows and table.
 fn group_view(run_state: RunState, group: InspectorSection) -> impl IntoView {
     let (named, plain): (Vec<_>, Vec<_>) = group.rows.into_iter().partition(|row| !row.name.is_empty());
     let named = (!named.is_empty()).then(|| {
@@ -120,6 +123,7 @@ fn group_view(run_state: RunState, group: InspectorSection) -> impl IntoView {
     view! { <div><h3>{group.title}</h3> {named} {plain} {table}</div> }
 }
 
+/// Renders a scrollable table in the inspector, noting any omitted rows. `title` is for its accessible label.
 fn table_view(title: &'static str, table: InspectorTable) -> impl IntoView {
     let head = table.columns.into_iter().map(|name| view! { <th scope="col">{name}</th> }).collect_view();
     let rows = table.rows.into_iter().map(|row| {
@@ -140,7 +144,7 @@ fn table_view(title: &'static str, table: InspectorTable) -> impl IntoView {
     }
 }
 
-/// What happened, and the causes that led to it.
+/// Renders the "What led to it" list: an event and the chain of its causes, each with a button that seeks to it.
 fn cause_chain(run_state: RunState, why: Vec<CausalStep>) -> impl IntoView {
     (!why.is_empty()).then(|| {
         let rows = why.into_iter().enumerate().map(|(at, reason)| {
@@ -151,7 +155,8 @@ fn cause_chain(run_state: RunState, why: Vec<CausalStep>) -> impl IntoView {
     })
 }
 
-/// A text, with everything that it names as a button.
+/// Renders a text in which each mention is a button that selects what it names, and each time a button that seeks
+/// there.
 fn linked_text(run_state: RunState, pieces: Vec<Inline>) -> impl IntoView {
     let views = pieces.into_iter().map(|piece| match piece {
         Inline::Text(text) => glue_punctuation(text).into_any(),

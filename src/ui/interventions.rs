@@ -25,8 +25,9 @@ pub(crate) fn toggle_link(run_state: RunState, from: Endpoint, to: Endpoint) {
     }
 }
 
-/// Cuts the links that a stroke crosses. If that partitions the nodes, clients also lose their links to the nodes on
-/// the far side of the stroke; otherwise only links between nodes are cut.
+/// Cuts the links that the user's `stroke` across the cluster diagram crosses; `placing` has the diagram's layout. If
+/// that partitions the nodes, clients also lose their links to the nodes on the far side of the stroke; otherwise only
+/// links between nodes are cut.
 pub(crate) fn cut_across(run_state: RunState, placing: LayoutState, stroke: &[Point]) {
     let layout = placing.current();
     let mut wires: Vec<LinkSpec> = layout
@@ -68,7 +69,7 @@ fn groups_after_cut(frame: &StageFrame, wires: &[LinkSpec]) -> Vec<NodeSet> {
     sides(all, NodeSet::EMPTY, all, is_up).into_iter().map(|side| side.nodes).collect()
 }
 
-/// Extends a stroke at both ends, beyond the stage's edges.
+/// Extends a line that the user drew by the distance `by` at both ends, so that it reaches beyond the diagram's edges.
 fn extend_stroke(stroke: &[Point], by: f32) -> Vec<Point> {
     let [first, .., last] = stroke else { return stroke.to_vec() };
     // The whole stroke gives a steadier direction than its last few pixels.
@@ -79,6 +80,7 @@ fn extend_stroke(stroke: &[Point], by: f32) -> Vec<Point> {
     long
 }
 
+/// Whether a link is not fully cut in the displayed state of the cluster.
 fn is_up(run_state: RunState, wire: LinkSpec) -> bool {
     let frame = run_state.frame.get_untracked();
     frame.link(wire.from, wire.to).is_none_or(|link| link.state != LinkState::Cut)
@@ -118,7 +120,7 @@ pub(crate) fn toggle_freeze(run_state: RunState, node: NodeId) {
     run_state.apply(&if is_paused { Command::Resume(node) } else { Command::Pause(node) });
 }
 
-/// Steps a node's wall clock.
+/// Makes a node's wall clock jump by `by_us` microseconds, backwards if negative.
 pub(crate) fn step_clock(run_state: RunState, node: NodeId, by_us: i64) {
     run_state.apply(&Command::StepWall { node, by_us });
 }
@@ -153,7 +155,7 @@ pub(crate) fn move_to(run_state: RunState, who: Endpoint, to: Site) {
     }
 }
 
-/// Orders a transfer of leadership.
+/// Asks the current leader to transfer leadership to node `to`.
 pub(crate) fn transfer(run_state: RunState, to: NodeId) {
     send_to_leader(run_state, AdminCommand::Transfer { to });
 }
@@ -163,12 +165,12 @@ pub(crate) fn send_to_leader(run_state: RunState, order: AdminCommand) {
     run_state.apply(&Command::Order { node: None, order });
 }
 
-/// Writes through a node, as the client that `pick_client` chooses.
+/// Sends a write to this node, from the selected client or else a suitable idle one.
 pub(crate) fn write_through(run_state: RunState, node: NodeId) {
     invoke(run_state, pick_client(run_state, node), Update::Write(next_value(run_state)), Some(node));
 }
 
-/// Reads through a node, as the client that `pick_client` chooses.
+/// Sends a read to this node, from the selected client or else a suitable idle one.
 pub(crate) fn read_through(run_state: RunState, node: NodeId) {
     invoke(run_state, pick_client(run_state, node), Update::Read, Some(node));
 }
@@ -188,7 +190,8 @@ pub(crate) fn client_reads_at(run_state: RunState, client: ClientId, level: Leve
     invoke(run_state, Some(client), Update::ReadAt(level), None);
 }
 
-/// Resolves a conflict: a client writes one value, which replaces all versions, since it has read them all.
+/// Resolves concurrent versions of a key: a client writes one value, which replaces all versions, since it has read
+/// them all.
 pub(crate) fn resolve_conflict(run_state: RunState, conflict: &Conflict, value: Value) {
     let operation = Operation { key: conflict.key.clone(), update: Update::Write(value) };
     run_state.apply(&Command::Invoke { client: conflict.client, operation, contact: None });
@@ -199,6 +202,8 @@ pub(crate) fn set_workload(run_state: RunState, client: ClientId, on: bool) {
     run_state.apply(&Command::SetWorkload { client, on });
 }
 
+/// Makes a client issue `update` on the key for manual requests, at node `contact` if given. Shows a notice if there is
+/// no client.
 fn invoke(run_state: RunState, client: Option<ClientId>, update: Update, contact: Option<NodeId>) {
     let Some(client) = client else {
         run_state.notice.set(Some("This run has no client to ask".to_owned()));

@@ -36,6 +36,7 @@ pub(crate) async fn fetch() -> Result<Arc<Vec<Interview>>, String> {
     Ok(Arc::new(all.questions))
 }
 
+/// The interview page: the list of questions, or the open one. `first` is the index of the question to open initially.
 #[component]
 pub(crate) fn InterviewPanel(questions: Arc<Vec<Interview>>, first: Option<usize>) -> impl IntoView {
     let run_state = use_run_state();

@@ -16,18 +16,21 @@ use crate::ui::text_width::Ruler;
 use crate::ui::time_slice::now;
 use crate::ui::timeline::{Slider, Viewport, pill};
 
-/// The least time between two drawings while the run plays, in milliseconds.
+/// The least time between two redraws of the space-time diagram during playback, in milliseconds.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
 
-/// The width reserved for the lanes' names, in pixels.
+/// The width of the column of node and client names at the left of the space-time diagram, in pixels.
 const NAME_COLUMN_WIDTH: f64 = 60.0;
+/// The height of one node's or client's row in the space-time diagram, in pixels.
 const LANE_HEIGHT: f64 = 24.0;
 /// The thickness of the band that shows a node's value, in pixels.
 const RIBBON_THICKNESS: f64 = 7.0;
 
-/// The highest zoom: single messages of a run of minutes can be told apart.
+/// The highest zoom factor of the space-time diagram: enough to tell single messages apart in a run of minutes.
 const ZOOM_MAX: f64 = 400.0;
 
+/// The space-time diagram of a run: a row for each node and client, with the messages between them. Also a slider for
+/// seeking.
 #[component]
 pub(crate) fn LanesView() -> impl IntoView {
     let run_state = use_run_state();
@@ -106,6 +109,7 @@ fn highlighted_messages(run_state: RunState) -> [Option<RecordId>; 2] {
     [run_state.hovered.get(), chosen]
 }
 
+/// Draws the time labels of the space-time diagram at the height `y`.
 fn time_axis(shown: &Lanes, y: f64) -> impl IntoView + use<> {
     shown
         .time_labels
@@ -136,7 +140,8 @@ fn background(shown: &Lanes) -> impl IntoView + use<> {
     (cuts.collect_view(), ribbons.collect_view(), spans.collect_view())
 }
 
-/// All messages as four SVG paths: routine ones, the rest, highlighted ones, and crosses where messages were dropped.
+/// Draws all messages as four SVG paths: routine ones, the rest, the highlighted ones in `marked`, and crosses where
+/// messages were dropped.
 fn message_paths(lines: &[MessageLine], marked: [Option<RecordId>; 2]) -> impl IntoView + use<> {
     let mut paths: [String; 4] = Default::default();
     for line in lines {
@@ -150,6 +155,7 @@ fn message_paths(lines: &[MessageLine], marked: [Option<RecordId>; 2]) -> impl I
     classes.into_iter().zip(paths).map(|(class, path)| view! { <path class=class d=path></path> }).collect_view()
 }
 
+/// Draws each response that a client got as a pill-shaped label on that client's row.
 fn response_labels(shown: &Lanes) -> impl IntoView + use<> {
     let label = |answer: &netsplit_view::timeline::ResponseMarker| {
         let class = format!("answer {} {}", answer.status.class(), answer.hue.class());
@@ -159,7 +165,7 @@ fn response_labels(shown: &Lanes) -> impl IntoView + use<> {
     shown.responses.iter().map(label).collect_view()
 }
 
-/// Scrolls a zoomed view during playback so that the cursor stays visible.
+/// Scrolls a zoomed diagram during playback so that the playhead stays visible.
 fn scroll_to_cursor(slider: Slider, is_playing: bool) {
     let (x, width) = untrack(|| (slider.cursor_x(), slider.plot_width()));
     let is_out = !(0.0..=width * 0.95).contains(&x);
@@ -168,18 +174,20 @@ fn scroll_to_cursor(slider: Slider, is_playing: bool) {
     }
 }
 
+/// Sets the message that the pointer is over, if that has changed.
 fn hover(run_state: RunState, message: Option<RecordId>) {
     if run_state.hovered.get_untracked() != message {
         run_state.hovered.set(message);
     }
 }
 
+/// The message or client operation under the pointer in the space-time diagram, if any.
 fn hit_test(slider: Slider, shown: RwSignal<Lanes>, event: &PointerEvent) -> Option<LaneHit> {
     let (x, y) = slider.pointer_position(event);
     shown.read_untracked().hit_test(x, y)
 }
 
-/// Selects what is under the pointer, or starts dragging the cursor.
+/// Selects the message or operation under the pointer, or starts dragging the playhead.
 fn on_pointer_down(run_state: RunState, slider: Slider, shown: RwSignal<Lanes>, event: &PointerEvent) {
     match hit_test(slider, shown, event) {
         Some(touched) if event.button() == 0 => run_state.selected.set(Some(match touched {
@@ -190,6 +198,7 @@ fn on_pointer_down(run_state: RunState, slider: Slider, shown: RwSignal<Lanes>, 
     }
 }
 
+/// Continues any drag of the playhead, and highlights the message under the pointer while no button is pressed.
 fn on_pointer_move(run_state: RunState, slider: Slider, shown: RwSignal<Lanes>, event: &PointerEvent) {
     slider.on_pointer_move(event);
     hover(

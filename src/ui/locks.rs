@@ -14,7 +14,8 @@ use crate::ui::page_layout::title::rerun_with;
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::settings::classes::ToggleButton;
 
-/// The lock board; empty in runs without a lock.
+/// The panel that shows who holds the lock, as each client and the lock service see it, and the storage that it guards.
+/// Empty in runs without a lock.
 #[component]
 pub(crate) fn LockBoard() -> impl IntoView {
     let run_state = use_run_state();
@@ -38,6 +39,7 @@ pub(crate) fn LockBoard() -> impl IntoView {
     }
 }
 
+/// One client's card in the lock panel: whether it believes that it holds the lock, its token, and the lease time left.
 fn holder_view(run_state: RunState, it: LockContender, terms: LockPolicy) -> impl IntoView {
     let believes = if it.believed_lease.is_some() { " believes" } else { "" };
     let class = format!(
@@ -58,7 +60,7 @@ fn holder_view(run_state: RunState, it: LockContender, terms: LockPolicy) -> imp
     }
 }
 
-/// How long a lease still runs, as a bar and in words.
+/// The time left on a lease of length `whole`, as a bar and in words. `clock` names the clock that measures it.
 fn lease_countdown(run_state: RunState, lease: Countdown, whole: SimDuration, clock: &'static str) -> impl IntoView {
     let left = Memo::new(move |_| lease.remaining(run_state.status.read().time));
     let words = move || {
@@ -73,6 +75,7 @@ fn lease_countdown(run_state: RunState, lease: Countdown, whole: SimDuration, cl
     }
 }
 
+/// The lock service's card in the lock panel: whom it considers the holder, with the token and the lease time left.
 fn lock_service(run_state: RunState, service: LockServiceState, terms: LockPolicy) -> impl IntoView {
     let who = if terms.are_independent { "Majority: " } else { "Lock service: " };
     let (class, says, lease) = match service {
@@ -94,11 +97,14 @@ fn lock_service(run_state: RunState, service: LockServiceState, terms: LockPolic
     view! { <div class=format!("service {class}")><p><span class="whose">{who}</span><b>{says}</b></p>{lease}</div> }
 }
 
-/// A write to the storage, shown as its fencing token in the writer's colour.
+/// A write to the storage, shown as its fencing token in the writer's colour. `fate` is a CSS class for a rejected or
+/// overwritten one.
 fn saved_write_badge(save: Saved, fate: &'static str) -> impl IntoView {
     view! { <b class=format!("saved {} {fate}", contender_hue(save.by.client).class())>{save.token}</b> }
 }
 
+/// The storage server's card in the lock panel: whether it checks fencing tokens, the write that it holds, and any
+/// rejected or lost write.
 fn storage_view(storage: &StorageFrame, terms: LockPolicy) -> impl IntoView + use<> {
     let checks = terms.storage == StorageMode::Checks;
     let does = match checks {

@@ -9,6 +9,7 @@ use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{Selected, use_run_state};
 use crate::ui::time_labels;
 
+/// The event log, newest first, with its filters. `beat` signals when to refresh it.
 #[component]
 pub(crate) fn LogPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -49,6 +50,8 @@ pub(crate) fn LogPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     }
 }
 
+/// The event log's filter controls: by category, by the selected node or client, and whether to list heartbeats and
+/// disk writes.
 #[component]
 fn Filters(filter: RwSignal<LogFilter>) -> impl IntoView {
     let run_state = use_run_state();
@@ -104,6 +107,7 @@ fn Filters(filter: RwSignal<LogFilter>) -> impl IntoView {
     }
 }
 
+/// One line of the event log. A click pauses playback at its time and selects what it is about.
 #[component]
 fn LogLine(line: EventLogLine) -> impl IntoView {
     let run_state = use_run_state();

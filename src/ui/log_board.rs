@@ -8,7 +8,7 @@ use netsplit_view::log_board::{LogBoard, LogBoardEntry, LogBoardRow};
 
 use crate::ui::run_state::{RunState, use_run_state};
 
-/// The label drawn on a message in flight while the board is shown; `None` otherwise.
+/// The label drawn on a message in flight while a lesson shows the table of Raft's terms or logs; `None` otherwise.
 pub(crate) fn message_label(run_state: RunState, message: RecordId) -> Option<&'static str> {
     let has = |panel| run_state.guided.panels.read().contains(&panel);
     (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
@@ -17,6 +17,7 @@ pub(crate) fn message_label(run_state: RunState, message: RecordId) -> Option<&'
     })?
 }
 
+/// A table of each Raft node's term, vote and election timeout, or of its log, shown when a lesson step asks for it.
 #[component]
 pub(crate) fn LogBoardView() -> impl IntoView {
     let run_state = use_run_state();
@@ -64,6 +65,8 @@ pub(crate) fn LogBoardView() -> impl IntoView {
     }
 }
 
+/// One node's table row: its log from index `first` if `has_logs` (with next and match index if `has_indexes`), or else
+/// its term, vote and timeout.
 fn node_row(row: &LogBoardRow, first: u64, has_logs: bool, has_indexes: bool) -> AnyView {
     let cell = |text: String| view! { <td>{text}</td> }.into_any();
     // The term board shows vote counts, and the log board shows replica counts.
@@ -97,6 +100,7 @@ fn node_row(row: &LogBoardRow, first: u64, has_logs: bool, has_indexes: bool) ->
         .into_any()
 }
 
+/// One Raft log entry as a cell that shows whether it is committed; a blank cell for `None`.
 fn log_entry_view(index: u64, cell: Option<&LogBoardEntry>) -> AnyView {
     let Some(LogBoardEntry { term, text, is_committed }) = cell else {
         return view! { <span class="entry gone"></span> }.into_any();

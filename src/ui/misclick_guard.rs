@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 
-/// Roughly a user's reaction time.
+/// How long clicks are ignored after a run ends by itself: roughly a user's reaction time.
 const GUARD_DURATION: Duration = Duration::from_millis(400);
 
+/// Ignores clicks briefly after a run ends by itself, so that a click meant for "Skip" doesn't hit "Next".
 #[derive(Clone, Copy)]
 pub(crate) struct MisclickGuard {
     is_active: RwSignal<bool>,

@@ -103,7 +103,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     }
 }
 
-/// The notice, announced as an alert.
+/// The page's current warning or error message, if any, announced as an alert, with a button to dismiss it.
 #[component]
 pub(crate) fn Notice() -> impl IntoView {
     let run_state = use_run_state();

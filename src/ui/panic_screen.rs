@@ -42,6 +42,7 @@ pub(crate) fn remove_boot_message() {
     }
 }
 
+/// Reveals the error screen in `index.html`, with the panic's message and location and a link to the run so far.
 fn show_panic(info: &PanicHookInfo<'_>) {
     let document = document();
     let (Some(trouble), Some(text)) =

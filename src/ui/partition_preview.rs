@@ -8,6 +8,7 @@ use netsplit_view::stage::StageFrame;
 use crate::ui::interventions;
 use crate::ui::run_state::{RunState, use_run_state};
 
+/// The most groups into which the partition dialog can split the network.
 const MAX_SIDES: usize = 3;
 
 /// A node or a client, and the side that it will be on.
@@ -20,7 +21,8 @@ struct SideAssignment {
     follows: Option<Endpoint>,
 }
 
-/// A radio group for each node and client.
+/// The dialog for partitioning the network: a choice of side for each node and client, and a preview of what each side
+/// could do.
 #[component]
 pub(crate) fn PartitionDialog() -> impl IntoView {
     let run_state = use_run_state();
@@ -69,6 +71,8 @@ fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
         .collect()
 }
 
+/// The radio buttons that put one node or client on a side of the partition. A node takes along the clients in `all`
+/// that follow it.
 fn side_radios(member: &SideAssignment, all: &[SideAssignment]) -> impl IntoView + use<> {
     let SideAssignment { endpoint: end, name, side, .. } = member.clone();
     let followers: Vec<RwSignal<usize>> =
@@ -105,6 +109,7 @@ fn sides(members: &[SideAssignment]) -> Vec<(NodeSet, Vec<String>)> {
     (0..MAX_SIDES).map(side).collect()
 }
 
+/// Closes the dialog, and partitions the network into the chosen sides.
 fn apply_partition(run_state: RunState, members: &[SideAssignment]) {
     let group = |at: usize| -> Vec<Endpoint> {
         members.iter().filter(|member| member.side.get_untracked() == at).map(|member| member.endpoint).collect()

@@ -67,6 +67,7 @@ pub(crate) fn LessonStepButtons() -> impl IntoView {
     view! { <Show when=is_asked><StepButtons /></Show> }
 }
 
+/// The buttons that step the simulation back and forward.
 #[component]
 fn StepButtons() -> impl IntoView {
     let run_state = use_run_state();
@@ -134,13 +135,15 @@ fn SpeedMenu() -> impl IntoView {
     }
 }
 
-/// The slider has ten steps for each power of ten, so that 1/30 is as easy to set as 30.
+/// The ends of the playback speed slider, in tenths of a power of ten, so that 1/30 is as easy to set as 30.
 const SPEED_SLIDER_RANGE: (i32, i32) = (-30, 20);
 
+/// The playback speed for a position of the logarithmic slider: 0 is real time, and 10 is ten times as fast.
 fn slider_to_rate(notch: i32) -> Rate {
     Rate::per_second(SimDuration((1_000_000.0 * libm::pow(10.0, f64::from(notch) / 10.0)) as u64))
 }
 
+/// The position of the logarithmic speed slider that is nearest to a playback speed.
 fn rate_to_slider(rate: Rate) -> i32 {
     libm::round(10.0 * libm::log10(rate.sim_time_per_second().0 as f64 / 1_000_000.0)) as i32
 }

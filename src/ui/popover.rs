@@ -4,6 +4,7 @@ use leptos::html::{Button, Div};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
+/// A button that opens a small panel above itself, which closes on Escape or when it loses the focus.
 #[component]
 pub(crate) fn Popover(
     /// What the panel is for.

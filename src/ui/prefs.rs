@@ -12,6 +12,7 @@ use super::{canvas_colours, text_size};
 /// The prefix of all keys in storage, with its version.
 const KEY_PREFIX: &str = "netsplit.v1";
 
+/// The page's colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Theme {
     /// Follows the system setting.
@@ -40,6 +41,7 @@ impl Theme {
         Self::ALL.iter().find(|(_, theme)| *theme == self).map_or("auto", |(name, _)| name)
     }
 
+    /// The theme with this name, ignoring case; the system's theme if the name is unknown.
     pub(crate) fn from_name(name: &str) -> Theme {
         Self::ALL
             .iter()
@@ -52,8 +54,9 @@ pub(crate) fn use_theme() -> RwSignal<Theme> {
     use_context::<RwSignal<Theme>>().unwrap_or_else(|| RwSignal::new(Theme::System))
 }
 
-/// Provides the theme as context, applies it, and stores the user's changes. A theme in the URL takes precedence over
-/// the stored one. In a frame, the host page may change the theme, and nothing is stored.
+/// Provides the theme as context, applies it, and stores the user's changes. `asked`, the theme in the URL, takes
+/// precedence over the stored one. In an embedded frame (`is_scene`), the host page may change the theme, and nothing
+/// is stored.
 pub(crate) fn provide_theme(asked: Option<&str>, is_scene: bool) {
     let kept = read("theme");
     let theme = RwSignal::new(Theme::from_name(asked.or(kept.as_deref()).unwrap_or("auto")));
@@ -120,6 +123,7 @@ pub(crate) fn override_motion(moves: bool) {
     set_root_attribute(choice::MOTION, if moves { "full" } else { "still" });
 }
 
+/// Sets the attribute `data-{name}` on the root element, where styles and code read a preference.
 fn set_root_attribute(name: &str, value: &str) {
     let Some(root) = document().document_element() else { return };
     let set = || drop(root.set_attribute(&format!("data-{name}"), value));
@@ -144,6 +148,7 @@ pub(crate) fn read(name: &str) -> Option<String> {
 /// progress.
 static IS_STORAGE_DISABLED: AtomicBool = AtomicBool::new(false);
 
+/// Turns off all further writes to local storage, so that a presenter's preview saves no progress.
 pub(crate) fn disable_storage() {
     IS_STORAGE_DISABLED.store(true, Ordering::Relaxed);
 }
@@ -164,6 +169,7 @@ pub(crate) fn delete_with_prefix(begins: &str) {
     names.iter().for_each(|name| drop(storage.remove_item(name)));
 }
 
+/// The browser's local storage, if the page may access it.
 fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }

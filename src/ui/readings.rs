@@ -25,7 +25,7 @@ use crate::ui::details::RenderTick;
 use crate::ui::run_state::{RunState, use_run_state};
 use consistency_models::ConsistencyModels;
 
-/// All metrics, in display order. They start as a row of figures, with details on demand.
+/// All sections of the metrics panel, in display order. They start as a row of figures, with details on demand.
 const ALL_METRICS: [MetricSpec; 10] = [
     headline::METRIC,
     violations::METRIC,
@@ -53,16 +53,18 @@ struct MetricSpec {
 }
 
 impl MetricSpec {
-    /// Whether it has a column for each of two runs. Any other is shown once for each of them.
+    /// Whether the metric shows two compared runs as columns of one table. Any other metric is shown once per run.
     fn has_columns(self) -> bool {
         self.title == costs::METRIC.title
     }
 }
 
+/// Always true: the applicability test of a metric that suits every kind of system.
 fn any_system(_: &System) -> bool {
     true
 }
 
+/// Whether a system has no leaders: the applicability test of metrics that only suit such systems.
 fn is_leaderless(system: &System) -> bool {
     !system.has_leaders()
 }
@@ -76,17 +78,18 @@ struct MetricContext {
 }
 
 impl MetricContext {
-    /// Renders a view that updates whenever the metrics change.
+    /// Renders a view with the function `words`, and renders it again whenever the metrics change.
     fn render(self, words: fn(RunState, &Readings) -> AnyView) -> AnyView {
         (move || self.readings.read().as_ref().map(|all| words(self.run_state, all))).into_any()
     }
 }
 
-/// The incremental metric calculators of both runs. They outlive the tab, so that nothing is checked twice.
+/// The incremental metric calculators of the main run and the comparison run, and the metrics panel's toggles. They
+/// outlive the tab, so that nothing is checked twice.
 #[derive(Clone, Copy)]
 pub(crate) struct Meters {
     main: StoredValue<ReadingsTracker, LocalStorage>,
-    /// The meter of the comparison run.
+    /// The metric calculator of the comparison run.
     comparison: StoredValue<ReadingsTracker, LocalStorage>,
     /// Whether the linearization order is expanded.
     shows_order: RwSignal<bool>,
@@ -103,17 +106,19 @@ impl Meters {
         }
     }
 
-    /// The meter of a run.
+    /// The incremental metric calculator for this run: the main run's or the comparison run's.
     fn meter_for(self, run_state: RunState) -> StoredValue<ReadingsTracker, LocalStorage> {
         if run_state.id_prefix.is_empty() { self.main } else { self.comparison }
     }
 
+    /// Computes a run's metrics at the playback position. `None` if no run is loaded.
     fn read(self, run_state: RunState) -> Option<Readings> {
         run_state
             .with_playback(|playback| self.meter_for(run_state).try_update_value(|meter| meter.at_cursor(playback)))
             .flatten()
     }
 
+    /// Computes the latency, staleness, and rejection and timeout counts of a run's client requests so far.
     fn costs(self, run_state: RunState) -> Option<CostReport> {
         run_state
             .with_playback(|playback| self.meter_for(run_state).try_update_value(|meter| meter.costs(playback)))
@@ -139,15 +144,15 @@ impl Meters {
 /// How many operations of a linearization are shown.
 const MAX_SHOWN_OPERATIONS: usize = 10;
 
-/// The metrics of the main run and of the comparison run.
+/// The reactive metric values of the main run and of the comparison run shown next to it.
 #[derive(Clone, Copy)]
 pub(crate) struct MetricsPair {
     pub(crate) main: Memo<Option<Readings>>,
     pub(crate) comparison: Memo<Option<Readings>>,
 }
 
-/// Recomputes both runs' metrics on each tick, whichever tab is open, because the stage also marks clients that got a
-/// wrong response.
+/// Recomputes both runs' metrics with the calculators in `taken` on each render tick (`beat`), whichever tab is open,
+/// because the cluster diagram also marks clients that got a wrong response.
 pub(crate) fn track_metrics(run_state: RunState, beat: RwSignal<RenderTick>, taken: Meters) -> MetricsPair {
     let mount = use_deferred_mount();
     let own = Memo::new(move |_| {
@@ -177,6 +182,7 @@ pub(crate) fn track_metrics(run_state: RunState, beat: RwSignal<RenderTick>, tak
     MetricsPair { main: own, comparison: beside }
 }
 
+/// The metrics panel. `both` holds the two runs' metrics, `taken` their calculators, and `beat` triggers updates.
 #[component]
 pub(crate) fn ReadingsPanel(beat: RwSignal<RenderTick>, taken: Meters, both: MetricsPair) -> impl IntoView {
     let run_state = use_run_state();
@@ -211,8 +217,8 @@ pub(crate) fn ReadingsPanel(beat: RwSignal<RenderTick>, taken: Meters, both: Met
     }
 }
 
-/// A metric under its title, once per run if there are two. A lesson shows only the metrics that it asks for, and none
-/// while a prediction is open.
+/// One metric (`reading`) under its title, for the main run (`shown`) and the comparison run (`beside`), if any. A
+/// lesson shows only the metrics that it asks for, and none while a prediction is open.
 #[component]
 fn MetricSection(reading: MetricSpec, shown: MetricContext, beside: Signal<Option<MetricContext>>) -> impl IntoView {
     let run_state = shown.run_state;
@@ -247,12 +253,13 @@ fn MetricSection(reading: MetricSpec, shown: MetricContext, beside: Signal<Optio
     }
 }
 
-/// Whether metrics would reveal too much: the answer to a question, or more than the current perspective can know.
+/// Whether the metrics are hidden because they would reveal a lesson's answer, or more than the chosen node or client
+/// can know.
 fn is_hidden(run_state: RunState) -> bool {
     run_state.guided.hides_outcomes.get() || run_state.seen_by.get() != SeenBy::Observer
 }
 
-/// Whether the lesson, if there is one, asks for this metric.
+/// Whether to show this kind of metric: always outside lessons, otherwise only if the lesson asks for it.
 fn is_wanted(run_state: RunState, kind: Asked) -> bool {
     run_state.guided.readings.read().as_ref().is_none_or(|wanted| wanted.contains(&kind))
 }

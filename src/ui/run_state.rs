@@ -52,7 +52,7 @@ pub(crate) struct RunState {
     pub(crate) is_simplified: RwSignal<bool>,
     /// The operations whose responses the metrics have flagged as wrong.
     pub(crate) anomalous_ops: RwSignal<Vec<OpId>>,
-    /// The causes of the latest bad response, while the lanes show them.
+    /// The causes of the latest bad response, while the timeline shows them.
     pub(crate) reasons: RwSignal<Vec<ExplanationStep>>,
     /// The reactive owner that lives as long as the page. A comparison run's signals must outlive the dialog that
     /// opened it.
@@ -183,12 +183,13 @@ impl RunState {
         run_state
     }
 
-    /// The time after which the run is hidden while a prediction question is unanswered. Tracked.
+    /// The simulated time after which the run is hidden, so as not to spoil an unanswered prediction question. Tracked
+    /// reactively.
     pub(crate) fn hides_after(self) -> Option<SimTime> {
         self.main().reader.read().as_ref().and_then(StoryProgress::spoiler_cutoff)
     }
 
-    /// The current scenario. Untracked.
+    /// The current scenario, read without subscribing to its signal.
     pub(crate) fn scenario(self) -> Option<Arc<Scenario>> {
         self.scenario.get_untracked()
     }
@@ -213,12 +214,13 @@ impl RunState {
         }
     }
 
-    /// Loads a session, paused at its cursor.
+    /// Loads a simulation session into the page, paused at its current position. `scenario` identifies its scenario in
+    /// share links.
     pub(crate) fn load(self, session: Session, scenario: ScenarioRef) {
         self.load_with_captions_from(session, scenario, 0);
     }
 
-    /// Like `load`, but without captions for records before `from`.
+    /// Loads a session, paused at its current position, without captions for the trace records before `from`.
     fn load_with_captions_from(self, session: Session, scenario: ScenarioRef, from: u64) {
         let speed = self.speed.get_untracked();
         let is_watched = untrack(|| self.mount.is_mounted() && !self.is_simplified.get());
@@ -239,7 +241,8 @@ impl RunState {
         });
     }
 
-    /// Loads a playback, paused at its cursor. Opening it may have taken several time slices.
+    /// Replaces this run with a prepared playback, paused at its current position, and clears the selection. Opening
+    /// the playback may have taken several time slices.
     pub(crate) fn load_playback(self, playback: Playback, scenario: ScenarioRef) {
         self.scenario.set(Some(Arc::new(playback.session().scenario().clone())));
         self.scenario_ref.set_value(Some(scenario));
@@ -257,23 +260,24 @@ impl RunState {
         self.load_with_captions_from(session, scenario, tells_from);
     }
 
-    /// Whether the learner may use a tool.
+    /// Whether the user may use a tool: always outside lessons, otherwise only if the lesson allows it.
     pub(crate) fn allows(self, tool: lesson::Tool) -> bool {
         self.guided.allowed_tools.read().as_ref().is_none_or(|tools| tools.contains(&tool))
     }
 
-    /// Reads the playback, if there is one.
+    /// Calls `look` with the run's playback and returns its result. `None` if no run is loaded.
     pub(crate) fn with_playback<T>(self, look: impl FnOnce(&Playback) -> T) -> Option<T> {
         self.playback.try_with_value(|playback| playback.as_ref().map(look)).flatten()
     }
 
-    /// Changes the playback and publishes the result.
+    /// Applies `change` to the run's playback and updates the page's signals. `None` if no run is loaded.
     pub(crate) fn update<T>(self, change: impl FnOnce(&mut Playback) -> T) -> Option<T> {
         let out = self.playback.try_update_value(|playback| playback.as_mut().map(change)).flatten();
         self.publish_change();
         out
     }
 
+    /// Starts playback and the animation loop that drives it.
     pub(crate) fn play(self) {
         self.update(Playback::play);
         self.animation.start(move |passed_us| self.tick(passed_us));
@@ -292,7 +296,8 @@ impl RunState {
         self.update(|playback| playback.set_speed(speed));
     }
 
-    /// Handles one animation frame, and returns when the next is wanted.
+    /// Advances playback by one animation frame, `passed_us` microseconds after the last, and returns when the next is
+    /// wanted.
     fn tick(self, passed_us: u64) -> NextFrame {
         let comparison = self.comparison.try_get_untracked().flatten();
         let ticked = self.playback.try_update_value(|own| {
@@ -319,7 +324,7 @@ impl RunState {
         if plays { self.next_frame() } else { NextFrame::Never }
     }
 
-    /// Publishes everything after a change that did not come from the animation loop.
+    /// Updates all of the page's signals after a change that did not come from the animation loop.
     fn publish_change(self) {
         self.status.update(|clock| clock.revision = clock.revision.wrapping_add(1));
         self.mark_dirty(true);
@@ -327,8 +332,8 @@ impl RunState {
         self.update_crash_report();
     }
 
-    /// Refreshes the run record that the panic screen offers. Only interventions change what it replays, so it is
-    /// skipped otherwise.
+    /// Refreshes the replayable record of the run that the error screen offers after a panic. Only interventions change
+    /// what it replays, so it is skipped otherwise.
     fn update_crash_report(self) {
         let done = self.with_playback(|playback| {
             let branch = playback.session().active_branch();
@@ -340,7 +345,7 @@ impl RunState {
         }
     }
 
-    /// Changes the playback without publishing, which the other run's `publish` does.
+    /// Applies `change` to the playback without updating the page's signals, which the other run's `publish` does.
     fn update_unpublished<T>(self, change: impl FnOnce(&mut Playback) -> T) -> Option<T> {
         self.playback.try_update_value(|playback| playback.as_mut().map(change)).flatten()
     }
@@ -361,14 +366,14 @@ impl RunState {
         self.publish_change();
     }
 
-    /// Shows the stage from another perspective.
+    /// Shows the cluster from another viewpoint: that of a node, a client or the omniscient observer.
     pub(crate) fn set_perspective(self, seen_by: SeenBy) {
         self.seen_by.set(seen_by);
         self.publish_change();
     }
 }
 
-/// The `RunState` from the context. A comparison run's stage has its own.
+/// The run's `RunState` from the Leptos context. The components that draw a comparison run get that run's.
 pub(crate) fn use_run_state() -> RunState {
     expect_context::<RunState>()
 }

@@ -14,6 +14,7 @@ use batch::{Batch, ScenarioListing};
 use results::Results;
 use run_form::RunForm;
 
+/// The batch runner page, which runs scenarios with many seeds and lists the results. `query` holds the URL parameters.
 #[component]
 pub(crate) fn RunsPage(query: Query) -> impl IntoView {
     let batch = Batch::new();

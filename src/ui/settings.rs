@@ -17,7 +17,8 @@ use pacelc_map::PacelcMap;
 use presets::Presets;
 use run_again::run_again;
 
-/// How many sections precede the PACELC class, which puts it in the third column of a wide window.
+/// How many sections of the settings panel precede the PACELC controls, which puts those in the third column of a wide
+/// window.
 const SECTIONS_BEFORE_CLASS: usize = 2;
 
 /// The settings as entered, with their errors.
@@ -31,6 +32,7 @@ struct SettingsDraft {
     is_replaying: RwSignal<bool>,
 }
 
+/// The panel for editing the run's settings and switching off safety rules. Each change replays the run.
 #[component]
 pub(crate) fn SettingsPanel() -> impl IntoView {
     let run_state = use_run_state();
@@ -101,7 +103,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
     }
 }
 
-/// Settings that belong together. What they mean is shown on demand.
+/// A titled group of settings, with a button that reveals their explanations.
 #[component]
 fn SettingsSection(title: &'static str, settings: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
     let explains = RwSignal::new(false);
@@ -123,6 +125,7 @@ fn SettingsSection(title: &'static str, settings: Vec<SettingField>, draft: Sett
     }
 }
 
+/// Renders settings as one sentence each. The two ends of a range share a sentence.
 fn rows(settings: &[SettingField], draft: SettingsDraft) -> impl IntoView + use<> {
     settings
         .chunk_by(|_, next| next.continues_phrase())
@@ -160,11 +163,12 @@ fn SettingRow(all: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
     }
 }
 
+/// The DOM ID of a setting's input element.
 fn element_id(it: SettingField) -> String {
     format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"))
 }
 
-/// The name of a rule, with spaces for underscores.
+/// The name of a setting or safety rule, with spaces for underscores.
 fn display_name(it: SettingField) -> String {
     it.name().replace('_', " ")
 }
@@ -177,6 +181,7 @@ fn strip_markup(sentence: &str) -> String {
         .replace("leader_stickiness", "leader stickiness")
 }
 
+/// The checkbox, number field or dropdown for a setting. `help` is the DOM ID of its help text.
 fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
     let (id, value) = (element_id(it), Memo::new(move |_| draft.value(it)));
     let enter = move |text: String| draft.change(Some(it), |scenario| it.set(scenario, &text));
@@ -220,11 +225,13 @@ fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
 }
 
 impl SettingsDraft {
+    /// A setting's value in the draft scenario, as the text for its input.
     fn value(self, of: SettingField) -> String {
         self.scenario.read().as_ref().map(|scenario| of.get(scenario)).unwrap_or_default()
     }
 
-    /// Applies a change, and reruns the session if the whole scenario is valid.
+    /// Applies `change` to the draft scenario, and reruns the session if the result is valid. If `change` fails, its
+    /// error is shown at `setting`.
     fn change(self, setting: Option<SettingField>, change: impl FnOnce(&mut Scenario) -> Result<(), String>) {
         if self.is_replaying.get_untracked() {
             return;
@@ -255,7 +262,8 @@ impl SettingsDraft {
         }
     }
 
-    /// Reruns the session in time slices, so that the page stays responsive, and shows the result.
+    /// Reruns the session in time slices, so that the page stays responsive, and shows the result. `changed` describes
+    /// the changed settings; without any, nothing happens.
     fn start_rerun(self, prepared: Rerun, changed: Vec<String>) {
         if changed.is_empty() {
             return;
@@ -269,7 +277,7 @@ impl SettingsDraft {
     }
 }
 
-/// A problem without the name of its setting, which is shown beside it.
+/// The message for a scenario validation error, without the name of its setting, which is shown beside it.
 fn problem_text(problem: &netsplit_session::lesson::ScenarioError) -> String {
     match problem {
         netsplit_session::lesson::ScenarioError::Value { problem, .. }

@@ -26,7 +26,7 @@ pub(crate) use open_comparison::{
 };
 use std::mem::discriminant;
 
-/// One stage, or two side by side.
+/// The cluster diagram of the main run and, if a comparison run is open, that run's diagram beside it.
 #[component]
 pub(crate) fn Stages() -> impl IntoView {
     let run_state = use_run_state();
@@ -99,6 +99,7 @@ struct Divergence {
 }
 
 impl Divergence {
+    /// The earliest time at which either run reached the first trace record that differs.
     fn at(&self) -> SimTime {
         self.difference.first.into_iter().chain(self.difference.second).min().unwrap_or_default()
     }
@@ -110,7 +111,7 @@ impl Divergence {
     }
 }
 
-/// The name of one of the two runs, and a mark if it diverged first.
+/// The name of the main run (`side` 0) or the comparison run (1), and a mark if it diverged first.
 #[component]
 fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
     let run_state = use_run_state();
@@ -152,8 +153,8 @@ fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
     }
 }
 
-/// The outcome of each request by the client on the minority side. Both stages may look the same in the end, while
-/// these differ.
+/// Lists the outcome of each request by the client on the minority side of the partition. Both runs' diagrams may look
+/// the same in the end, while these outcomes differ.
 fn isolated_client_outcomes(run_state: RunState) -> impl IntoView {
     let one = |RequestSummary { request: asked, outcome: told, status: tone }| {
         let was = (tone == ResponseStatus::Lost).then(|| view! { <s>"ok"</s> " " });
@@ -200,7 +201,7 @@ pub(crate) fn run_label(given: Option<String>, now: Option<Class>) -> String {
     given.unwrap_or_else(|| now.map_or_else(|| NO_CLASS.to_owned(), Class::as_twin))
 }
 
-/// Highlights what differed first, on each stage where it has happened.
+/// Highlights the node, client or link where the two runs first differ, in the diagram of each run that has got there.
 fn highlight_divergence(first: RunState, twin: &ComparisonRun, difference: Difference) {
     let since = twin.lesson_start.unwrap_or_default();
     for (run_state, when) in [(first, difference.first), (twin.run_state, difference.second)] {

@@ -48,7 +48,7 @@ use sheet::{HealHandle, Sheet};
 use siblings::Siblings;
 use texts::Texts;
 
-/// The stage. It fills the box that it is given.
+/// The stage: the interactive diagram of nodes, links, clients and messages. It fills the box that it is given.
 #[component]
 pub(crate) fn Stage() -> impl IntoView {
     let (run_state, mount) = (use_run_state(), use_deferred_mount());

@@ -18,8 +18,8 @@ use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 /// How long the first screen waits before offering to cut the links for the user.
 const OFFER_CUT_DELAY: Duration = Duration::from_secs(6);
 
-/// Starts narrating a run that was just opened. It plays if `plays` is set; under reduced motion it pauses at the main
-/// event.
+/// Starts narrating a run that was just opened, following the schedule `course`. It plays if `plays` is set; under
+/// reduced motion it pauses at the main event.
 pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: bool) {
     // Don't caption anything from before the story's start.
     run_state.update(|playback| playback.start_captions_at(playback.records_at_cursor()));
@@ -33,14 +33,14 @@ pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: boo
     }
 }
 
-/// Carries a story over to a rerun with other settings. The prediction isn't asked again, so playback doesn't wait for
-/// it.
+/// Carries a run's narration, with the user's progress `reader`, over to a rerun with other settings. The prediction
+/// isn't asked again, so playback doesn't wait for it.
 pub(crate) fn restore_story(run_state: RunState, reader: Option<StoryProgress>) {
     let Some(StoryProgress { schedule: course, answer, .. }) = reader else { return };
     set_story(run_state, course, Some(answer.flatten()));
 }
 
-/// Replays the story's main event, as after a change of settings.
+/// Rewinds a narrated run to the start of its story and replays the main event, as after a change of settings.
 pub(crate) fn show_event_again(run_state: RunState) {
     let Some(course) = run_state.reader.read_untracked().as_ref().map(|reader| reader.schedule) else { return };
     run_state.update(|playback| {
@@ -50,7 +50,8 @@ pub(crate) fn show_event_again(run_state: RunState) {
     continue_story(run_state);
 }
 
-/// Sets a story's pacing on both runs, and resets the user's progress in it.
+/// Applies a narration's schedule `course` to the run and any comparison run, and resets the user's progress. `answer`
+/// is the user's prediction: `None` if still to be asked, `Some(None)` if skipped.
 fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<usize>>) {
     let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
     for run_state in [Some(run_state), beside].into_iter().flatten() {
@@ -61,6 +62,7 @@ fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<u
         .set(run_state.with_playback(|playback| StoryProgress { answer, ..StoryProgress::new(course, playback) }));
 }
 
+/// The narration below the cluster diagram: a headline, a second line, what led to it, and the user's choices.
 #[component]
 pub(crate) fn NarrationPanel() -> impl IntoView {
     let run_state = use_run_state();
@@ -107,6 +109,7 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
     }
 }
 
+/// A memo of the narration (headline, detail and choices) for the current playback position and perspective.
 fn narration_memo(run_state: RunState) -> Memo<Told> {
     let first = Memo::new(move |before: Option<&IntroStory>| {
         let frame = run_state.frame.get();
@@ -191,6 +194,7 @@ fn client_name(run_state: RunState, client: ClientId) -> String {
     frame.clients.iter().find(|it| it.id == client).map_or_else(|| client.to_string(), |client| client.name.clone())
 }
 
+/// The button or link for a choice that the narration offers, such as predicting, skipping ahead or healing.
 fn choice_button(run_state: RunState, choice: StoryChoice) -> AnyView {
     match choice {
         StoryChoice::Intro(action) => action_button(run_state, action),
@@ -209,13 +213,13 @@ fn choice_button(run_state: RunState, choice: StoryChoice) -> AnyView {
     }
 }
 
-/// Seeks to a moment of the story, and pauses there if it asks for a prediction.
+/// Seeks to a time in a narrated run, and pauses there if the user is asked to predict the outcome.
 fn skip_to(run_state: RunState, to: SimTime) {
     run_state.update(|playback| playback.seek(to));
     if run_state.hides_after() == Some(to) { run_state.pause() } else { continue_story(run_state) }
 }
 
-/// Answers the prediction question, or skips it if `answer` is `None`.
+/// Answers the narration's question about what will happen with the choice at index `answer`, or skips it if `None`.
 fn answer_prediction(run_state: RunState, answer: Option<usize>) {
     let (people, scenario) = (run_state.frame.read_untracked().clients.len(), run_state.scenario());
     let bet = scenario.as_ref().and_then(|scenario| scenario.story.bet.as_ref());
@@ -227,6 +231,7 @@ fn answer_prediction(run_state: RunState, answer: Option<usize>) {
     continue_story(run_state);
 }
 
+/// Heals the partition in a narrated run, extends the narration to cover that, and resumes playback.
 fn heal_and_continue(run_state: RunState) {
     let (people, reader) = (run_state.frame.read_untracked().clients.len(), run_state.reader.get_untracked());
     heal_commands(people).iter().for_each(|command| run_state.apply(command));

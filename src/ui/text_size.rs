@@ -25,7 +25,7 @@ pub(crate) fn resize(change: impl FnOnce()) {
     }
 }
 
-/// A property of the root element as the styles have it now; empty if it has none.
+/// The computed value of a CSS property of the root element; empty if it has none.
 pub(crate) fn root_style(name: &str) -> String {
     let style = document().document_element().and_then(|root| window().get_computed_style(&root).ok().flatten());
     style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
@@ -48,6 +48,7 @@ fn scale_media_rules(rules: &CssRuleList, by: f64) {
     }
 }
 
+/// The rules nested inside a CSS rule, such as an `@media` block, if it can have any.
 fn nested_rules(rule: &CssRule) -> Option<CssRuleList> {
     js_sys::Reflect::get(rule, &JsValue::from_str("cssRules")).ok()?.dyn_into().ok()
 }

@@ -13,7 +13,7 @@ use super::text_size::root_style;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Ruler(pub(crate) f32);
 
-/// The page's font, and a canvas that is never shown.
+/// The page's font, and an off-screen canvas for measuring text in it.
 struct MeasuringCanvas {
     context: CanvasRenderingContext2d,
     font_family: String,
@@ -32,14 +32,17 @@ impl MeasuringCanvas {
 }
 
 impl Ruler {
+    /// The width of a text in the regular weight, in pixels.
     pub(crate) fn plain_width(self, text: &str) -> f32 {
         self.measure(text, "")
     }
 
+    /// The width of a text in bold, in pixels.
     pub(crate) fn bold_width(self, text: &str) -> f32 {
         self.measure(text, "bold ")
     }
 
+    /// The width of a text in pixels. `weight` is the prefix of the CSS font: `"bold "` or empty.
     #[expect(clippy::disallowed_types, reason = "the page's fonts are found once, and are no part of any run")]
     fn measure(self, text: &str, weight: &'static str) -> f32 {
         thread_local! {

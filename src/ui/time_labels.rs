@@ -3,7 +3,7 @@
 pub(crate) use netsplit_view::describe::{format_duration, format_time};
 use netsplit_view::pace::Speed;
 
-/// A speed: "story", "1/30 ×", "1/1.3 ×", "2 ×".
+/// Formats a playback speed: "story" for automatic pacing, or a factor such as "1/30 ×", "1/1.3 ×" or "2 ×".
 pub(crate) fn speed(speed: Speed) -> String {
     let Speed::Fixed(rate) = speed else { return "story".to_owned() };
     match rate.sim_time_per_second().0 {

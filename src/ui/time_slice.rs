@@ -16,6 +16,7 @@ pub(crate) struct TimeSlice {
 }
 
 impl TimeSlice {
+    /// Starts a slice of `SLICE_MS`, after which a long computation should yield to the browser.
     pub(crate) fn start() -> TimeSlice {
         TimeSlice { deadline_ms: now() + SLICE_MS }
     }

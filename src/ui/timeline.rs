@@ -15,15 +15,16 @@ use crate::ui::time_slice::now;
 use crate::ui::tools::ToolsButton;
 pub(crate) use scrubber::{Slider, Viewport};
 
-/// The least time between two drawings while the run plays, in milliseconds.
+/// The minimum time between two redraws of the timeline while the run plays, in milliseconds.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
 
-/// The height of a label.
+/// The height of a client response's label on the timeline, in pixels.
 const LABEL_HEIGHT: f64 = 20.0;
 
 /// Below this width, the timeline uses its compact layout for phones.
 const COMPACT_WIDTH: f64 = 560.0;
 
+/// The playback bar: buttons for tools, undo, lesson steps, play and speed, and the timeline slider.
 #[component]
 pub(crate) fn PlaybackBar() -> impl IntoView {
     view! {
@@ -42,7 +43,7 @@ pub(crate) fn PlaybackBar() -> impl IntoView {
     }
 }
 
-/// The run's timeline, kept up to date.
+/// A signal with the laid-out timeline of the run, recomputed when its content or the slider's width changes.
 fn track_timeline(run_state: RunState, slider: Slider) -> RwSignal<Timeline> {
     let mount = use_deferred_mount();
     let cable = RwSignal::new(Timeline::default());
@@ -129,7 +130,8 @@ fn TimelineView() -> impl IntoView {
     }
 }
 
-/// Draws the strands that show the nodes' values, and the names of the clients whose responses appear above and below.
+/// Draws the timeline's strands (lines coloured by the nodes' values), and the names of the clients whose responses
+/// appear above and below.
 fn strand_paths(cable: &Timeline) -> impl IntoView + use<> {
     let thickness = format!("{:.1}", cable.thickness);
     let paths = cable.strands.iter().map(|strand| {
@@ -146,7 +148,7 @@ fn strand_paths(cable: &Timeline) -> impl IntoView + use<> {
     )
 }
 
-/// The partitions and the open-question marker, which aren't dimmed beyond the playhead.
+/// Draws the timeline's partition periods and the "?" of an open question, which aren't dimmed beyond the playhead.
 fn overlay(cable: &Timeline) -> impl IntoView + use<> {
     let cuts = cable.partitions.iter().map(|(from, until)| {
         view! { <rect class="torn" x=*from width=(until - from).max(0.0) height="100%"></rect> }
@@ -158,7 +160,8 @@ fn overlay(cable: &Timeline) -> impl IntoView + use<> {
     (cuts.collect_view(), question)
 }
 
-/// A response on the timeline. It remains the same element as the timeline grows.
+/// The label of a client's response `answer` on the timeline `cable`. It remains the same element as the timeline
+/// grows.
 #[component]
 fn ResponseLabelView(cable: RwSignal<Timeline>, answer: ResponseMarker) -> impl IntoView {
     let op = answer.op;
@@ -182,7 +185,7 @@ fn ResponseLabelView(cable: RwSignal<Timeline>, answer: ResponseMarker) -> impl 
     }
 }
 
-/// A text in a rounded frame.
+/// An SVG label in a rounded frame. `place` reactively returns its left edge, top edge and width.
 pub(crate) fn pill(place: impl Fn() -> (f64, f64, f64) + Copy + Send + Sync + 'static, text: String) -> impl IntoView {
     view! {
         <rect x=move || place().0 y=move || place().1 width=move || place().2 height=LABEL_HEIGHT rx=LABEL_HEIGHT / 2.0></rect>
@@ -200,7 +203,7 @@ fn axis_label(run_state: RunState, word: AxisLabel) -> impl IntoView {
     view! { <span class=class style:left=format!("{:.1}px", word.x)>{number} {word.text}</span> }
 }
 
-/// The upper edges of the labels above and below.
+/// The y coordinates of the top edges of the two rows of response labels, above and below the timeline.
 fn label_row_tops(size: TimelineSize) -> [f64; 2] {
     if size.is_compact { [6.0, 78.0] } else { [1.0, 87.0] }
 }

@@ -42,6 +42,8 @@ pub(crate) fn ToolsButton() -> impl IntoView {
     }
 }
 
+/// The toolbar: buttons that choose what the pointer does (cut, crash, freeze, skew a clock, write), and that partition
+/// or heal the network.
 #[component]
 pub(crate) fn Tools() -> impl IntoView {
     let run_state = use_run_state();

@@ -123,7 +123,7 @@ impl Query {
         self.page.as_deref() == Some("interview")
     }
 
-    /// Whether the address asks for nothing else than the first screen.
+    /// Whether the URL names no page, lesson, scenario or run, so that the home page's intro is shown.
     pub(crate) fn is_first_screen(&self) -> bool {
         let asks = [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some);
         !asks
@@ -132,6 +132,7 @@ impl Query {
             && matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
     }
 
+    /// The top-level page that these URL parameters lead to.
     pub(crate) fn route(&self) -> Route {
         match self.page.as_deref() {
             Some("runs") => Route::Runs,
@@ -145,7 +146,7 @@ impl Query {
         }
     }
 
-    /// Which of the runs that a step compares, from 0.
+    /// The `option` parameter as a zero-based index: which of the runs that a lesson step compares to show.
     pub(crate) fn option(&self) -> Option<usize> {
         self.option.as_ref()?.trim().parse::<usize>().ok()?.checked_sub(1)
     }
@@ -173,9 +174,10 @@ impl Query {
     }
 }
 
-/// How many characters of an invalid value are repeated.
+/// How many characters of an invalid URL parameter's value an error message quotes.
 const MAX_ECHOED_CHARS: usize = 40;
 
+/// Truncates an invalid parameter value to `MAX_ECHOED_CHARS`, for quoting in an error message.
 fn shortened(text: &str) -> String {
     text.chars().take(MAX_ECHOED_CHARS).collect()
 }

@@ -51,7 +51,7 @@ pub enum BadPattern {
 }
 
 impl BadPattern {
-    /// Its name in the paper.
+    /// The pattern's name in Bouajjani et al., "On Verifying Causal Consistency".
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -96,7 +96,7 @@ impl fmt::Display for BadPattern {
     }
 }
 
-/// The result of a search for bad patterns.
+/// The result of checking a history for causal consistency by searching it for the patterns that violate it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Causality {
     /// The bad pattern that was found, with its operations: first the reads that reveal it, then the others.
@@ -141,7 +141,8 @@ impl Causality {
         }
     }
 
-    /// The result as a verdict. A violation names the read, and the other operations of the pattern.
+    /// The result of the causal consistency check as a verdict. A violation names the offending read, and the other
+    /// operations of the pattern.
     #[must_use]
     pub fn verdict(&self, observed: &Observed) -> Verdict {
         let Some((_, ops)) = &self.broken else {

@@ -56,7 +56,7 @@ words! {
 }
 
 impl Consistency {
-    /// All guarantees in their order.
+    /// All consistency models, in declaration order.
     pub const ALL: [Self; Self::WORDS.len()] = {
         let mut all = [Self::Linearizable; Self::WORDS.len()];
         let mut at = 0;
@@ -67,7 +67,7 @@ impl Consistency {
         all
     };
 
-    /// Checks a history. Without operations, the verdict is undecided.
+    /// Checks a history against this consistency model. Without operations, the verdict is undecided.
     #[must_use]
     pub fn check(self, observed: &Observed, setup: &Setup) -> Verdict {
         if observed.ops().is_empty() {

@@ -35,11 +35,13 @@ pub fn convergence(observed: &Observed, setup: &Setup) -> Verdict {
     }
 }
 
+/// Whether an operation may have changed its key: it is not a read, didn't fail, and isn't a mismatched
+/// compare-and-set.
 fn is_write(op: &ObservedOp) -> bool {
     op.ask != OpRequest::Read && !op.has_failed() && op.response() != Some(&OpResponse::Mismatch)
 }
 
-/// Checks one key. Returns the first read that differs from the others, if there is one.
+/// Checks that the reads of one key agree once its writes have settled. Returns the first read that differs, if any.
 fn check_key(observed: &Observed, object: &KeyOps<'_>, setup: &Setup) -> Result<Option<Violation>, Undecided> {
     let ops = || object.ops.iter().map(|&at| (at, &observed.ops()[at]));
     let mut last = None;
@@ -63,7 +65,8 @@ fn check_key(observed: &Observed, object: &KeyOps<'_>, setup: &Setup) -> Result<
     Ok(odd.and_then(|&(returned, operation, _)| Some(Violation { operation, event: returned?, against: vec![*one] })))
 }
 
-/// Whether a read that began at event `began` started at least the settling time after the last write ended.
+/// Whether a read invoked at event `began` started at least the settling time after event `last`, the end of the key's
+/// last write (`None` if it has no writes).
 fn is_late_enough(observed: &Observed, last: Option<usize>, began: usize, setup: &Setup) -> Result<bool, Undecided> {
     let Some(last) = last.filter(|_| !setup.settle.is_zero()) else { return Ok(true) };
     match (observed.time(last), observed.time(began)) {
@@ -72,7 +75,7 @@ fn is_late_enough(observed: &Observed, last: Option<usize>, began: usize, setup:
     }
 }
 
-/// The siblings as a set, in the model's canonical form.
+/// A read's value, or its concurrent sibling values, as a set in the model's canonical form.
 fn canonical(value: &Datum, setup: &Setup) -> BTreeSet<Datum> {
     value.alternatives().iter().map(|one| setup.model.canonical(one)).collect()
 }

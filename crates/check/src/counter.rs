@@ -42,6 +42,7 @@ pub struct LiveCounters {
     events: usize,
 }
 
+/// A counter operation that has been invoked but hasn't completed.
 #[derive(Clone, Debug)]
 struct PendingCounterOp {
     op: ObservedOp,
@@ -62,6 +63,7 @@ impl Sums {
         self.negative = self.negative.saturating_add(amount.min(0));
     }
 
+    /// Takes back an earlier addition of `amount`.
     fn retract(&mut self, amount: i128) {
         self.positive = self.positive.saturating_sub(amount.max(0));
         self.negative = self.negative.saturating_sub(amount.min(0));
@@ -85,6 +87,7 @@ struct Counter {
     violation: Option<Violation>,
 }
 
+/// A counter's value as an integer. An absent key counts as 0; `None` for anything else that isn't an integer.
 fn as_number(value: &Datum) -> Option<i128> {
     match value {
         Datum::Nil => Some(0),
@@ -93,8 +96,9 @@ fn as_number(value: &Datum) -> Option<i128> {
     }
 }
 
-/// Checks a complete history. A violation names the first read out of its bounds. Keys that are not counters are skipped; if
-/// there are any and nothing else is wrong, the verdict is undecided.
+/// Checks that every counter read in a complete history lies between the additions that must and those that may have
+/// taken effect. A violation names the first read out of its bounds. Keys that are not counters are skipped; if there
+/// are any and nothing else is wrong, the verdict is undecided.
 #[must_use]
 pub fn counter_bounds(observed: &Observed, setup: &Setup) -> LiveCounters {
     let mut live = LiveCounters::new(setup.clone());
@@ -159,6 +163,8 @@ impl LiveCounters {
         })
     }
 
+    /// Feeds event number `event` of a history to the checker: the invocation of operation `op` or, if `is_end`, its
+    /// end.
     fn replay_event(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
         let seen = &observed.ops()[op];
         match &seen.end {
@@ -188,10 +194,12 @@ impl LiveCounters {
 }
 
 impl Counter {
+    /// Whether the key is used as a counter: it starts as a number or absent, and is only read and added to.
     fn is_counter(&self) -> bool {
         !self.has_other_ops && self.initial.is_some()
     }
 
+    /// Computes the bounds for read `op`, which ended at `event`, checks its value against them, and stores it.
     fn record_read(&mut self, op: usize, open: &PendingCounterOp, event: usize) {
         let (Some(value), Some(initial)) = (open.op.value_read(), self.initial) else { return };
         let lower = initial.saturating_add(open.acknowledged.positive).saturating_add(self.possible.negative);
@@ -203,13 +211,15 @@ impl Counter {
         self.ends.push(event);
     }
 
+    /// Records a violation at `event` if the read's value is out of its bounds, unless the key already has one.
     fn check_bounds(&mut self, read: &CounterRead, event: usize) {
         if !read.is_within() && self.violation.is_none() {
             self.violation = Some(Violation { operation: read.op, event, against: Vec::new() });
         }
     }
 
-    /// Removes a failed addition, also from the bounds of the reads that ended while it was pending.
+    /// Removes an addition that was invoked at event `begun` and failed at `event`, also from the bounds of the reads
+    /// that ended while it was pending.
     fn retract(&mut self, amount: i128, begun: usize, event: usize) {
         self.possible.retract(amount);
         for at in

@@ -9,8 +9,10 @@ use netsplit_sim::sim::{NodeStatus, Outcome, Tally};
 use super::consistency::Consistency;
 use super::verdict::Verdict;
 
-/// The facts that checkers and claims may use.
+/// Protocol-independent queries about a cluster's current state and its clients' history. Checkers and a scenario's
+/// claims (its assertions) use them.
 pub trait Facts {
+    /// The ids of all nodes in the cluster.
     fn nodes(&self) -> Vec<NodeId>;
     /// Whether a node's process is up, paused or down.
     fn status(&self, node: NodeId) -> Option<NodeStatus>;
@@ -20,7 +22,7 @@ pub trait Facts {
     fn values(&self, node: NodeId, key: &Key) -> Option<Vec<Value>>;
     /// How many hinted writes a process keeps for unreachable replicas; `None` if it is down.
     fn hints(&self, node: NodeId) -> Option<u64>;
-    /// The outcomes so far of one client's operations, or of all clients'.
+    /// How many operations were invoked, succeeded, failed or ended unknown: of one client, or of all if `None`.
     fn tally(&self, client: Option<ClientId>) -> Tally;
     /// The outcome of a client's last operation.
     fn last_outcome(&self, client: ClientId) -> Option<&Outcome>;

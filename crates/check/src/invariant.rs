@@ -235,7 +235,7 @@ invariants! {
 }
 
 impl Invariant {
-    /// Whether it belongs to Raft, which has leaders and terms.
+    /// Whether this is one of Raft's invariants, which involve leaders and terms.
     #[must_use]
     pub const fn is_about_leaders(self) -> bool {
         self.id().as_bytes()[0] == b'R'
@@ -291,7 +291,8 @@ impl ViolationLog {
         self.violated_mask & invariant.bit() != 0
     }
 
-    /// Reports a violation unless `holds`. The message is built only for the first violation of an invariant.
+    /// Reports a violation unless `holds`. `seen` builds its description, and is called only for an invariant's first
+    /// violation.
     #[doc(hidden)]
     pub fn require(&mut self, holds: bool, invariant: Invariant, seen: impl FnOnce() -> String) {
         if !holds && !self.is_broken(invariant) {
@@ -300,15 +301,17 @@ impl ViolationLog {
         }
     }
 
+    /// The first violation of each invariant, in the order of detection.
     #[doc(hidden)]
     pub fn broken(&self) -> &[InvariantBroken] {
         &self.broken
     }
 }
 
-/// The monitors of one protocol family. They must see every state in order, from the first.
+/// The invariant checkers of one protocol family, such as Raft. They must see every state of a run in order, from the
+/// first.
 pub trait Monitors<P: Protocol>: Clone + Debug + Default {
-    /// Checks the cluster after an event.
+    /// Checks the invariants against the cluster's state after an event, and records any violations.
     fn see(&mut self, world: &World<P>);
 
     /// The first violation of each invariant, in the order in which they were seen.

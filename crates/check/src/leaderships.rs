@@ -16,7 +16,7 @@ pub struct LeadershipPeriod {
     pub until: Option<SimTime>,
 }
 
-/// Records all leaderships. It must see every state in order.
+/// Records which node was leader in which term, and for how long. It must see every state of a run in order.
 #[derive(Clone, Debug, Default)]
 pub struct Leaderships {
     all: Vec<LeadershipPeriod>,
@@ -25,7 +25,7 @@ pub struct Leaderships {
 }
 
 impl Leaderships {
-    /// Records what has changed in the state at time `now`.
+    /// Ends and begins periods of leadership according to the nodes' roles at time `now`, as `facts` reports them.
     pub fn observe(&mut self, now: SimTime, facts: &dyn Facts) {
         let leads = |node: NodeId| {
             facts.observation(node).filter(|seen| seen.role == Role::Leader).map(|seen| (node, seen.epoch))

@@ -44,10 +44,12 @@ pub fn linearizable(observed: &Observed, setup: &Setup) -> Verdict<Vec<usize>> {
     }
 }
 
+/// Searches for a linearization of all operations on one key.
 fn check_object(observed: &Observed, object: &KeyOps<'_>, setup: &Setup) -> SearchResult {
     search_prefix(observed, object, setup, observed.len())
 }
 
+/// Searches for a linearization of one key's operations within the first `events` events of the history.
 fn search_prefix(observed: &Observed, object: &KeyOps<'_>, setup: &Setup, events: usize) -> SearchResult {
     let ops = object.ops.iter().filter_map(|&id| {
         let op = search_op(&observed.ops()[id], setup.model, events)?;
@@ -94,6 +96,7 @@ fn first_violating_event(observed: &Observed, object: &KeyOps<'_>, setup: &Setup
     ends[high]
 }
 
+/// The index of the key's operation that ends at this event. Panics if there is none.
 fn op_ending_at(observed: &Observed, object: &KeyOps<'_>, event: usize) -> usize {
     let ends_here = |&&op: &&usize| observed.ops()[op].end.as_ref().is_some_and(|(at, _)| *at == event);
     *object.ops.iter().find(ends_here).expect("the event is the end of one of the operations")

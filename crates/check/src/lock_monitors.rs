@@ -10,6 +10,7 @@ use netsplit_sim::sim::{Command, Kind, Outcome, Payload, TraceRecord, World};
 
 use super::invariant::{Invariant, ViolationLog};
 
+/// Checks the lock invariants during a run: tokens grow, stale tokens are rejected, and leases don't overlap.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct LockMonitors {
@@ -29,7 +30,7 @@ pub struct LockMonitors {
 }
 
 impl LockMonitors {
-    /// Checks the cluster after an event, with its new records.
+    /// Checks the lock invariants after an event, given the trace `records` that it added. Violations go to `report`.
     #[doc(hidden)]
     pub fn check<P: Protocol>(&mut self, world: &World<P>, records: &[TraceRecord<P>], report: &mut ViolationLog) {
         let Some(terms) = P::locks(world.protocol()) else { return };
@@ -49,6 +50,8 @@ impl LockMonitors {
         }
     }
 
+    /// Tracks lock operations and clock faults in one trace record, and reports fencing token violations. `terms` is
+    /// the lock service's configuration.
     fn check_record<P: Protocol>(&mut self, record: &TraceRecord<P>, terms: LockPolicy, report: &mut ViolationLog) {
         match &record.kind {
             Kind::Command(command) => self.has_clock_fault |= breaks_clock_assumptions(command, terms),

@@ -52,7 +52,7 @@ pub fn fenced(observed: &Observed) -> Verdict {
     }
 }
 
-/// The token of an acknowledged acquisition or save.
+/// The fencing token of an acknowledged lock acquisition, or of an acknowledged save under a lock.
 fn token(op: &ObservedOp) -> Option<i128> {
     match (&op.ask, op.response()?) {
         (OpRequest::Acquire, OpResponse::Value(Datum::Int(token))) | (OpRequest::Save(token), _) => Some(*token),

@@ -79,6 +79,7 @@ impl LostWrites {
     }
 }
 
+/// Whether an operation counts as a write: anything but a read or a compare-and-set that didn't match.
 fn makes_a_change(op: &ObservedOp) -> bool {
     !matches!((&op.ask, op.response()), (OpRequest::Read, _) | (_, Some(OpResponse::Mismatch)))
 }

@@ -6,8 +6,9 @@ use std::sync::Arc;
 
 use super::observed::{Access, Datum, OpRequest, OpResponse};
 
-/// A kind of object. All kinds are one universal object that holds a [`Datum`]; a kind says which operations the object has,
-/// what it holds at the start, and which values are equal.
+/// The sequential specification that a history is checked against: a register, a set, a mutex and so on. All kinds are
+/// one universal object that holds a `Datum`; a kind says which operations the object has, what it holds at the start,
+/// and which values are equal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Model {
     /// One value with all of the simulator's operations: read, write, cas, append, add, delete, and those of sets.
@@ -38,7 +39,7 @@ impl Model {
         }
     }
 
-    /// The value that represents all those that are equal to this one.
+    /// Normalizes a value, so that values which this model treats as equal compare equal: a set is sorted, for example.
     #[must_use]
     pub fn canonical(self, value: &Datum) -> Datum {
         match self {
@@ -129,7 +130,8 @@ impl ModelOp {
         }
     }
 
-    /// Whether it is possible in every state and always leads to the same one, so that nothing of the earlier state remains.
+    /// Whether it is a blind write: possible in every state and always leading to the same one, so that nothing of the
+    /// earlier state remains.
     pub(super) fn is_blind(&self) -> bool {
         matches!(self.request, OpRequest::Write(_) | OpRequest::Delete)
     }
@@ -155,6 +157,7 @@ pub(super) fn is_prefix(start: &Datum, whole: &Datum) -> bool {
     }
 }
 
+/// The text or list with `element` appended; `None` if the types don't fit.
 fn apply_append(state: &Datum, element: &Datum) -> Option<Datum> {
     match (state, element) {
         (Datum::Nil, Datum::Text(_)) => Some(element.clone()),
@@ -165,6 +168,7 @@ fn apply_append(state: &Datum, element: &Datum) -> Option<Datum> {
     }
 }
 
+/// The number plus `amount`, where an absent value counts as 0; `None` on overflow or if it isn't an integer.
 fn apply_add(state: &Datum, amount: i128) -> Option<Datum> {
     match state {
         Datum::Nil => Some(Datum::Int(amount)),
@@ -192,16 +196,19 @@ fn has_duplicates(value: &Datum) -> bool {
     matches!((value, set_of(value)), (Datum::List(all), Datum::List(once)) if all.len() != once.len())
 }
 
+/// The set `state` with `member` added; `None` if the state isn't a set.
 fn apply_include(state: &Datum, member: &Datum) -> Option<Datum> {
     let Datum::List(list) = set_of(state) else { return None };
     Some(set_of(&Datum::list(list.iter().chain([member]).cloned())))
 }
 
+/// The set `state` with `member` removed; `None` if the state isn't a set.
 fn apply_exclude(state: &Datum, member: &Datum) -> Option<Datum> {
     let Datum::List(list) = set_of(state) else { return None };
     Some(Datum::list(list.iter().filter(|other| *other != member).cloned()))
 }
 
+/// The map of registers after a transaction's reads and writes; `None` if a read doesn't match the state.
 fn apply_transaction(state: &Datum, accesses: &[Access]) -> Option<Datum> {
     let Datum::Map(entries) = state else { return None };
     let mut registers = entries.to_vec();

@@ -31,12 +31,12 @@ impl RegisterLevel {
     pub const ALL: [Self; 3] = [Self::Safe, Self::Regular, Self::Atomic];
 }
 
-/// Checks whether the registers of a history have a level.
+/// Checks whether the keys of a history behave as safe, regular or atomic registers, as `level` says.
 ///
-/// `Safe` and `Regular` are decided exactly, each read by itself, even if values repeat: some write of the value must explain
-/// the read. Of several siblings, one that is explained is enough. A compare-and-set that matched is both a read and a write.
-/// A violation names the first wrong read, and the write that it missed. A key's reads count until its first
-/// non-register operation begins; if there is one and nothing is wrong, the verdict is undecided.
+/// `Safe` and `Regular` are decided exactly, each read by itself, even if values repeat: some write of the value must
+/// explain the read. Of several siblings, one that is explained is enough. A compare-and-set that matched is both a
+/// read and a write. A violation names the first wrong read, and the write that it missed. A key's reads count until
+/// its first non-register operation begins; if there is one and nothing is wrong, the verdict is undecided.
 #[must_use]
 pub fn register(observed: &Observed, level: RegisterLevel, setup: &Setup) -> Verdict {
     match level {

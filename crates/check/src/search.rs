@@ -20,7 +20,7 @@ pub(super) use problem::{SearchInput, SearchOp};
 
 use super::model::is_prefix;
 
-/// The result of a search.
+/// The result of searching for an order of operations that explains a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum SearchResult {
     /// An order, by the ids that the caller gave the operations.
@@ -36,10 +36,12 @@ pub(super) enum SearchResult {
     OutOfBudget,
 }
 
-/// How many upcoming mandatory operations per lane are checked for a required state that can no longer arise.
+/// For pruning: how many upcoming completed operations of each lane (a group ordered by real time) are checked for
+/// needing a state that can no longer arise.
 const LOOKAHEAD: usize = 6;
 
-/// Searches for an order within a step budget. A step is one configuration, or one operation tried in it.
+/// Searches for an order of the operations that explains all responses, within a step budget. A step is one search
+/// state visited, or one operation tried in it.
 pub(super) fn search(task: &SearchInput, budget: u64) -> SearchResult {
     let mut search = Search::new(task);
     loop {
@@ -98,7 +100,7 @@ struct Search {
     stuck: u32,
 }
 
-/// A configuration in which several operations are possible.
+/// A backtracking point of the depth-first search: a state in which several operations could come next.
 struct Frame {
     /// The length of the trail.
     mark: usize,
@@ -153,6 +155,7 @@ impl Search {
         &self.problem.ops[at as usize]
     }
 
+    /// Whether operation `at` is already in the order being built.
     fn is_done(&self, at: u32) -> bool {
         let mandatory = self.problem.mandatory as u32;
         let (words, at) = if at < mandatory { (&self.done, at) } else { (&self.done_optional, at - mandatory) };
@@ -160,6 +163,7 @@ impl Search {
         words[word] & mask != 0
     }
 
+    /// Flips the bit that says whether operation `at` is in the order being built.
     fn toggle_done(&mut self, at: u32) {
         let mandatory = self.problem.mandatory as u32;
         let (words, at) = if at < mandatory { (&mut self.done, at) } else { (&mut self.done_optional, at - mandatory) };
@@ -180,6 +184,7 @@ impl Search {
         }
     }
 
+    /// Backtracks: undoes the latest operations until the order being built has only `mark` of them.
     fn undo_to(&mut self, mark: usize) {
         while self.trail.len() > mark {
             let (at, before) = self.trail.pop().expect("the trail is longer than the mark");
@@ -194,7 +199,8 @@ impl Search {
         }
     }
 
-    /// The next operation of a lane must begin before this event, or it would overtake an operation that ended before it began.
+    /// The earliest completion event among the unordered operations of a lane (a group ordered by real time). The
+    /// lane's next operation must begin before it, or it would overtake one that ended before it began.
     fn bound(&self, lane: usize) -> u32 {
         self.ends.first(lane).map_or(NEVER, |at| self.op(at).returned)
     }
@@ -206,7 +212,7 @@ impl Search {
         self.problem.states.step(self.state[object], action)
     }
 
-    /// Does all read-only operations that are possible.
+    /// Appends to the order all read-only operations that are possible in the current state; they need no backtracking.
     fn apply_read_only_ops(&mut self) {
         for lane in 0..self.lanes {
             let mut bound = self.bound(lane);
@@ -239,7 +245,7 @@ impl Search {
         }
     }
 
-    /// Whether the search has not visited this configuration yet.
+    /// Records the current search state (operations done and object values), and returns whether it is yet unvisited.
     fn is_new(&mut self) -> bool {
         self.key.clear();
         for pair in self.state.chunks(2) {
@@ -257,7 +263,8 @@ impl Search {
         self.memo.insert(&self.key, &self.done_optional)
     }
 
-    /// Whether the next operations of each lane can still get the states that they need. If not, prune the configuration.
+    /// Whether the next few operations of each lane (a group ordered by real time) can still get the values that they
+    /// need. If not, this branch of the search is pruned.
     fn is_feasible(&self) -> bool {
         (0..self.lanes).all(|lane| {
             let ends = std::iter::successors(self.ends.first(lane), |&at| self.ends.after(at));
@@ -265,6 +272,7 @@ impl Search {
         })
     }
 
+    /// Whether the value that operation `at` must see is current, or can still be produced by a write or by appends.
     fn can_reach_required_state(&self, at: u32) -> bool {
         let op = self.op(at);
         let Some((need, place)) = op.required else { return true };
@@ -313,7 +321,7 @@ impl Search {
         self.frames.push(Frame { mark: self.trail.len(), first });
     }
 
-    /// Backtracks to the last configuration with an untried choice, and takes it.
+    /// Backtracks to the last search state with an untried operation, and performs it. False if none is left.
     fn next_choice(&mut self) -> bool {
         while let Some(&Frame { mark, first }) = self.frames.last() {
             self.undo_to(mark);

@@ -59,7 +59,7 @@ pub fn session_guarantee(observed: &Observed, guarantee: Guarantee, setup: &Setu
     }
 }
 
-/// The findings of a check.
+/// What the check of a session guarantee has found: its earliest violation, and whether any read was ambiguous.
 struct SessionFindings {
     first: Option<Violation>,
     /// Whether several writes can explain some read.
@@ -67,7 +67,7 @@ struct SessionFindings {
 }
 
 impl SessionFindings {
-    /// Adds a violation. Keeps only the one that ended first.
+    /// Adds a violation by `operation` at `event`, which contradicts the operations `against`. Keeps only the earliest.
     fn add(&mut self, operation: usize, event: usize, against: Vec<usize>) {
         if self.first.as_ref().is_none_or(|first| event < first.event) {
             self.first = Some(Violation { operation, event, against });

@@ -14,7 +14,7 @@ use super::verdict::{Undecided, Verdict, Violation};
 /// An element: the key of its set, and its value.
 pub type SetMember = (Option<Arc<str>>, Datum);
 
-/// The outcomes of all elements that clients tried to add.
+/// The result of Jepsen's set-full check: what became of every element that clients tried to add to a set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SetFull {
     /// The stable elements: from some point on, every read shows them.
@@ -31,7 +31,7 @@ pub struct SetFull {
     pub undecided: Option<Undecided>,
 }
 
-/// A stable or lost element.
+/// A set element that ended up stable (always read) or lost, with the operations that show it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ElementOutcome {
     pub member: SetMember,
@@ -49,7 +49,7 @@ pub struct ElementOutcome {
     pub latency: Option<SimDuration>,
 }
 
-/// An element while the history is replayed.
+/// What is known of a set element while the history is replayed: when it was first known, last seen and last missed.
 struct ElementState {
     /// The operation that made it known, and the event at which it did.
     known: Option<(usize, usize)>,
@@ -85,6 +85,7 @@ pub fn set_full(observed: &Observed, setup: &Setup) -> SetFull {
 }
 
 impl SetFull {
+    /// Replays the operations on one set and records each added element as stable, lost or never read.
     fn check_set(&mut self, observed: &Observed, object: &KeyOps<'_>, initial: &Datum) {
         let op = |at: usize| &observed.ops()[at];
         let mut events: Vec<(usize, usize)> = object.ops.iter().map(|&at| (op(at).invoked, at)).collect();
@@ -122,6 +123,8 @@ impl SetFull {
         }
     }
 
+    /// Notes which elements read number `at`, which ended at `event`, showed or missed, and any duplicated or
+    /// unexpected ones. `left_out` has the elements that aren't checked.
     fn record_read(
         &mut self,
         at: usize,
@@ -160,6 +163,7 @@ impl SetFull {
         }
     }
 
+    /// Records a set element as stable, lost or never read, from the last reads that showed and missed it.
     fn classify(&mut self, observed: &Observed, member: SetMember, element: &ElementState) {
         let ElementState { known, present, absent } = *element;
         let outcome = |(op, event): (usize, usize), (_, last): (usize, usize), other: Option<(usize, usize)>| {
@@ -216,6 +220,7 @@ impl SetFull {
     }
 }
 
+/// The elements of a list; none for any other value.
 fn members(value: &Datum) -> impl Iterator<Item = &Datum> {
     match value {
         Datum::List(list) => list.iter(),

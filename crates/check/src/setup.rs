@@ -9,7 +9,7 @@ use super::model::Model;
 use super::observed::{Datum, Observed, ObservedOp};
 use super::search::SearchOp;
 
-/// How to check a history.
+/// A history checker's configuration: the kind of object, initial values, the search budget and the settling time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     /// The kind of every object.
@@ -25,7 +25,8 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// Enough for histories from real use. A search that needs more still ends within seconds.
+    /// The default limit on search steps: enough for histories from real use. A search that needs more still ends
+    /// within seconds.
     pub const BUDGET: u64 = 5_000_000;
 
     /// The default settling time: long enough for messages that are sent once a second to be sent and delivered.

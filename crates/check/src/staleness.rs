@@ -101,6 +101,7 @@ impl Staleness {
     }
 }
 
+/// How long after the write `missed` was acknowledged the `read` began; `None` without timestamps.
 fn time_behind(observed: &Observed, read: usize, missed: usize) -> Option<SimDuration> {
     let began = observed.time(observed.ops()[read].invoked)?;
     let acknowledged = observed.time(observed.ops()[missed].returned()?)?;

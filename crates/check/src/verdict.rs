@@ -54,12 +54,12 @@ pub enum Undecided {
 }
 
 impl<W> Verdict<W> {
-    /// The verdict without its witness.
+    /// The verdict without its witness, the evidence (such as a linearization) that a satisfied verdict carries.
     pub fn without_witness(self) -> Verdict {
         self.map(|_| ())
     }
 
-    /// Converts the witness.
+    /// Applies `change` to the witness, the evidence (such as a linearization) that a satisfied verdict carries.
     pub fn map<V>(self, change: impl FnOnce(W) -> V) -> Verdict<V> {
         match self {
             Self::Satisfied(shown) => Verdict::Satisfied(change(shown)),

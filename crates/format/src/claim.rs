@@ -1,4 +1,4 @@
-//! `[[claim]]`: what a run shows, how often it must hold, and when. The predicates are in `fact`.
+//! `[[claim]]`: an assertion about a run, how often it must hold, and when. The predicates are in `fact`.
 
 use netsplit_session::lesson::{Claim, Predicate, Quantifier};
 use netsplit_sim::base::SimTime;
@@ -8,6 +8,7 @@ use super::keys::{Form, TableDef};
 use super::kinds::{Instant, Text};
 use super::store::{InStore, store_of};
 
+/// A scenario's `[[claim]]` table: a named assertion about the run, checked after every event in a time range.
 pub(super) const CLAIM: TableDef<InStore<Claim>> = TableDef {
     name: "claim",
     heading: "[[claim]]",
@@ -15,6 +16,7 @@ pub(super) const CLAIM: TableDef<InStore<Claim>> = TableDef {
     form: claim,
 };
 
+/// Reads a `[[claim]]` table: the assertion's name, predicate, quantifier, time range and data store.
 fn claim(form: &mut Form<'_, '_>) -> Option<InStore<Claim>> {
     let store = store_of(form, "About which store it is, where there are several; the first if it is left out.");
     let name = form.required("name", NAME, "What it says, in words.");
@@ -28,10 +30,10 @@ fn claim(form: &mut Form<'_, '_>) -> Option<InStore<Claim>> {
     Some(InStore { store, it: Claim { name: name?, quantifier, predicate, from, until } })
 }
 
-/// The text that names a claim.
+/// The length limits for the name of a claim, which is an assertion about a run.
 pub(super) const NAME: Text = Text { min: 1, max: 200 };
 
-/// Reads a predicate and its quantifier.
+/// Reads an assertion's predicate and its quantifier: the key, such as `eventually`, that says when it must hold.
 pub(super) fn read_quantified(form: &mut Form<'_, '_>) -> Option<(Quantifier, Predicate)> {
     let mut choice = form.choice("a quantifier");
     for (word, quantifier, meaning) in Quantifier::ALL {

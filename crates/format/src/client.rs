@@ -15,9 +15,11 @@ use super::reader::{FileReader, node_number};
 use super::schema_model::{SchemaBuilder, SchemaType};
 use super::store::{InStore, store_of};
 
+/// A scenario's `[[client]]` table, which defines one client.
 pub(super) const CLIENT: TableDef<InStore<ClientConfig>> =
     TableDef { name: "client entry", heading: "[[client]]", doc: "One client.", form: client };
 
+/// Reads a `[[client]]` table: the client's name, contact node, timeout, retries, region and workload.
 fn client(form: &mut Form<'_, '_>) -> Option<InStore<ClientConfig>> {
     let defaults = ClientConfig::default();
     let doc = "Its name: letters, digits and `_`, beginning with a letter, and not that of a node.";
@@ -63,7 +65,7 @@ fn register_name(form: &mut Form<'_, '_>, name: &str) {
     }
 }
 
-/// `"sticky"`, `"any"`, a node, or `near` and a node, optionally for reads only.
+/// Parses which node a client talks to: `"sticky"`, `"any"`, a node, or `near` and a node, optionally for reads only.
 struct ContactKind;
 
 impl FieldKind for ContactKind {
@@ -93,10 +95,14 @@ impl FieldKind for ContactKind {
     }
 }
 
+/// The prefix in `contact = "near n1"`: the client talks to the nearest node that answers.
 const NEAR: &str = "near ";
+/// The prefix in `contact = "reads near n1"`: only the client's reads go to the nearest node that answers.
 const READS_NEAR: &str = "reads near ";
+/// The schema's regular expression for the `contact` values `"near n1"` and `"reads near n1"`.
 const NEAR_A_NODE: &str = "^(reads )?near n[1-9][0-9]?$";
 
+/// The keywords for how a client picks the node that it talks to: `sticky` or `any`.
 const CONTACTS: Keywords<Contact> = Keywords {
     what: "a contact: the name of a node, \"sticky\" or \"any\"",
     words: &[
@@ -105,6 +111,7 @@ const CONTACTS: Keywords<Contact> = Keywords {
     ],
 };
 
+/// The keywords for how much of a client's retry backoff is randomized.
 const JITTERS: Keywords<Jitter> = Keywords {
     what: "a jitter",
     words: &[
@@ -114,6 +121,7 @@ const JITTERS: Keywords<Jitter> = Keywords {
     ],
 };
 
+/// A client's `retry` table: the number of attempts, and the backoff between them.
 const RETRY: TableDef<Retry> = TableDef {
     name: "retry",
     heading: "`retry`",
@@ -144,11 +152,14 @@ const RETRY: TableDef<Retry> = TableDef {
     },
 };
 
+/// One percent, in parts per million.
 const PPM_IN_PERCENT: u32 = 10_000;
 
+/// The `[client.workload]` table: the operations that a client issues automatically.
 pub(super) const WORKLOAD: TableDef<Workload> =
     TableDef { name: "workload", heading: "[client.workload]", doc: "What a client does by itself.", form: workload };
 
+/// Reads `[client.workload]`: when and how fast a client issues operations, and their random mix or fixed script.
 fn workload(form: &mut Form<'_, '_>) -> Option<Workload> {
     let defaults = Workload::default();
     let start = form.with_default("start", Instant, "When it begins.", defaults.start);
@@ -190,6 +201,7 @@ fn workload(form: &mut Form<'_, '_>) -> Option<Workload> {
     Some(Workload { start, stop, operations, pace, mix, keys, values, errand: errand?, crowd })
 }
 
+/// A workload's `crowd` table: many virtual users who each run the same script through one client.
 const CLIENT_POOL: TableDef<ClientPool> = TableDef {
     name: "crowd",
     heading: "`crowd`",
@@ -214,10 +226,11 @@ const CLIENT_POOL: TableDef<ClientPool> = TableDef {
     },
 };
 
-/// The size of a client pool: a number, or the name of a figure in an interview question.
+/// Parses how many virtual users share a client: a number, or the name of a number that an interview question defines.
 struct PoolSize;
 
 impl PoolSize {
+    /// The allowed range for a number of virtual users that is written as an integer.
     const NUMBER: Integer<u32> = Integer { min: 1, max: ClientPool::USERS_MAX };
 }
 
@@ -241,9 +254,11 @@ impl FieldKind for PoolSize {
     }
 }
 
+/// The `undo` table of a step in a client's script: the compensating operation, as in a saga.
 const UNDO: TableDef<Operation> =
     TableDef { name: "undo", heading: "`undo`", doc: "An operation that takes a deed back.", form: one_operation };
 
+/// One entry of `errand`, a client's script: an operation, with its delay, precondition and compensation.
 const SCRIPT_STEP: TableDef<UserAction> = TableDef {
     name: "deed",
     heading: "`errand`",
@@ -259,6 +274,7 @@ const SCRIPT_STEP: TableDef<UserAction> = TableDef {
     },
 };
 
+/// A workload's `mix` table: the relative weights of reads, writes, compare-and-sets, appends and additions.
 const MIX: TableDef<Mix> = TableDef {
     name: "mix",
     heading: "`mix`",
@@ -278,12 +294,14 @@ const MIX: TableDef<Mix> = TableDef {
     },
 };
 
-/// `"int"` or `{ bytes = 64 }`.
+/// Parses the kind of values that a workload writes: `"int"`, or a payload such as `{ bytes = 64 }`.
 struct ValuesKind;
 
+/// The keyword in `values = "int"`: the workload writes integers.
 const INT: Keywords<ValueKind> =
     Keywords { what: "a kind of values", words: &[("int", ValueKind::Int, "Whole numbers.")] };
 
+/// The table in `values = { bytes = 64 }`: the workload writes payloads of that size.
 const BYTES: TableDef<ValueKind> = TableDef {
     name: "payload",
     heading: "`values`",

@@ -7,12 +7,15 @@ use netsplit_sim::sim::{DiskSettings, Limits, LinkPatch, LinkRule, LinkSettings,
 use super::keys::{Form, TableDef};
 use super::kinds::{Delay, Flag, Integer, LinkName, List, Percent, RegionName};
 
+/// The description of a link's `delay` key in the generated documentation.
 const DELAY_DOC: &str = "How long a message takes, one way.";
+/// The description of a link's `loss` key in the generated documentation.
 const LOSS_DOC: &str = "The chance that a message is lost.";
 
 /// The most `[[network.link]]` entries.
 const RULES_MAX: usize = 500;
 
+/// A scenario's `[cluster]` table: the number of nodes, which is its result, and their regions.
 pub(super) const CLUSTER: TableDef<u8> = TableDef {
     name: "cluster",
     heading: "[cluster]",
@@ -34,6 +37,7 @@ pub(super) const CLUSTER: TableDef<u8> = TableDef {
     },
 };
 
+/// A scenario's `[network]` table: the settings of node and client links, and overrides for single links.
 pub(super) const NETWORK: TableDef<NetworkConfig> = TableDef {
     name: "network",
     heading: "[network]",
@@ -48,9 +52,10 @@ pub(super) const NETWORK: TableDef<NetworkConfig> = TableDef {
     },
 };
 
+/// The list of `[[network.link]]` entries, which override the settings of single links.
 const RULES: List<TableDef<LinkRule>> = List { of: LINK_RULE, min: 0, max: RULES_MAX };
 
-/// Changes to the links; settings that are left out stay as they are in the scenario.
+/// The `network` table in a lesson step's changes to its scenario. Link settings that are left out stay as they are.
 pub(super) const NETWORK_CHANGE: TableDef<NetworkConfig> = TableDef {
     name: "network change",
     heading: "`network`",
@@ -65,6 +70,7 @@ pub(super) const NETWORK_CHANGE: TableDef<NetworkConfig> = TableDef {
     },
 };
 
+/// The table of changes to the links between nodes. Omitted keys keep the values of the lesson's scenario.
 const NODE_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     form: |form| {
         let base = base_network(form).between_nodes;
@@ -73,6 +79,7 @@ const NODE_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     ..LINK_SETTINGS
 };
 
+/// The table of changes to the links between clients and nodes. Omitted keys keep the values of the lesson's scenario.
 const CLIENT_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     form: |form| {
         let base = base_network(form).to_clients;
@@ -81,6 +88,7 @@ const CLIENT_LINKS_CHANGE: TableDef<LinkSettings> = TableDef {
     ..LINK_SETTINGS
 };
 
+/// The network settings that a lesson step's changes start from: those of its scenario, or else the defaults.
 fn base_network(form: &mut Form<'_, '_>) -> NetworkConfig {
     form.reader().and_then(|reader| reader.names.network.clone()).unwrap_or_default()
 }
@@ -90,6 +98,7 @@ pub(super) fn default_network() -> NetworkConfig {
     NetworkConfig::default()
 }
 
+/// The table of a link's delay, loss, duplication and reordering.
 const LINK_SETTINGS: TableDef<LinkSettings> = TableDef {
     name: "link settings",
     heading: "the settings of links",
@@ -97,6 +106,7 @@ const LINK_SETTINGS: TableDef<LinkSettings> = TableDef {
     form: |form| Some(link_settings(form, LinkSettings::default())),
 };
 
+/// Reads a link's `delay`, `loss`, `duplicate` and `reorder`, taking omitted ones from `defaults`.
 fn link_settings(form: &mut Form<'_, '_>, defaults: LinkSettings) -> LinkSettings {
     let doc = "The chance that a message arrives twice.";
     LinkSettings {
@@ -107,6 +117,7 @@ fn link_settings(form: &mut Form<'_, '_>, defaults: LinkSettings) -> LinkSetting
     }
 }
 
+/// A `[[network.link]]` table, which overrides the settings of one link.
 const LINK_RULE: TableDef<LinkRule> = TableDef {
     name: "link rule",
     heading: "[[network.link]]",
@@ -117,7 +128,7 @@ const LINK_RULE: TableDef<LinkRule> = TableDef {
     },
 };
 
-/// A link, and the changes to its settings.
+/// Reads the `link` key and the settings to change on that link. Reports a problem if none is given.
 pub(super) fn link_and_patch(form: &mut Form<'_, '_>) -> (Option<LinkSpec>, LinkPatch) {
     let wire = form.required("link", LinkName, "Which link.");
     let patch = LinkPatch {
@@ -135,6 +146,7 @@ pub(super) fn link_and_patch(form: &mut Form<'_, '_>) -> (Option<LinkSpec>, Link
     (wire, patch)
 }
 
+/// A scenario's `[disk]` table: how long every node's disk takes to make a write durable.
 pub(super) const DISK: TableDef<DiskSettings> = TableDef {
     name: "disk",
     heading: "[disk]",
@@ -147,7 +159,7 @@ pub(super) const DISK: TableDef<DiskSettings> = TableDef {
     },
 };
 
-/// The limits at which a run halts.
+/// A scenario's `[limits]` table: caps on messages, operations, events and trace size, at which a run halts.
 pub(super) const LIMITS: TableDef<Limits> = TableDef {
     name: "limits",
     heading: "[limits]",

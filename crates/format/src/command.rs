@@ -19,7 +19,8 @@ use super::store::{InStore, store_of};
 /// The most `[[at]]` entries.
 pub(super) const ENTRIES_MAX: usize = 1_000;
 
-/// Reads the entries in file order. Checks each command against the nodes that exist at its time.
+/// Reads a scenario's `[[at]]` entries, its timed commands, in file order. Checks each against the nodes that exist at
+/// its time; `nodes` and `clients` are the initial counts.
 pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<InStore<(SimTime, Command)>> {
     let list = LenientList(List { of: TIMED_COMMAND, min: 0, max: ENTRIES_MAX });
     let entries = form.optional("at", list, "Commands at known times. At one time they act in the order of the file.");
@@ -48,6 +49,7 @@ pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<I
     entries.into_iter().flatten().collect()
 }
 
+/// A scenario's `[[at]]` table: one command, such as a crash, and the time at which it runs.
 const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
     name: "at entry",
     heading: "[[at]]",
@@ -68,7 +70,7 @@ const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
     },
 };
 
-/// Adds every command to a choice.
+/// Registers the TOML key of every simulator command as one of the mutually exclusive keys in `choice`.
 pub(super) fn add_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     add_link_commands(choice);
     add_process_commands(choice);
@@ -77,6 +79,7 @@ pub(super) fn add_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     add_admin_commands(choice);
 }
 
+/// Registers the TOML keys of the network commands, such as `cut`, `heal` and `partition`, as alternatives.
 fn add_link_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let doc = "Cuts a link: messages in flight on it die, later ones die on the way, and nobody is told.";
     choice.case("cut", LinkName, doc, Command::Cut);
@@ -96,6 +99,7 @@ fn add_link_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("flap", FLAP, "Lets a link go down and up by itself; `heal` ends it.", |command| command);
 }
 
+/// Registers the TOML keys of the process commands, such as `crash`, `restart` and `pause`, as alternatives.
 fn add_process_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let doc = "Stops a process at once; its disk keeps what it has made durable. `\"n3\"`, or a table.";
     choice.case("crash", CrashKind, doc, |command| command);
@@ -107,6 +111,7 @@ fn add_process_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("add_node", TrueOnly, doc, |()| Command::AddNode);
 }
 
+/// Registers the TOML keys of the commands that change a node's speed, disk or clocks, as alternatives.
 fn add_node_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("set_service", SET_SERVICE, "Sets how long a node takes over each input.", |command| command);
     choice.case("set_sync", SET_SYNC, "Sets how long a node's disk takes to make a write durable.", |command| command);
@@ -118,6 +123,7 @@ fn add_node_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("step_wall", STEP_WALL, "Steps a node's wall clock, forward or back.", |command| command);
 }
 
+/// Registers the TOML keys of the client commands, such as `invoke`, `start_workload` and `sleep`, as alternatives.
 fn add_client_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("invoke", INVOKE, "Lets a client invoke one operation.", |command| command);
     choice.case("type", TYPE, "Types into a text box at a replica, or deletes there.", |command| command);
@@ -132,6 +138,7 @@ fn add_client_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("wake", ClientName, "Lets a client go on where it was.", Command::Wake);
 }
 
+/// Registers the TOML keys of the commands for leadership transfer and membership changes, as alternatives.
 fn add_admin_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let to_leader = |order| Command::Order { node: None, order };
     let doc = "Asks the leader to hand leadership to this node. A backup is asked itself, and takes over if there is no primary.";
@@ -145,6 +152,7 @@ fn add_admin_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     choice.case("order", ORDER, "Asks a certain node, leader or not, for one of these.", |command| command);
 }
 
+/// The `order` command's table: a leadership transfer or membership change, sent to a given node, leader or not.
 const ORDER: TableDef<Command> = TableDef {
     name: "order",
     heading: "`order`",
@@ -161,10 +169,12 @@ const ORDER: TableDef<Command> = TableDef {
     },
 };
 
-/// The sides of a partition. Each node or client is on one side at most.
+/// Parses the sides of a `partition` command, as lists of names. Each node or client is on one side at most.
 struct PartitionKind;
 
+/// The most sides in a `partition` command.
 const GROUPS_MAX: usize = 16;
+/// The most nodes and clients on one side of a `partition` command.
 const MEMBERS_MAX: usize = 64;
 
 impl FieldKind for PartitionKind {
@@ -195,6 +205,7 @@ impl FieldKind for PartitionKind {
     }
 }
 
+/// The `set_link` command's table: a link, and the settings to change on it.
 const SET_LINK: TableDef<Command> = TableDef {
     name: "set_link",
     heading: "`set_link`",
@@ -205,6 +216,7 @@ const SET_LINK: TableDef<Command> = TableDef {
     },
 };
 
+/// The `move` command's table: a node or client, and the geographic region that it moves to.
 const MOVE: TableDef<Command> = TableDef {
     name: "move",
     heading: "`move`",
@@ -221,6 +233,7 @@ const MOVE: TableDef<Command> = TableDef {
     },
 };
 
+/// The `flap` command's table: a link, and how long it alternately stays up and down.
 const FLAP: TableDef<Command> = TableDef {
     name: "flap",
     heading: "`flap`",
@@ -233,9 +246,10 @@ const FLAP: TableDef<Command> = TableDef {
     },
 };
 
-/// A node such as `"n3"`, or a table with more options.
+/// Parses the `crash` command's argument: a node such as `"n3"`, or a table with more options.
 struct CrashKind;
 
+/// The `crash` command as a table: the node, and whether some of its unsynced writes survive.
 const CRASH: TableDef<Command> = TableDef {
     name: "crash",
     heading: "`crash`",
@@ -291,6 +305,7 @@ node_and_delay!(SET_SYNC, "set_sync", "`set_sync`", "How long a disk takes to ma
     Command::SetSync { node, sync }
 });
 
+/// The `lying_disk` command's table: a node whose disk reports writes as durable before it flushes them.
 const LYING_DISK: TableDef<Command> = TableDef {
     name: "lying_disk",
     heading: "`lying_disk`",
@@ -303,6 +318,7 @@ const LYING_DISK: TableDef<Command> = TableDef {
     },
 };
 
+/// The `drift` command's table: a node, and how much faster or slower its clocks run, in parts per million.
 const DRIFT: TableDef<Command> = TableDef {
     name: "drift",
     heading: "`drift`",
@@ -315,6 +331,7 @@ const DRIFT: TableDef<Command> = TableDef {
     },
 };
 
+/// The `step_wall` command's table: a node, and how far its wall clock jumps forward or back.
 const STEP_WALL: TableDef<Command> = TableDef {
     name: "step_wall",
     heading: "`step_wall`",

@@ -9,7 +9,7 @@ use super::kinds::{Integer, NodeName};
 use super::reader::FileReader;
 use super::schema_model::{SchemaBuilder, SchemaType};
 
-/// Reads `is`, `at_least` and `at_most`.
+/// Reads a condition on a number from the keys `is`, `at_least` and `at_most`.
 pub(super) fn read_bounds(form: &mut Form<'_, '_>) -> Option<Comparison> {
     let number = || Integer { min: 0, max: u64::MAX };
     let exactly = form.optional("is", number(), "This number and no other.");
@@ -36,10 +36,11 @@ pub(super) fn read_bounds(form: &mut Form<'_, '_>) -> Option<Comparison> {
     Some(bound)
 }
 
-/// A number for exactly that many, or a table of bounds.
+/// Parses a condition on a count: a number for exactly that many, or a table of bounds.
 #[doc(hidden)]
 pub struct ComparisonKind;
 
+/// The table form of a condition on a number: `is`, or `at_least` and `at_most`.
 const COMPARISON: TableDef<Comparison> = TableDef {
     name: "bounds",
     heading: "a comparison",
@@ -64,9 +65,10 @@ impl FieldKind for ComparisonKind {
     }
 }
 
-/// A comparison with the number of one node, or with the highest number of all nodes.
+/// Parses a condition on a per-node number, such as the term: that of one node, or the highest of all nodes.
 pub(super) struct NodeComparison;
 
+/// The table form of a condition on a per-node number: bounds, and a `node` unless the highest of all is meant.
 const NODE_BOUNDS: TableDef<(Option<NodeId>, Comparison)> = TableDef {
     name: "node bounds",
     heading: "a comparison",

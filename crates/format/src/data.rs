@@ -14,6 +14,7 @@ pub(super) const KEYS_MAX: usize = 10_000;
 /// The longest name of a key, in characters.
 pub(super) const KEY_CHARS: usize = 64;
 
+/// The raw `[data]` table of keys and initial values, before key ranges are expanded.
 const ENTRIES: MapOf<ValueLiteral> = MapOf { key: "a key", of: ValueLiteral, max: KEYS_MAX, key_max: KEY_CHARS };
 
 /// Reads a table of keys with their initial values.
@@ -60,6 +61,7 @@ struct KeyRange<'a> {
 }
 
 impl KeyRange<'_> {
+    /// The key with this number in the range: the prefix, followed by the zero-padded number.
     fn key(self, number: u64) -> Key {
         format!("{}{number:0digits$}", self.prefix, digits = self.digits).as_str().into()
     }

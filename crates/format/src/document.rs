@@ -19,9 +19,11 @@ use super::story::STORY;
 /// The most `[[claim]]` entries.
 pub(super) const CLAIMS_MAX: usize = 100;
 
+/// The top-level table of a scenario file.
 pub(super) const SCENARIO: TableDef<Scenario> =
     TableDef { name: "scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
 
+/// Reads the top-level table of a scenario file.
 fn scenario(form: &mut Form<'_, '_>) -> Option<Scenario> {
     let about = read_metadata(form);
     let scenario = scenario_body(form);
@@ -29,7 +31,7 @@ fn scenario(form: &mut Form<'_, '_>) -> Option<Scenario> {
     Some(Scenario { id, title, summary, ..scenario? })
 }
 
-/// Reads everything but `id`, `title` and `summary`.
+/// Reads all top-level keys of a scenario but `id`, `title` and `summary`, which stay empty.
 #[doc(hidden)]
 pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     let time = seed_and_end(form);
@@ -86,12 +88,14 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     Some(Scenario { format, id, title, summary, seed, until, system, world, faults, claims, stores, story })
 }
 
+/// A scenario's id, title and summary.
 struct ScenarioMetadata {
     id: String,
     title: String,
     summary: String,
 }
 
+/// Reads a scenario's `id`, `title` and `summary`, and validates the id.
 fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/scenarios` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
@@ -103,6 +107,7 @@ fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
     Some(ScenarioMetadata { id: id?, title: title?, summary: summary? })
 }
 
+/// Reads a scenario's random `seed` and its end time, `until`, which then bounds all other times in the file.
 fn seed_and_end(form: &mut Form<'_, '_>) -> Option<(u32, SimTime)> {
     let seed = Integer { min: 0, max: u32::MAX };
     let seed = form.with_default("seed", seed, "The seed that it is shown with, and that its claims are about.", 1);
@@ -114,7 +119,7 @@ fn seed_and_end(form: &mut Form<'_, '_>) -> Option<(u32, SimTime)> {
     Some((seed, until?))
 }
 
-/// Checks the form of an id, and that it equals the file name.
+/// Checks that a file's `id` is lower-case words with hyphens and equals the file name. `extension` is for the message.
 #[doc(hidden)]
 pub fn check_id(form: &mut Form<'_, '_>, id: &str, extension: &str) {
     if !is_id(id) {
@@ -130,7 +135,7 @@ pub fn check_id(form: &mut Form<'_, '_>, id: &str, extension: &str) {
     }
 }
 
-/// Lower-case words with hyphens.
+/// Whether a text is a valid id: words of lower-case letters and digits, joined by single hyphens.
 pub(super) fn is_id(id: &str) -> bool {
     let is_word =
         |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit());
@@ -151,7 +156,7 @@ fn count_added_nodes(form: &mut Form<'_, '_>) {
     }
 }
 
-/// Rejects claims with the same name: a report could not tell them apart.
+/// Rejects `[[claim]]` assertions with the same name: a report could not tell them apart.
 fn reject_duplicate_claims(form: &mut Form<'_, '_>) {
     let Some(claims) = form.table().and_then(|table| table.get("claim")?.get_ref().as_array()) else { return };
     let name =

@@ -16,10 +16,10 @@ use super::operation::KEY;
 use super::reader::FileReader;
 use super::schema_model::{SchemaBuilder, SchemaType};
 
-/// The most facts under `all` or `any`.
+/// The most conditions in a predicate's `all` or `any` list.
 const LITERALS_MAX: usize = 32;
 
-/// A predicate as written: a single fact needs no list.
+/// A condition on a run as written in a file: a single one, which needs no list, or an `all` or `any` of several.
 pub(super) enum RawPredicate {
     One(Literal),
     All(Vec<Literal>),
@@ -42,7 +42,7 @@ impl From<Fact> for RawPredicate {
     }
 }
 
-/// A fact or its negation, inside `all`, `any` or `not`.
+/// Parses one possibly negated condition inside `all`, `any` or `not`. Rejects a nested `all` or `any`.
 #[derive(Clone, Copy)]
 struct SingleFact;
 
@@ -64,7 +64,7 @@ impl FieldKind for SingleFact {
     }
 }
 
-/// Any predicate.
+/// The table of a predicate: a condition on a run at one moment, written as a single key such as `leaders` or `all`.
 pub(super) const PREDICATE: TableDef<RawPredicate> = TableDef {
     name: "predicate",
     heading: "a predicate",
@@ -97,7 +97,7 @@ pub(super) const PREDICATE: TableDef<RawPredicate> = TableDef {
 const LEADER_PREDICATES: [&str; 8] =
     ["leaders", "leaders_in_one_term", "leads", "role", "term", "committed", "last_index", "elections"];
 
-/// Rejects these predicates for protocols without leaders.
+/// Reports an error if a predicate is about leaders, terms or logs, but the scenario's protocol has no leaders.
 fn reject_leader_predicates(form: &mut Form<'_, '_>) {
     let system = form.reader().and_then(|reader| reader.names.system.clone());
     let Some(system) = system.filter(|system| !system.has_leaders()) else { return };
@@ -118,8 +118,10 @@ fn reject_foreign_invariants(form: &mut Form<'_, '_>) {
     }
 }
 
+/// The mutually exclusive keys of a predicate's table, while they are being declared.
 type PredicateChoice<'f, 'a, 's> = KeyChoice<'f, 'a, 's, RawPredicate>;
 
+/// Registers the predicate keys about nodes' roles and processes, such as `leaders`, `role` and `down`.
 fn add_node_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     let doc = "How many processes say that they lead, frozen ones included.";
     choice.case("leaders", ComparisonKind, doc, |is| Fact::Leaders(is).into());
@@ -134,6 +136,7 @@ fn add_node_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     choice.case("down", NodeName, "This node has no process.", node(ProcessState::Down));
 }
 
+/// Registers the predicate keys about terms and logs: `term`, `committed`, `last_index` and `elections`.
 fn add_log_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     let doc = "The term of a node, or the highest of all.";
     choice.case("term", NodeComparison, doc, |(node, is)| Fact::Term { node, is }.into());
@@ -146,6 +149,7 @@ fn add_log_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     choice.case("elections", ComparisonKind, doc, |is| Fact::Elections(is).into());
 }
 
+/// Registers the predicate keys about the data that nodes hold: `value`, `agree`, `holds` and `hints`.
 fn add_data_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     choice.case("value", VALUE, "What a node would serve for a key, trusted alone.", RawPredicate::from);
     let doc = "All processes would serve the same for this key.";
@@ -157,6 +161,7 @@ fn add_data_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     choice.case("hints", NodeComparison, doc, |(node, is)| Fact::Hints { node, is }.into());
 }
 
+/// Registers the predicate keys about clients' operations and locks, such as `outcome`, `last_read` and `believes`.
 fn add_client_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     let doc = "How many operations have ended in some way, or are open.";
     choice.case("operations", OPERATIONS, doc, RawPredicate::from);
@@ -172,7 +177,7 @@ fn add_client_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     });
 }
 
-/// Adds the predicates that depend on the whole run so far.
+/// Registers the predicate keys that depend on the whole run so far, such as `satisfies` and `stale_reads`.
 fn add_history_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     let doc = "A checker finds that the history so far is so. Only with `eventually`.";
     choice.case("satisfies", CONSISTENCY, doc, |it| Fact::Satisfies(it).into());
@@ -187,9 +192,11 @@ fn add_history_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
     choice.case("bytes_sent", ComparisonKind, doc, |is| Fact::BytesSent(is).into());
 }
 
+/// The keywords for consistency models, such as `linearizable`, in the `satisfies` and `violates` predicates.
 const CONSISTENCY: Keywords<Consistency> =
     Keywords { what: "a promise about what clients see", words: &Consistency::WORDS };
 
+/// The invariant ids, such as `R1`, that the `broken` predicate accepts.
 const INVARIANT: Keywords<Invariant> = Keywords { what: "an invariant", words: &INVARIANTS };
 
 /// Each invariant by its id, with its statement.
@@ -204,8 +211,10 @@ const INVARIANTS: [(&str, Invariant, &str); Invariant::ALL.len()] = {
     words
 };
 
+/// The keywords for a node's role, such as leader, in the `role` predicate.
 const ROLES: Keywords<Role> = Keywords { what: "a role", words: &Role::ALL };
 
+/// The `role` predicate's table: a node, and the role that it must have.
 const ROLE: TableDef<(NodeId, Role)> = TableDef {
     name: "role",
     heading: "`role`",
@@ -223,6 +232,7 @@ const ROLE: TableDef<(NodeId, Role)> = TableDef {
     },
 };
 
+/// The `value` predicate's table: what a node would return for a key.
 const VALUE: TableDef<Fact> = TableDef {
     name: "value predicate",
     heading: "`value`",
@@ -235,8 +245,10 @@ const VALUE: TableDef<Fact> = TableDef {
     },
 };
 
+/// The keywords in predicates for how a client's operation ended, or that it is still pending.
 const OUTCOMES: Keywords<ClaimedOutcome> = Keywords { what: "an outcome", words: &ClaimedOutcome::ALL };
 
+/// The `operations` predicate's table: bounds on how many client operations have a given outcome.
 const OPERATIONS: TableDef<Fact> = TableDef {
     name: "operations",
     heading: "`operations`",
@@ -249,6 +261,7 @@ const OPERATIONS: TableDef<Fact> = TableDef {
     },
 };
 
+/// The `last_outcome` predicate's table: how a client's last operation ended.
 const LAST_OUTCOME: TableDef<Fact> = TableDef {
     name: "last_outcome",
     heading: "`last_outcome`",
@@ -263,6 +276,7 @@ const LAST_OUTCOME: TableDef<Fact> = TableDef {
     },
 };
 
+/// The `last_took` predicate's table: bounds on the latency of a client's last successful operation.
 const LAST_TOOK: TableDef<Fact> = TableDef {
     name: "last_took",
     heading: "`last_took`",
@@ -278,6 +292,7 @@ const LAST_TOOK: TableDef<Fact> = TableDef {
     },
 };
 
+/// The `outcome` predicate's table: how a client's n-th operation ended.
 const OUTCOME: TableDef<Fact> = TableDef {
     name: "outcome",
     heading: "`outcome`",
@@ -291,6 +306,7 @@ const OUTCOME: TableDef<Fact> = TableDef {
     },
 };
 
+/// The `holds` predicate's table: a node has an update, committed or not, that writes this value to this key.
 const HOLDS: TableDef<Fact> = TableDef {
     name: "holds",
     heading: "`holds`",
@@ -303,6 +319,7 @@ const HOLDS: TableDef<Fact> = TableDef {
     },
 };
 
+/// The `last_read` predicate's table: what a client's last successful read returned.
 const LAST_READ: TableDef<Fact> = TableDef {
     name: "last_read",
     heading: "`last_read`",

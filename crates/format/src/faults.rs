@@ -6,6 +6,7 @@ use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 use super::keys::{Form, TableDef};
 use super::kinds::{Delay, Instant, Integer, RepeatInterval};
 
+/// A scenario's `[faults]` table: when and how often random faults strike, how long they last, and their kinds.
 pub(super) const FAULTS: TableDef<FaultPlan> = TableDef {
     name: "faults",
     heading: "[faults]",
@@ -26,10 +27,12 @@ pub(super) const FAULTS: TableDef<FaultPlan> = TableDef {
     },
 };
 
+/// When random faults end if the file doesn't say: at the default time or the run's end, whichever is earlier.
 fn default_stop(defaults: SimTime, until: SimTime) -> SimTime {
     defaults.min(until)
 }
 
+/// The `[faults.kinds]` table: the relative weight of each kind of random fault.
 const KINDS: TableDef<FaultKinds> = TableDef {
     name: "fault kinds",
     heading: "[faults.kinds]",
@@ -37,6 +40,7 @@ const KINDS: TableDef<FaultKinds> = TableDef {
     form: kinds,
 };
 
+/// Reads the weight of each kind of random fault. At least one must be above 0.
 fn kinds(form: &mut Form<'_, '_>) -> Option<FaultKinds> {
     let mut weight = |name, doc| form.with_default(name, Integer { min: 0, max: 1_000_000 }, doc, 0);
     let kinds = FaultKinds {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_session::lesson::{CommonQuestion, GalleryCard, GalleryGroup, LinkTarget, ScenarioEntry};
 use serde::Deserialize;
 
+/// The gallery file as written: groups of featured scenarios, and common questions with links to their answers.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct GalleryFile {
@@ -24,6 +25,7 @@ struct RawQuestion {
     system: Option<String>,
 }
 
+/// A titled group of featured scenarios, as written in the gallery file.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RawGroup {
@@ -31,6 +33,7 @@ struct RawGroup {
     cards: Vec<RawCard>,
 }
 
+/// One featured scenario as written in the gallery file: its id, the time of its thumbnail, and a caption.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RawCard {
@@ -41,7 +44,8 @@ struct RawCard {
     say: String,
 }
 
-/// Reads a gallery of these scenarios. The error lists all problems.
+/// Parses the gallery file, which lists featured scenarios and common questions, and checks it against the existing
+/// `scenarios`. The error lists all problems.
 pub fn parse(text: &str, scenarios: &[ScenarioEntry]) -> Result<(Vec<GalleryGroup>, Vec<CommonQuestion>), String> {
     let written: GalleryFile = toml::from_str(text).map_err(|error| error.to_string())?;
     let (mut known, mut problems) = (BTreeSet::new(), Vec::new());

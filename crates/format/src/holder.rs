@@ -7,8 +7,10 @@ use super::keys::TableDef;
 use super::kinds::{DurationKind, Flag, Instant, Integer};
 use super::operation::KEY;
 
+/// The allowed range for a lock-holding client's durations, such as between lease renewals: 1 ms to an hour.
 const INTERVAL: DurationKind = DurationKind { min: SimDuration::from_millis(1), ..DurationKind::ANY };
 
+/// The `[client.holder]` table: a client that acquires a lock, renews its lease, works and saves, and releases it.
 pub(super) const HOLDER: TableDef<LockHolder> = TableDef {
     name: "holder",
     heading: "[client.holder]",

@@ -40,11 +40,13 @@ pub struct Form<'a, 's> {
     heading: &'static str,
 }
 
+/// Whether a `Form` is parsing a TOML table, or recording the table's keys for the schema.
 enum FormMode<'a, 's> {
     Read(ReadState<'a, 's>),
     Describe { schema: &'a mut SchemaBuilder, fields: Vec<FieldDef>, groups: Vec<KeyGroup> },
 }
 
+/// The state while one TOML table is parsed: the keys declared so far, and the required ones that are missing.
 struct ReadState<'a, 's> {
     reader: &'a mut FileReader,
     table: &'a DeTable<'s>,
@@ -121,6 +123,7 @@ impl<T> TableDef<T> {
 }
 
 impl ReadState<'_, '_> {
+    /// Reports the table's unknown keys or, if there are none, its missing ones. `heading` names the table in messages.
     fn finish(self, heading: &str) {
         let mut is_explained = false;
         for (key, _) in self.table.iter().filter(|(key, _)| !self.declared_keys.contains(&key.get_ref().as_ref())) {
@@ -136,13 +139,14 @@ impl ReadState<'_, '_> {
 }
 
 impl<'a, 's> Form<'a, 's> {
-    /// An optional key.
+    /// Declares an optional TOML key, described by `doc`, and parses it as `kind`. `None` if it is absent or invalid.
     #[doc(hidden)]
     pub fn optional<K: FieldKind>(&mut self, name: &'static str, kind: K, doc: &'static str) -> Option<K::Value> {
         self.declare(name, &kind, doc, |_| Presence::Optional)
     }
 
-    /// A required key.
+    /// Declares a required TOML key, described by `doc`, and parses it as `kind`. `None`, with an error reported, if it
+    /// is absent or invalid.
     #[doc(hidden)]
     pub fn required<K: FieldKind>(&mut self, name: &'static str, kind: K, doc: &'static str) -> Option<K::Value> {
         if let FormMode::Read(reading) = &mut self.mode
@@ -153,7 +157,7 @@ impl<'a, 's> Form<'a, 's> {
         self.declare(name, &kind, doc, |_| Presence::Required)
     }
 
-    /// A key with a default.
+    /// Declares a TOML key, described by `doc`, and parses it as `kind`. Returns `default` if it is absent or invalid.
     #[doc(hidden)]
     pub fn with_default<K: FieldKind>(
         &mut self,
@@ -165,7 +169,7 @@ impl<'a, 's> Form<'a, 's> {
         self.declare(name, &kind, doc, |kind| Presence::Default(kind.show(&default))).unwrap_or(default)
     }
 
-    /// A key with a default if there is one, otherwise an optional key.
+    /// Declares and parses a TOML key: like `with_default` if `default` is given, otherwise like `optional`.
     pub(crate) fn with_optional_default<K: FieldKind>(
         &mut self,
         name: &'static str,
@@ -179,6 +183,7 @@ impl<'a, 's> Form<'a, 's> {
         }
     }
 
+    /// Parses the key `name` or, when generating the schema, records it; `presence` then says whether it is required.
     fn declare<K: FieldKind>(
         &mut self,
         name: &'static str,
@@ -200,12 +205,13 @@ impl<'a, 's> Form<'a, 's> {
         }
     }
 
-    /// Alternative keys: exactly one must be present, or at most one with [`Choice::end_optional`].
+    /// Starts a group of mutually exclusive keys, called `what` in messages. Exactly one must be present, or at most
+    /// one with `KeyChoice::end_optional`.
     pub(crate) fn choice<T>(&mut self, what: &'static str) -> KeyChoice<'_, 'a, 's, T> {
         KeyChoice { form: self, what, names: Vec::new(), found: Vec::new() }
     }
 
-    /// The reader; `None` while the form is only described.
+    /// The parser's state for the file; `None` while the keys are only being recorded for the schema.
     #[doc(hidden)]
     pub fn reader(&mut self) -> Option<&mut FileReader> {
         match &mut self.mode {
@@ -214,7 +220,7 @@ impl<'a, 's> Form<'a, 's> {
         }
     }
 
-    /// The table as written; `None` while the form is only described.
+    /// The raw TOML table being parsed; `None` while the keys are only being recorded for the schema.
     #[doc(hidden)]
     pub fn table(&self) -> Option<&'a DeTable<'s>> {
         match &self.mode {
@@ -231,7 +237,7 @@ impl<'a, 's> Form<'a, 's> {
         }
     }
 
-    /// Reports a problem with one entry of a list of tables, or with one of its keys.
+    /// Reports a problem with entry number `at` of the array of tables `list`, or with that entry's key `name`.
     #[doc(hidden)]
     pub fn problem_of_entry(&mut self, list: &str, at: usize, name: Option<&str>, message: String) {
         let FormMode::Read(reading) = &mut self.mode else { return };
@@ -251,7 +257,7 @@ impl<'a, 's> Form<'a, 's> {
     }
 }
 
-/// Alternative keys, while they are read or described.
+/// A group of mutually exclusive keys of a TOML table, while they are being parsed or recorded for the schema.
 pub(crate) struct KeyChoice<'f, 'a, 's, T> {
     form: &'f mut Form<'a, 's>,
     what: &'static str,
@@ -260,7 +266,8 @@ pub(crate) struct KeyChoice<'f, 'a, 's, T> {
 }
 
 impl<T> KeyChoice<'_, '_, '_, T> {
-    /// Adds an alternative. `make` converts its value.
+    /// Declares one of the mutually exclusive keys. If it is present, its value is parsed as `kind` and converted by
+    /// `make`.
     pub(crate) fn case<K: FieldKind>(
         &mut self,
         name: &'static str,
@@ -276,15 +283,20 @@ impl<T> KeyChoice<'_, '_, '_, T> {
         }
     }
 
+    /// Ends the group of alternative keys and returns the value of the one present. Reports an error for none or
+    /// several.
     pub(crate) fn end(self) -> Option<T> {
         self.finish(true)
     }
 
-    /// The alternative that is present, if there is one.
+    /// Ends the group of alternative keys and returns the value of the one present, if any. Reports an error for
+    /// several.
     pub(crate) fn end_optional(self) -> Option<T> {
         self.finish(false)
     }
 
+    /// Returns the value of the first alternative key present. Reports any others, and the lack of one if
+    /// `is_required`.
     fn finish(mut self, is_required: bool) -> Option<T> {
         netsplit_sim::base::sort_by_key(&mut self.found, |(_, span, _)| span.start);
         let heading = self.form.heading;
@@ -312,6 +324,7 @@ impl<T> KeyChoice<'_, '_, '_, T> {
 }
 
 impl Form<'_, '_> {
+    /// How many groups of mutually exclusive keys have been recorded for the schema; 0 while parsing.
     fn group_count(&self) -> usize {
         match &self.mode {
             FormMode::Read(_) => 0,

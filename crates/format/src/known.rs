@@ -16,9 +16,11 @@ use super::schema_model::{SchemaBuilder, SchemaType};
 use super::system::SYSTEM;
 use super::{Problems, extension_tables, parse_table};
 
-/// Parses a known system. `file` is its name in messages; `stem`, if it is known, is what its id must be.
+/// Parses the description of a well-known database, such as Redis. `file` is its name in messages; `stem`, if it is
+/// known, is what its id must be.
 ///
 /// # Errors
+///
 /// All problems of the file, sorted by position; a syntax error is reported alone.
 pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<KnownSystem, Problems> {
     parse_table(source, file, "system", stem, &KNOWN, |_, _| Vec::new())
@@ -27,7 +29,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<KnownSyste
 /// The files of the databases that come with the program.
 pub const FILES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../../assets/systems");
 
-/// The settings of a known database, by any of its names.
+/// Parses any name of a bundled well-known database, such as `"redis"`, into its protocol settings.
 #[derive(Clone, Copy)]
 pub(crate) struct KnownSettings;
 
@@ -43,7 +45,7 @@ impl FieldKind for KnownSettings {
     }
 }
 
-/// A known database, by any of its names.
+/// Parses any name of a bundled well-known database, such as `"redis"`, into its full description.
 #[doc(hidden)]
 pub struct KnownDatabase;
 
@@ -74,9 +76,12 @@ pub fn tables() -> String {
     extension_tables(schema, &[])
 }
 
+/// The length limits for a name or short phrase in a well-known database's file.
 const NAME: Text = Text { min: 1, max: 60 };
+/// The length limits for a sentence in a well-known database's file.
 const SENTENCE: Text = Text { min: 1, max: 300 };
 
+/// The top-level table of a file that describes a well-known database.
 const KNOWN: TableDef<KnownSystem> = TableDef {
     name: "known system",
     heading: "the system",
@@ -127,6 +132,8 @@ const KNOWN: TableDef<KnownSystem> = TableDef {
     },
 };
 
+/// The `[published]` table: a database's PACELC class according to others, and why the simulated one differs, if it
+/// does.
 const PUBLISHED: TableDef<PublishedClass> = TableDef {
     name: "published class",
     heading: "[published]",
@@ -143,6 +150,7 @@ const PUBLISHED: TableDef<PublishedClass> = TableDef {
     },
 };
 
+/// The `[cut]` table: what a database's users experience during a network partition, and that partition's timing.
 const PARTITION_BEHAVIOUR: TableDef<PartitionBehaviour> = TableDef {
     name: "cut",
     heading: "[cut]",
@@ -173,6 +181,7 @@ const PARTITION_BEHAVIOUR: TableDef<PartitionBehaviour> = TableDef {
     },
 };
 
+/// The `[remedy]` table: the setting that changes a database's behaviour under a partition, with its benefit and cost.
 const REMEDY: TableDef<Remedy> = TableDef {
     name: "remedy",
     heading: "[remedy]",
@@ -197,9 +206,12 @@ const REMEDY: TableDef<Remedy> = TableDef {
     },
 };
 
+/// The keywords for what happens to a write on the minority side of a partition.
 const WRITE_OUTCOMES: Keywords<MinorityWrite> = Keywords { what: "what comes of a write", words: &MinorityWrite::ALL };
+/// The keywords for what a read returns on the minority side of a partition.
 const READ_OUTCOMES: Keywords<MinorityRead> = Keywords { what: "what a read tells", words: &MinorityRead::ALL };
 
+/// The keywords for the four PACELC classes, such as `PA/EL`.
 const CLASS: Keywords<Class> = Keywords {
     what: "a class of PACELC",
     words: &[

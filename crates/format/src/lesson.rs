@@ -28,7 +28,7 @@ use super::reader::FileReader;
 use super::schema_model::SchemaBuilder;
 use super::{extension_tables, syntax_problem};
 
-/// The most steps.
+/// The most steps in a lesson.
 const STEPS_MAX: usize = 40;
 
 /// The scenarios and lessons that a lesson may refer to.
@@ -118,7 +118,8 @@ pub fn tables() -> String {
     )
 }
 
-/// Parses a piece of TOML in the file. A syntax error ends the parsing of the whole file.
+/// Parses the byte range `piece` of a lesson file as the TOML `table`. Also returns the position of its `minutes` key,
+/// if any. A syntax error ends the parsing of the whole file.
 fn read_toml_block<T>(
     source: &str,
     piece: Range<usize>,
@@ -132,6 +133,7 @@ fn read_toml_block<T>(
     Ok((value, document.get_ref().get("minutes").map(toml::Spanned::span)))
 }
 
+/// The lesson's scenario: the one in its front matter, or the one loaded by id. Reports an unknown or unreadable one.
 fn resolve_scenario(front: &FrontMatter, library: &Library<'_>, reader: &mut FileReader) -> Option<Scenario> {
     match front.scenario.as_ref()? {
         ScenarioSpec::Inline(scenario) => {
@@ -151,7 +153,8 @@ fn resolve_scenario(front: &FrontMatter, library: &Library<'_>, reader: &mut Fil
     }
 }
 
-/// Registers the names that steps may use. Without a scenario, they may name any node.
+/// Tells the parser which nodes, clients and settings of the scenario a lesson's steps may refer to. Without a
+/// scenario, they may name any node.
 fn register_names(scenario: Option<&Scenario>, reader: &mut FileReader) {
     if let Some(scenario) = scenario {
         let adds = scenario.world.schedule.iter().filter(|(_, command)| matches!(command, Command::AddNode)).count();
@@ -165,6 +168,8 @@ fn register_names(scenario: Option<&Scenario>, reader: &mut FileReader) {
     reader.names.nodes_at_start = reader.names.nodes;
 }
 
+/// Validates a lesson step's id, kind and text, and parses its `toml` block. `Ok(None)` if no step can be built; `Err`
+/// on a TOML syntax error.
 fn read_step(source: &str, part: RawStep, reader: &mut FileReader) -> Result<Option<LessonStep>, Problem> {
     let RawStep { heading, id, kind, text: say, text_span: said_at, block } = part;
     if kind.is_empty() {
@@ -204,6 +209,7 @@ fn read_step(source: &str, part: RawStep, reader: &mut FileReader) -> Result<Opt
     Ok(step.map(|step| LessonStep { id, say, ..step }))
 }
 
+/// Assembles a lesson from its parsed front matter, scenario and steps.
 fn lesson(front: FrontMatter, scenario: Scenario, steps: Vec<LessonStep>) -> Lesson {
     let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
     let FrontMatter { glossary, sources, topics, seeds, .. } = front;

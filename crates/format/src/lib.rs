@@ -74,8 +74,8 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<Scenario, 
     })
 }
 
-/// Parses a file that consists of one table. If its keys are valid, `rest` runs the checks that the forms can't
-/// express.
+/// Parses a TOML file as `table`. If its keys are valid, `rest` runs any further checks. In messages, `file` is its
+/// name and `what` its kind; `stem`, if it is known, is what its id must be.
 #[doc(hidden)]
 pub fn parse_table<T>(
     source: &[u8],
@@ -130,7 +130,8 @@ fn error_span(document: &DeTable<'_>, error: &ScenarioError) -> Range<usize> {
     setting.or(table).map_or(0..0, Spanned::span)
 }
 
-/// Decodes a file as UTF-8, unless it is too large.
+/// Decodes a file as UTF-8, unless it is too large. In messages, `file` is its name and `what` its kind, such as
+/// "lesson".
 fn decode_source<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Problems> {
     if source.len() > SOURCE_MAX {
         let message = format!("the file has {} bytes; a {what} has {SOURCE_MAX} at most", source.len());

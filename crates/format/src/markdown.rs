@@ -6,7 +6,7 @@ use super::document::SCENARIO;
 use super::keys::FieldKind;
 use super::schema_model::{Body, Definition, FieldDef, KeyGroup, Presence, SchemaBuilder, SchemaType};
 
-/// Every part of the format, as Markdown.
+/// The reference documentation of every table and value type in the scenario format, as Markdown.
 #[must_use]
 pub fn tables() -> String {
     let mut schema = SchemaBuilder::default();
@@ -28,6 +28,7 @@ pub(super) fn render_definitions<'d>(
     parts.join("\n")
 }
 
+/// Renders one table or value type of the file format as a Markdown section.
 fn render_definition(definition: &Definition) -> String {
     let Definition { name, doc, body, .. } = definition;
     let mut out = format!("### {}\n\n{doc}\n", capitalize(name));
@@ -59,6 +60,8 @@ fn capitalize(name: &str) -> String {
     first.chain(letters).collect()
 }
 
+/// Renders one TOML key as a Markdown table row: name, type, default and meaning. `groups` are its table's sets of
+/// exclusive keys.
 fn render_field(field: &FieldDef, groups: &[KeyGroup]) -> String {
     let presence = match &field.presence {
         Presence::Required => "required".to_owned(),
@@ -91,6 +94,7 @@ fn decapitalize(text: &str) -> String {
     first.chain(letters).collect()
 }
 
+/// Describes a value's type in Markdown, such as "text, 1 to 60 characters".
 fn render_type(sketch: &SchemaType) -> String {
     match sketch {
         SchemaType::Flag => "`true` or `false`".to_owned(),

@@ -1,12 +1,12 @@
 //! Finds the valid name that is nearest to an invalid one.
 
-/// A longer word is not treated as a typo.
+/// The length in bytes above which an unknown word gets no "did you mean" suggestion.
 const WORD_MAX: usize = 48;
 /// The Jaro-Winkler similarity (at most 1) above which a name is suggested regardless of edit distance. It favours a
 /// common prefix.
 const SIMILARITY_MIN: f64 = 0.85;
 
-/// The name that was most probably meant, if one is near enough.
+/// The valid name that a misspelt `word` most probably meant, if one is similar enough.
 pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Option<&'n str> {
     if word.len() > WORD_MAX {
         return None;

@@ -7,10 +7,11 @@ use super::data::KEY_CHARS;
 use super::keys::{FieldKind, Form, TableDef};
 use super::kinds::{ClientName, Integer, Keywords, ListElement, NodeName, Text, TrueOnly, ValueLiteral};
 
-/// The name of a key.
+/// Parses the name of a key in the simulated data store, within its length limits.
 #[doc(hidden)]
 pub const KEY: Text = Text { min: 1, max: KEY_CHARS };
 
+/// The `invoke` command's table: a client, the operation that it issues, and optionally the node and the read level.
 pub(crate) const INVOKE: TableDef<Command> = TableDef {
     name: "invoke",
     heading: "`invoke`",
@@ -25,7 +26,7 @@ pub(crate) const INVOKE: TableDef<Command> = TableDef {
     },
 };
 
-/// The operation that a table names.
+/// Reads a client operation from the one key that names it, such as `read`, `write` or `cas`.
 pub(super) fn one_operation(form: &mut Form<'_, '_>) -> Option<Operation> {
     let mut choice = form.choice("an operation");
     choice.case("read", KEY, "Reads a key.", |key| operation(&key, Update::Read));
@@ -44,8 +45,10 @@ pub(super) fn one_operation(form: &mut Form<'_, '_>) -> Option<Operation> {
     choice.end()
 }
 
+/// The keywords for a read's consistency level.
 const LEVELS: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
 
+/// Turns a read into one at this consistency level. Reports other operations, and protocols without such levels.
 fn at_level(form: &mut Form<'_, '_>, operation: Option<Operation>, level: Level) -> Option<Operation> {
     let system = form.reader().and_then(|reader| reader.names.system.clone());
     if let Some(system) = system.filter(|system| !system.has_levels()) {
@@ -62,11 +65,12 @@ fn operation(key: &str, update: Update) -> Operation {
     Operation { key: key.into(), update }
 }
 
+/// Turns an `Update` constructor into a function from a parsed key and value to an operation.
 fn with_update<V>(make: fn(V) -> Update) -> impl FnOnce((String, V)) -> Operation {
     move |(key, value)| operation(&key, make(value))
 }
 
-/// Text typed into a text box at a node.
+/// The `type` command's table: an edit to a replicated text, made at one node.
 pub(crate) const TYPE: TableDef<Command> = TableDef {
     name: "type",
     heading: "`type`",
@@ -85,13 +89,14 @@ pub(crate) const TYPE: TableDef<Command> = TableDef {
     },
 };
 
-/// A key, and a value of some kind.
+/// Reads an operation's `key`, and its `value`, which is parsed as `kind`.
 fn key_and_value<K: FieldKind>(form: &mut Form<'_, '_>, kind: K) -> Option<(String, K::Value)> {
     let key = form.required("key", KEY, "Which key.");
     let value = form.required("value", kind, "Which value.");
     Some((key?, value?))
 }
 
+/// The `write` operation's table: a key and its new value.
 const WRITE: TableDef<(String, Value)> = TableDef {
     name: "write",
     heading: "`write`",
@@ -99,14 +104,19 @@ const WRITE: TableDef<(String, Value)> = TableDef {
     form: |form| key_and_value(form, ValueLiteral),
 };
 
+/// Defines the table of an operation that takes a key and one list or set element.
 const fn element_table(name: &'static str, heading: &'static str, doc: &'static str) -> TableDef<(String, Element)> {
     TableDef { name, heading, doc, form: |form| key_and_value(form, ListElement) }
 }
 
+/// The `append` operation's table: a key, and the element to append to its text or list.
 const APPEND: TableDef<(String, Element)> = element_table("append", "`append`", "An element for a text or a list.");
+/// The `include` operation's table: a key, and the element to add to its set.
 const INCLUDE: TableDef<(String, Element)> = element_table("include", "`include`", "An element for a set.");
+/// The `exclude` operation's table: a key, and the element to remove from its set.
 const EXCLUDE: TableDef<(String, Element)> = element_table("exclude", "`exclude`", "An element out of a set.");
 
+/// The `add` operation's table: a key, and the amount to add to its number.
 const ADD: TableDef<(String, i64)> = TableDef {
     name: "add",
     heading: "`add`",
@@ -118,6 +128,7 @@ const ADD: TableDef<(String, i64)> = TableDef {
     },
 };
 
+/// The `cas` (compare-and-set) operation's table: a key, the expected value, and the new one.
 const CAS: TableDef<Operation> = TableDef {
     name: "cas",
     heading: "`cas`",

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::ops::Range;
 
-/// A problem, at its position in the source.
+/// An error found in a parsed file, with its byte range, message and optional hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Problem {
@@ -13,7 +13,7 @@ pub struct Problem {
     pub(crate) help: Option<String>,
 }
 
-/// A problem, ready to be shown.
+/// An error in a parsed file, ready to be shown: with its line, column and source excerpt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
     /// The line, from 1.
@@ -35,12 +35,13 @@ pub struct Problems {
     pub all: Vec<Diagnostic>,
 }
 
-/// Further problems are only counted: a file of nonsense must not flood the terminal.
+/// The most errors that are printed for a file. Further ones are only counted, so as not to flood the terminal.
 const SHOWN_MAX: usize = 50;
-/// A longer source line is cut.
+/// The most characters of a source line that an error message shows.
 const EXCERPT_CHARS: usize = 100;
 
 impl Problems {
+    /// Sorts and deduplicates a file's problems, and finds each one's line and column in `source`.
     pub(crate) fn new(file: &str, source: &str, mut problems: Vec<Problem>) -> Self {
         netsplit_sim::base::sort_by_key(&mut problems, |problem| (problem.span.start, problem.span.end));
         problems.dedup();
@@ -70,11 +71,13 @@ impl fmt::Display for Problems {
     }
 }
 
+/// The byte offset at which each line begins.
 fn line_starts(source: &str) -> Vec<usize> {
     std::iter::once(0).chain(source.match_indices('\n').map(|(at, _)| at + 1)).collect()
 }
 
 impl Diagnostic {
+    /// Finds a problem's line, column and excerpt in `source`, given the byte offsets at which its lines start.
     fn locate(source: &str, starts: &[usize], problem: Problem) -> Self {
         let start = on_boundary(source, problem.span.start);
         let line = starts.partition_point(|&line| line <= start) - 1;
@@ -112,6 +115,7 @@ struct Excerpt {
 }
 
 impl Excerpt {
+    /// An excerpt of `line` with `marked` characters underlined from `column` on. A long line is cut around them.
     fn new(line: &str, column: usize, marked: usize) -> Self {
         let length = line.chars().count();
         // Cut a long line so that the caret is visible, with some of the text after it if there is room.
@@ -124,6 +128,7 @@ impl Excerpt {
         Self { text: format!("{head}{shown}{tail}"), caret_column: column - skipped + head.len(), caret_count: carets }
     }
 
+    /// Prints the excerpt as a compiler would: after its `line` number, with carets below the marked range.
     fn show(&self, line: usize, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let gutter = line.to_string().len();
         writeln!(f, "{:gutter$} |", "")?;

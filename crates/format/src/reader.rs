@@ -27,7 +27,7 @@ pub struct FileReader {
     depth: u32,
 }
 
-/// The names that later parts of a file may use.
+/// What the file has defined so far, which later parts may refer to: nodes, clients, the protocol, lesson steps.
 #[derive(Debug)]
 #[doc(hidden)]
 pub struct Scope {
@@ -57,7 +57,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// Where nodes and clients are at the start.
+    /// The geographic location of each node and client at the start of the run.
     pub(crate) fn sites(&self) -> Vec<(Endpoint, Site)> {
         self.regions.iter().filter_map(|(end, id)| Some((*end, region(id)?.site()))).collect()
     }
@@ -65,11 +65,12 @@ impl Scope {
 
 /// The deepest nesting of tables and lists. No real file comes close.
 const DEPTH_MAX: u32 = 24;
-/// A longer text is shortened in messages.
+/// The most characters of the user's text that an error message quotes.
 const SHOWN_CHARS: usize = 40;
 
 impl FileReader {
-    /// A reader that accepts any node and any time until the file sets limits.
+    /// A reader that accepts any node and any time until the file sets limits. `stem` is the file name without its
+    /// extension, which the file's id must match.
     #[doc(hidden)]
     pub fn new(stem: Option<&str>) -> Self {
         let names = Scope {
@@ -134,6 +135,7 @@ impl FileReader {
         Some(())
     }
 
+    /// Leaves a nested table or list, undoing `enter`.
     pub(crate) fn leave(&mut self) {
         self.depth -= 1;
     }
@@ -147,6 +149,7 @@ impl FileReader {
         short
     }
 
+    /// Resolves a node's name, such as `n3`, or reports at `span` that there is no such node.
     pub(crate) fn node(&mut self, name: &str, span: Range<usize>) -> Option<NodeId> {
         let number = node_number(name);
         let is_there = number.is_some_and(|number| (1..=self.names.nodes).contains(&number));
@@ -162,6 +165,7 @@ impl FileReader {
         number.map(NodeId)
     }
 
+    /// Resolves a client's name, or reports at `span` that there is no such client.
     pub(crate) fn client(&mut self, name: &str, span: Range<usize>) -> Option<ClientId> {
         let slot = self.names.clients.iter().position(|client| client == name);
         if slot.is_none() {

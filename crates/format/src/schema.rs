@@ -30,6 +30,7 @@ fn slug(name: &str) -> String {
     name.replace([' ', '_'], "-")
 }
 
+/// The JSON Schema of one named table or value type of the format, with its description.
 fn definition(definition: &Definition) -> Map<String, Value> {
     let mut out = match &definition.body {
         Body::Value(sketch) => object(type_schema(sketch)),
@@ -39,6 +40,7 @@ fn definition(definition: &Definition) -> Map<String, Value> {
     out
 }
 
+/// Unwraps a JSON object. Panics on any other value.
 fn object(value: Value) -> Map<String, Value> {
     match value {
         Value::Object(map) => map,
@@ -46,6 +48,7 @@ fn object(value: Value) -> Map<String, Value> {
     }
 }
 
+/// The JSON Schema of a TOML table with these keys and these groups of mutually exclusive keys.
 fn table(fields: &[FieldDef], groups: &[KeyGroup]) -> Map<String, Value> {
     let properties: Map<String, Value> =
         fields.iter().map(|field| (field.name.to_owned(), Value::Object(property(field)))).collect();
@@ -64,7 +67,7 @@ fn table(fields: &[FieldDef], groups: &[KeyGroup]) -> Map<String, Value> {
     out
 }
 
-/// Exactly one of some keys, or one at most.
+/// The JSON Schema that requires exactly one of a group's keys, or at most one if the group is optional.
 fn group_schema(group: &KeyGroup) -> Value {
     let has = |name: &&str| json!({ "required": [name] });
     let mut cases: Vec<Value> = group.names.iter().map(has).collect();
@@ -75,6 +78,7 @@ fn group_schema(group: &KeyGroup) -> Value {
     json!({ "oneOf": cases })
 }
 
+/// The JSON Schema of one key: its type, description and default.
 fn property(field: &FieldDef) -> Map<String, Value> {
     let mut out = object(type_schema(&field.value_type));
     out.insert("description".into(), field.doc.into());
@@ -87,6 +91,7 @@ fn property(field: &FieldDef) -> Map<String, Value> {
     out
 }
 
+/// The JSON Schema of a value's type.
 fn type_schema(sketch: &SchemaType) -> Value {
     match sketch {
         SchemaType::Flag => json!({ "type": "boolean" }),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-/// The type of a value.
+/// The type of a value in a TOML file, from which the JSON Schema and the documentation are generated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum SchemaType {
@@ -59,7 +59,7 @@ pub(crate) enum Presence {
     OneOf(usize),
 }
 
-/// One key of a table.
+/// The description of one key of a TOML table, for the schema and the documentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FieldDef {
     pub(crate) name: &'static str,
@@ -76,7 +76,7 @@ pub(crate) struct KeyGroup {
     pub(crate) names: Vec<&'static str>,
 }
 
-/// The contents of a definition.
+/// What a named part of the file format is: a table with fixed keys, or a type of value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Body {
     /// A table with fixed keys.
@@ -87,7 +87,7 @@ pub(crate) enum Body {
     Value(SchemaType),
 }
 
-/// A named part of the format.
+/// A named table or value type of the file format, with its description, for the schema and the documentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Definition {
     pub(crate) name: &'static str,
@@ -118,11 +118,13 @@ impl SchemaBuilder {
         SchemaType::Ref(name)
     }
 
-    /// Defines a named type of value.
+    /// Adds a named value type to the schema, unless it exists, and returns a reference to it. `sketch` is its
+    /// structure.
     pub(crate) fn define_value(&mut self, name: &'static str, doc: &'static str, sketch: SchemaType) -> SchemaType {
         self.define(name, |_| Definition { name, heading: name, doc, body: Body::Value(sketch) })
     }
 
+    /// All collected definitions, in the order of the first references to them.
     pub(crate) fn into_definitions(self) -> Vec<Definition> {
         self.definitions.into_iter().flatten().collect()
     }

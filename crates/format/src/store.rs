@@ -10,20 +10,22 @@ use super::keys::{Form, TableDef};
 use super::kinds::{LenientList, List, StoreName, Text};
 use super::system::SYSTEM;
 
-/// An entry that belongs to one of several stores.
+/// A client, command or assertion, tagged with the data store that it belongs to. A scenario may run several on the
+/// same nodes.
 pub(super) struct InStore<T> {
     /// The store's index.
     pub(super) store: usize,
     pub(super) it: T,
 }
 
-/// A store as the file defines it.
+/// One of a scenario's data stores as the file defines it: its name, protocol and initial data.
 pub(super) struct StoreDef {
     name: String,
     system: Option<System>,
     data: Vec<(Key, Value)>,
 }
 
+/// A `[[store]]` table: one of several data stores that run on the same nodes, with its protocol and initial data.
 const STORE: TableDef<StoreDef> = TableDef {
     name: "store entry",
     heading: "[[store]]",
@@ -39,7 +41,8 @@ const STORE: TableDef<StoreDef> = TableDef {
     },
 };
 
-/// Reads which store an entry belongs to. The keys that follow are then checked against the protocol of that store.
+/// Reads an entry's `store` key, described by `doc`, and returns the index of that data store; 0 if it is absent. The
+/// keys that follow are then checked against the protocol of that store.
 pub(super) fn store_of(form: &mut Form<'_, '_>, doc: &'static str) -> usize {
     let store = form.optional("store", StoreName, doc).unwrap_or_default();
     if let Some(reader) = form.reader()
@@ -81,6 +84,8 @@ impl StoreEntries {
         stores.into_iter().enumerate().filter_map(|(at, store)| self.build_store(at, store)).collect()
     }
 
+    /// Builds data store number `at`, with its own workloads, requests and assertions, and the commands common to all
+    /// stores.
     fn build_store(&self, at: usize, store: StoreDef) -> Option<ExtraStore> {
         let StoreDef { name, system, data } = store;
         let workload = |client: &InStore<ClientConfig>| client.it.workload.clone().filter(|_| client.store == at);

@@ -9,10 +9,12 @@ use super::keys::TableDef;
 use super::kinds::{ClientName, Flag, Instant, List, MapOf, Text};
 use super::store::store_of;
 
-/// A sentence shown below the stage. A longer one wouldn't fit.
+/// The length limits for a sentence of narration below the cluster diagram. A longer one wouldn't fit.
 const SENTENCE: Text = Text { min: 1, max: 160 };
+/// The length limits for the id of a scenario, lesson or database that the narration links to.
 const ID: Text = Text { min: 1, max: 60 };
 
+/// A scenario's `[story]` table: the narration of its run, with names for keys, a prediction and follow-up links.
 pub(super) const STORY: TableDef<Story> = TableDef {
     name: "story",
     heading: "[story]",
@@ -32,6 +34,7 @@ pub(super) const STORY: TableDef<Story> = TableDef {
     },
 };
 
+/// The `[story.bet]` table: a question on which the run pauses, so that the user can predict what happens.
 const PREDICTION: TableDef<StoryPrediction> = TableDef {
     name: "bet",
     heading: "[story.bet]",
@@ -64,6 +67,7 @@ const PREDICTION: TableDef<StoryPrediction> = TableDef {
     },
 };
 
+/// One possible answer to a prediction question, with the condition under which it is right.
 const ANSWER: TableDef<PredictionChoice> = TableDef {
     name: "answer",
     heading: "an answer",
@@ -77,6 +81,7 @@ const ANSWER: TableDef<PredictionChoice> = TableDef {
     },
 };
 
+/// One entry of a story's `next` list: a link to a scenario, lesson or database that is offered after the run.
 const FOLLOW_UP_LINK: TableDef<FollowUpLink> = TableDef {
     name: "way on",
     heading: "a way on",

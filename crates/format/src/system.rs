@@ -71,7 +71,7 @@ macro_rules! tables {
 
 families!(tables);
 
-/// Reads all settings of a protocol, and the rules that are switched off.
+/// Reads a protocol's settings on top of `config`, and the `break_it` list of protocol rules to switch off.
 fn settings<C: FileConfigurable>(form: &mut Form<'_, '_>, mut config: C) -> C {
     for setting in C::SECTIONS.iter().flat_map(|section| section.settings).filter(|setting| !setting.key.is_empty()) {
         read_setting(setting, form, &mut config);
@@ -92,6 +92,7 @@ fn settings<C: FileConfigurable>(form: &mut Form<'_, '_>, mut config: C) -> C {
     config
 }
 
+/// Reads one protocol setting into `config`, which keeps its current value if the key is absent.
 fn read_setting<C: FileConfigurable>(setting: &'static Setting<C>, form: &mut Form<'_, '_>, config: &mut C) {
     let Setting { key, sentence, .. } = *setting;
     match &setting.value {
@@ -113,7 +114,8 @@ fn read_setting<C: FileConfigurable>(setting: &'static Setting<C>, form: &mut Fo
     }
 }
 
-/// Reads a number. It may be left out if it has no default.
+/// Reads a protocol's count, duration or percentage setting into `field` of `config`. If the key is absent, the field
+/// keeps its value, which may be none.
 fn read_number<C>(
     (key, doc): (&'static str, &'static str),
     NumberLimits { unit, min, max }: NumberLimits,
@@ -147,6 +149,7 @@ pub struct KeywordIndex {
 }
 
 impl KeywordIndex {
+    /// A parser for the keywords of a multiple-choice setting's options.
     #[doc(hidden)]
     pub fn of(words: &[ChoiceOption]) -> Self {
         Self { what: "one of the choices", words: words.iter().map(|word| (word.key, word.sentence)).collect() }

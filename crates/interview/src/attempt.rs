@@ -24,6 +24,7 @@ pub enum InterviewPhase {
 impl InterviewPhase {
     pub const ALL: [Self; 6] = [Self::Ask, Self::Design, Self::FollowUps, Self::Grade, Self::Model, Self::Keep];
 
+    /// The phase's name, as shown on the page.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -37,6 +38,7 @@ impl InterviewPhase {
     }
 }
 
+/// A candidate's progress in one interview question: the current phase, design choices, watched runs and self-grades.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// The current phase.
@@ -58,7 +60,8 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// The run for a task's current design, or `None` while a decision is still open.
+    /// The simulation run for the candidate's current design of a task (an operation or a follow-up question), or
+    /// `None` while a decision is still open.
     #[must_use]
     pub fn run(&self, question: &Interview, task: usize) -> Option<RunId> {
         let it = &question.tasks[task];
@@ -66,8 +69,8 @@ impl Attempt {
         Some(RunId { task, run: it.runs.iter().position(|run| run.picks == picks)? })
     }
 
-    /// The tasks of a phase. A follow-up that targets a particular choice stays listed when the candidate changes that
-    /// choice in response.
+    /// The indexes of the tasks (operations or follow-up questions) to list in a phase. A follow-up that targets a
+    /// particular choice stays listed when the candidate changes that choice in response.
     #[must_use]
     pub fn tasks(&self, question: &Interview, part: InterviewPhase) -> Vec<usize> {
         let is_asked = |at: &usize| {
@@ -86,6 +89,7 @@ impl Attempt {
         (0..question.tasks.len()).filter(is_asked).collect()
     }
 
+    /// Records a run as the one most recently watched to its end.
     pub fn mark_seen(&mut self, id: RunId) {
         self.seen.retain(|other| *other != id);
         self.seen.push(id);
@@ -105,7 +109,8 @@ impl Attempt {
         (!self.seen.is_empty() && !self.grades.is_empty()).then_some(3 * made >= 2 * question.points.len())
     }
 
-    /// The unit price of a metric in a task, in cents.
+    /// What one occurrence of an outcome, such as a double sale, costs in a task, in cents: the candidate's figure, or
+    /// else the question's.
     #[must_use]
     pub fn price(&self, question: &Interview, task: usize, of: BusinessMetric) -> u64 {
         let it = &question.tasks[task];
@@ -113,13 +118,14 @@ impl Attempt {
         self.prices.get(&(task, of)).copied().unwrap_or_else(given)
     }
 
-    /// What a run costs, in cents.
+    /// The business cost of a run's outcomes, in cents: each count times its unit price in this task.
     #[must_use]
     pub fn cost(&self, question: &Interview, task: usize, counts: &Counts) -> u64 {
         let each = question.tasks[task].prices.iter();
         each.fold(0, |sum, it| sum.saturating_add(self.price(question, task, it.of).saturating_mul(counts.of(it.of))))
     }
 
+    /// Serializes the candidate's progress as lines of `kind|id|value`, for saving.
     #[must_use]
     pub fn to_text(&self, question: &Interview) -> String {
         let task = |at: usize| &question.tasks[at].id;
@@ -145,6 +151,8 @@ impl Attempt {
         attempt
     }
 
+    /// Restores one line of saved progress, as `to_text` wrote it. `None` if it is malformed or no longer fits the
+    /// question.
     fn apply_line(&mut self, question: &Interview, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         let (what, which, rest) = (parts.next()?, parts.next()?, parts.next()?);

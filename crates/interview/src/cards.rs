@@ -15,9 +15,9 @@ const BASIC_NOTE_TYPE_NAMES: &str = "Alap, Basies, Basilare, Basique, Basis, Baz
     Podstawowy, Põhimudel, Temel, Základní, Základný, sampu, Βασικό, Базавая, Базовий, Основен, Основно, \
     Простая, Қарапайым, Үндсэн, Հիմնական, בסיסי, עיקרדיק, أساسي, ئاساسى, ମୌଳିକ, พื้นฐาน, 基本, 基本型, 问答题, Basic";
 
-/// A question of any format.
+/// An interview question, of any format version, that has flashcards.
 pub trait HasCards {
-    /// Its id, and its cards.
+    /// The question's id, and its flashcards.
     fn cards(&self) -> (&str, &[Card]);
 }
 

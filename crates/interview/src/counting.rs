@@ -15,7 +15,8 @@ use super::Counts;
 use super::screen_time::key_times;
 use super::services::{Service, ValueTrail, value_trails};
 
-/// How the outcomes of a task's runs are counted.
+/// How to count the business outcomes of an interview question's runs: which clients are users, and what counts as
+/// slow, stale or oversold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CountingRules {
@@ -50,6 +51,7 @@ pub enum UserOutcome {
     Unclear,
 }
 
+/// One simulated user in a run: when they arrived and finished, their outcome, and what they got.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SimulatedUser {
     /// For example "Alice", or "Fans, no. 17" for a virtual user of a client pool.
@@ -66,6 +68,7 @@ pub struct SimulatedUser {
     pub has: Vec<Key>,
 }
 
+/// An item that only one user can own, such as a seat, and whether it ended up taken without an owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExclusiveItem {
     pub key: Key,
@@ -93,7 +96,8 @@ pub struct CountedRun {
 }
 
 impl CountingRules {
-    /// Runs a scenario and counts its outcomes. Any further cells run without faults, each with its own seed.
+    /// Runs a scenario and counts its outcomes over `cells` independent clusters. All but the first run without faults,
+    /// each with its own seed.
     #[must_use]
     pub fn play(&self, scenario: Scenario, cells: u32) -> CountedRun {
         let (cluster, trace_index) = run(&scenario, scenario.seed);
@@ -126,10 +130,13 @@ impl CountingRules {
         played
     }
 
+    /// Whether the client with index `slot` counts as a user rather than as a component of the system.
     pub(super) fn is_user(&self, slot: usize, client: &ClientConfig) -> bool {
         self.first_format.as_ref().map_or_else(|| !self.machines.contains(&client.name), |all| all.contains(&slot))
     }
 
+    /// The users of a finished run with their outcomes: one for each scripted client, or for each virtual user of a
+    /// pool.
     fn collect_users(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> Vec<SimulatedUser> {
         let (causes, stale) = (cluster.visit(Causes), self.stale_reads(scenario, cluster, trace_index));
         let mut people = Vec::new();
@@ -162,7 +169,8 @@ impl CountingRules {
         people
     }
 
-    /// The outcome of a user's script, and when it was known. Compensating steps come after that and don't count.
+    /// The outcome of a user's script, given their operations (`bars`), and when it was known. Compensating steps come
+    /// after that and don't count.
     fn script_outcome(&self, workload: &Workload, bars: &[&OperationSpan]) -> (UserOutcome, Option<SimTime>) {
         for (at, bar) in bars.iter().enumerate() {
             let Some((stamp, outcome)) = &bar.ended else { break };
@@ -178,6 +186,7 @@ impl CountingRules {
         (UserOutcome::Unclear, None)
     }
 
+    /// The reads whose value had been overwritten: for longer than the freshness target, if there is one.
     fn stale_reads(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> BTreeSet<OpId> {
         let mut setup = Setup::new(Model::Any);
         setup.data = scenario.world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
@@ -186,6 +195,8 @@ impl CountingRules {
         too_old.map(|read| trace_index.operations()[read.op].op).collect()
     }
 
+    /// The run's single-owner items, such as seats, each marked as stuck if most replicas show it taken but no user
+    /// owns it.
     fn collect_items(&self, scenario: &Scenario, cluster: &Cluster, people: &[SimulatedUser]) -> Vec<ExclusiveItem> {
         let Some(begins) = &self.things else { return Vec::new() };
         let had: BTreeSet<&Key> = people.iter().flat_map(|it| &it.has).collect();
@@ -200,21 +211,23 @@ impl CountingRules {
 }
 
 impl CountedRun {
-    /// The counts as far as they are known at a time.
+    /// The outcome counts, such as users served or turned away, as far as they are known at simulated time `now`.
     #[must_use]
     pub fn counts_at(&self, now: SimTime) -> Counts {
         if now >= self.decided { self.counts } else { self.count_finished(now) }
     }
 
-    /// The users who had been told by `now` that they own an item.
+    /// The users whose claim to an item, such as a seat, had been acknowledged by `now`.
     pub fn holders<'p>(&'p self, thing: &'p ExclusiveItem, now: SimTime) -> impl Iterator<Item = &'p SimulatedUser> {
         self.finished_users(now).filter(|it| it.has.contains(&thing.key))
     }
 
+    /// The users who had their final outcome by `now`.
     pub(super) fn finished_users(&self, now: SimTime) -> impl Iterator<Item = &SimulatedUser> {
         self.people.iter().filter(move |it| it.left.is_some_and(|left| left <= now))
     }
 
+    /// Counts the outcomes of the users who had finished by `now`.
     fn count_finished(&self, now: SimTime) -> Counts {
         let mut counts = Counts::default();
         let (mut taken, things) = (BTreeSet::new(), self.things.iter().map(|it| &it.key).collect::<BTreeSet<_>>());
@@ -237,6 +250,7 @@ impl CountedRun {
     }
 }
 
+/// Simulates a scenario to its end, and returns the final cluster and an index of its trace.
 fn run(scenario: &Scenario, seed: u32) -> (Cluster, TraceIndex) {
     let mut cluster = Cluster::new(scenario, seed);
     cluster.advance(scenario.until);
@@ -245,7 +259,7 @@ fn run(scenario: &Scenario, seed: u32) -> (Cluster, TraceIndex) {
     (cluster, trace_index)
 }
 
-/// The record that led to each operation, where one did.
+/// A visitor that maps each client operation to the trace record that caused it, where one did.
 struct Causes;
 
 impl Visit for Causes {
@@ -260,7 +274,8 @@ impl Visit for Causes {
     }
 }
 
-/// Groups a client pool's operations by virtual user.
+/// Groups the operations (`bars`) of a client shared by many virtual users by user: an operation caused by the end of
+/// another belongs to the same user.
 fn group_by_user<'c>(
     bars: impl Iterator<Item = &'c OperationSpan>,
     causes: &BTreeMap<OpId, RecordId>,

@@ -32,7 +32,7 @@ impl BusinessMetric {
     pub const ALL: [Self; 8] =
         [Self::Done, Self::Twice, Self::Away, Self::Unclear, Self::Slow, Self::Stale, Self::Lost, Self::Stuck];
 
-    /// Its key in files.
+    /// The metric's key in question files, such as `twice`.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -78,6 +78,7 @@ pub struct Counts {
 }
 
 impl Counts {
+    /// The value of one metric.
     #[must_use]
     pub fn of(&self, count: BusinessMetric) -> u64 {
         match count {
@@ -101,7 +102,7 @@ impl Counts {
         }
     }
 
-    /// Whether all these bounds hold.
+    /// Whether each listed metric's count is within its bound.
     #[must_use]
     pub fn satisfy(&self, bounds: &[(BusinessMetric, Comparison)]) -> bool {
         bounds.iter().all(|(count, bound)| bound.holds(self.of(*count)))

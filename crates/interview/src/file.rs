@@ -62,9 +62,11 @@ pub fn tables() -> String {
     extension_tables(guide, &[("scenario of a question", "scenario")])
 }
 
+/// The top-level table of an interview question's file.
 const QUESTION: TableDef<Interview> =
     TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
+/// Reads an interview question's file, and builds a scenario for every design that a candidate can choose.
 fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
     let version = Integer { min: INTERVIEW_FORMAT, max: INTERVIEW_FORMAT };
     let _ = form.required("format", version, "The version of the format. A file without this key has format 1.");
@@ -124,7 +126,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
     Some(it)
 }
 
-/// The one run of a task that has all these alternatives.
+/// Finds the one run of the operation or follow-up `task` whose design has all the alternative ids in `with`.
 fn resolve_run(question: &Interview, task: &str, with: &[String]) -> Result<super::RunId, String> {
     if !question.tasks.iter().any(|it| it.id == task) {
         return Err(format!("no operation or follow-up is called `{task}`"));
@@ -143,6 +145,7 @@ fn resolve_run(question: &Interview, task: &str, with: &[String]) -> Result<supe
     }
 }
 
+/// A `[[point]]` table: one point of the grading rubric, with its seniority level and keywords.
 const POINT: TableDef<RubricPoint> = TableDef {
     name: "point of the rubric",
     heading: "[[point]]",
@@ -160,9 +163,10 @@ const POINT: TableDef<RubricPoint> = TableDef {
     },
 };
 
-/// A passage, with the task id and the alternative ids that identify its run.
+/// A passage of the model answer, with the task id and the alternative ids that identify the run that demonstrates it.
 type UnresolvedPassage = (Passage, Option<(String, Vec<String>)>);
 
+/// An `[[answer]]` table: a passage of the model answer, optionally with the run and counts that back it.
 const PASSAGE: TableDef<UnresolvedPassage> = TableDef {
     name: "passage of the answer",
     heading: "[[answer]]",

@@ -33,6 +33,7 @@ pub struct QuestionsV1 {
     pub questions: Vec<QuestionV1>,
 }
 
+/// An interview question in file format 1, in which the candidate picks a PACELC class for each operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionV1 {
@@ -102,7 +103,7 @@ pub struct FollowUp {
     pub ends: Vec<EndingV1>,
 }
 
-/// A claim of the model answer.
+/// A statement in a format 1 question's model answer, with the run and the outcome counts that back it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AnswerClaim {

@@ -19,7 +19,7 @@ pub struct BusinessNeed {
 }
 
 impl BusinessNeed {
-    /// Its run, with the position of the question.
+    /// Finds the run that demonstrates this advice, and the index of its question in `questions`.
     #[must_use]
     pub fn run<'q>(&self, questions: impl IntoIterator<Item = &'q Interview>) -> Option<(usize, RunId)> {
         let (at, question) = questions.into_iter().enumerate().find(|(_, question)| question.id == self.question)?;
@@ -27,6 +27,7 @@ impl BusinessNeed {
     }
 }
 
+/// The branches of the design guide: typical business needs, each with its risk, advice and demonstration run.
 pub const NEEDS: [BusinessNeed; 4] = [
     BusinessNeed {
         need: "A wrong answer cannot be taken back: seats, money, access",

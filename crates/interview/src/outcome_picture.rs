@@ -17,6 +17,7 @@ pub struct DotGrid {
 }
 
 impl DotGrid {
+    /// Lays out a grid, column by column, from each outcome's CSS class and number of dots.
     fn of(kinds: &[(&'static str, u64)]) -> Self {
         let all: u64 = kinds.iter().map(|(_, count)| count).sum();
         let rows = (all / 5).isqrt().max(1);
@@ -48,7 +49,8 @@ pub struct WaitChart {
 }
 
 impl CountedRun {
-    /// The dots for all users at `now`, by outcome.
+    /// A dot for each user, grouped by their outcome at `now`. `words` has the labelled metrics; only those are shown
+    /// as wrong results.
     #[must_use]
     pub fn user_dots_at(&self, now: SimTime, words: &[(BusinessMetric, String)]) -> DotGrid {
         let counts = self.counts_at(now);
@@ -82,7 +84,7 @@ impl CountedRun {
         DotGrid::of(&kinds)
     }
 
-    /// The waits that have ended by `now`, if there is a latency target.
+    /// The chart of how long the users who have finished by `now` waited; `None` without a latency target.
     #[must_use]
     pub fn waits_at(&self, now: SimTime) -> Option<WaitChart> {
         let target = self.counting.patience?;
@@ -94,7 +96,7 @@ impl CountedRun {
         Some(WaitChart { target, target_at: target.0 * 100 / end, marks })
     }
 
-    /// The last time, up to `now`, at which the chart changed.
+    /// The last simulated time, up to `now`, at which the chart of the run's outcomes changed.
     #[must_use]
     pub fn last_change(&self, now: SimTime) -> SimTime {
         let changes = self.people.iter().flat_map(|it| [Some(it.came), it.left]).flatten().chain([self.decided]);

@@ -8,7 +8,7 @@ use netsplit_view::readings::ReadingsTracker;
 
 use super::{BusinessMetric, CountedRun, Interview, RunId};
 
-/// What a proof found.
+/// The result of checking an interview question's texts against simulations of all its designs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proof {
     /// The number of runs.
@@ -25,18 +25,22 @@ pub struct Finding {
 }
 
 impl Proof {
+    /// Whether the simulations refuted nothing in the question.
     #[must_use]
     pub fn is_good(&self) -> bool {
         self.refuted.is_empty()
     }
 
+    /// Records that the simulation contradicts the question: `place` names the run or part of the file, `what` the
+    /// problem.
     pub(super) fn refute(&mut self, place: String, what: impl Into<String>) {
         self.refuted.push(Finding { place, what: what.into() });
     }
 }
 
 impl Interview {
-    /// Runs every design that a candidate can choose, and calls `each` with every run.
+    /// Simulates every design that a candidate can choose, and checks the question's outcome texts and model answer
+    /// against the results. Calls `each` with every run.
     pub fn prove(&self, mut each: impl FnMut(RunId, &CountedRun)) -> Proof {
         let mut proof = Proof::default();
         let mut said = Vec::new();
@@ -102,6 +106,7 @@ impl Interview {
     }
 }
 
+/// Replays a run, and returns whether the page would show an acknowledged write as lost at its end.
 fn loses_a_write(played: &CountedRun) -> bool {
     Session::new(&played.scenario, played.scenario.seed).is_ok_and(|session| {
         let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });

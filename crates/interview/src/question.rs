@@ -20,7 +20,7 @@ pub struct Interviews {
 }
 
 impl Interviews {
-    /// Unpacks a question list in the current format or in format 1.
+    /// Decodes the packed binary list of interview questions, in the current format or in format 1.
     pub fn unpack(bytes: &[u8]) -> Result<Self, PackedError> {
         match unpack::<QuestionsV1>(bytes) {
             Ok(first) if first.format == 1 => Ok(Self::from(&first)),
@@ -29,6 +29,7 @@ impl Interviews {
     }
 }
 
+/// A system design interview question: its prompt, design decisions, simulated runs, rubric and model answer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Interview {
@@ -106,6 +107,7 @@ pub struct Decision {
     pub alternatives: Vec<Alternative>,
 }
 
+/// One option that a candidate can pick for a design decision, such as a particular database.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Alternative {
@@ -187,7 +189,8 @@ pub struct Passage {
 }
 
 impl Task {
-    /// The first ending that fits a run.
+    /// The index of the first outcome text that applies to the task's run number `run` and whose bounds `counts`
+    /// satisfy.
     #[must_use]
     pub fn ending(&self, run: usize, counts: &Counts) -> Option<usize> {
         self.ends.iter().position(|end| end.runs.contains(&run) && counts.satisfy(&end.counts))

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{CountedRun, Interview};
 
-/// Identifies a run by the index of its task and its index within that task.
+/// Identifies a simulation run of an interview question: the index of its task (an operation or follow-up), and of its
+/// design within that task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunId {
@@ -17,7 +18,7 @@ pub struct RunId {
     pub run: usize,
 }
 
-/// The run for one design of a task.
+/// The simulation run for one design (one combination of choices) of an operation or follow-up question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DesignRun {
@@ -45,6 +46,7 @@ pub struct Scenarios {
 }
 
 impl Scenarios {
+    /// Stores a scenario, and returns the indexes of its deduplicated parts: protocol settings, clients, and the rest.
     pub(super) fn add(&mut self, mut scenario: Scenario) -> [usize; 3] {
         fn intern<T: PartialEq>(all: &mut Vec<T>, it: T) -> usize {
             all.iter().position(|other| *other == it).unwrap_or_else(|| {
@@ -58,6 +60,7 @@ impl Scenarios {
         [system, clients, intern(&mut self.rests, scenario)]
     }
 
+    /// Reassembles a scenario from the indexes that `add` returned.
     fn get(&self, [system, clients, rest]: [usize; 3]) -> Scenario {
         let mut scenario = Scenario { system: self.systems[system].clone(), ..self.rests[rest].clone() };
         scenario.world.clients.clone_from(&self.clients[clients]);
@@ -66,6 +69,7 @@ impl Scenarios {
 }
 
 impl Interview {
+    /// The ids of all runs: one for each design of each operation and follow-up.
     pub fn runs(&self) -> impl Iterator<Item = RunId> + '_ {
         self.tasks.iter().enumerate().flat_map(|(task, it)| (0..it.runs.len()).map(move |run| RunId { task, run }))
     }
@@ -99,6 +103,7 @@ impl Interview {
         format!("{}: {}", self.tasks[id.task].id, design.join(", "))
     }
 
+    /// Finds a run by the name that `name_of` gives it, such as "take: one, look".
     #[must_use]
     pub fn run_named(&self, name: &str) -> Option<RunId> {
         self.runs().find(|id| self.name_of(*id) == name)

@@ -16,7 +16,7 @@ pub const SCREEN_TIME_MAX: ScreenTime = ScreenTime(11_000_000);
 /// times as long, or ten times with 20 or more.
 const IDLE_INTERVAL_MAX: u64 = 600_000;
 
-/// How much is shown before the first moment and after the last.
+/// How much simulated time is played before a run's first notable event and after its outcome is decided.
 const MARGIN: SimDuration = SimDuration::from_millis(250);
 
 /// The times of the events worth showing: faults, requests and responses, a client pool's first and last activity, and
@@ -56,7 +56,7 @@ impl CountedRun {
         (self.key_times[0], self.key_times[self.key_times.len() - 1])
     }
 
-    /// The intervals between the key times, each with its time on screen.
+    /// The playback schedule: the intervals between the run's notable events, each with its time on screen.
     #[must_use]
     pub fn parts(&self) -> Vec<TimedSegment> {
         let weight = |pair: &[SimTime]| {

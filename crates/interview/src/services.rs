@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 /// The maximum number of values shown in a key's history.
 const TRAIL_VALUES_MAX: usize = 3;
 
+/// A named service in an interview question, and the keys that it owns, whose values the page shows over time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Service {
@@ -39,6 +40,7 @@ impl ValueTrail {
         }
     }
 
+    /// The times at which the key took a new value.
     pub(super) fn changes(&self) -> impl Iterator<Item = SimTime> {
         self.values.iter().map(|(at, _)| *at)
     }
@@ -71,6 +73,7 @@ pub(super) fn value_trails(services: &[Service], scenario: &Scenario, trace_inde
     rows
 }
 
+/// Formats a value for display, without quotes around a text.
 fn unquoted(value: &Value) -> String {
     if let Value::Text(text) = value { text.to_string() } else { value.to_string() }
 }

@@ -8,11 +8,12 @@ use crate::families;
 use crate::leaderless::node::Leaderless;
 use crate::raft::node::Raft;
 
-/// A protocol family with monitors for its invariants.
+/// A protocol that has monitors: observers that check its invariants after every event.
 pub trait Monitored: Protocol {
+    /// The type that checks this protocol's invariants.
     type Monitors: Monitors<Self>;
 
-    /// Selects the family's monitors.
+    /// Picks this protocol's monitors out of `all`, which holds those of every protocol.
     fn monitors(all: &mut Invariants) -> &mut Self::Monitors;
 }
 
@@ -52,17 +53,17 @@ macro_rules! monitors {
 families!(monitors);
 
 impl Invariants {
-    /// Checks a cluster after an event.
+    /// Checks the invariants of a cluster of any protocol after an event, and records violations.
     pub fn check<P: Monitored>(&mut self, world: &World<P>) {
         P::monitors(self).see(world);
     }
 
-    /// Checks a Raft cluster after an event.
+    /// Checks the invariants of a Raft cluster after an event, and records violations.
     pub fn check_raft(&mut self, world: &World<Raft>) {
         self.check(world);
     }
 
-    /// Checks leaderless replicas after an event.
+    /// Checks the invariants of a leaderless cluster after an event, and records violations.
     pub fn check_leaderless(&mut self, world: &World<Leaderless>) {
         self.check(world);
     }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// Which faults may be drawn.
+/// Which faults a randomly generated test run may inject, and therefore which guarantees it can check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FaultClass {
@@ -29,7 +29,7 @@ impl FaultClass {
         }
     }
 
-    /// Whether a new write must be acknowledged once all faults are healed.
+    /// Whether runs of this class fail unless a new write is acknowledged once all faults are healed.
     #[must_use]
     pub const fn demands_progress(self) -> bool {
         !matches!(self, Self::Hostile)

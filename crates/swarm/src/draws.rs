@@ -6,7 +6,8 @@ use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 
 use super::class::FaultClass;
 
-/// What a random stream is for. The numbers are part of the key of every draw: never change one, only add.
+/// The part of a random test scenario that a random stream decides. The numbers are part of the key of every draw:
+/// never change one, only add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u32)]
 pub(crate) enum DrawTopic {
@@ -73,11 +74,12 @@ impl Draws {
         self.range(1, 100) <= chance
     }
 
-    /// One of several, all equally likely.
+    /// A uniformly random element of `of`.
     pub(crate) fn pick<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.range(0, of.len() as u64 - 1) as usize]
     }
 
+    /// A uniform random duration from `min` to `max`, both inclusive.
     pub(crate) fn duration(&mut self, min: SimDuration, max: SimDuration) -> SimDuration {
         SimDuration(self.range(min.0, max.0))
     }
@@ -92,6 +94,7 @@ impl Draws {
         SimDuration(self.range(bottom, top))
     }
 
+    /// A uniform random simulated time from `min` to `max`, both inclusive.
     pub(crate) fn time(&mut self, min: SimTime, max: SimTime) -> SimTime {
         SimTime(self.range(min.0, max.0))
     }
@@ -129,7 +132,8 @@ pub(crate) struct AllowedFaults {
     pub(crate) wipes: bool,
 }
 
-/// Draws a seed's fault plan, up to the time at which all faults are healed. Each kind is on or off for the whole seed.
+/// Draws which kinds of fault a run has, how often and for how long, up to the time `stop` at which all are healed.
+/// Each kind is on or off for the whole run.
 pub(crate) fn draw_fault_plan(profile: &mut Draws, allowed: &AllowedFaults, stop: SimTime) -> FaultPlan {
     let mut weight = |is_allowed: bool| u32::from(is_allowed && profile.percent(45));
     let kinds = FaultKinds {

@@ -34,7 +34,7 @@ pub(crate) fn heal_all(schedule: &mut Vec<(SimTime, Command)>, normal: &Baseline
     schedule.extend(all.into_iter().map(|command| (at, command)));
 }
 
-/// A patch that sets every field.
+/// A change of link settings that sets every field to its value in `link`.
 pub(crate) fn full_patch(link: &LinkSettings) -> LinkPatch {
     let LinkSettings { delay, loss_ppm, duplicate_ppm, reorder } = link.clone();
     LinkPatch {
@@ -45,7 +45,7 @@ pub(crate) fn full_patch(link: &LinkSettings) -> LinkPatch {
     }
 }
 
-/// When everything is healed, which is when the probe client is told to write.
+/// When a test scenario heals all its faults, which is when the client that tests for progress is invoked.
 pub(crate) fn healed_at(scenario: &Scenario) -> Option<SimTime> {
     let probe = probe_of(&scenario.world.clients)?;
     let is_asked = |command: &Command| matches!(command, Command::Invoke { client, .. } if *client == probe);
@@ -74,7 +74,7 @@ pub(crate) fn run_until_converged<T>(
     Some(found)
 }
 
-/// The nodes that are down once all commands have run.
+/// The nodes that are left crashed or wiped once all of a schedule's commands have run.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct DownNodes {
     /// The nodes that are down with their disks intact.
@@ -106,7 +106,7 @@ impl DownNodes {
         down
     }
 
-    /// Whether no more nodes are down than in `other`, for either reason.
+    /// Whether this has no more crashed nodes, and no more wiped nodes, than `other`.
     pub(super) fn is_no_more_than(self, other: Self) -> bool {
         self.crashed.len() <= other.crashed.len() && self.erased.len() <= other.erased.len()
     }

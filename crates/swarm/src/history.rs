@@ -14,7 +14,7 @@ use netsplit_sim::protocol::Key;
 /// The linearizability search gives up after this many steps; a swarm has other seeds to try.
 const SEARCH_BUDGET: u64 = 300_000;
 
-/// The result of checking a history.
+/// The result of checking the clients' history, together with the cluster's final data, for linearizability.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HistoryVerdict {
     Linearizable,

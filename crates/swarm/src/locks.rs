@@ -19,7 +19,8 @@ use super::{Coverage, Failure, FailureKind, FaultClass, PROBE, ReplicaCoverage, 
 /// The recovery time after healing, in addition to two leases.
 const RECOVERY_SLACK: SimDuration = SimDuration::from_secs(8);
 
-/// How long the shortened run continues after healing, in addition to one lease.
+/// How long after healing a lock test first runs, in addition to one lease. It is rerun in full only if the new client
+/// has not got the lock by then.
 const SHORT_RUN_SLACK: SimDuration = SimDuration::from_millis(600);
 
 /// Draws a seed's lease length.
@@ -80,17 +81,21 @@ pub(crate) fn draw(class: FaultClass, seed: u32, system: System, nodes: u8, draw
     }
 }
 
+/// How long after all faults are healed a new client has to get the lock: two leases plus some slack.
 fn recovery_time(terms: LockPolicy) -> SimDuration {
     RECOVERY_SLACK + terms.lease + terms.lease
 }
 
-/// The claim that the probe client gets the lock between `from` and `until`.
+/// The liveness assertion of a test run: the `probe` client, which starts after healing, gets the lock between `from`
+/// and `until`.
 fn progress_claim(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
     let predicate = Predicate::All(vec![Literal { holds: true, fact: Fact::Believes(probe) }]);
     let name = "once all is mended, a new client gets the lock".to_owned();
     Claim { name, quantifier: Quantifier::Sometimes, predicate, from, until: Some(until) }
 }
 
+/// Draws a client, named after `number`, that repeatedly takes the lock and works, with timings relative to the lease
+/// length.
 fn draw_client(draws: &mut Draws, number: u64, terms: LockPolicy, system: &System) -> ClientConfig {
     let part = |draws: &mut Draws, least: u64, most: u64| SimDuration(terms.lease.0 * draws.range(least, most) / 100);
     let holder = LockHolder {
@@ -167,7 +172,7 @@ pub(crate) fn assumption_bits(scenario: &Scenario) -> u32 {
     u32::from(!scenario.world.schedule.iter().any(|(_, command)| damages_disk(command)))
 }
 
-/// Runs a scenario and judges it.
+/// Runs a lock service's test scenario and checks it for failures.
 pub(crate) fn judge(scenario: &Scenario) -> Trial {
     // Progress nearly always comes early, and nothing happens after it.
     let run = |until| run_scenario(scenario, scenario.seed, until, |_| true);
@@ -196,6 +201,8 @@ pub(crate) fn judge(scenario: &Scenario) -> Trial {
     }
 }
 
+/// Checks a finished lock run for invariant violations, a history that breaks fencing, and failure to recover after
+/// healing.
 fn find_failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
     let Some(terms) = scenario.system.locks() else { return Vec::new() };
     // Raft's own leases depend on clocks, and are tested by Raft's main swarm.

@@ -15,7 +15,7 @@ use super::probe_of;
 use super::trial::{Trial, assumption_bits, schedule_operator_orders, simplify, try_scenario};
 use super::verdict::{Failure, FailureKind};
 
-/// The result of a reduction.
+/// A failing test scenario after it was shrunk to a smaller one with the same kind of failure.
 #[derive(Clone, Debug)]
 pub struct Reduced {
     pub scenario: Scenario,
@@ -27,7 +27,8 @@ pub struct Reduced {
     pub commands_before: usize,
 }
 
-/// Reduces a failing scenario in at most `budget` runs. Returns `None` if it does not show a failure of this kind.
+/// Shrinks a failing scenario by delta debugging, in at most `budget` runs. Returns `None` if it does not show a
+/// failure of this kind.
 #[must_use]
 pub fn reduce(scenario: &Scenario, kind: &FailureKind, budget: u32) -> Option<Reduced> {
     let healing = if kind.is_recovery_failure() { Some(Healing::from_scenario(scenario)?) } else { None };
@@ -52,6 +53,7 @@ pub fn reduce(scenario: &Scenario, kind: &FailureKind, budget: u32) -> Option<Re
     Some(Reduced { scenario: best, failure: failure?, runs, commands_before: scenario.world.schedule.len() })
 }
 
+/// The state of shrinking a failing scenario: the smallest one so far that fails in the same way, and the runs used.
 struct Reducer<'a> {
     kind: &'a FailureKind,
     /// The assumptions that the original scenario meets, as a bit set. If a candidate meets fewer, anything may fail.
@@ -64,7 +66,7 @@ struct Reducer<'a> {
     budget: u32,
 }
 
-/// The point at which a scenario heals all its faults.
+/// When a scenario heals all its faults, and which nodes stay down. Shrinking a failure to recover must preserve both.
 struct Healing {
     /// The commands from then on must stay.
     at: SimTime,
@@ -73,11 +75,13 @@ struct Healing {
 }
 
 impl Healing {
+    /// Finds when a scenario heals its faults and which nodes stay down. `None` if it never tests for progress.
     fn from_scenario(scenario: &Scenario) -> Option<Self> {
         Some(Self { at: healed_at(scenario)?, down: DownNodes::after(&scenario.world.schedule) })
     }
 
-    /// Repairs what removing commands has left behind. Returns whether the scenario still heals everything.
+    /// Repairs a shrunk scenario after commands were removed: drops unpaired clock steps and reschedules operator
+    /// commands. Returns whether it still heals everything.
     fn repair_candidate(&self, scenario: &mut Scenario) -> bool {
         drop_unpaired_clock_steps(scenario);
         let is_healed = DownNodes::after(&scenario.world.schedule).is_no_more_than(self.down);
@@ -89,6 +93,7 @@ impl Healing {
 }
 
 impl Reducer<'_> {
+    /// Whether shrinking has used up its allowed number of simulation runs.
     fn is_budget_spent(&self) -> bool {
         self.runs >= self.budget
     }
@@ -99,7 +104,8 @@ impl Reducer<'_> {
         (world.schedule.len(), world.clients.len(), world.nodes)
     }
 
-    /// Accepts a candidate if it is valid and fails in the same way.
+    /// Runs a smaller candidate scenario, and keeps it as the best so far if it is valid and fails in the same way.
+    /// Returns whether it did.
     fn accept(&mut self, mut candidate: Scenario) -> bool {
         if self.is_budget_spent()
             || !candidate.problems().is_empty()
@@ -138,12 +144,14 @@ impl Reducer<'_> {
         }
     }
 
-    /// How many commands, counted from the first, may be removed.
+    /// How many scheduled commands, counted from the first, shrinking may remove: all, or only those before healing if
+    /// the failure is one to recover.
     fn removable_commands(&self) -> usize {
         let schedule = &self.best.world.schedule;
         self.healing.as_ref().map_or(schedule.len(), |healing| schedule.partition_point(|(time, _)| *time < healing.at))
     }
 
+    /// Removes ever smaller chunks of scheduled commands, keeping each removal after which the scenario still fails.
     fn remove_commands(&mut self) {
         let mut parts = 2;
         while !self.is_budget_spent() && self.removable_commands() > 0 {
@@ -170,6 +178,7 @@ impl Reducer<'_> {
         }
     }
 
+    /// Tries removing each client, keeping each removal after which the scenario still fails.
     fn remove_clients(&mut self) {
         let mut at = self.best.world.clients.len();
         while at > 0 {
@@ -181,6 +190,7 @@ impl Reducer<'_> {
         }
     }
 
+    /// Tries simpler protocol, link and disk settings one at a time, keeping those with which the scenario still fails.
     fn simplify_settings(&mut self) {
         let mut at = 0;
         while simplify(&mut self.best.system.clone(), at) {
@@ -194,6 +204,8 @@ impl Reducer<'_> {
         self.try_change(|scenario| scenario.world.disk = DiskSettings::default());
     }
 
+    /// Applies `change` to a copy of the smallest failing scenario so far, and keeps the copy if it still fails in the
+    /// same way.
     fn try_change(&mut self, change: impl FnOnce(&mut Scenario)) {
         let mut candidate = self.best.clone();
         change(&mut candidate);
@@ -217,6 +229,7 @@ impl Reducer<'_> {
     }
 }
 
+/// A copy of the scenario that ends at `end`, without later commands and without its assertions (`claims`).
 fn truncated_at(scenario: &Scenario, end: SimTime) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.until = end;

@@ -10,7 +10,7 @@ use super::class::FaultClass;
 use super::verdict::Failure;
 use crate::{Coverage, ReplicaCoverage};
 
-/// The result of one seed.
+/// The result of one randomly generated test run: its failures, trace hash and coverage counts.
 #[derive(Clone, Debug)]
 pub struct Trial {
     pub seed: u32,
@@ -31,18 +31,19 @@ pub struct Trial {
     pub unasked: Vec<String>,
 }
 
-/// What a protocol family's configuration provides for swarm testing.
+/// What a protocol's configuration type provides for randomized (swarm) testing: generating, checking and simplifying
+/// scenarios.
 pub(crate) trait Fuzzable: Configures {
-    /// Steps that each simplify one setting, used to reduce a failure.
+    /// Functions that each simplify one setting, tried in turn to shrink a failing scenario.
     const SIMPLIFICATIONS: &'static [fn(&mut Self)];
 
-    /// Draws the scenario of a class and a seed.
+    /// Generates the random test scenario for a fault class and seed, keeping the settings that `like` fixes.
     fn draw(class: FaultClass, seed: u32, like: ConfigTemplate<'_, Self>) -> Scenario;
 
     /// The characteristic duration of these settings, in proportion to which all other durations are scaled.
     fn time_scale(&self) -> SimDuration;
 
-    /// Runs a scenario with its own seed and judges it.
+    /// Runs a test scenario with its own seed and checks it for failures.
     fn judge(scenario: &Scenario) -> Trial;
 
     /// The safety assumptions that a scenario meets, as a bit set. With fewer of them, anything may fail.
@@ -52,7 +53,8 @@ pub(crate) trait Fuzzable: Configures {
     fn schedule_operator_orders(_: &mut Scenario) {}
 }
 
-/// How much of a given configuration a seed's settings take over.
+/// How much of a given configuration a random test scenario keeps: only its switched-off protocol rules, or all
+/// settings.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ConfigTemplate<'a, C> {
     /// Only its switched-off rules. Everything else is drawn.
@@ -139,6 +141,8 @@ macro_rules! define_swarm_dispatch {
             }
         }
 
+        /// Schedules the operator commands that a scenario needs after healing, such as manual failovers, in place of
+        /// any others.
         pub(super) fn schedule_operator_orders(scenario: &mut Scenario) {
             match &scenario.system {
                 $(System::$Family(_) => netsplit_protocols::$module::node::$Config::schedule_operator_orders(scenario),)+
@@ -159,8 +163,8 @@ macro_rules! define_swarm_dispatch {
 
 families!(define_swarm_dispatch);
 
-/// A number whose sum over many trials identifies them all, whatever their order and however they are distributed: the
-/// sums of the shards add up to the sum of all.
+/// A hash of one test run's fault class, seed and trace. Its sum over many runs identifies them all, whatever their
+/// order and however they are distributed: the sums of the shards add up to the sum of all.
 #[must_use]
 pub fn fingerprint_of(class: FaultClass, trial: &Trial) -> u64 {
     let class = class as u64;

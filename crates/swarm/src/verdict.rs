@@ -5,6 +5,7 @@ use std::fmt;
 use netsplit_sim::base::SimTime;
 use serde::{Deserialize, Serialize};
 
+/// Something that went wrong in a test run, such as a violated invariant or a failure to recover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     pub kind: FailureKind,
@@ -14,7 +15,7 @@ pub struct Failure {
     pub what: String,
 }
 
-/// Kinds of failure. A reduced scenario shows the same failure if it shows one of the same kind.
+/// The ways in which a test run can fail. A shrunk scenario shows the same failure if it shows one of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FailureKind {

@@ -22,7 +22,7 @@ use super::trace_index::{KeyEvent, KeyEventKind, LeadershipRole, ReplicaEvent, T
 /// The maximum number of words in a caption.
 pub const WORDS_MAX: usize = 14;
 
-/// The priority of a caption, lowest first.
+/// The priority of a caption (a sentence that narrates the run), lowest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// Background activity of the nodes: a candidacy, a vote, a Merkle tree comparison.
@@ -87,6 +87,7 @@ impl CaptionSubject {
         }
     }
 
+    /// Classifies what a notable event's caption is about: an intervention, a client operation or background activity.
     fn of_event(trace_index: &TraceIndex, event: &KeyEvent) -> Self {
         // Once the operation has ended, there is no outcome left to defer to.
         let awaited = |op: OpId| {
@@ -123,7 +124,7 @@ impl CaptionSubject {
     }
 }
 
-/// One sentence about one moment.
+/// One sentence that narrates a moment of the run to the user, with its priority and subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
     pub rank: Rank,
@@ -143,7 +144,8 @@ impl Caption {
     }
 }
 
-/// The caption of the key event at this index. `None` if there is nothing to say, or if another caption says it better.
+/// The caption of the notable event at index `event` in the trace index. `None` if there is nothing to say, or if
+/// another caption says it better.
 #[must_use]
 pub fn for_event(trace_index: &TraceIndex, names: &Names<'_>, event: usize) -> Option<Caption> {
     let event = trace_index.key_events().get(event)?;
@@ -197,7 +199,7 @@ pub fn latest_at(
     best
 }
 
-/// The last notable caption for the records in `from..seen`.
+/// The last caption that marks a turning point or affects clients, among those for the trace records `from..seen`.
 #[must_use]
 pub fn last_notable(trace_index: &TraceIndex, names: &Names<'_>, (from, seen): (u64, u64)) -> Option<Caption> {
     let events = trace_index.key_events();

@@ -9,8 +9,8 @@ use netsplit_sim::sim::Command;
 /// The last version released before the protocol rules in `corrected_rule` were fixed.
 const LAST_UNCORRECTED_VERSION: &str = "0.1.0";
 
-/// The notice for a shared run that replays differently: the reason, if known, and how many of its commands couldn't be
-/// replayed.
+/// The notice for a run from a share link that replays differently in this version: the reason, if known, and how many
+/// of its commands (`left_out`) couldn't be replayed.
 #[must_use]
 pub fn divergence_notice(scenario: &Scenario, record: &RunRecord, left_out: usize) -> String {
     let (then, now) = (&record.engine, env!("CARGO_PKG_VERSION"));

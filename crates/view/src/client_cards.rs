@@ -19,7 +19,8 @@ use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy, WriteColours};
 use crate::trace_index::OperationSpan;
 
-/// A client's card on the stage: "Alice", "sets the price to 7", "ok".
+/// The content of the card that shows a client in the cluster diagram: its name, last request and response, as in
+/// "Alice", "sets the price to 7", "ok".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientCardContent {
     pub client: ClientId,
@@ -70,8 +71,8 @@ impl ResponseStatus {
 /// How long a request can be pending before it is shown as having no response. A response usually takes about 100 ms.
 pub const OVERDUE_AFTER: SimDuration = SimDuration::from_millis(250);
 
-/// The client cards at the playback cursor that are visible to `seen_by`: a client sees only its own, and a node sees
-/// none.
+/// The cards that show each client's last request and response at the playback position, from the viewpoint `seen_by`:
+/// a client sees only its own, and a node sees none.
 #[must_use]
 pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: SeenBy) -> Vec<ClientCardContent> {
     let lost = if seen_by == SeenBy::Observer { lost_writes(playback) } else { Vec::new() };
@@ -80,7 +81,7 @@ pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: See
     all.filter(|client| seen_by.can_see((*client).into())).map(|client| run.card(client)).collect()
 }
 
-/// A request and its outcome, in a word each: "7", "gone".
+/// A client's request and its outcome, in a word each, for a list of recent requests: "7", "gone".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestSummary {
     pub request: String,
@@ -88,10 +89,10 @@ pub struct RequestSummary {
     pub status: ResponseStatus,
 }
 
-/// The number of request summaries that fit on one line.
+/// How many of a client's recent requests are listed, which is as many as fit on one line.
 const MAX_SUMMARIES: usize = 4;
 
-/// Summaries of a client's last few requests before the cursor, oldest first.
+/// Summaries of a client's last few requests before the playback position, oldest first.
 #[must_use]
 pub fn recent_requests(playback: &Playback, client: ClientId) -> Vec<RequestSummary> {
     let run = CardBuilder {
@@ -118,7 +119,7 @@ pub fn recent_requests(playback: &Playback, client: ClientId) -> Vec<RequestSumm
     all
 }
 
-/// The state of the run at the cursor, from which client cards are built.
+/// Builds the cards that show each client's last request and response, from the run at the playback position.
 struct CardBuilder<'a> {
     playback: &'a Playback,
     colours: &'a WriteColours,
@@ -128,7 +129,7 @@ struct CardBuilder<'a> {
     is_observer: bool,
 }
 
-/// A client's foreground requests before the cursor, newest first.
+/// A client's requests before the playback position, newest first, without background ones.
 fn requests_of(playback: &Playback, client: ClientId) -> impl Iterator<Item = &OperationSpan> {
     let (all, seen) = (playback.trace_index().operations(), playback.records_at_cursor());
     let before = all[..all.partition_point(|op_span| op_span.record.0 < seen)].iter().rev();
@@ -136,7 +137,8 @@ fn requests_of(playback: &Playback, client: ClientId) -> impl Iterator<Item = &O
 }
 
 impl CardBuilder<'_> {
-    /// Builds a client's card.
+    /// Builds the card that shows a client's last request and response, or its last acknowledged write if that was
+    /// lost.
     fn card(&self, client: ClientId) -> ClientCardContent {
         let name = Names::new(self.playback.session().cluster().config()).client(client);
         let last_write = requests_of(self.playback, client).find(|op_span| !op_span.operation.update.is_read());
@@ -189,7 +191,7 @@ impl CardBuilder<'_> {
         competed && !lost_writes_since(self.playback, op_span.record).is_empty()
     }
 
-    /// The text and status of an operation's response at the cursor.
+    /// The text and status of an operation's response, as of the playback position.
     fn response(&self, op_span: &OperationSpan) -> (String, ResponseStatus) {
         let seen = self.playback.records_at_cursor();
         let Some((_, outcome)) = op_span.ended.as_ref().filter(|(point, _)| point.record.0 < seen) else {

@@ -11,7 +11,8 @@ use crate::ProtocolView;
 use crate::describe::format_duration;
 use crate::stage::SeenBy;
 
-/// The clocks of a cluster at one moment. Times are in microseconds relative to the centre of the axis.
+/// The data of the chart that shows each node's clock uncertainty as a bar on a shared time axis, at one moment. Times
+/// are in microseconds relative to the centre of the axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClockBoard {
     /// One row for each node whose clock is visible from the current viewpoint.
@@ -25,7 +26,7 @@ pub struct ClockBoard {
     pub half_range: SimDuration,
 }
 
-/// One node's row on the clock board.
+/// One node's row in the clock chart: its uncertainty interval and the timestamps that it has assigned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClockRow {
     pub node: NodeId,
@@ -67,14 +68,16 @@ pub enum TimestampKind {
 }
 
 impl ClockBoard {
-    /// The board at the cluster's current time. `None` if the protocol doesn't track clock uncertainty.
+    /// The clock chart at the cluster's current time, from the viewpoint `seen_by`. `None` if the protocol doesn't
+    /// track clock uncertainty.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
         with_world!(cluster, world => ProtocolView::clock_board(world, seen_by))
     }
 
-    /// Builds the board. The axis range grows in steps of 1, 2, 3 and 5 so that a bar visibly grows within it.
-    /// Timestamps outside the range are dropped, except those of pending writes.
+    /// Builds the clock chart. The axis extends at least `least` each way, and grows in steps of 1, 2, 3 and 5 so that
+    /// a bar visibly grows within it. Timestamps outside the range are dropped, except those of pending writes.
+    /// `knows_truth` says that the centre is true time.
     pub(crate) fn new(mut rows: Vec<ClockRow>, least: SimDuration, (is_hybrid, knows_truth): (bool, bool)) -> Self {
         let ends = rows.iter().filter_map(|row| row.interval).flat_map(|bar| [bar.from, bar.to]);
         let furthest = ends.map(i64::unsigned_abs).fold(least.0, u64::max);
@@ -94,7 +97,7 @@ impl ClockBoard {
         (50.0 + 50.0 * time as f64 / self.half_range.0 as f64).clamp(0.0, 100.0)
     }
 
-    /// The legend that explains the bars.
+    /// The legend that explains the clock uncertainty bars, or warns that one violates the assumed error bound.
     #[must_use]
     pub fn legend(&self) -> &'static str {
         let is_wrong = self.rows.iter().any(|row| row.interval.is_some_and(|bar| bar.violates_bound));

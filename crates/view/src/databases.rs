@@ -55,8 +55,8 @@ pub fn find_by_name<'p>(all: &'p [MeasuredSystem], word: &str) -> Option<&'p Mea
     all.iter().find(|it| it.system.is_called(word))
 }
 
-/// The setting that turns one database configuration into the other, if there is one. Its effect on measured latency is
-/// added to the listed benefits or costs.
+/// The setting that turns the database configuration `from` into `to`, with its benefits and costs, if there is one.
+/// Its effect on measured latency is added to those.
 #[must_use]
 pub fn remedy(from: &MeasuredSystem, to: &MeasuredSystem) -> Option<Remedy> {
     let mut remedy = from.system.remedy.clone().filter(|remedy| remedy.system == to.system.id)?;
@@ -75,7 +75,8 @@ pub fn remedy(from: &MeasuredSystem, to: &MeasuredSystem) -> Option<Remedy> {
     Some(remedy)
 }
 
-/// The scenario moved onto a real-world database, with the same nodes, clients and faults.
+/// A copy of the scenario that uses a real-world database's protocol and settings, with the same nodes, clients and
+/// faults.
 #[must_use]
 pub fn scenario_on_database(known: &KnownSystem, scenario: &Scenario) -> Scenario {
     let mut changed = with_system(scenario, &known.system);

@@ -18,7 +18,7 @@ pub struct DecisiveMoment {
     pub subject: MomentSubject,
 }
 
-/// The thing on the stage that a trace record concerns.
+/// The message, operation, node or client that a trace record concerns, to be highlighted in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MomentSubject {
     /// A message between two endpoints, by the record of its sending.
@@ -31,7 +31,8 @@ pub enum MomentSubject {
     Cluster,
 }
 
-/// Describes the moment of a trace record. `None` if the run has no such record.
+/// When a trace record happened, what it says in words, and what to highlight for it. `None` if the run has no such
+/// record.
 #[must_use]
 pub fn describe_moment(cluster: &Cluster, record: RecordId) -> Option<DecisiveMoment> {
     with_world!(cluster, world => describe_record(world, record))
@@ -51,6 +52,8 @@ pub fn first_effect(cluster: &Cluster, record: RecordId) -> Option<DecisiveMomen
     })
 }
 
+/// When a trace record happened, what it says in words, and what to highlight for it. `None` if there is no such
+/// record.
 fn describe_record<P: Vocabulary>(world: &World<P>, id: RecordId) -> Option<DecisiveMoment> {
     let trace = world.trace();
     let record = trace.get(id)?;
@@ -72,6 +75,7 @@ fn describe_record<P: Vocabulary>(world: &World<P>, id: RecordId) -> Option<Deci
     Some(DecisiveMoment { at: record.moment.time, description: words, subject: about })
 }
 
+/// What to highlight for a message: the message itself if the record of its sending is known, otherwise its sender.
 fn message_subject(sent: Option<RecordId>, from: Endpoint, to: Endpoint) -> MomentSubject {
     sent.map_or(MomentSubject::Endpoint(from), |sent| MomentSubject::Message { sent, from, to })
 }

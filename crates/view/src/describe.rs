@@ -42,7 +42,7 @@ pub trait Vocabulary: Protocol<Message: Describe, Note: Describe> {
     /// Whether this timer fires constantly, so that its firing is not worth showing.
     fn is_routine_timer(timer: TimerId) -> bool;
 
-    /// Describes what a node is waiting for, such as "votes in term 3".
+    /// Describes the responses that a node is waiting for, such as "votes in term 3".
     fn describe_wait(wait: WaitId) -> String;
 }
 
@@ -52,12 +52,13 @@ pub fn describe_record(cluster: &Cluster, record: RecordId) -> Option<String> {
     with_world!(cluster, world => describe_record_in(world, record))
 }
 
+/// Describes one record of a world's trace in one line. `None` if the trace does not reach that far.
 fn describe_record_in<P: Vocabulary>(world: &World<P>, record: RecordId) -> Option<String> {
     let record = world.trace().get(record)?;
     Some(Describer::new(world.config(), world.trace()).line(&record))
 }
 
-/// Describes the records of one run.
+/// Turns the trace records of one run into lines of plain English.
 #[derive(Clone, Copy, Debug)]
 pub struct Describer<'a, P: Protocol> {
     names: Names<'a>,
@@ -71,6 +72,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         Self { names: Names::new(config), trace }
     }
 
+    /// The display names of the run's nodes and clients.
     #[must_use]
     pub fn names(&self) -> &Names<'a> {
         &self.names
@@ -158,6 +160,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         }
     }
 
+    /// Explains a timeout: `party` got no response from `members`, and how many messages (`drops`) were lost and why.
     fn describe_missing_replies(&self, party: Endpoint, members: NodeSet, drops: &[RecordId]) -> String {
         let found = format!("{} got no answer from {}", self.names.endpoint(party), list(members.iter()));
         if drops.is_empty() {
@@ -170,6 +173,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         format!("{found}; {messages} lost ({})", reasons.join(", "))
     }
 
+    /// Why the message in the trace record `drop` was dropped, in a few words. `None` if the record is not a drop.
     fn drop_reason(&self, drop: RecordId) -> Option<&'static str> {
         match self.trace.get(drop)?.kind {
             Kind::Dropped { why, .. } => Some(short_drop_reason(why)),
@@ -177,6 +181,8 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         }
     }
 
+    /// Describes how a client's operation ended. `cause` is the trace record that ended it, usually its last attempt's
+    /// end.
     fn describe_outcome(&self, op: OpId, outcome: &Outcome, cause: Option<RecordId>) -> String {
         let Some((client, operation)) = self.invocation(op) else {
             return format!("{op} is over");
@@ -188,7 +194,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
         operations::describe_operation_end(&self.names, client, &operation, outcome, last)
     }
 
-    /// The client and the operation of an invocation.
+    /// Looks up in the trace which client invoked an operation, and what it asked for.
     fn invocation(&self, op: OpId) -> Option<(ClientId, Operation)> {
         match self.trace.invocation(op)?.kind {
             Kind::Invoked { client, operation, .. } => Some((client, operation)),
@@ -197,6 +203,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
     }
 }
 
+/// Says why a message was dropped, naming its receiver `to` where relevant: "n2 is down".
 fn why_dropped(why: DropReason, to: &str) -> String {
     match why {
         DropReason::Cut => "the link is cut".to_owned(),
@@ -206,6 +213,7 @@ fn why_dropped(why: DropReason, to: &str) -> String {
     }
 }
 
+/// Says why a message was dropped, without naming any node: "the link was cut".
 fn short_drop_reason(why: DropReason) -> &'static str {
     match why {
         DropReason::Cut => "the link was cut",

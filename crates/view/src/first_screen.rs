@@ -54,11 +54,11 @@ pub enum IntroAction {
     Restart,
 }
 
-/// The ID of the lesson that follows this screen, and its length in minutes.
+/// The ID of the lesson that the landing screen leads to, and its length in minutes.
 pub const FIRST_LESSON: (&str, u8) = ("the-cut", 9);
 
-/// How far the story has got: 0 at the start, 1 once the network is partitioned, 2 during the replay on an available
-/// database, and 3 once the partition has healed.
+/// How far the landing screen's story has got: 0 at the start, 1 once the network is partitioned, 2 during the replay
+/// on an available database, and 3 once the partition has healed.
 #[must_use]
 pub fn progress_step(playback: &Playback) -> usize {
     let run = IntroRun::new(playback);
@@ -70,8 +70,8 @@ pub fn progress_step(playback: &Playback) -> usize {
     }
 }
 
-/// The command that partitions the network into these sides. Each side gets a client if there are enough, because a
-/// side without requests shows nothing.
+/// The command that partitions the network into these sides. `people` is the number of clients. Each side gets a client
+/// if there are enough, because a side without requests shows nothing.
 #[must_use]
 pub fn partition_command(sides: &[NodeSet], people: usize) -> Command {
     let nodes = sides.iter().map(|side| side.len()).sum();
@@ -113,7 +113,7 @@ pub fn replay_as_available(playback: &Playback, known: &[Arc<Scenario>]) -> Resu
     let mut prepared = prepare_rerun(session, next)?;
     let commands = &mut prepared.record.commands;
     let Some(last) = commands.iter().rposition(|(_, command)| command.cuts_links()) else { return Ok(prepared) };
-    // The reader mends the cable anew.
+    // The user heals the partition again in the replay.
     commands.truncate(last + 1);
     let cut_at = commands[last].0.time;
     let clients = (0..prepared.scenario.world.clients.len() as u8).map(ClientId);
@@ -135,20 +135,21 @@ fn last_moment_at(time: SimTime) -> Moment {
     Moment { time, events: u64::MAX }
 }
 
-/// The highest number that any node holds.
+/// The highest integer value that any node currently displays, or 0 if there is none.
 fn highest_value(session: &Session) -> i64 {
     let frame = StageFrame::from_cluster(session.cluster(), SeenBy::Observer);
     frame.nodes.iter().filter_map(|node| node.value.parse().ok()).max().unwrap_or_default()
 }
 
-/// How long before the partition the replay starts.
+/// How long before the partition the landing screen's replay on an always-available database starts.
 const REPLAY_LEAD_IN: SimDuration = SimDuration::from_millis(100);
-/// The amount that each client adds, and how long after the partition starts.
+/// For the replay on an always-available database: the amount that each client adds to the number, and how long after
+/// the partition starts.
 const INCREMENTS: [(i64, SimDuration); 2] = [(5, SimDuration::from_millis(300)), (3, SimDuration::from_millis(330))];
 
 impl IntroStory {
-    /// This story, given the one shown before it. Once the replicas have converged, a new write that is still
-    /// replicating doesn't revert the narration.
+    /// The narration to show, given the one shown `before` it: this one, except that once the replicas have converged,
+    /// a new write that is still replicating doesn't revert the narration.
     #[must_use]
     pub fn following(self, before: Option<&Self>) -> Self {
         match before {
@@ -159,7 +160,7 @@ impl IntroStory {
         }
     }
 
-    /// The story at the cursor. `frame` is the stage there.
+    /// The landing screen's narration at the playback position. `frame` is the cluster as drawn at that position.
     #[must_use]
     pub fn at_cursor(playback: &Playback, frame: &StageFrame) -> Self {
         let run = IntroRun::new(playback);
@@ -194,7 +195,8 @@ impl IntroStory {
     }
 }
 
-/// The state of the landing screen's run at the playback cursor.
+/// What the landing screen's narration depends on at the playback position: when the network was partitioned and
+/// healed, and how the system behaves meanwhile.
 struct IntroRun<'a> {
     playback: &'a Playback,
     /// When the latest partition began.
@@ -208,6 +210,7 @@ struct IntroRun<'a> {
 }
 
 impl<'a> IntroRun<'a> {
+    /// Finds the latest partition and its healing among the events before the playback position.
     fn new(playback: &'a Playback) -> Self {
         let (session, seen) = (playback.session(), playback.records_at_cursor());
         let (mut cut_at, mut mended) = (None, None);
@@ -309,7 +312,7 @@ impl<'a> IntroRun<'a> {
                 is_finished: replicas_agree(frame),
             };
         }
-        // Who asked while the network was cut may still wait, or has given up.
+        // A client that sent a request during the partition may still be waiting, or may have given up.
         let mended_at = self.healed.map_or(SimTime::ZERO, |mended| mended.at);
         let waits = |client: ClientId| !self.stays_available && !self.has_ack_since(client, mended_at);
         if !replicas_agree(frame) || self.clients().any(waits) {
@@ -389,13 +392,14 @@ impl<'a> IntroRun<'a> {
         Names::new(self.playback.session().cluster().config()).client(client)
     }
 
-    /// A client's operations that were acknowledged before the cursor.
+    /// A client's operations that were acknowledged before the playback position.
     fn acknowledged_operations(&self, client: ClientId) -> impl Iterator<Item = &'a OperationSpan> + use<'a> {
         let seen = self.playback.records_at_cursor();
         let own = self.playback.trace_index().operations().iter().filter(move |bar| bar.client == client);
         own.filter(move |bar| bar.is_acknowledged() && bar.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen))
     }
 
+    /// A client's writes that were acknowledged before the playback position.
     fn acknowledged_writes(&self, client: ClientId) -> impl Iterator<Item = &'a OperationSpan> + use<'a> {
         self.acknowledged_operations(client).filter(|bar| !bar.operation.update.is_read())
     }

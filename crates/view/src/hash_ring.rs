@@ -60,8 +60,8 @@ pub enum PreferenceRole {
     Unused,
 }
 
-/// The ring as a node sees it, for a key or, if none is named, for the key in view. `None` if there is no ring, the node is
-/// down, or there is no key yet.
+/// A key's preference list as `node` sees it. `key` defaults to the key on display. `None` if there is no hash ring,
+/// the node is down, or there is no key yet.
 #[must_use]
 pub fn preference_list(cluster: &Cluster, node: NodeId, key: Option<&Key>) -> Option<PreferenceList> {
     let Cluster::Leaderless(world) = cluster else { return None };
@@ -82,6 +82,7 @@ pub fn preference_list(cluster: &Cluster, node: NodeId, key: Option<&Key>) -> Op
     Some(build_preference_list(replica, shown, keys))
 }
 
+/// The preference list of `key` as `replica` sees it. `keys` are the keys that the user can select instead.
 fn build_preference_list(replica: &Leaderless, key: Key, keys: Vec<Key>) -> PreferenceList {
     let (ring, config) = (replica.ring(), replica.config());
     let stands_at = RingPosition::of_key(key.as_bytes());
@@ -143,6 +144,7 @@ impl PreferenceList {
     }
 }
 
+/// Formats a small number as an English ordinal: "1st", "2nd".
 fn ordinal(number: u8) -> String {
     let ending = match number {
         1 => "st",

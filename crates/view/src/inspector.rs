@@ -42,7 +42,7 @@ pub enum Inline {
     Moment(SimTime),
 }
 
-/// What the inspector shows of one target.
+/// The inspector panel's contents for one node, link, client, message or operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InspectorPage {
     /// What it is: "n1, leader of term 6".
@@ -118,7 +118,8 @@ pub fn inspect_as(
     Some(if is_observer { page } else { InspectorPage { causes: Vec::new(), ..page } })
 }
 
-/// The inspector page for any target. A node's page depends on its protocol.
+/// The inspector page for any target. A node's page depends on its protocol. `is_observer` selects the omniscient
+/// viewpoint rather than a node's or client's.
 fn build_page<P: ProtocolView>(
     world: &World<P>,
     trace_index: &TraceIndex,

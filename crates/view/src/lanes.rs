@@ -119,7 +119,7 @@ impl Lanes {
     }
 }
 
-/// Orders the lanes by side of the first partition and spaces them over `height`.
+/// Creates a lane for each node and client, ordered by side of the first partition and spaced over `height`.
 fn place_lanes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod], height: f64) -> Vec<Lane> {
     let order = periods.iter().find(|it| it.is_partitioned()).unwrap_or(&periods[0]);
     let rows = client_rows(periods);
@@ -145,7 +145,8 @@ fn place_lanes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod], height
     lanes
 }
 
-/// The coloured paths that show each node's value along its lane.
+/// The coloured paths that show each node's value along its lane, up to the x coordinate `end`. `x` maps times to x
+/// coordinates.
 fn build_value_strands(
     lanes: &[Lane],
     colours: &StrandColours,
@@ -173,7 +174,8 @@ fn build_value_strands(
     ribbons
 }
 
-/// The spans during which nodes lead, are down or are paused.
+/// The spans during which nodes lead, are down or are paused. `place` gives a node's lane index, and `x` maps times to
+/// x coordinates.
 fn build_status_spans(
     input: &TimelineInput<'_>,
     place: &dyn Fn(Endpoint) -> Option<usize>,

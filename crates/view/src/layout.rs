@@ -36,13 +36,13 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use node_positions::NodePlacer;
 use torn_sheet::SheetMetrics;
 
-/// With this many nodes or more, links are hidden by default because they would clutter the stage.
+/// With this many nodes or more, links are hidden by default because they would clutter the cluster diagram.
 pub(crate) const CROWDED_NODE_COUNT: usize = 7;
 
-/// The height of the caption below the nodes of a sheet piece, in ems.
+/// The height of the caption below the nodes on one side of a partition, in ems.
 const CAPTION_HEIGHT_EM: f32 = 2.2;
 
-/// The size of the stage in CSS pixels; 0 x 0 while the page is hidden.
+/// The size of the stage (the cluster diagram) in CSS pixels; 0 x 0 while the page is hidden.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct StageSize {
     pub width: f32,
@@ -69,7 +69,7 @@ pub enum LinkShape {
     Sagging,
 }
 
-/// Everything that has to be placed on the stage.
+/// The nodes, clients, links and partition that have to be placed on the stage (the cluster diagram).
 #[derive(Clone, Copy, Debug, Default)]
 pub struct StageContents<'a> {
     /// The nodes in clockwise order, `n1` first.
@@ -92,7 +92,7 @@ pub struct StageContents<'a> {
     pub has_text: bool,
 }
 
-/// The positions of everything on the stage.
+/// The positions of the nodes, links and clients on the stage (the cluster diagram).
 #[derive(Clone, Debug)]
 pub struct Layout {
     pub size: StageSize,
@@ -157,12 +157,13 @@ impl Layout {
         layout
     }
 
-    /// Places the clients and nodes, each node on the sheet piece of its side.
+    /// Places the clients and nodes when there is no map, each node on the piece of background for its side of the
+    /// partition.
     fn place_on_sheet(&mut self, sheet: &SheetMetrics, cast: &StageContents<'_>) {
         let torn = sheet.tear(cast);
         (self.pieces, self.heal_handle) = (torn.pieces, torn.heal_handle);
         let mut cards = client_cards::PlacedCards::default();
-        // Whose server stands in the gap is with the first.
+        // A client whose node is in the gap between the pieces goes on the first piece.
         let home = |at: &usize| {
             let is_home = |piece: &SheetPiece| piece.nodes.contains(cast.clients[*at].home_node);
             self.pieces.iter().position(is_home).unwrap_or_default()
@@ -229,7 +230,8 @@ impl Layout {
         self.clients.iter().find(|place| place.client == client)
     }
 
-    /// The centre and maximum width of a caption below the merged shapes of a sheet piece, if there is room for one.
+    /// The centre and maximum width of a caption below the merged groups of same-valued nodes on one side of a
+    /// partition, if there is room for one.
     #[must_use]
     pub fn caption_slot(&self, piece: &SheetPiece) -> Option<(Point, f32)> {
         let own = || self.nodes.iter().filter(|place| piece.nodes.contains(place.node));
@@ -255,9 +257,9 @@ impl Layout {
         Some(self.route_client_link(self.client(client)?, self.node(node)?))
     }
 
-    /// The position to store for a node that is dropped at a point, in fractions of the stage, as
-    /// [`StageContents::dragged`] expects. The layout then places the node as close to it as possible, on its own sheet
-    /// piece and without overlaps.
+    /// Converts the point where the user dropped a node to fractions of the diagram's size, as `StageContents::dragged`
+    /// expects. The layout then places the node as close to it as possible, on its own side of the partition and
+    /// without overlaps.
     #[must_use]
     pub fn drop_position(&self, node: NodeId, point: Point) -> (f32, f32) {
         let place = self.node(node).map_or_else(Point::default, |place| place.centre);
@@ -272,6 +274,7 @@ impl Layout {
     }
 }
 
+/// The rectangle that covers the whole cluster diagram.
 fn stage_rect(size: StageSize) -> Rect {
     Rect::new(0.0, 0.0, size.width, size.height)
 }

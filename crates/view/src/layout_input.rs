@@ -9,7 +9,7 @@ use crate::map;
 use crate::stage::{DiscContent, DisplayRole, LinkState, StageFrame};
 use crate::trace_index::TraceIndex;
 
-/// The nodes, clients and groups on the stage, as far as the layout depends on them.
+/// The nodes, clients, faulty links and partition in the cluster diagram, as far as its layout depends on them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
     nodes: Vec<NodeId>,
@@ -30,6 +30,7 @@ pub struct LayoutInput {
 }
 
 impl LayoutInput {
+    /// Extracts what the layout depends on from the cluster diagram's state at one moment.
     #[must_use]
     pub fn from_frame(frame: &StageFrame) -> Self {
         let wires = frame.links.iter().filter_map(|link| {
@@ -107,7 +108,8 @@ impl LayoutInput {
         (&self.groups, &self.sites) == (&other.groups, &other.sites)
     }
 
-    /// Computes the layout, with dragged nodes where the user dropped them.
+    /// Computes the layout, with dragged nodes where the user dropped them (`places`, in fractions of the diagram's
+    /// size).
     #[must_use]
     pub fn layout(&self, size: StageSize, places: &[(NodeId, f32, f32)]) -> Layout {
         self.layout_while_dragging(size, places, None)
@@ -214,8 +216,8 @@ fn connected_components(mut left: NodeSet, is_up: &dyn Fn(NodeId, NodeId) -> boo
     parts
 }
 
-/// The node to place a client next to, overriding its default position: the node that it is pinned to, or one that it
-/// can still reach if a partition separates it from its default neighbour.
+/// The node to place the client with index `at` next to, overriding its default position: the node that it is pinned
+/// to, or one that it can still reach if a partition separates it from its default neighbour.
 fn anchor_node(frame: &StageFrame, at: usize) -> Option<NodeId> {
     let client = &frame.clients[at];
     let beside =

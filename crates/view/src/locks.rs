@@ -75,6 +75,7 @@ pub enum Countdown {
 }
 
 impl Countdown {
+    /// The time left on the lease at `now`, or zero if it has expired.
     #[must_use]
     pub fn remaining(self, now: SimTime) -> SimDuration {
         match self {
@@ -91,12 +92,13 @@ pub fn contender_hue(client: ClientId) -> Hue {
 }
 
 impl LockFrame {
-    /// The lock at the cursor. `None` if the run doesn't use locks.
+    /// The state of the distributed lock at the playback position. `None` if the run doesn't use locks.
     #[must_use]
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Option<Self> {
         with_world!(playback.session().cluster(), world => Self::from_world(world, playback, seen_by))
     }
 
+    /// The state of the distributed lock as `seen_by` sees it, for any protocol. `None` if the run doesn't use locks.
     fn from_world<P: ProtocolView>(world: &World<P>, playback: &Playback, seen_by: SeenBy) -> Option<Self> {
         let (terms, now, names) = (P::locks(world.protocol())?, world.now().time, Names::new(world.config()));
         let lock = active_key(playback, false)?;
@@ -163,7 +165,7 @@ impl LockFrame {
     }
 }
 
-/// The recent lock and file operations before the cursor, newest first.
+/// The recent lock and file operations before the playback position, newest first.
 fn recent_lock_operations(playback: &Playback) -> impl Iterator<Item = &OperationSpan> {
     let all = playback.trace_index().operations();
     let before = all[..all.partition_point(|op_span| op_span.record.0 < playback.records_at_cursor())]
@@ -173,7 +175,7 @@ fn recent_lock_operations(playback: &Playback) -> impl Iterator<Item = &Operatio
     before.filter(|op_span| op_span.operation.update.lock().is_some())
 }
 
-/// How many of the latest requests are searched.
+/// How many of the latest client requests are searched for lock and file operations.
 const OPERATIONS_SEARCHED: usize = 256;
 
 /// The key of the run's lock or, with `is_file`, its file: the one last requested, or else the one configured for the

@@ -64,10 +64,10 @@ pub struct EventLogLine {
     pub target: Option<InspectTarget>,
 }
 
-/// The most lines that are kept.
+/// The maximum number of lines that the event log keeps.
 pub const MAX_LINES: usize = 200;
 
-/// The most records that are read when the log is rebuilt.
+/// How many of the latest trace records are read when the event log is rebuilt.
 const MAX_LOOKBACK: u64 = 8_192;
 
 /// The most recent lines of the event log. While time moves forward, only new records are read.
@@ -100,12 +100,13 @@ impl EventLog {
         self.lines.iter()
     }
 
-    /// Whether there may be earlier lines.
+    /// Whether the run may have earlier events than the log's oldest line.
     #[must_use]
     pub fn has_earlier(&self) -> bool {
         self.from > 0 || self.lines.len() == MAX_LINES
     }
 
+    /// Appends a line for each unread trace record that matches the filter, dropping the oldest beyond `MAX_LINES`.
     fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex) {
         let describer = Describer::new(world.config(), world.trace());
         for record in world.trace().iter_from(RecordId(self.through)) {
@@ -142,6 +143,7 @@ impl EventLog {
     }
 }
 
+/// The event log category for a kind of trace record.
 fn category_of<B, N>(kind: &Kind<B, N>) -> LogCategory {
     match kind {
         Kind::Command(_) | Kind::Started { .. } | Kind::Stopped { .. } | Kind::Flapped { .. } | Kind::Halted(_) => {
@@ -167,7 +169,7 @@ fn category_of<B, N>(kind: &Kind<B, N>) -> LogCategory {
     }
 }
 
-/// What a line links to.
+/// What the inspector opens when the user clicks the event log's line for this record.
 fn link_target<P: Vocabulary>(record: &TraceRecord<P>) -> Option<InspectTarget> {
     match &record.kind {
         Kind::Sent { .. } | Kind::Duplicated { .. } => Some(InspectTarget::Message(record.id)),
@@ -214,6 +216,7 @@ fn is_visible_to<P: Vocabulary>(record: &TraceRecord<P>, seen_by: SeenBy, world:
     }
 }
 
+/// Whether a trace record concerns the node or client `end`. Cluster-wide commands concern all of them.
 fn involves_endpoint<P: Vocabulary>(record: &TraceRecord<P>, end: Endpoint, world: &World<P>) -> bool {
     match record.kind.location() {
         Location::World => matches!(&record.kind, Kind::Command(_)),

@@ -38,7 +38,7 @@ pub struct LogBoardRow {
     pub progress: Option<(u64, u64)>,
 }
 
-/// A log entry on the log board.
+/// A Raft log entry, as shown in the panel with each node's term, vote and log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogBoardEntry {
     pub term: u64,
@@ -49,15 +49,16 @@ pub struct LogBoardEntry {
 }
 
 impl LogBoard {
-    /// The board at the cluster's current time. `None` if the protocol has no elections or log.
+    /// The panel with each node's term, vote and log at the cluster's current time. `None` if the protocol has no
+    /// elections or log.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
         with_world!(cluster, world => ProtocolView::log_board(world, seen_by))
     }
 }
 
-/// A plain-language label for a Raft message, shown instead of its shape while the board is open. If the board shows no
-/// logs, appends are labelled as heartbeats.
+/// A plain-language label for a Raft message, shown instead of its shape while the panel of terms and votes is open. If
+/// that panel shows no logs (`has_logs`), appends are labelled as heartbeats.
 #[must_use]
 pub fn message_label(message: &MessageSpan, has_logs: bool) -> Option<&'static str> {
     Some(match message.kind {

@@ -18,7 +18,7 @@ use netsplit_sim::sim::{Command, LinkHealth, Site, World};
 
 use crate::ProtocolView;
 
-/// A run on the map, at one moment.
+/// The world map's data at one moment: where nodes and clients are, their round-trip times, and what writes wait for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MapFrame {
     /// Where nodes and clients are, nodes first.
@@ -48,6 +48,7 @@ impl MapFrame {
         Some(Self { write_quorums: awaited.collect(), round_trips: RoundTrips::from_world(world), sites })
     }
 
+    /// The geographic location of a node or client, if it has one.
     #[must_use]
     pub fn site(&self, of: Endpoint) -> Option<&Site> {
         self.sites.iter().find(|(end, _)| *end == of).map(|(_, site)| site)
@@ -96,6 +97,7 @@ impl MapFrame {
 pub struct RoundTrips(Vec<(Endpoint, Endpoint, Option<SimDuration>)>);
 
 impl RoundTrips {
+    /// Computes each link's round-trip time from the median delays of its two directions.
     fn from_world<P: ProtocolView>(world: &World<P>) -> Self {
         let all: Vec<_> = world.links().collect();
         let one_way = all.iter().filter(|(from, to, _)| from < to);

@@ -75,7 +75,7 @@ pub struct SyncedKey {
     pub senders: Vec<NodeId>,
 }
 
-/// The last comparison that found a difference, else the last one, at a node or between the ends of a link.
+/// The last Merkle tree comparison that found a difference, else the last one, at a node or between the ends of a link.
 #[must_use]
 pub fn latest_comparison(
     cluster: &Cluster,
@@ -234,6 +234,7 @@ impl MerkleComparison {
         }
     }
 
+    /// Notes that replica `by` sent its versions of `key`, which belongs to the Merkle tree leaf `leaf`.
     fn record_synced_key(&mut self, leaf: u32, key: Key, by: NodeId) {
         match self.keys.iter_mut().find(|it| it.key == key) {
             Some(known) => known.senders.push(by),

@@ -5,10 +5,10 @@ use netsplit_sim::base::RecordId;
 use crate::layout::{Layout, Point};
 use crate::messages_in_flight::{DroppedMessage, FlyingMessage, MessageAnimations};
 
-/// The hit distance of a message, in pixels.
+/// How close to a message the pointer must be to hit it, in pixels.
 const HIT_DISTANCE: f32 = 14.0;
 
-/// The nearest message at a point of the stage.
+/// The nearest message, in flight or just dropped, within hit distance of a point in the cluster diagram.
 #[must_use]
 pub fn message_at(traffic: &MessageAnimations, layout: &Layout, at: Point) -> Option<RecordId> {
     let flies = |flying: &FlyingMessage| {

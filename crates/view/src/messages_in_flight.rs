@@ -84,9 +84,10 @@ pub struct Streak {
 /// How long a dropped message stays visible, in microseconds of screen time.
 const DROP_VISIBLE_US: u64 = 900_000;
 
-/// A flight that takes less screen time than this, in microseconds, is drawn as a streak.
+/// A message whose flight takes less screen time than this, in microseconds, is drawn as a streak along its link
+/// instead of a moving dot.
 const STREAK_THRESHOLD_US: u64 = 120_000;
-/// How long a streak stays visible, in microseconds of screen time.
+/// How long the streak left by a message too fast to see stays visible, in microseconds of screen time.
 const STREAK_VISIBLE_US: u64 = 250_000;
 
 /// How many messages are searched for those that ended a moment ago.
@@ -134,7 +135,8 @@ impl MessageAnimations {
         self
     }
 
-    /// Adds a streak along a message's path. One streak covers any number of messages, and only fades once they all do.
+    /// Adds a streak along the path of a message that was too fast to see. One streak covers any number of messages,
+    /// and only fades once they all do.
     fn add_streak(&mut self, span: &MessageSpan, fades: bool) {
         let (from, to, is_foreground) = (span.from, span.to, span.is_foreground());
         let same = |it: &&mut Streak| (it.from, it.to, it.is_foreground) == (from, to, is_foreground);
@@ -202,7 +204,8 @@ fn flight_info<M>(flight: &Flight<M>) -> FlightInfo {
     FlightInfo { message, from, to, sent_at, arrives_at }
 }
 
-/// The animation state of a message in flight.
+/// The animation state of a message in flight at `now`. `rate` is the playback rate, in simulated microseconds per
+/// second.
 fn flying_message(flight: &FlightInfo, span: &MessageSpan, (now, rate): (SimTime, f32)) -> Option<FlyingMessage> {
     let length = flight.arrives_at.since(flight.sent_at).0.max(1);
     let progress = now.since(flight.sent_at).0 as f32 / length as f32;
@@ -225,6 +228,7 @@ fn flying_message(flight: &FlightInfo, span: &MessageSpan, (now, rate): (SimTime
 /// for those that it receives.
 const VISIBLE_FRACTION: f32 = 0.3;
 
+/// Whether a viewpoint can see a message in flight. A node or client only sees it near its own end of the link.
 fn is_visible_to(mover: &FlyingMessage, seen_by: SeenBy) -> bool {
     let leaves = seen_by.can_see(mover.from) && mover.progress <= VISIBLE_FRACTION;
     let comes = seen_by.can_see(mover.to) && mover.progress >= 1.0 - VISIBLE_FRACTION;

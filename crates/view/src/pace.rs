@@ -23,10 +23,11 @@ use curve::Curve;
 pub use distances::REFERENCE_STAGE;
 use plan::StoryPlanner;
 
-/// The top speed of a foreground message in story mode, in pixels per second on [`REFERENCE_STAGE`].
+/// The top speed of a non-routine message at the adaptive playback speed (story mode), in pixels per second on
+/// `REFERENCE_STAGE`.
 pub const MAX_PIXELS_PER_SECOND: u32 = 400;
 
-/// Microseconds of screen time since the plan's beginning.
+/// Real viewing time, as opposed to simulated time: microseconds since the current playback plan began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ScreenTime(pub u64);
 
@@ -82,6 +83,7 @@ impl Rate {
         Self::from_nanos(length.0.saturating_mul(1_000))
     }
 
+    /// The rate at which `nanos` nanoseconds of simulated time pass per second on screen. At least one.
     fn from_nanos(nanos: u64) -> Self {
         Self(nanos.max(1))
     }
@@ -125,7 +127,8 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// An empty plan. A seek, a branch or a change of speed begins a new one.
+    /// An empty playback plan that begins at the simulated time `from`. A seek, a branch or a change of speed begins a
+    /// new one.
     #[must_use]
     pub fn new(speed: Speed, from: SimTime) -> Self {
         let skips = matches!(speed, Speed::Story { skip_quiet: true });
@@ -148,8 +151,8 @@ impl Pace {
         self
     }
 
-    /// Plans as far as the known part of the run allows. An idle period can be planned once its end is known, or 10 s of it;
-    /// a burst of messages, once it is over.
+    /// Extends the mapping from screen time to simulated time as far as the run is simulated (`known_through`). An idle
+    /// period can be planned once its end is known, or 10 s of it; a burst of messages, once it is over.
     pub fn plan(&mut self, trace_index: &TraceIndex, known_through: SimTime) {
         self.known_through = self.known_through.max(known_through);
         while let Some(segment) = self.segments.first().copied() {

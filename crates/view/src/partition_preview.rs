@@ -56,7 +56,8 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
     }
 }
 
-/// What a side can do if one node takes all writes.
+/// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge
+/// one.
 fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
     let here = frame.nodes.iter().filter(|node| side.contains(node.id) && is_running(node)).count();
     match frame.node(writer).is_some_and(is_running) {

@@ -22,7 +22,7 @@ use crate::trace_index::TraceIndex;
 pub use loader::PlaybackLoader;
 use lookahead::Lookahead;
 
-/// A session in playback.
+/// Plays a simulation session like a video: tracks the position shown (the cursor), the speed and the captions.
 #[derive(Debug)]
 pub struct Playback {
     session: Session,
@@ -51,7 +51,7 @@ pub struct Playback {
     stop_when: Option<(WaitUntil, EntryPoint)>,
 }
 
-/// The result of a tick.
+/// What changed when playback advanced by one animation frame.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TickResult {
     /// Whether the display needs to be redrawn.
@@ -62,10 +62,12 @@ pub struct TickResult {
     pub has_ended: bool,
 }
 
-/// The most events in a tick, so that a frame stays short. The run is then played slower than requested.
+/// The most simulation events per animation frame, so that a frame stays short. The run is then played slower than
+/// requested.
 const MAX_EVENTS_PER_TICK: u64 = 20_000;
 
-/// The longest tick, in microseconds of screen time. A tab that was hidden does not jump ahead.
+/// The most screen time that one animation frame advances playback by, in microseconds, so that a tab that was hidden
+/// does not jump ahead.
 const TICK_MAX: u64 = 250_000;
 
 /// How much screen time is planned ahead at adaptive speeds. A fixed speed needs no plan.
@@ -78,7 +80,7 @@ pub fn progress_counts(session: &Session) -> (u64, usize) {
 }
 
 impl Playback {
-    /// Playback of a session from its cursor on.
+    /// Creates a paused playback of a session, at the session's current position.
     #[must_use]
     pub fn new(session: Session, speed: Speed) -> Self {
         PlaybackLoader::new(session).finish(speed)
@@ -102,6 +104,7 @@ impl Playback {
         while self.lookahead.known_through() < through && self.lookahead.advance() {}
     }
 
+    /// Creates a paused playback from a session and `lookahead`, a copy of it that is simulated ahead of what is shown.
     fn with_lookahead(session: Session, lookahead: Lookahead, speed: Speed) -> Self {
         let pace = Pace::new(speed, session.now().time);
         let mut playback = Self {
@@ -131,14 +134,14 @@ impl Playback {
         &self.session
     }
 
-    /// The index of everything that this branch has run, plus the lookahead. Callers must not show anything beyond
-    /// [`Playback::known_records`].
+    /// The trace index of everything that this branch has run, plus what was simulated ahead. Callers must not show
+    /// anything beyond `Playback::known_records`.
     #[must_use]
     pub fn trace_index(&self) -> &TraceIndex {
         self.lookahead.trace_index()
     }
 
-    /// The number of records before the cursor.
+    /// The number of trace records before the playback position.
     #[must_use]
     pub fn records_at_cursor(&self) -> u64 {
         self.session.cluster().records()
@@ -150,18 +153,19 @@ impl Playback {
         self.session.furthest().records()
     }
 
-    /// The violated invariants up to the cursor.
+    /// The invariant violations up to the playback position.
     pub fn violations(&self) -> impl Iterator<Item = &InvariantBroken> {
         let now = self.session.now();
         self.lookahead.violations().iter().filter(move |broken| broken.at <= now)
     }
 
+    /// The current plan of which simulated time is shown at which screen time.
     #[must_use]
     pub fn pace(&self) -> &Pace {
         &self.pace
     }
 
-    /// The cursor in the screen time of the current pace.
+    /// The playback position in screen time, counted from the start of the current `Pace` plan.
     #[must_use]
     pub fn screen(&self) -> ScreenTime {
         self.screen
@@ -177,7 +181,7 @@ impl Playback {
         self.is_playing
     }
 
-    /// The current caption.
+    /// The caption (a sentence about a recent event) that is currently shown.
     #[must_use]
     pub fn caption(&self) -> Option<&Caption> {
         self.captions.shown()
@@ -266,7 +270,7 @@ impl Playback {
         TickResult { has_moved: target > ScreenTime(0), has_events: progress_counts(&self.session) != done, has_ended }
     }
 
-    /// The screen time after this many microseconds, as far as the pace could be planned.
+    /// The screen time to advance to after `passed_us` microseconds, limited to how far playback could be planned.
     fn target_screen_time(&mut self, passed_us: u64) -> ScreenTime {
         let wanted = ScreenTime(self.screen.0 + passed_us.min(TICK_MAX));
         let lookahead =
@@ -320,7 +324,8 @@ impl Playback {
         self.reset_at_cursor();
     }
 
-    /// Resynchronizes the lookahead, the pace and the captions after the cursor has jumped.
+    /// Resynchronizes the run that is simulated ahead, the pace and the captions after the playback position has
+    /// jumped.
     fn reset_at_cursor(&mut self) {
         self.lookahead.catch_up_with(&self.session);
         self.restart_pace();
@@ -338,7 +343,7 @@ impl Playback {
         self.offered = (self.events_before_cursor(), broken.len());
     }
 
-    /// Starts a new pace plan at the cursor.
+    /// Starts a new mapping from screen time to simulated time at the playback position.
     fn restart_pace(&mut self) {
         self.screen_offset += self.screen.0;
         let now = self.session.now().time;
@@ -347,17 +352,18 @@ impl Playback {
         self.screen = ScreenTime(0);
     }
 
-    /// The number of key events before the cursor.
+    /// The number of notable events in the trace index before the playback position.
     fn events_before_cursor(&self) -> usize {
         let seen = self.records_at_cursor();
         self.lookahead.trace_index().key_events().partition_point(|event| event.when.record.0 < seen)
     }
 
+    /// The screen time played so far, across seeks and speed changes. Captions are timed by it.
     fn total_screen_time(&self) -> ScreenTime {
         ScreenTime(self.screen_offset + self.screen.0)
     }
 
-    /// Plans the pace up to a screen time, and runs ahead as far as that takes.
+    /// Plans the playback pace up to a screen time, simulating ahead as far as that takes.
     fn plan(&mut self, through: ScreenTime) {
         self.lookahead.catch_up_with(&self.session);
         loop {
@@ -387,6 +393,7 @@ impl Playback {
         self.update_last_notable();
     }
 
+    /// Remembers the current caption if it is notable, so that it stays available during routine activity.
     fn update_last_notable(&mut self) {
         let is_new = |caption: &&Caption| caption.is_notable() && self.last_notable.as_ref() != Some(*caption);
         if let Some(notable) = self.captions.shown().filter(is_new) {

@@ -21,7 +21,7 @@ use super::trace_index::Indexable;
 
 /// A protocol family whose runs can be displayed.
 pub(crate) trait ProtocolView: Vocabulary + Indexable {
-    /// How each node is drawn on the stage, from the viewpoint `seen_by`.
+    /// How each node is drawn in the cluster diagram, from the viewpoint `seen_by`.
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame>;
 
     /// The contents of the inspector panel for a node.

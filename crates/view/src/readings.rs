@@ -87,7 +87,8 @@ impl Readings {
     }
 }
 
-/// Computes the readings of one run. It caches checker state, so that seeking back and forth doesn't repeat the search.
+/// Computes a run's measurements and consistency verdicts (`Readings`). It caches checker state, so that seeking back
+/// and forth doesn't repeat the search.
 #[derive(Clone, Debug, Default)]
 pub struct ReadingsTracker {
     checker: IncrementalChecker,
@@ -96,7 +97,7 @@ pub struct ReadingsTracker {
 }
 
 impl ReadingsTracker {
-    /// The readings at the cursor.
+    /// The run's measurements and consistency verdicts at the playback position.
     pub fn at_cursor(&mut self, playback: &Playback) -> Readings {
         self.checker.advance(playback);
         let run = RunPrefix::at_cursor(playback);
@@ -131,14 +132,14 @@ impl ReadingsTracker {
         }
     }
 
-    /// What the requests before the cursor cost.
+    /// The latency, staleness and failure rates of the client requests before the playback position.
     pub fn costs(&mut self, playback: &Playback) -> CostReport {
         self.checker.advance(playback);
         self.cost_tracker.report(&RunPrefix::at_cursor(playback), &self.checker.reads)
     }
 
-    /// Grades the history before the cursor against consistency models other than linearizability. An unchanged history
-    /// isn't checked again.
+    /// Checks the history before the playback position against consistency models other than linearizability. An
+    /// unchanged history isn't checked again.
     pub fn grades(&mut self, playback: &Playback) -> Grades {
         self.checker.advance(playback);
         let run = RunPrefix::at_cursor(playback);
@@ -162,7 +163,7 @@ impl ReadingsTracker {
     }
 }
 
-/// The run up to the cursor.
+/// The part of a run up to the playback position (the cursor), on which measurements are taken.
 #[derive(Clone, Copy)]
 pub(crate) struct RunPrefix<'a> {
     pub(crate) cluster: &'a Cluster,
@@ -176,6 +177,7 @@ pub(crate) struct RunPrefix<'a> {
 }
 
 impl<'a> RunPrefix<'a> {
+    /// The part of the run up to the current playback position.
     fn at_cursor(playback: &'a Playback) -> Self {
         let session = playback.session();
         let now = session.now();
@@ -191,17 +193,18 @@ impl<'a> RunPrefix<'a> {
         }
     }
 
-    /// Whether a trace record is before the cursor.
+    /// Whether a trace record is before the playback position.
     fn contains(&self, record: RecordId) -> bool {
         record.0 < self.record_count
     }
 
-    /// The operations that were invoked before the cursor.
+    /// The client operations that were invoked before the playback position.
     pub(crate) fn operations(&self) -> &'a [OperationSpan] {
         let all = self.trace_index.operations();
         &all[..all.partition_point(|op_span| self.contains(op_span.record))]
     }
 
+    /// The lookup for the display names of nodes and clients.
     fn names(&self) -> Names<'a> {
         Names::new(self.cluster.config())
     }

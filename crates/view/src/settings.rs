@@ -86,6 +86,7 @@ macro_rules! family_settings {
 
 families!(family_settings);
 
+/// Converts a section of setting descriptions to its name and input fields.
 fn to_group<C: SettingsHolder>(section: &'static Section<C>) -> SettingGroup {
     (section.name, section.settings.iter().flat_map(fields_for).collect())
 }
@@ -106,6 +107,7 @@ impl SettingField {
         sections(system).into_iter().flat_map(|(_, settings)| settings).chain(rules(system))
     }
 
+    /// The field's display name, with ", shortest" or ", longest" for the ends of a range.
     #[must_use]
     pub fn name(self) -> String {
         match self.range_end {
@@ -248,6 +250,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<String> {
 trait SettingsHolder: Sized + 'static {
     /// This part of a scenario. `None` if the scenario runs another protocol.
     fn from_scenario(scenario: &Scenario) -> Option<&Self>;
+    /// Mutable access to this part of a scenario. `None` if the scenario runs another protocol.
     fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self>;
 }
 
@@ -271,14 +274,21 @@ families!(protocol_configs);
 trait AnySetting: Sync {
     /// The setting's key in scenario files.
     fn key(&self) -> &'static str;
+    /// The setting's display name.
     fn name(&self) -> &'static str;
     /// The sentence that the page embeds the value in, with `{}` as the placeholder.
     fn phrase(&self) -> &'static str;
+    /// The sentence that explains the setting to the user.
     fn help_text(&self) -> &'static str;
     /// All its values as they are entered, if they are few.
     fn possible_values(&self) -> Vec<String>;
+    /// Whether the setting is entered as a number, a switch or a choice.
     fn input_kind(&self) -> InputKind;
+    /// The setting's value in a scenario, as the user would enter it. `end` selects one end of a range. `None` if it
+    /// isn't in use.
     fn get(&self, scenario: &Scenario, end: Option<RangeEnd>) -> Option<String>;
+    /// Parses entered text and writes it to a scenario, or says what is wrong with it. `end` selects one end of a
+    /// range.
     fn set(&self, scenario: &mut Scenario, end: Option<RangeEnd>, text: &str) -> Result<(), String>;
 }
 

@@ -19,7 +19,7 @@ pub struct Side {
 }
 
 impl Side {
-    /// The number of its voters that are running.
+    /// The number of running voters on this side of the partition.
     #[must_use]
     pub fn size(&self) -> u8 {
         self.running_voters.len() as u8
@@ -91,6 +91,7 @@ fn attached_side(
     sides.iter().position(|side| side.nodes.intersection(by).iter().any(|other| is_linked(node, other)))
 }
 
+/// The side of a partition made up of the running nodes `group`, with its voters counted.
 fn build_side(group: NodeSet, voters: NodeSet, is_linked: &impl Fn(NodeId, NodeId) -> bool) -> Side {
     let able = group.intersection(voters);
     Side {
@@ -107,6 +108,7 @@ fn max_direct_reach(able: NodeSet, is_linked: &impl Fn(NodeId, NodeId) -> bool) 
     able.iter().map(from).max().unwrap_or(0) as u8
 }
 
+/// The nodes of `among` that `first` reaches directly or through others, including itself.
 fn connected_component(first: NodeId, among: NodeSet, is_linked: &impl Fn(NodeId, NodeId) -> bool) -> NodeSet {
     let mut group = NodeSet::EMPTY.with(first);
     let mut fresh = group;

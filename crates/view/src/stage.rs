@@ -96,14 +96,14 @@ pub struct StageFrame {
 }
 
 impl StageFrame {
-    /// The stage at the cluster's current moment, as `seen_by` sees it.
+    /// The cluster diagram at the cluster's current moment, as `seen_by` sees it.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Self {
         with_world!(cluster, world => Self::from_world(world, seen_by))
     }
 
-    /// The stage at the playback cursor, including what only the run's history can show: conflicting values, client
-    /// responses and quorum overlap.
+    /// The cluster diagram at the playback position, including what only the run's history can show: conflicting
+    /// values, client responses and quorum overlap.
     #[must_use]
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
@@ -122,6 +122,7 @@ impl StageFrame {
         frame
     }
 
+    /// The cluster diagram as `seen_by` sees it, built from the current state of any protocol's simulation.
     fn from_world<P: ProtocolView>(world: &World<P>, seen_by: SeenBy) -> Self {
         let nodes = P::node_frames(world, seen_by);
         let map = MapFrame::from_world(world);

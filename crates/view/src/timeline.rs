@@ -111,6 +111,7 @@ impl TimelineSize {
         if self.is_compact { 104.0 } else { 108.0 }
     }
 
+    /// The y coordinate of the timeline's centre line, in pixels.
     pub fn centre_y(self) -> f64 {
         if self.is_compact { 52.0 } else { 54.0 }
     }

@@ -47,7 +47,7 @@ use crate::sides::{Side, sides};
 /// The number of trace records between two checkpoints of the indexer.
 const CHECKPOINT_INTERVAL: u64 = 2_048;
 
-/// An index over the trace of one run.
+/// Lookup tables built from the trace of one run: its messages, client operations, leaders, faults and key events.
 #[derive(Clone, Debug, Default)]
 pub struct TraceIndex {
     /// The protocol's word for a leader's period in office: "term" or "epoch".
@@ -171,7 +171,7 @@ impl TraceIndex {
         &self.tables.outages
     }
 
-    /// Entries that were dropped from logs.
+    /// Every loss of entries from a node's log: overwritten by a leader, or acknowledged and then lost in a crash.
     #[must_use]
     pub fn losses(&self) -> &[LogLoss] {
         &self.tables.losses
@@ -183,7 +183,7 @@ impl TraceIndex {
         &self.tables.commits
     }
 
-    /// The key events of the run.
+    /// The run's notable events, such as elections, commits and faults, in order.
     #[must_use]
     pub fn key_events(&self) -> &[KeyEvent] {
         &self.tables.key_events
@@ -230,8 +230,7 @@ impl TraceIndex {
         Some(&self.position.indexer.as_ref()?.nodes.get(node.slot())?.log)
     }
 
-    /// A node's term as of the last indexed record. `None` if no message or note has revealed it since the process
-    /// started.
+    /// A node's term as of the last indexed record. `None` if the trace has not revealed it since the process started.
     #[must_use]
     pub fn term(&self, node: NodeId) -> Option<u64> {
         let state = self.position.indexer.as_ref()?.nodes.get(node.slot())?;

@@ -4,6 +4,7 @@ use netsplit::check::{Datum, EventLine};
 
 use crate::args::TimeUnitArg;
 
+/// The number of nanoseconds in a second.
 const NANOSECONDS: i128 = 1_000_000_000;
 
 /// Converts all timestamps to nanoseconds and clears those that can't be parsed.

@@ -58,7 +58,7 @@ impl LocatedEvent<'_> {
 }
 
 impl HistoryFile<'_> {
-    /// The line of an event.
+    /// The line number in its file of the history's event at this index.
     pub(super) fn line(&self, event: usize) -> Option<usize> {
         self.entries.get(event).map(|entry| entry.line as usize)
     }
@@ -75,6 +75,7 @@ impl HistoryFile<'_> {
         names.join(" + ")
     }
 
+    /// The name of the file's format, such as "json", or those of all its files joined with "and".
     pub(super) fn format(&self) -> String {
         let formats: BTreeSet<&str> = self.sources.iter().map(|source| source.format.name()).collect();
         Vec::from_iter(formats).join(" and ")
@@ -93,6 +94,7 @@ impl HistoryFile<'_> {
         self.contradiction_by(if self.is_numbered() { EventOrder::Index } else { EventOrder::Time })
     }
 
+    /// Finds two events whose indexes or timestamps, as `by` selects, contradict the line order.
     fn contradiction_by(&self, by: EventOrder) -> Option<OrderConflict> {
         OrderConflict::find(&self.observed, |event| self.entries[event].sort_key(by), by)
     }
@@ -153,6 +155,8 @@ impl HistoryBuilder {
         Ok(history)
     }
 
+    /// Pairs the files' events into operations and sorts them by `order`, without checking that the history is
+    /// plausible.
     fn build<'s>(&self, sources: &'s [EventFile], order: EventOrder) -> Result<HistoryFile<'s>, EventError<'s>> {
         let mut entries = client_events(sources);
         let shared = shared_process_names(sources);
@@ -219,7 +223,7 @@ impl HistoryBuilder {
     }
 }
 
-/// Whether no operation ends before it begins.
+/// Whether no operation ends before it begins, given each event's index or timestamp in `sort_keys`.
 fn all_end_after_start(observed: &Observed, sort_keys: &[i128]) -> bool {
     observed.ops().iter().all(|op| op.end.as_ref().is_none_or(|(end, _)| sort_keys[op.invoked] <= sort_keys[*end]))
 }

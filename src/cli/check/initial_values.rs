@@ -9,6 +9,7 @@ use super::history::HistoryFile;
 use crate::Failure;
 use crate::args::CheckArguments;
 
+/// Builds the checker's setup from the options: object model, search budget, settling time and initial values.
 pub(super) fn setup(arguments: &CheckArguments) -> Result<Setup, Failure> {
     let mut setup = Setup::new(arguments.model.object());
     setup.budget = arguments.budget;
@@ -93,7 +94,7 @@ pub(super) fn shell_quote(text: &str) -> String {
     if text.chars().all(is_plain) { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
 }
 
-/// Parses a value as JSON, or takes a plain word as text.
+/// Parses the value of a command-line `option` as JSON, or takes a plain word as text.
 fn parse_value(option: &str, text: &str) -> Result<Datum, Failure> {
     if text == "nil" {
         return Ok(Datum::Nil);

@@ -24,6 +24,7 @@ impl CheckerResult {
         Self::with_stats(verdict, Vec::new())
     }
 
+    /// A result with a verdict and named statistics (`figures`), but no witness order.
     fn with_stats(verdict: Verdict, figures: Vec<(&'static str, u64)>) -> Self {
         Self { verdict: verdict.map(|()| None), stats: figures, pattern: None, violation_text: None }
     }
@@ -37,6 +38,7 @@ impl CheckerResult {
         }
     }
 
+    /// A result whose verdict, if satisfied, carries an order of the operations that explains the history.
     fn with_witness(verdict: Verdict<Vec<usize>>) -> Self {
         Self { verdict: verdict.map(Some), stats: Vec::new(), pattern: None, violation_text: None }
     }
@@ -65,12 +67,14 @@ pub(super) fn run_checker(model: ModelArg, observed: &Observed, setup: &Setup) -
     }
 }
 
+/// Checks a history for causal consistency at `level`, and keeps the bad pattern that violates it, if any.
 fn check_causal(observed: &Observed, level: CausalLevel, setup: &Setup) -> CheckerResult {
     let found = causality(observed, level, setup);
     let pattern = found.broken.as_ref().map(|(pattern, _)| *pattern);
     CheckerResult { pattern, ..CheckerResult::from_verdict(found.verdict(observed)) }
 }
 
+/// Checks a history for stale reads, and collects how many there were and how far behind.
 fn check_staleness(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = staleness(observed, setup);
     let mut figures = vec![
@@ -84,6 +88,7 @@ fn check_staleness(observed: &Observed, setup: &Setup) -> CheckerResult {
     CheckerResult { violation_text: no, ..CheckerResult::with_stats(found.verdict(observed), figures) }
 }
 
+/// Runs Jepsen's set-full check, and counts the set's stable, stale, lost, unread, duplicated and unexpected elements.
 fn check_set_full(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = set_full(observed, setup);
     let mut figures = vec![
@@ -103,6 +108,7 @@ fn check_set_full(observed: &Observed, setup: &Setup) -> CheckerResult {
     CheckerResult { violation_text: no, ..CheckerResult::with_stats(found.verdict(observed), figures) }
 }
 
+/// Checks that each counter read lies within the bounds that the additions allow, and counts those that don't.
 fn check_counter_bounds(observed: &Observed, setup: &Setup) -> CheckerResult {
     let found = counter_bounds(observed, setup);
     let wrong = found.reads().filter(|read: &&CounterRead| !read.is_within()).count();

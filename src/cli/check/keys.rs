@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit::check::{Datum, EventLine, EventType};
 
-/// Splits `[key, value]` pairs, for as long as every event that should carry one does.
+/// Splits event values that are `[key, value]` pairs, as in Jepsen's independent tests, into key and value.
 #[derive(Default)]
 pub(super) struct KeyValueSplitter {
     /// The key of each process's latest invocation.

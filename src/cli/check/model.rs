@@ -19,6 +19,7 @@ pub(crate) enum ModelArg {
     Staleness,
 }
 
+/// A type of object that `--model` can check for linearizability, such as a register, a set or a mutex.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ObjectType {
     /// The name on the command line.
@@ -100,12 +101,12 @@ impl ModelArg {
         }
     }
 
-    /// The dialect in which histories for this model are usually written.
+    /// The dialect (what `fail` and `null` mean) in which histories for this model are usually written.
     pub(super) fn dialect(self) -> InputDialectArg {
         if let Self::Object(object) = self { object.dialect } else { InputDialectArg::Jepsen }
     }
 
-    /// The kind of object behind every key.
+    /// The data type, such as a register or a set, that the checker assumes each key holds.
     pub(super) fn object(self) -> Model {
         match self {
             Self::Object(object) => object.model,

@@ -10,6 +10,7 @@ use super::remedies;
 use super::report::has_unrecorded_result;
 use crate::args::InputDialectArg;
 
+/// The notes printed below a history's verdict: what was assumed, what went unchecked, and which option may help.
 pub(super) fn notes(
     model: ModelArg,
     dialect: InputDialectArg,

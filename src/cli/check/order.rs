@@ -80,7 +80,8 @@ pub(super) fn by_time(observed: &Observed, times: &[i128], error: i128) -> Vec<u
     order
 }
 
-/// The session that completes one operation and invokes the next at the same instant, if there is exactly one.
+/// The client session that completes one operation and invokes the next among the simultaneous events `same`, if there
+/// is exactly one. `events` gives each event's operation and whether it is a completion.
 fn sole_back_to_back_session(observed: &Observed, events: &[(usize, bool)], same: &[usize]) -> Option<u64> {
     if same.len() < 2 {
         return None;

@@ -69,6 +69,7 @@ impl EventFile {
         Ok(source)
     }
 
+    /// Parses `text` into this file's events, counting skipped records. Fails if it has records but no event.
     fn parse_events(&mut self, text: &str) -> Result<(), LineError> {
         let mut first = None;
         for found in self.format.events(text) {
@@ -98,12 +99,15 @@ fn is_csv_row(line: &str) -> bool {
     has("process") && has("type") || cells.len() > 2 && ["invoke", "ok", "fail", "info"].into_iter().any(has)
 }
 
+/// The error message for a history file that looks like CSV, which is not supported.
 const CSV_ERROR: &str = "this is a table with commas or semicolons between its cells: save it with tabs between them, in the order process, \
                      type, f and value";
 
+/// The error message for a history file in which nothing is an event.
 const NO_EVENTS_ERROR: &str = "nothing in this file is an event, from this line on: an event is a JSON object or an EDN map with `process`, \
                         `type` (invoke, ok, fail or info), `f` and `value`, or a line such as `0 :invoke :write 1`";
 
+/// Reads a file, or stdin for `-`, and fails if it exceeds `BYTES_MAX`. `name` is used in error messages.
 fn read_bytes(path: &Path, name: &str) -> Result<Vec<u8>, Failure> {
     let refuse = |error: io::Error| Failure::Input(format!("error: cannot read {name}: {error}"));
     let mut bytes = Vec::new();

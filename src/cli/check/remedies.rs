@@ -18,7 +18,7 @@ use super::order::reordered;
 /// costs a search.
 const TRIES_MAX: usize = 8;
 
-/// The step limit for each of these searches: finding a remedy must not take longer than the verdict.
+/// The step limit for each recheck of a modified history: finding a remedy must not take longer than the verdict.
 const BUDGET: u64 = 500_000;
 
 /// Suggests a change to the options or the history that would explain a violation.
@@ -54,7 +54,8 @@ fn ops_invoked_before<'o>(observed: &'o Observed, op: &'o ObservedOp) -> impl It
     observed.ops().iter().enumerate().filter(move |(_, other)| other.key == op.key && other.invoked < end)
 }
 
-/// Suggests a failed operation that may have taken effect after all.
+/// Suggests a failed operation that would explain the violation if it took effect after all. `again` rechecks a
+/// modified history.
 fn suggest_unknown_outcome(
     file: &HistoryFile,
     violation: &Violation,
@@ -111,7 +112,8 @@ fn may_explain(ask: &OpRequest, op: &ObservedOp) -> bool {
     }
 }
 
-/// Suggests initial values for reads of values that no operation wrote.
+/// Suggests `--init` or `--data` options for reads of values that no operation wrote, starting at the violation
+/// `first`. `again` rechecks the history with a modified setup.
 fn suggest_initial_values(
     observed: &Observed,
     first: &Violation,
@@ -200,6 +202,7 @@ fn find_unwritten_value(observed: &Observed, op: &ObservedOp, setup: &Setup) -> 
     }
 }
 
+/// Whether a request adds an element to a set or removes one.
 const fn is_set_operation(ask: &OpRequest) -> bool {
     matches!(ask, OpRequest::Include(_) | OpRequest::Exclude(_))
 }

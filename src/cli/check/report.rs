@@ -13,6 +13,7 @@ use super::verdict_sentences;
 use crate::args::{EventOrder, InputDialectArg};
 use crate::{BAD_INPUT, CHECK_FAILED, UNDECIDED};
 
+/// The output of `netsplit check`: the options used, the verdict on each file, and the worst of them.
 #[derive(Debug, Serialize)]
 pub(super) struct CheckReport {
     /// The model's name on the command line.
@@ -98,7 +99,7 @@ struct ReportedOp {
     file: Option<String>,
 }
 
-/// The maximum number of conflicting operations listed. The rest are only counted.
+/// The most operations that a report lists as contradicting the violating one. The rest are only counted.
 const AGAINST_MAX: usize = 10;
 
 impl CheckReport {
@@ -107,6 +108,7 @@ impl CheckReport {
         Self { model, dialect, budget, verdict: FileVerdict::Satisfied, exit_code: 0, files: Vec::new(), merged }
     }
 
+    /// Adds a file's report, and updates the overall verdict and exit code to the worst so far.
     pub(super) fn add(&mut self, file: FileReport) {
         self.verdict = self.verdict.max(file.verdict);
         self.exit_code = match self.verdict {
@@ -120,6 +122,7 @@ impl CheckReport {
 }
 
 impl ReportedOp {
+    /// Describes the history's operation at index `at`, with its lines in the file.
     fn new(file: &HistoryFile, at: usize) -> Self {
         let op: &ObservedOp = &file.observed.ops()[at];
         Self {
@@ -133,6 +136,7 @@ impl ReportedOp {
 }
 
 impl FileReport {
+    /// Builds the report on a history file from the checker's result for `model`.
     pub(super) fn from_result(file: &HistoryFile, judged: &CheckerResult, model: ModelArg) -> Self {
         let ops = file.observed.ops();
         let mut report = Self {
@@ -180,6 +184,7 @@ impl FileReport {
         Self { notes, dialect: dialect.name(), ..self }
     }
 
+    /// The report on a file that could not be read or parsed, with the reason.
     pub(super) fn bad_input(name: String, reason: String) -> Self {
         Self { reason: Some(reason), ..Self::empty(name, FileVerdict::BadInput) }
     }
@@ -209,6 +214,7 @@ impl FileReport {
         }
     }
 
+    /// Prints the checker's counts and durations on one line, if it has any.
     fn write_stats(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.figures.is_empty() {
             return Ok(());
@@ -217,6 +223,7 @@ impl FileReport {
         writeln!(f, "  {}", shown.join(", "))
     }
 
+    /// A phrase with the history's numbers of operations, sessions, keys and skipped lines, and its format and dialect.
     fn size_summary(&self) -> String {
         let counted = |count: usize, word: &str| format!("{count} {word}{}", if count == 1 { "" } else { "s" });
         let sizes = [(self.operations, "operation"), (self.sessions, "session"), (self.keys, "key")];
@@ -262,6 +269,7 @@ impl InputDialectArg {
     }
 }
 
+/// Serializes name-value pairs as a map, keeping their order.
 fn as_map<S: Serializer>(figures: &[(&'static str, u64)], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_map(figures.iter().copied())
 }

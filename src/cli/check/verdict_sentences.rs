@@ -16,10 +16,12 @@ pub(super) struct VerdictPhrases {
     pub(super) undecided: &'static str,
 }
 
+/// The explanation printed when a stale read violates the safe, regular or staleness model.
 const STALE_READ_EXPLANATION: &str = "It returned what had been replaced before it began: the write below had been acknowledged by then, and it \
                         had begun after the one that was read was acknowledged. Where no write stands below, nobody wrote \
                         what it returned.";
 
+/// A consistency model's name on the command line, and its phrases for satisfied, violated and undecided.
 pub(super) const fn verdict_phrases(consistency: Consistency) -> VerdictPhrases {
     let (name, yes, no, open) = match consistency {
         Consistency::Linearizable => ("linearizable", "linearizable", "not linearizable", "it is linearizable"),
@@ -154,6 +156,7 @@ pub(super) enum PhraseKind {
 }
 
 impl ModelArg {
+    /// The phrase for a verdict under this model, such as "not linearizable as a register".
     pub(super) fn verdict_text(self, kind: PhraseKind) -> String {
         let words = match self {
             Self::Object(object) => {
@@ -177,7 +180,7 @@ impl ModelArg {
         }
     }
 
-    /// What a violation means.
+    /// The explanation printed for a history that violates this model.
     pub(super) const fn explanation(self) -> &'static str {
         match self {
             Self::Object(_) => explanation(Consistency::Linearizable),

@@ -7,8 +7,10 @@ use netsplit::session::homework::GoalGrade;
 
 use super::GradedFile;
 
+/// The grade table's columns that count a lesson's goals: solved alone, with hints, solution shown, and skipped.
 const GOAL_COLUMNS: [GoalGrade; 4] = [GoalGrade::Alone, GoalGrade::WithHints, GoalGrade::Shown, GoalGrade::Skipped];
 
+/// The legend printed below the grade table, which explains its columns.
 const KEY: &str = "\
 right: questions answered rightly at the first attempt. attempts: answers given in all.
 alone, hints, shown, skipped: the goals. Those under alone and hints were replayed.
@@ -32,11 +34,13 @@ impl GradedFile {
             .map(|it| it.to_string())
     }
 
+    /// The submission's lesson id and the learner's name it was submitted under; empty if the file is unreadable.
     pub(super) fn lesson_and_name(&self) -> (&str, &str) {
         self.homework.as_ref().map_or(("", ""), |it| (&it.lesson, self.other_name.as_ref().unwrap_or(&it.name)))
     }
 }
 
+/// Prints the grades as an aligned table per lesson, with each file's flags and remarks.
 pub(super) fn write_text(rows: &[GradedFile], out: &mut impl Write) -> io::Result<()> {
     for rows in rows.chunk_by(|one, other| one.lesson_and_name().0 == other.lesson_and_name().0) {
         let lesson = Some(rows[0].lesson_and_name().0).filter(|it| !it.is_empty()).unwrap_or("other files");
@@ -64,6 +68,7 @@ pub(super) fn write_text(rows: &[GradedFile], out: &mut impl Write) -> io::Resul
     writeln!(out, "{KEY}\nFiles: {}. Flagged with !: {flagged}.", rows.len())
 }
 
+/// Prints the grades as CSV, escaping cells that a spreadsheet would take for formulas.
 pub(super) fn write_csv(rows: &[GradedFile], out: &mut impl Write) -> io::Result<()> {
     // A spreadsheet takes a cell that begins with one of these for a formula.
     let cell =

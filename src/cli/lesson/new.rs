@@ -7,12 +7,13 @@ use std::path::{Path, PathBuf};
 use crate::library::LESSONS;
 use crate::{Failure, output};
 
+/// The Markdown of the starter lesson that `netsplit lesson new` writes.
 const EXAMPLE: &str = include_str!("example.md");
 
 /// The id of the example, which the new lesson has unless its file has a name of its own.
 const ID: &str = "one-crash";
 
-/// Writes the example into a new file.
+/// `netsplit lesson new`: writes the starter lesson to a new file, and never overwrites one.
 pub(crate) fn new(file: Option<&Path>) -> Result<bool, Failure> {
     let file = file.map_or_else(|| PathBuf::from(LESSONS.file_name(ID)), with_md_extension);
     let refuse = |why: &str| Failure::Input(format!("error: cannot write {}: {why}", file.display()));

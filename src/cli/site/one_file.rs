@@ -6,8 +6,10 @@ use std::collections::BTreeMap;
 
 use super::{Site, gzip};
 
+/// The template for the single-file page's head, with placeholders for the icon, the styles and the embedded files.
 const HEAD: &str = include_str!("one_file.html");
 
+/// Bundles the site into one HTML document, with its styles, WebAssembly and data embedded.
 pub(super) fn html(site: &Site) -> String {
     let page = site.html();
     let named = |ending: &str| site.0.keys().find(|name| name.ends_with(ending) && page.contains(*name));

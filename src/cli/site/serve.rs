@@ -16,6 +16,7 @@ use super::{Site, gzip, lessons_in, load_author_lesson};
 use crate::args::ServeArguments;
 use crate::{Failure, interrupt, output};
 
+/// The script that reloads the author's browser when one of their lessons changes.
 const LIVE_RELOAD_SCRIPT: &str = include_str!("live.js");
 
 /// How often the lesson files are polled. They are few and small, and polling works with every editor and file system.
@@ -41,6 +42,7 @@ struct WatchedFile {
     problems: String,
 }
 
+/// `netsplit serve`: serves the page over HTTP until Ctrl-C, reloading the author's lessons when they change.
 pub(crate) fn serve(arguments: &ServeArguments) -> Result<bool, Failure> {
     if let Some(missing) = arguments.lessons.iter().find(|path| !path.exists()) {
         return Err(Failure::Input(format!("error: there is no file or folder {}", missing.display())));
@@ -94,7 +96,8 @@ fn print_line(line: &str) {
     drop(writeln!(out, "{}", line.trim_end()).and_then(|()| out.flush()));
 }
 
-/// Proves the lessons that have changed, and prints the results. Returns whether anything changed.
+/// Reloads and verifies the lesson files that have changed, and prints the results with links under the URL `page`.
+/// Returns whether anything changed.
 fn reload_changed(arguments: &[PathBuf], files: &mut BTreeMap<PathBuf, WatchedFile>, page: &str) -> bool {
     let (mut paths, before) = (lessons_in(arguments), files.len());
     // Keep watching a known file whose first line is broken: it is still being edited.
@@ -122,6 +125,7 @@ fn reload_changed(arguments: &[PathBuf], files: &mut BTreeMap<PathBuf, WatchedFi
     has_changed
 }
 
+/// A copy of the site with the last valid version of each watched lesson added, and the lessons' current errors.
 fn build_snapshot(site: &Site, files: &BTreeMap<PathBuf, WatchedFile>) -> SiteSnapshot {
     let mut problems: String = files.values().map(|file| file.problems.as_str()).collect();
     let mut lessons = Vec::<Arc<Lesson>>::new();
@@ -139,6 +143,7 @@ fn build_snapshot(site: &Site, files: &BTreeMap<PathBuf, WatchedFile>) -> SiteSn
     SiteSnapshot { site, edition: lessons.iter().fold(0, |all, lesson| all ^ lesson_hash(lesson)), problems }
 }
 
+/// Answers an HTTP request from the in-memory site. `program` is the gzipped WebAssembly module.
 fn handle_request(request: &Request, served: &SiteSnapshot, program: &[u8]) -> Response<Cursor<Vec<u8>>> {
     let name = request.url().split('?').next().unwrap_or_default().trim_start_matches('/');
     let name = if name.is_empty() { "index.html" } else { name };
@@ -167,8 +172,8 @@ fn handle_request(request: &Request, served: &SiteSnapshot, program: &[u8]) -> R
     headers.into_iter().fold(response, |response, (name, value)| response.with_header(header(name, value)))
 }
 
-/// The page without its app manifest. An installed app would stay in the browser and intercept whatever uses this port
-/// next.
+/// The HTML to serve, with the live-reload script for the author, and without the app manifest: an installed app would
+/// stay in the browser and intercept whatever uses this port next.
 fn html(served: &SiteSnapshot, is_author: bool) -> String {
     let html = served.site.html();
     let lines: Vec<&str> = html.lines().filter(|line| !line.contains("rel=\"manifest\"")).collect();

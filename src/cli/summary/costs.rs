@@ -42,7 +42,7 @@ struct StalenessStats {
     out_of_date_max_us: Option<u64>,
 }
 
-/// The statistics for all requests, then for each region or client.
+/// The latency, staleness and outcome statistics of all requests, then of those of each region or client.
 pub(super) fn costs(costs: &readings::CostReport) -> Vec<RequestStats> {
     [&costs.overall].into_iter().chain(&costs.breakdown).map(cost).collect()
 }
@@ -51,6 +51,7 @@ fn micros(length: Option<SimDuration>) -> Option<u64> {
     length.map(|SimDuration(us)| us)
 }
 
+/// Converts the latency, staleness and outcome figures of one group of requests to their serializable form.
 fn cost(cost: &readings::RequestCosts) -> RequestStats {
     let length = |spread: &DurationStats| LatencyStats {
         count: spread.count,

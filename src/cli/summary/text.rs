@@ -6,7 +6,7 @@ use netsplit::base::SimDuration;
 
 use super::Summary;
 
-/// The most entries of a list that are shown.
+/// The most leaders or commands that a run's text summary lists. The rest are only counted.
 const SHOWN_MAX: usize = 20;
 
 fn format_seconds(us: u64) -> String {
@@ -56,6 +56,7 @@ impl Summary {
         show_rest(self.leaders.len(), f)
     }
 
+    /// Prints the counts of client operations by outcome, their latency and the stale reads.
     fn show_operations(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all = &self.operations;
         write!(f, "\noperations  {} invoked", all.invoked)?;
@@ -73,6 +74,7 @@ impl Summary {
         self.costs.first().map_or(Ok(()), |all| write!(f, "{all}"))
     }
 
+    /// Prints the commands carried out during the run, such as faults, with their times.
     fn show_commands(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.commands.is_empty() {
             return Ok(());
@@ -84,6 +86,7 @@ impl Summary {
         show_rest(self.commands.len(), f)
     }
 
+    /// Prints whether each of the scenario's claims (the results it expects) held.
     fn show_claims(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.claims.is_empty() {
             return Ok(());
@@ -106,6 +109,7 @@ impl Summary {
         Ok(())
     }
 
+    /// Prints each violated invariant, or that all held.
     fn show_invariants(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.invariants.is_empty() {
             return writeln!(f, "\ninvariants  held");
@@ -120,6 +124,7 @@ impl Summary {
     }
 }
 
+/// Prints "... and N more" if a list of `len` entries was cut off at `SHOWN_MAX`.
 fn show_rest(len: usize, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match len.saturating_sub(SHOWN_MAX) {
         0 => Ok(()),

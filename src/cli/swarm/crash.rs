@@ -11,7 +11,7 @@ use netsplit::swarm::FaultClass;
 use super::target::TestTarget;
 use crate::output;
 
-/// Tracks each worker's current job, so that the panic hook can report it.
+/// Tracks each worker thread's current fault class and seed, so that the panic hook can report them.
 pub(super) struct CrashReporter(Arc<Vec<AtomicU64>>);
 
 /// The name of a worker's thread.
@@ -44,6 +44,7 @@ impl CrashReporter {
     }
 }
 
+/// Decodes a fault class from the high 32 bits and a seed from the low ones; `None` if the worker has no job yet.
 fn unpack_job(job: u64) -> Option<(FaultClass, u32)> {
     let class = FaultClass::ALL.into_iter().find(|class| *class as u64 == job >> 32)?;
     Some((class, job as u32))

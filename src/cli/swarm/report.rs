@@ -13,9 +13,10 @@ use super::target::TestTarget;
 
 /// The version of the JSON format.
 const REPORT_FORMAT: u32 = 1;
-/// The most commands of a reduced scenario that are printed.
+/// The most commands that are printed of a failing scenario after it was shrunk.
 const COMMANDS_SHOWN: usize = 40;
 
+/// The results of `netsplit swarm`, which tests many random seeds: totals, coverage and the seeds that failed.
 pub(super) struct SwarmReport {
     classes: Vec<FaultClass>,
     target: TestTarget,
@@ -43,6 +44,7 @@ struct Totals {
     fingerprint: u64,
 }
 
+/// The hash of the run with one fault class and seed, as `--each` prints it.
 #[derive(Serialize)]
 struct SeedFingerprint {
     class: FaultClass,
@@ -50,6 +52,7 @@ struct SeedFingerprint {
     fingerprint: String,
 }
 
+/// A seed whose randomized run failed a check: what went wrong and when, and the command that replays it.
 pub(super) struct FailedSeed {
     class: FaultClass,
     seed: u32,
@@ -127,6 +130,7 @@ impl ReductionSummary {
 }
 
 impl SwarmReport {
+    /// An empty report. With `with_each`, it also lists the hash of every run.
     pub(super) fn new(classes: &[FaultClass], tested: &TestTarget, with_each: bool) -> Self {
         Self {
             classes: classes.to_vec(),
@@ -141,6 +145,7 @@ impl SwarmReport {
         }
     }
 
+    /// Adds one seed's run (`trial`) to the totals and coverage counts, and its hash `fingerprint` to the overall hash.
     pub(super) fn add(&mut self, class: FaultClass, trial: &Trial, fingerprint: u64) {
         let totals = &mut self.totals;
         totals.runs += 1;
@@ -162,6 +167,7 @@ impl SwarmReport {
         }
     }
 
+    /// The number of runs added so far.
     pub(super) fn runs(&self) -> u64 {
         self.totals.runs
     }
@@ -170,6 +176,7 @@ impl SwarmReport {
         if self.wall_seconds > 0.0 { self.totals.runs as f64 / self.wall_seconds } else { 0.0 }
     }
 
+    /// The hash of each run, sorted by fault class and seed; empty unless `--each` was given.
     fn sorted_fingerprints(&self) -> Vec<&SeedFingerprint> {
         let mut each: Vec<&SeedFingerprint> = self.fingerprints.iter().flatten().collect();
         each.sort_by_key(|run| (run.class, run.seed));

@@ -23,7 +23,8 @@ pub(super) struct TestTarget {
 }
 
 impl TestTarget {
-    /// The protocol and the rules in the arguments. Each rule must be one of that protocol.
+    /// The system to test, from the arguments, with the rules named by `--break` switched off. Each rule must belong to
+    /// its protocol.
     pub(super) fn new(arguments: &SwarmArguments) -> Result<Self, Failure> {
         let name = if arguments.leaderless { "leaderless" } else { &arguments.system };
         let (mut system, known) = match System::named(name) {
@@ -44,12 +45,12 @@ impl TestTarget {
         Ok(Self { system, database: known })
     }
 
-    /// What the scenario in a file tests.
+    /// The system under test in an existing scenario, for replaying it.
     pub(super) fn from_scenario(scenario: &Scenario) -> Self {
         Self { system: scenario.system.clone(), database: None }
     }
 
-    /// Generates the scenario for a seed.
+    /// Generates the random test scenario for a class of faults and a seed.
     pub(super) fn draw(&self, class: FaultClass, seed: u32) -> Scenario {
         if self.database.is_some() { draw_like(&self.system, class, seed) } else { draw_for(&self.system, class, seed) }
     }
@@ -84,6 +85,7 @@ impl TestTarget {
     }
 }
 
+/// The error for a `--break` rule that the protocol lacks. Suggests a similar one of `known`, or lists them all.
 fn unknown_rule_error(name: &str, known: &[&'static str]) -> Failure {
     let likeness = |known: &&str| strsim::jaro_winkler(name, known);
     let near = known.iter().copied().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));

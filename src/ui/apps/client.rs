@@ -9,7 +9,7 @@ use netsplit_view::apps::{AppAction, AppContent, AppKind, AppStatus, ClientApp};
 
 use crate::ui::run_state::use_run_state;
 
-/// The card of a client, which shows one of its apps.
+/// A client's card, which shows one of its demo apps (cart, feed, likes or wiki page) with its status and controls.
 #[component]
 pub(super) fn ClientCard(apps: Memo<Vec<ClientApp>>) -> impl IntoView {
     let run_state = use_run_state();
@@ -64,7 +64,7 @@ pub(super) fn ClientCard(apps: Memo<Vec<ClientApp>>) -> impl IntoView {
     }
 }
 
-/// The choice between a client's apps.
+/// A drop-down that switches between a client's demo apps. `choose` gets the chosen app's name.
 fn app_select(
     kinds: &[(Key, AppKind)],
     shown: Memo<Option<AppKind>>,
@@ -92,7 +92,8 @@ fn status(app: &Option<ClientApp>) -> (&'static str, String) {
     }
 }
 
-/// What the client read last.
+/// Renders what a client's demo app read last. `act` performs a user's action, and `may` says whether writes are
+/// allowed.
 fn read_result_view(kind: AppKind, read: &AppContent, act: Callback<AppAction>, may: Signal<bool>) -> AnyView {
     match (read, kind) {
         (AppContent::NotRead, _) => view! { <p class="none">"Not loaded yet"</p> }.into_any(),
@@ -126,11 +127,12 @@ fn read_result_view(kind: AppKind, read: &AppContent, act: Callback<AppAction>, 
     }
 }
 
+/// A list element as display text, without quotes.
 fn element_text(element: &Element) -> String {
     element.to_string().trim_matches('"').to_owned()
 }
 
-/// An item in the cart.
+/// An item in the demo shopping cart, with a button that removes it through `act` and is enabled while `may` holds.
 fn cart_item(item: Element, act: Callback<AppAction>, may: Signal<bool>) -> impl IntoView {
     let name = element_text(&item);
     let label = format!("Remove {name}");
@@ -149,7 +151,8 @@ fn cart_item(item: Element, act: Callback<AppAction>, may: Signal<bool>) -> impl
     }
 }
 
-/// The controls of an app.
+/// The controls with which a demo app writes: add an item, like, save or post. They call `act`, and are enabled while
+/// `may` holds.
 fn app_controls(kind: AppKind, app: Memo<Option<ClientApp>>, act: Callback<AppAction>, may: Signal<bool>) -> AnyView {
     let is_off = move || !may.get();
     match kind {
@@ -178,7 +181,7 @@ fn app_controls(kind: AppKind, app: Memo<Option<ClientApp>>, act: Callback<AppAc
     }
 }
 
-/// A text field with a submit button.
+/// A text field with a button that posts its text through `act`, and is enabled while `may` holds.
 fn text_form(
     (label, button): (&'static str, &'static str),
     act: Callback<AppAction>,

@@ -48,7 +48,7 @@ struct TextEditor {
     is_render_pending: RwSignal<bool>,
 }
 
-/// The text box, with a choice of its replica.
+/// An editor for the replicated text `page`, initially at the replica `node`, with a drop-down to choose another.
 #[component]
 pub(super) fn TextCard(
     page: SharedText,
@@ -146,6 +146,7 @@ fn after_frames(frames: usize, then: impl FnOnce() + 'static) {
     });
 }
 
+/// The length of a replica's text as a label, such as "12 letters".
 fn letter_count_label(held: Option<&TextBox>) -> String {
     match held.map_or(0, TextBox::char_count) {
         1 => "1 letter".to_owned(),
@@ -164,7 +165,8 @@ fn authored_spans(ink: &[AuthoredRun]) -> impl IntoView + use<> {
 }
 
 impl TextEditor {
-    /// A text box at `node`, which from now on shows what that replica holds.
+    /// An editor that from now on shows the text `page` as the replica `node` holds it. `place` is its index among the
+    /// editors.
     fn new(run_state: RunState, page: SharedText, node: NodeId, place: usize) -> Self {
         let node = RwSignal::new(node);
         let key = page.key.clone();
@@ -219,6 +221,7 @@ impl TextEditor {
         ))
     }
 
+    /// Whether the text is so long that it is rendered with a delay and without its authors' colours.
     fn is_long(self) -> bool {
         self.replica_state.read().as_ref().is_some_and(TextBox::is_long)
     }
@@ -312,6 +315,7 @@ impl TextEditor {
         }
     }
 
+    /// Handles the end of an input method's (IME) composition by recording the finished text as input.
     fn on_composition_end(self) {
         self.is_composing.set_value(false);
         self.on_input();

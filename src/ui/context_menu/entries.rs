@@ -38,8 +38,8 @@ pub(super) struct MenuPage {
 /// A menu with more entries than this is split into two pages.
 const MAX_SINGLE_PAGE: usize = 10;
 
-/// Drops the entries that a lesson forbids. If the menu is still long, returns either its common or, with `is_more`,
-/// its rare entries.
+/// Drops the menu entries that a lesson forbids. If the menu is still long, returns either its common or, with
+/// `is_more`, its rare entries.
 pub(super) fn visible_page(run_state: RunState, mut parts: Vec<MenuGroup>, is_more: bool) -> MenuPage {
     for part in &mut parts {
         part.entries.retain(|(needs, ..)| needs.is_granted(run_state));
@@ -53,10 +53,12 @@ pub(super) fn visible_page(run_state: RunState, mut parts: Vec<MenuGroup>, is_mo
     MenuPage { groups: parts, toggle_label: Some(if is_more { "Back" } else { "More…" }) }
 }
 
+/// A group of menu entries under the heading `name`, shown on the menu's first page.
 fn common_group(name: &'static str, entries: impl IntoIterator<Item = MenuEntry>) -> MenuGroup {
     MenuGroup { name, entries: entries.into_iter().collect(), is_rare: false }
 }
 
+/// A group of menu entries under the heading `name`, which a long menu hides behind "More…".
 fn rare_group(name: &'static str, entries: impl IntoIterator<Item = MenuEntry>) -> MenuGroup {
     MenuGroup { is_rare: true, ..common_group(name, entries) }
 }
@@ -73,6 +75,7 @@ pub(super) enum Permission {
 }
 
 impl Permission {
+    /// Whether the current lesson, if any, allows a menu entry that needs this permission.
     pub(super) fn is_granted(self, run_state: RunState) -> bool {
         match self {
             Self::Nothing => true,
@@ -82,11 +85,12 @@ impl Permission {
     }
 }
 
-/// An entry without an action: every entry closes the menu.
+/// The menu's "Close" entry. It needs no action, since every entry closes the menu.
 pub(super) fn close_entry() -> MenuEntry {
     view_only(entry("Close", || {}))
 }
 
+/// A menu entry with a label and an action, available only while no lesson restricts the tools.
 fn entry(words: impl Into<String>, action: impl Fn() + Send + Sync + 'static) -> MenuEntry {
     (Permission::OutsideLessons, words.into(), Arc::new(action))
 }
@@ -96,7 +100,8 @@ fn needs_tool(tool: Tool, (_, words, action): MenuEntry) -> MenuEntry {
     (Permission::Tool(tool), words, action)
 }
 
-/// An entry that switches to a node's or client's perspective, or back to the observer's.
+/// An entry labelled `words` that shows only what the node or client `party` can know or, if that view is active,
+/// everything again.
 fn perspective_entry(run_state: RunState, party: SeenBy, words: &'static str) -> MenuEntry {
     match run_state.seen_by.get_untracked() == party {
         true => view_only(entry("See everything again", move || run_state.set_perspective(SeenBy::Observer))),
@@ -104,7 +109,7 @@ fn perspective_entry(run_state: RunState, party: SeenBy, words: &'static str) ->
     }
 }
 
-/// An entry that changes nothing in the run.
+/// Marks a menu entry as changing nothing in the run, so that every lesson allows it.
 fn view_only((_, words, action): MenuEntry) -> MenuEntry {
     (Permission::Nothing, words, action)
 }
@@ -125,6 +130,7 @@ pub(super) fn groups_for(
     }
 }
 
+/// A node's context menu: inspect, read and write, faults, membership, perspective, clock and disk.
 fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<MenuGroup> {
     let frame = run_state.frame.get_untracked();
     let Some(now) = frame.node(node) else { return Vec::new() };
@@ -171,6 +177,7 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<Me
     ]
 }
 
+/// The menu entries that step a node's clock forward or back, make it drift, or stop its drift.
 fn clock_entries(run_state: RunState, node: NodeId) -> [MenuEntry; 4] {
     let drift = move |drift| move || run_state.apply(&Command::SetDrift { node, drift: Drift(drift) });
     [
@@ -221,7 +228,7 @@ fn member_entries(run_state: RunState, node: NodeId, could_lead: bool) -> MenuGr
     }
 }
 
-/// The last message dropped between two endpoints, up to the cursor. Only the observer can see it.
+/// The last message dropped between two endpoints, up to the playback position. `None` in a node's or client's view.
 fn last_dropped_message(run_state: RunState, from: Endpoint, to: Endpoint) -> Option<RecordId> {
     if run_state.seen_by.get_untracked() != SeenBy::Observer {
         return None;
@@ -236,7 +243,7 @@ fn last_dropped_message(run_state: RunState, from: Endpoint, to: Endpoint) -> Op
         .flatten()
 }
 
-/// The regions to which a node or client can move, by continent.
+/// A menu entry for each region of the world map to which a node or client can move, by continent.
 fn region_entries(run_state: RunState, who: Endpoint) -> Vec<MenuEntry> {
     let frame = run_state.frame.get_untracked();
     let here = frame.map.as_ref().and_then(|map| map.site(who));
@@ -267,6 +274,7 @@ fn move_entries(run_state: RunState, gestures: Gestures, on: Selected, who: Endp
     regions.into_iter().chain((is_on_map || who.node().is_some()).then_some(grab)).collect()
 }
 
+/// A client's context menu: inspect, read and write, sleep, isolate, perspective and automatic requests.
 fn client_entries(run_state: RunState, gestures: Gestures, client: ClientId) -> Vec<MenuGroup> {
     let frame = run_state.frame.get_untracked();
     let is_cut_off = frame.clients.iter().any(|it| it.id == client && it.is_cut_off);
@@ -311,6 +319,7 @@ fn client_entries(run_state: RunState, gestures: Gestures, client: ClientId) -> 
     ]
 }
 
+/// A link's context menu: cut or heal, add delay or loss, flap, and inspect.
 fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Vec<MenuGroup> {
     let state = run_state.frame.get_untracked().link(from, to).map_or(LinkState::Up, |link| link.state);
     let usual = run_state

@@ -25,7 +25,8 @@ pub(super) struct MenuAnchor {
 }
 
 impl MenuAnchor {
-    /// The target of a menu. `pressed` is where the pointer was last pressed, in pixels of the window.
+    /// Works out what the menu for the element `on` opens next to. `pressed` is where the pointer was last pressed, in
+    /// pixels from the cluster diagram's corner.
     pub(super) fn new(gestures: Gestures, layout: &Layout, on: Selected, pressed: Option<Point>) -> MenuAnchor {
         let (room, stage) = gestures.window_and_stage_rects();
         let seen = |rect: Rect| {

@@ -6,7 +6,7 @@ use netsplit_session::session::{Branch, BranchId};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::time_labels;
 
-/// A branch as it is listed.
+/// A row in the list of a run's branches: the alternative timelines created by intervening in the past or undoing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct BranchListing {
     id: BranchId,
@@ -15,6 +15,7 @@ struct BranchListing {
     is_active: bool,
 }
 
+/// Lists the run's branches (alternative timelines created by intervening in the past or undoing).
 #[component]
 pub(super) fn BranchesPanel() -> impl IntoView {
     let run_state = use_run_state();
@@ -30,6 +31,7 @@ pub(super) fn BranchesPanel() -> impl IntoView {
     }
 }
 
+/// The name and description of each of the run's branches (alternative timelines), and which is active.
 fn list_branches(run_state: RunState) -> Vec<BranchListing> {
     let all = run_state.with_playback(|playback| {
         let session = playback.session();
@@ -48,6 +50,8 @@ fn list_branches(run_state: RunState) -> Vec<BranchListing> {
     all.unwrap_or_default()
 }
 
+/// Describes a branch of the run: where it forked from its parent in `all`, its number of actions, and how far it
+/// played.
 fn describe_branch(branch: &Branch, all: &[Branch]) -> String {
     let commands = match branch.commands().len() {
         0 => "nothing done".to_owned(),
@@ -64,6 +68,7 @@ fn describe_branch(branch: &Branch, all: &[Branch]) -> String {
     }
 }
 
+/// One branch of the run in the list: the active one can be renamed, and the others have a button to switch to them.
 #[component]
 fn BranchRow(branch: BranchListing) -> impl IntoView {
     let run_state = use_run_state();

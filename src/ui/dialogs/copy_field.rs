@@ -47,7 +47,7 @@ pub(crate) fn CopyField(
     }
 }
 
-/// Copies a text to the clipboard, and shows `copied`, or `or` if the browser does not allow it.
+/// Copies a text to the clipboard, and sets the status `done` to `copied`, or to `or` if the browser does not allow it.
 fn copy(text: String, done: RwSignal<String>, copied: String, or: String) {
     // Only secure contexts have a clipboard.
     if !window().is_secure_context() {

@@ -21,6 +21,7 @@ enum EmbedTarget {
 }
 
 impl EmbedTarget {
+    /// Every kind of document to embed a run in, with its label in the drop-down.
     const ALL: [(Self, &'static str); 4] = [
         (Self::Page, "Web page (HTML)"),
         (Self::Reveal, "reveal.js"),
@@ -32,7 +33,7 @@ impl EmbedTarget {
         matches!(self, Self::Reveal | Self::Slidev)
     }
 
-    /// The code to paste.
+    /// The HTML or Markdown to paste into this kind of document to embed the URL `address`.
     fn snippet(self, address: &str, title: &str) -> String {
         let (address, title) = (escape_html(address), escape_html(title));
         match self {
@@ -55,7 +56,8 @@ fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// The URL to embed. An untouched first screen is embedded as the home story, not as a shared run.
+/// The URL that embeds the current run in the kind of document `place`. The untouched home page is embedded as its
+/// intro, not as a shared run.
 fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
     let is_fresh = lab.is_home.get_untracked()
         && lab.with_playback(|playback| playback.session().active_branch().commands().is_empty()) == Some(true);
@@ -70,6 +72,7 @@ fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
     Ok(address.href())
 }
 
+/// The share dialog's Embed tab: a preview, the code to paste, and buttons that save the diagram as PNG or SVG.
 #[component]
 pub(super) fn EmbedTab() -> impl IntoView {
     let lab = use_run_state();

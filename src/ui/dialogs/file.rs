@@ -12,9 +12,11 @@ use super::copy_field::CopyField;
 use crate::ui::page_layout::SavedRuns;
 use crate::ui::run_state::use_run_state;
 
+/// The file name under which a saved run is downloaded.
 const FILE_NAME: &str = "netsplit-run.txt";
 
-/// How long the object URL stays valid. Safari fetches it after the click, and the user may be asked for a file name first.
+/// How long a download's object URL stays valid. Safari fetches it after the click, and the user may be asked for a
+/// file name first.
 const OBJECT_URL_LIFETIME: Duration = Duration::from_secs(60);
 
 /// Saves the run as a file, and opens one.
@@ -80,6 +82,7 @@ fn download_status(done: &Result<(), JsValue>, name: &str) -> String {
     }
 }
 
+/// Starts downloading the URL `address` as the file `name`, by clicking a temporary link.
 fn click_download_link(address: &str, name: &str) -> Result<(), JsValue> {
     let anchor: HtmlAnchorElement = document().create_element("a")?.dyn_into().map_err(|_| JsValue::NULL)?;
     anchor.set_href(address);

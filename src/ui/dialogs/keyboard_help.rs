@@ -54,6 +54,7 @@ const SHORTCUTS: [(&str, &[(&str, &str)]); 5] = [
     ),
 ];
 
+/// The body of the dialog that lists the keyboard shortcuts.
 #[component]
 pub(super) fn KeyboardHelp() -> impl IntoView {
     SHORTCUTS

@@ -8,6 +8,7 @@ use crate::ui::prefs::{Theme, choice, preference, set_preference, use_theme};
 /// the default, and has an empty value.
 type PreferenceSpec = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
 
+/// The preferences besides the theme: motion, text size, single-letter shortcuts and screen reader announcements.
 const PREFERENCES: [PreferenceSpec; 4] = [
     (
         choice::MOTION,
@@ -35,6 +36,7 @@ const PREFERENCES: [PreferenceSpec; 4] = [
     ),
 ];
 
+/// The body of the preferences dialog: radio buttons for the theme and each other preference.
 #[component]
 pub(super) fn Preferences() -> impl IntoView {
     let theme = use_theme();
@@ -58,6 +60,7 @@ pub(super) fn Preferences() -> impl IntoView {
     view! { <div class="wishes">{radio_group("Theme", "", themes.into_iter().collect_view())} {others.into_iter().collect_view()}</div> }
 }
 
+/// A fieldset of radio buttons (`answers`) with the legend `words` and the optional explanation `about`.
 fn radio_group(words: &'static str, about: &'static str, answers: impl IntoView) -> impl IntoView {
     let about = (!about.is_empty()).then(|| view! { <p class="detail">{about}</p> });
     view! {
@@ -69,6 +72,7 @@ fn radio_group(words: &'static str, about: &'static str, answers: impl IntoView)
     }
 }
 
+/// A radio button labelled `words` in the group `name`, which calls `choose` when it is selected.
 fn radio(name: &'static str, words: &'static str, is_chosen: bool, choose: impl Fn() + 'static) -> impl IntoView {
     view! {
         <label>

@@ -51,7 +51,8 @@ pub(super) fn Share() -> impl IntoView {
     }
 }
 
-/// The link, which is copied at once, and a button that copies it again.
+/// The share dialog's Link tab: a link to this run, which is copied at once, and buttons to copy it again or use a
+/// file.
 #[component]
 fn ShareLink() -> impl IntoView {
     let run_state = use_run_state();

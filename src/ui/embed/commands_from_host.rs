@@ -19,9 +19,10 @@ use super::{Scene, links, slide_deck};
 use crate::ui::dialogs::share_url;
 use crate::ui::{export_picture, prefs};
 
-/// A command's return value, or an error code and message.
+/// The result of a command from the embedding page: its return value, or an error code and message.
 pub(super) type CommandResult = Result<JsValue, (ErrorCode, String)>;
 
+/// Fails a command from the embedding page with this reason.
 pub(super) fn reject(why: &str) -> CommandResult {
     Err((ErrorCode::CommandFailed, why.to_owned()))
 }
@@ -30,7 +31,8 @@ pub(super) fn reject(why: &str) -> CommandResult {
 const API_COMMANDS: [&str; 11] =
     ["play", "pause", "reset", "step", "seek", "set", "load", "fault", "op", "get", "subscribe"];
 
-/// Executes a command, and sends its result if it has a request number. Unknown command types are ignored.
+/// Executes a command from the embedding page, and replies with its result if it has a request number. Unknown command
+/// types are ignored.
 pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
     let Some(kind) = message.text("type") else { return };
     let number = message.number("req");
@@ -85,8 +87,8 @@ pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
     }
 }
 
-/// Handles a remote's key that was pressed outside the frame. A key that the scene can't use is forwarded back to the
-/// host.
+/// Handles a presentation remote's key that was pressed outside the frame. A key that the embedded view can't use is
+/// forwarded back to the host page.
 fn handle_key(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let key = message.text("key").unwrap_or_default();
     match RemotePress::from_key(&key) {
@@ -97,6 +99,7 @@ fn handle_key(scene: Scene, message: &IncomingMessage) -> CommandResult {
     }
 }
 
+/// Handles the host page's `step` command: goes to a lesson step or, outside a lesson, one press forward or back.
 fn handle_step(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let Some(player) = scene.player.get_untracked() else {
         return match message.number("by") {
@@ -120,6 +123,7 @@ fn handle_step(scene: Scene, message: &IncomingMessage) -> CommandResult {
     }
 }
 
+/// Handles the host page's `seek` command: pauses and seeks to `t` simulated milliseconds.
 fn handle_seek(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let Some(ms) = message.number("t").filter(|ms| (0.0..1e12).contains(ms)) else {
         return reject("“t” must be a number of simulated milliseconds");
@@ -132,6 +136,7 @@ fn handle_seek(scene: Scene, message: &IncomingMessage) -> CommandResult {
     Ok(JsValue::TRUE)
 }
 
+/// Handles the host page's `set` command, which changes the speed, theme, motion, controls or panels.
 fn handle_set(scene: Scene, message: &IncomingMessage) -> CommandResult {
     // These options mean the same as the URL parameters.
     let given =
@@ -183,6 +188,7 @@ fn find_endpoint(scene: Scene, name: &str) -> Option<Endpoint> {
     })?
 }
 
+/// Handles the host page's `fault` command: cuts or heals links, partitions the network, or crashes or restarts a node.
 fn handle_fault(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let party_at = |field: &str| find_endpoint(scene, &message.text(field).unwrap_or_default());
     let node = || party_at("node").and_then(Endpoint::node);
@@ -204,6 +210,7 @@ fn handle_fault(scene: Scene, message: &IncomingMessage) -> CommandResult {
     command.map_or_else(|| reject("There is nobody of that name here"), |command| apply_command(scene, &command))
 }
 
+/// Handles the host page's `op` command, which makes a client read or write a key.
 fn handle_operation(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let client = find_endpoint(scene, &message.text("client").unwrap_or_default()).and_then(Endpoint::client);
     let Some(client) = client else { return reject("There is no client of that name here") };
@@ -221,6 +228,7 @@ fn handle_operation(scene: Scene, message: &IncomingMessage) -> CommandResult {
     apply_command(scene, &Command::Invoke { client, operation: Operation { key, update }, contact: None })
 }
 
+/// Applies a command to the embedded run, and turns a rejection into an error for the host page.
 fn apply_command(scene: Scene, command: &Command) -> CommandResult {
     let run_state = scene.run_state;
     run_state.notice.set(None);
@@ -231,6 +239,7 @@ fn apply_command(scene: Scene, command: &Command) -> CommandResult {
     }
 }
 
+/// Handles the host page's `get` command: returns the playback state, share link, SVG, metrics or history.
 fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let run_state = scene.run_state;
     let what = message.text("what").unwrap_or_default();

@@ -70,16 +70,19 @@ pub(super) fn report_url_problems(scene: Scene, problems: &[String]) {
     }
 }
 
+/// Posts an error with the message `words` to the host page. `number` is the id of the request that failed, if any.
 pub(super) fn send_error(scene: Scene, trouble: ErrorCode, words: &str, number: Option<f64>) {
     let number = number.map_or(JsValue::UNDEFINED, JsValue::from);
     send(scene, "error", false, &[("code", trouble.as_str().into()), ("message", words.into()), ("req", number)]);
 }
 
+/// Posts a command's return value to the host page. `number` is the id of the request that it answers.
 pub(super) fn send_result(scene: Scene, number: f64, value: JsValue) {
     send(scene, "result", false, &[("req", number.into()), ("ok", JsValue::TRUE), ("value", value)]);
 }
 
-/// Forwards a key to the surrounding deck, both in Netsplit's message format and in reveal.js's.
+/// Forwards a presentation remote's key to the surrounding slide deck, both in Netsplit's message format and in
+/// reveal.js's.
 pub(super) fn forward_key(scene: Scene, press: RemotePress, key: &str) {
     if !scene.options.with_value(|options| options.forwards_keys) {
         return;
@@ -95,14 +98,15 @@ pub(super) fn forward_key(scene: Scene, press: RemotePress, key: &str) {
     }
 }
 
-/// Tells a deck's script of a key that was pressed here, as if it had been pressed in the deck.
+/// Posts a key that was pressed in this frame to the slide deck's script, as if it had been pressed in the deck.
 pub(super) fn send_key(scene: Scene, key: &str, code: u32, has_shift: bool, has_alt: bool) {
     let fields =
         [("key", key.into()), ("keyCode", code.into()), ("shiftKey", has_shift.into()), ("altKey", has_alt.into())];
     send(scene, "key", false, &fields);
 }
 
-/// Sends a deck's script the scene's position, and whether it can still go forward and back.
+/// Sends the slide deck's script the embedded view's position in its steps, and whether it can still go forward and
+/// back.
 pub(super) fn send_position(scene: Scene, has_next: bool, has_prev: bool, place: ScenePosition) {
     let fields = [
         ("next", has_next.into()),
@@ -114,7 +118,7 @@ pub(super) fn send_position(scene: Scene, has_next: bool, has_prev: bool, place:
     send(scene, "left", false, &fields);
 }
 
-/// Starts reporting the scene's state, steps, events and size to the host page.
+/// Starts reporting the embedded view's playback state, lesson steps, events and size to the host page.
 pub(super) fn start_reporting(scene: Scene) {
     report_events(scene);
     report_size(scene);
@@ -183,6 +187,7 @@ fn send_activity(scene: Scene, activity: &LearnerActivity) {
     }
 }
 
+/// Tells the host page that the embedded view is ready, with its version, lesson and number of steps.
 pub(super) fn send_ready(scene: Scene) {
     let player = scene.player.get_untracked();
     let lesson = player.map_or(JsValue::UNDEFINED, |player| player.lesson_id().into());
@@ -199,6 +204,7 @@ pub(super) fn send_ready(scene: Scene) {
     send(scene, "ready", false, &fields);
 }
 
+/// Posts the playback status, time, speed, seed and lesson step to the host page.
 pub(super) fn send_state(scene: Scene) {
     send(scene, "state", false, &state_fields(scene));
 }
@@ -230,7 +236,7 @@ pub(super) fn state_fields(scene: Scene) -> [(&'static str, JsValue); 5] {
     ]
 }
 
-/// Reports the run's events as they happen, worded as in the event log.
+/// Posts the kinds of run events that the host page subscribed to as they happen, worded as in the event log.
 fn report_events(scene: Scene) {
     let (run_state, wanted) = (scene.run_state, scene.subscribed_events);
     let log = StoredValue::new_local((EventLog::default(), 0_u64));

@@ -9,6 +9,8 @@ use web_sys::{HtmlAnchorElement, UrlSearchParams};
 use super::Scene;
 use crate::ui::new_window;
 
+/// Handles link clicks in an embedded view: lessons open in the frame, other links in a new window, unless links are
+/// off.
 pub(super) fn handle_click(scene: Scene, event: &MouseEvent) {
     let element = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let link = element.and_then(|element| element.closest("a[href]").ok().flatten());
@@ -34,7 +36,8 @@ pub(super) fn handle_click(scene: Scene, event: &MouseEvent) {
     }
 }
 
-/// Opens another lesson or run in this frame, with the same settings. `state` is that of a shared link, with its `#`.
+/// Opens the lesson or run named by the URL parameters `run` in this frame, with the same settings. `state` is a shared
+/// link's fragment, with its `#`.
 pub(super) fn open_inside(run: &[(&str, String)], state: &str) {
     let location = window().location();
     let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };

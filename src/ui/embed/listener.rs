@@ -14,9 +14,10 @@ use crate::ui::time_slice;
 /// The rate limit for the host's messages.
 const MAX_MESSAGES_PER_SECOND: u32 = 60;
 
-/// When the current one-second window started, and how many messages it has had.
+/// The rate limiter's state: when the current one-second window started, and how many messages it has had.
 type RateWindow = StoredValue<(f64, u32)>;
 
+/// Starts handling `postMessage` messages from the host page, including those that arrived while the app was loading.
 pub(super) fn listen(scene: Scene) {
     let count: RateWindow = StoredValue::new((0.0, 0));
     // Messages that arrived before the WebAssembly had loaded.
@@ -36,6 +37,7 @@ fn take_buffered_messages() -> Vec<MessageEvent> {
     kept.map(|kept| Array::from(&kept).iter().filter_map(|event| event.dyn_into().ok()).collect()).unwrap_or_default()
 }
 
+/// Checks a posted message's sender, origin, size and rate (tracked in `count`), then executes its command.
 fn handle_message(scene: Scene, count: RateWindow, event: &MessageEvent) {
     let is_parent =
         scene.controller_window().zip(event.source()).is_some_and(|(parent, source)| Object::is(&parent, &source));

@@ -6,7 +6,7 @@ use netsplit_view::pace::Speed;
 
 use crate::ui::prefs::Theme;
 
-/// What the frame is for.
+/// What an embedded view is for: a lesson, free exploration, a slide, a projector or a quiz.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum EmbedMode {
     /// A lesson as its author meant it, or a run.
@@ -22,7 +22,7 @@ pub(crate) enum EmbedMode {
     Quiz,
 }
 
-/// The controls below the stage.
+/// How many controls an embedded view shows below the cluster diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Controls {
     Full,
@@ -43,7 +43,7 @@ pub(crate) enum AnswerReveal {
     Show,
 }
 
-/// An optional panel besides the stage.
+/// An optional panel that an embedded view can show besides the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EmbedPanel {
     /// The lesson's text.
@@ -56,7 +56,7 @@ pub(crate) enum EmbedPanel {
     Log,
 }
 
-/// The message format in which the scene reports its size to the host page.
+/// The message format in which an embedded view reports its size to the host page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ResizeProtocol {
     #[default]
@@ -100,7 +100,7 @@ pub(crate) struct EmbedOptions {
     pub(crate) forwards_keys: bool,
 }
 
-/// The URL parameters that only a scene reads.
+/// The URL parameters that only an embedded view (a scene) reads.
 pub(crate) const SCENE_PARAMETERS: [&str; 18] = [
     "embed", "mode", "controls", "panels", "autoplay", "loop", "again", "end", "speed", "motion", "edit", "links",
     "answers", "preview", "api", "origin", "id", "resize",
@@ -189,16 +189,19 @@ struct ParameterParser<'a> {
 const MAX_ECHOED_CHARS: usize = 40;
 
 impl ParameterParser<'_> {
+    /// The trimmed value of the first URL parameter with this name.
     fn value(&self, name: &str) -> Option<String> {
         let (_, value) = self.pairs.iter().find(|(other, _)| other == name)?;
         Some(value.trim().to_owned())
     }
 
+    /// Records that `value` is invalid for the parameter `name`. `instead` says what would be valid.
     fn report_invalid(&mut self, name: &str, value: &str, instead: &str) {
         let value: String = value.chars().take(MAX_ECHOED_CHARS).collect();
         self.problems.push(format!("“{value}” is no value of “{name}”. Write {instead}"));
     }
 
+    /// Parses a boolean URL parameter, falling back to `or` if it is missing or invalid.
     fn flag(&mut self, name: &str, or: bool) -> bool {
         let Some(value) = self.value(name) else { return or };
         parse_flag(&value).unwrap_or_else(|| {
@@ -218,6 +221,7 @@ impl ParameterParser<'_> {
         found
     }
 
+    /// Parses `panels`, the comma-separated list of optional panels to show.
     fn panels(&mut self) -> Option<Vec<EmbedPanel>> {
         let value = self.value("panels").filter(|value| !value.is_empty())?;
         let mut panels = Vec::new();
@@ -235,6 +239,8 @@ impl ParameterParser<'_> {
         Some(panels)
     }
 
+    /// Parses the `value` of parameter `name` as a number above 0 and up to `most`, or else reports it with the advice
+    /// `instead`.
     fn number(&mut self, name: &str, value: &str, most: f64, instead: &str) -> Option<f64> {
         let number = value.parse::<f64>().ok().filter(|number| *number > 0.0 && *number <= most);
         if number.is_none() {
@@ -243,12 +249,14 @@ impl ParameterParser<'_> {
         number
     }
 
+    /// Parses `end`, the simulated time in milliseconds at which playback stops.
     fn end(&mut self) -> Option<SimTime> {
         let value = self.value("end").filter(|value| !value.is_empty())?;
         let ms = self.number("end", &value, 1e12, "a number of simulated milliseconds")?;
         Some(SimTime((ms * 1_000.0) as u64))
     }
 
+    /// Parses `speed`: a factor of real time, or `story` for automatic pacing.
     fn speed(&mut self) -> Option<Speed> {
         let value = self.value("speed").filter(|value| !value.is_empty())?;
         if value.eq_ignore_ascii_case("story") {
@@ -260,6 +268,7 @@ impl ParameterParser<'_> {
         })
     }
 
+    /// Parses `origin`, the only web origin that may control the embedded view. An invalid one allows none.
     fn origin(&mut self) -> Option<String> {
         let value = self.value("origin").filter(|value| !value.is_empty())?;
         let is_origin = value.split_once("://").is_some_and(|(scheme, host)| {
@@ -272,7 +281,7 @@ impl ParameterParser<'_> {
         Some(if is_origin { value.to_ascii_lowercase() } else { "null".to_owned() })
     }
 
-    /// Accepts any text, since it is an element's id in the host page and is only echoed back.
+    /// The `id` parameter. Any text is accepted, since it is an element's id in the host page and is only echoed back.
     fn id(&self) -> Option<String> {
         let (_, id) = self.pairs.iter().find(|(name, _)| name == "id")?;
         Some(id.clone()).filter(|id| !id.is_empty())

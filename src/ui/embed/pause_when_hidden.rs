@@ -7,6 +7,7 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 
 use super::{Scene, events_to_host, remote};
 
+/// Pauses the embedded view while it is outside the viewport, resumes it on its return, and tells the host page.
 pub(super) fn observe_visibility(scene: Scene) {
     let notice = move |entries: js_sys::Array| {
         let Some(last) = entries.iter().last().and_then(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok())

@@ -7,7 +7,7 @@ use netsplit_view::lessons::qr_code::qr_code;
 use super::Scene;
 use crate::ui::dialogs::page_url;
 
-/// The QR code for the current step, and the F key for full screen.
+/// Shows a QR code that links to the current lesson step, and makes the F key toggle full screen.
 #[component]
 pub(super) fn ProjectorOverlay(scene: Scene) -> impl IntoView {
     let keys = window_event_listener(leptos::ev::keydown, |event| {

@@ -29,7 +29,7 @@ impl RemotePress {
     }
 }
 
-/// Limits a slide to the steps that its URL names: a single step, or a range such as `3-5`.
+/// Limits a slide to the lesson steps that its URL names: a single step, or a range such as `3-5`.
 pub(super) fn set_step_range(scene: Scene, steps: Option<&str>) {
     let Some(steps) = steps.filter(|_| scene.is_slide() && !scene.is_projector()).map(str::to_owned) else { return };
     Effect::new(move |_| {
@@ -51,7 +51,7 @@ pub(super) fn release_focus() {
     let _ = focused.map(|it| it.blur());
 }
 
-/// Handles a press. Returns whether the scene used it.
+/// Moves an embedded slide forward or back on a presentation remote's press. Returns whether the press was used.
 pub(super) fn handle_press(scene: Scene, press: RemotePress) -> bool {
     release_focus();
     // The frame of a slide that was left may still have the focus.
@@ -63,7 +63,8 @@ pub(super) fn handle_press(scene: Scene, press: RemotePress) -> bool {
         }
 }
 
-/// Handles a press, or forwards it to the host page if the scene can't use it. Returns whether the scene used it.
+/// Handles a presentation remote's press, or forwards its `key` to the host page if the embedded view can't use it.
+/// Returns whether the view used it.
 pub(super) fn handle_or_forward(scene: Scene, press: RemotePress, key: &str) -> bool {
     let is_taken = handle_press(scene, press);
     if !is_taken {
@@ -72,7 +73,7 @@ pub(super) fn handle_or_forward(scene: Scene, press: RemotePress, key: &str) -> 
     is_taken
 }
 
-/// Whether a press in this direction would do anything. Tracked.
+/// Whether a presentation remote's press in this direction would do anything in the embedded view. Tracked.
 pub(super) fn can_move(scene: Scene, press: RemotePress) -> bool {
     let (run_state, (first, last)) = (scene.run_state, scene.step_range.get());
     let is_story = run_state.is_simplified.get();
@@ -95,7 +96,7 @@ pub(super) fn has_begun(scene: Scene) -> bool {
     scene.run_state.with_playback(|it| it.session().now()) != scene.initial_moment()
 }
 
-/// Goes forward by one press. Returns whether there was anything left to do.
+/// Advances the embedded lesson, intro or run by one press of a remote. Returns whether there was anything left to do.
 pub(super) fn advance(scene: Scene) -> bool {
     let run_state = scene.run_state;
     if let Some(player) = scene.player.get_untracked() {
@@ -111,7 +112,7 @@ pub(super) fn advance(scene: Scene) -> bool {
     waits
 }
 
-/// Goes back by one press. Returns whether there was anything to go back to.
+/// Takes the embedded lesson or intro back by one press of a remote. Returns whether there was anything to go back to.
 pub(super) fn retreat(scene: Scene) -> bool {
     if let Some(player) = scene.player.get_untracked() {
         return player.retreat(scene.step_range.get_untracked().0);
@@ -124,7 +125,7 @@ pub(super) fn retreat(scene: Scene) -> bool {
     is_left
 }
 
-/// Shows the scene as it was at its beginning, whatever was done since.
+/// Resets the embedded view to its first lesson step, or to its run as loaded, whatever was done since.
 pub(super) fn start_over(scene: Scene) {
     let run_state = scene.run_state;
     if let Some(player) = scene.player.get_untracked() {
@@ -137,7 +138,7 @@ pub(super) fn start_over(scene: Scene) {
     run_state.update(|playback| playback.stop_at(scene.end_time()));
 }
 
-/// Starts playback if it is pending, provided that the scene is visible and loaded and motion is allowed.
+/// Starts playback if it is pending, provided that the embedded view is visible and loaded and motion is allowed.
 pub(super) fn resume_if_visible(scene: Scene) {
     let may_move = !prefs::prefers_reduced_motion();
     let is_hidden = scene.is_visible.get_untracked() == Some(false) || scene.is_blacked_out.get_value();
@@ -151,7 +152,7 @@ pub(super) fn resume_if_visible(scene: Scene) {
     play(scene);
 }
 
-/// Pauses a scene that has been hidden, and remembers to resume it.
+/// Pauses an embedded view that has been hidden, and remembers to resume it.
 pub(super) fn suspend(scene: Scene) {
     if scene.run_state.status.get_untracked().is_playing {
         scene.wants_to_play.set_value(true);
@@ -159,6 +160,7 @@ pub(super) fn suspend(scene: Scene) {
     }
 }
 
+/// Plays the embedded run or lesson step, or remembers to do so once the step's run is ready.
 pub(super) fn play(scene: Scene) {
     match scene.player.get_untracked() {
         // The step's run is still being computed, so play it once it is ready.

@@ -16,7 +16,7 @@ use super::{Scene, events_to_host};
 use crate::ui::first_screen::story::{advance as advance_story, next_action};
 use crate::ui::prefs;
 
-/// How far a presentation has advanced within a scene.
+/// How far a presentation has advanced within an embedded view: the lesson step and the progress through it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ScenePosition {
     /// A lesson's step, from 0.
@@ -34,25 +34,27 @@ pub(super) struct PreviewTarget {
     is_ahead: bool,
 }
 
-/// Keeps the deck's script, once there is one, informed of the scene's position.
+/// Keeps the slide deck's script, once there is one, informed of the embedded view's position in its steps.
 pub(super) fn report_position(scene: Scene) {
     let now = Memo::new(move |_| if scene.is_deck_driven.get() { navigation_state(scene) } else { None });
     Effect::new(move |_| send_navigation_state(scene, now.get()));
 }
 
-/// Whether the scene can go forward, whether it can go back, and its position. Tracked.
+/// Whether the embedded view can go forward, whether it can go back, and its position; `None` while loading. Tracked.
 fn navigation_state(scene: Scene) -> Option<(bool, bool, ScenePosition)> {
     let place = current_position(scene)?;
     Some((remote::can_move(scene, RemotePress::Forward), remote::can_move(scene, RemotePress::Back), place))
 }
 
+/// Tells the slide deck's script whether the embedded view can go forward and back, and its position, if known.
 fn send_navigation_state(scene: Scene, left: Option<(bool, bool, ScenePosition)>) {
     if let Some((has_next, has_prev, place)) = left {
         events_to_host::send_position(scene, has_next, has_prev, place);
     }
 }
 
-/// Hands control of the steps to the deck, and pauses while the deck's screen is blacked out.
+/// Handles the `deck` message: hands control of the steps to the slide deck, and pauses while its screen is blacked
+/// out.
 pub(super) fn handle_deck_message(scene: Scene, message: &IncomingMessage) {
     let is_black = message.is_truthy("black");
     scene.is_blacked_out.set_value(is_black);
@@ -66,7 +68,7 @@ pub(super) fn handle_deck_message(scene: Scene, message: &IncomingMessage) {
     send_navigation_state(scene, untrack(|| navigation_state(scene)));
 }
 
-/// The scene's position; `None` while its run is loading or being computed. Tracked.
+/// The embedded view's lesson step and progress through it; `None` while its run is loading or being computed. Tracked.
 fn current_position(scene: Scene) -> Option<ScenePosition> {
     if matches!(scene.loaded.get(), super::LoadState::Waiting) {
         return None;
@@ -80,7 +82,8 @@ fn current_position(scene: Scene) -> Option<ScenePosition> {
     Some(ScenePosition { step, progress: shown, is_playing: plays })
 }
 
-/// Makes this preview show what the audience sees, or what the next press will do.
+/// Handles the `show` message: makes the presenter's preview show what the audience sees, or what the next press will
+/// do.
 pub(super) fn handle_show_message(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let number = |name| message.number(name).map(|number| number as usize);
     let (Some(step), Some(shown)) = (number("step"), number("shown")) else {
@@ -103,7 +106,7 @@ pub(super) fn handle_show_message(scene: Scene, message: &IncomingMessage) -> Co
     Ok(JsValue::TRUE)
 }
 
-/// The state of a preview on its way to a `PreviewTarget`.
+/// The state of a presenter's preview while it replays remote presses to reach a `PreviewTarget`.
 #[derive(Clone, Copy)]
 struct PreviewProgress {
     /// Whether it has reached the target and made the one extra press.
@@ -116,12 +119,15 @@ struct PreviewProgress {
     polls_left: u32,
 }
 
-/// How often a preview checks whether its last press has taken effect.
+/// How often a presenter's preview checks whether its last simulated remote press has taken effect.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// How many polls a presenter's preview waits for a simulated remote press to take effect before it acts again.
 const MAX_POLLS_PER_PRESS: u32 = 60;
+/// How many polls in all a presenter's preview spends on reaching the audience's position before it gives up.
 const MAX_POLLS: u32 = 600;
 
-/// Makes the next press towards the target and polls again shortly, until it arrives or the target changes.
+/// Moves a presenter's preview one remote press towards the position `aim` and polls again shortly, until it arrives or
+/// the target changes.
 fn approach_target(scene: Scene, aim: PreviewTarget, mut way: PreviewProgress) {
     let is_aim = scene.preview_target.try_get_value().flatten() == Some(aim);
     if !is_aim || way.polls_left == 0 {
@@ -144,7 +150,8 @@ fn approach_target(scene: Scene, aim: PreviewTarget, mut way: PreviewProgress) {
     }
 }
 
-/// Takes the next action towards the target. Returns whether there was one.
+/// Takes the next action (advance, skip or restart) that moves a presenter's preview from `here` towards `aim`. Returns
+/// whether there was one.
 fn press_towards_target(scene: Scene, aim: PreviewTarget, way: &mut PreviewProgress, here: ScenePosition) -> bool {
     let is_same_step = here.step == aim.position.step;
     let is_past = !is_same_step || here.progress > aim.position.progress;
@@ -176,6 +183,7 @@ fn press_towards_target(scene: Scene, aim: PreviewTarget, way: &mut PreviewProgr
     remote::advance(scene)
 }
 
+/// Restarts the embedded view at a lesson step or, outside a lesson, from the beginning of its run.
 fn go_back(scene: Scene, step: usize) {
     match scene.player.get_untracked() {
         Some(player) => player.go_to(step),

@@ -10,7 +10,7 @@ use web_sys::Event;
 use super::remote::{self, RemotePress};
 use super::{Scene, events_to_host};
 
-/// Handles a remote's keys, if the scene is on a slide or forwards keys.
+/// Handles a presentation remote's keys, if the embedded view is on a slide or forwards keys to its host.
 pub(super) fn listen_for_keys(scene: Scene) {
     let hands_on = scene.options.with_value(|options| options.forwards_keys);
     if !scene.is_slide() && !hands_on {
@@ -68,7 +68,7 @@ fn listen_capturing(name: &str, hear: impl FnMut(Event) + 'static) {
     hear.forget();
 }
 
-/// The direction of a key. Shift reverses Space, as in slide decks.
+/// Whether a key moves a presentation forward or back, if at all. Shift reverses Space, as in slide decks.
 fn press_of(event: &KeyboardEvent) -> Option<RemotePress> {
     match RemotePress::from_key(&event.key()) {
         Some(_) if event.key() == " " && event.shift_key() => Some(RemotePress::Back),
@@ -84,6 +84,7 @@ fn is_for_field_or_browser(event: &KeyboardEvent) -> bool {
     is_in_field || event.ctrl_key() || event.meta_key()
 }
 
+/// Forwards a key press, with its modifiers, to the surrounding slide deck's script.
 fn send_to_deck(scene: Scene, event: &KeyboardEvent) {
     events_to_host::send_key(scene, &event.key(), event.key_code(), event.shift_key(), event.alt_key());
 }

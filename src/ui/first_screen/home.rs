@@ -7,7 +7,7 @@ use netsplit_view::stage::LinkState;
 use crate::ui::embed::{is_touch_device, use_scene};
 use crate::ui::run_state::{RunState, StageTool, use_run_state};
 
-/// A hint on the stage that shows the one thing to do: a stroke is drawn over the links twice, then disappears.
+/// A hint on the home page to drag across links to cut them: a stroke is drawn over the links twice, then disappears.
 #[component]
 pub(crate) fn KnifeHint() -> impl IntoView {
     let run_state = use_run_state();
@@ -29,18 +29,19 @@ pub(crate) fn KnifeHint() -> impl IntoView {
     }
 }
 
-/// Puts an empty `RunState` into first-screen mode.
+/// Puts an empty `RunState` into first-screen mode: the simplified intro on the home page.
 pub(crate) fn enter(run_state: RunState) {
     set_first_screen_mode(run_state, true);
 }
 
-/// Leaves first-screen mode, because another run is replacing its run.
+/// Leaves first-screen mode (the simplified intro on the home page), because another run is replacing its run.
 pub(crate) fn leave(run_state: RunState) {
     if run_state.is_simplified.get_untracked() {
         set_first_screen_mode(run_state, false);
     }
 }
 
+/// Switches the home page's simplified intro on or off, along with its link-cutting tool and playback speed.
 fn set_first_screen_mode(run_state: RunState, is_first: bool) {
     run_state.is_simplified.set(is_first);
     // On the first screen any drag cuts, also one that begins on a node.

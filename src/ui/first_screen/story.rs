@@ -12,7 +12,8 @@ use crate::ui::run_state::RunState;
 use crate::ui::settings::run_again::run_again;
 use crate::ui::{interventions, prefs};
 
-/// The button for one of the story's actions, or a link for the one that leads to a lesson.
+/// The button for an action in the home page's intro, such as partition or heal, or a link for the one that leads to a
+/// lesson.
 pub(crate) fn action_button(run_state: RunState, action: IntroAction) -> AnyView {
     let (id, words, press): (_, _, fn(RunState)) = match action {
         IntroAction::Partition => ("cut-for-me", "Cut it for me", partition_cluster),
@@ -28,7 +29,7 @@ pub(crate) fn action_button(run_state: RunState, action: IntroAction) -> AnyView
     view! { <button type="button" class="go" id=id on:click=move |_| press(run_state)>{words}</button> }.into_any()
 }
 
-/// The story's next action; `None` while the current part is still playing out. Tracked.
+/// The next action that the home page's intro offers; `None` while the current part is still playing out. Tracked.
 pub(crate) fn next_action(run_state: RunState) -> Option<IntroAction> {
     let frame = run_state.frame.get();
     run_state
@@ -39,12 +40,12 @@ pub(crate) fn next_action(run_state: RunState) -> Option<IntroAction> {
         .copied()
 }
 
-/// Whether a remote's Next key can still advance the story. Tracked.
+/// Whether a presentation remote's Next key can still advance the home page's intro. Tracked.
 pub(crate) fn has_more(run_state: RunState) -> bool {
     !matches!(next_action(run_state), Some(IntroAction::OpenLesson | IntroAction::Restart))
 }
 
-/// Advances the story by one press. Returns whether there was anything left to show.
+/// Advances the home page's intro by one press of a remote. Returns whether there was anything left to show.
 pub(crate) fn advance(run_state: RunState) -> bool {
     match untrack(|| next_action(run_state)) {
         Some(IntroAction::Partition) => partition_cluster(run_state),
@@ -57,12 +58,14 @@ pub(crate) fn advance(run_state: RunState) -> bool {
     true
 }
 
+/// Partitions the intro's cluster into the suggested sides on the user's behalf, and resumes playback.
 fn partition_cluster(run_state: RunState) {
     let frame = run_state.frame.get_untracked();
     run_state.apply(&first_screen::partition_command(&suggested_sides(&frame), frame.clients.len()));
     resume(run_state);
 }
 
+/// Heals all links of the intro's cluster, and resumes playback.
 fn heal_cluster(run_state: RunState) {
     interventions::heal_all(run_state);
     resume(run_state);
@@ -85,7 +88,7 @@ pub(crate) fn resume(run_state: RunState) {
     if prefs::prefers_reduced_motion() { skip_to_next_narration(run_state) } else { run_state.play() }
 }
 
-/// Goes to the next moment at which there is something to say.
+/// Fast-forwards the home page's intro until it has a new headline and action to offer or is over, then pauses.
 fn skip_to_next_narration(run_state: RunState) {
     run_state.update(|playback: &mut Playback| {
         playback.play();
@@ -103,6 +106,7 @@ fn skip_to_next_narration(run_state: RunState) {
     });
 }
 
-/// The most frames that one skip simulates: 20 s in all.
+/// The most frames that the intro simulates when it skips to its next narration: 20 s in all.
 const MAX_SKIPPED_FRAMES: usize = 200;
+/// The duration of each frame while the intro skips to its next narration, in microseconds.
 const SKIPPED_FRAME_US: u64 = 100_000;

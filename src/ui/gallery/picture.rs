@@ -35,7 +35,7 @@ pub(super) struct ThumbnailQueue {
 /// A thumbnail is drawn once it is within this many pixels of the viewport.
 const PRELOAD_MARGIN: f64 = 400.0;
 
-/// Events between two checks of the wall clock.
+/// How many events a thumbnail's simulation runs between two checks of whether to yield to the browser.
 const EVENTS_PER_CHECK: u64 = 500;
 
 impl ThumbnailQueue {
@@ -53,7 +53,7 @@ impl ThumbnailQueue {
         pictures
     }
 
-    /// Draws what is near the window, unless that is being done.
+    /// Starts drawing the pending thumbnails near the viewport, unless that is already under way.
     fn draw(self) {
         if self.is_drawing.try_get_value() != Some(false) {
             return;
@@ -117,10 +117,12 @@ fn to_svg(it: &ThumbnailFrame) -> String {
     )
 }
 
+/// SVG path data for a straight line.
 fn line_path(from: Point, to: Point) -> String {
     format!("M{:.0} {:.0}L{:.0} {:.0}", from.x, from.y, to.x, to.y)
 }
 
+/// The SVG markup of a node in a thumbnail: a circle with its value inside and its name below.
 fn node_svg(it: &ThumbnailNode) -> String {
     let count = it.value_lines.len() as f32;
     let lines = it.value_lines.iter().enumerate().map(|(at, line)| {
@@ -135,6 +137,7 @@ fn node_svg(it: &ThumbnailNode) -> String {
     )
 }
 
+/// The SVG markup of a client in a thumbnail: a card with its name and last response.
 fn client_svg(it: &ThumbnailClient) -> String {
     let mark = match it.status {
         ThumbnailStatus::Neutral => "plain",

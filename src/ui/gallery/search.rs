@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{CommonQuestion, ScenarioEntry};
 use netsplit_view::story::url_for;
 
+/// A search field bound to `search`, with lists of the scenarios and common questions that match it.
 #[component]
 pub(super) fn ScenarioSearch(
     search: RwSignal<String>,

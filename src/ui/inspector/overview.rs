@@ -13,12 +13,14 @@ use crate::ui::details::RenderTick;
 use crate::ui::interventions;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 
-/// The stage as the lists show it, updated together with the panel.
+/// The data of the cluster diagram (nodes, links, clients), sampled whenever the inspector refreshes.
 type FrameSnapshot = Memo<Arc<StageFrame>>;
 
-/// The most nodes that the stage has room for.
+/// The most nodes that the cluster diagram has room for.
 const MAX_NODES: usize = 9;
 
+/// Lists all nodes, clients and links with their states and actions, while nothing is selected. It refreshes when
+/// `beat` changes.
 #[component]
 pub(super) fn Overview(beat: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -65,13 +67,15 @@ pub(super) fn Overview(beat: RwSignal<RenderTick>) -> impl IntoView {
     }
 }
 
-/// Announces what is on the stage. The live region is cleared first, since one that does not change announces nothing.
+/// Announces a summary of the cluster to screen readers. The live region is cleared first, since one that does not
+/// change announces nothing.
 fn describe(run_state: RunState) {
     run_state.announcement.set(String::new());
     let words = run_state.frame.read_untracked().summary.clone();
     request_animation_frame(move || run_state.announcement.set(words));
 }
 
+/// A node's list item: its name, its role and data, and a button that crashes or restarts it.
 fn node_row(run_state: RunState, shown: FrameSnapshot, node: NodeId) -> impl IntoView {
     let is_down = Memo::new(move |_| shown.read().node(node).is_some_and(|frame| frame.role == DisplayRole::Down));
     let says = move || {
@@ -106,6 +110,7 @@ fn node_row(run_state: RunState, shown: FrameSnapshot, node: NodeId) -> impl Int
     }
 }
 
+/// A client's list item: its name, its oldest pending request, and a button that makes it write.
 fn client_row(run_state: RunState, shown: FrameSnapshot, client: ClientId) -> impl IntoView {
     let frame = move || shown.read().clients.iter().find(|frame| frame.id == client).cloned();
     let called = frame().map_or_else(|| client.to_string(), |frame| frame.name);
@@ -131,6 +136,7 @@ fn client_row(run_state: RunState, shown: FrameSnapshot, client: ClientId) -> im
     }
 }
 
+/// A link's table row: its endpoints, its state, and a button that cuts or heals it.
 fn link_row(run_state: RunState, shown: FrameSnapshot, from: Endpoint, to: Endpoint) -> impl IntoView {
     let state = Memo::new(move |_| shown.read().link(from, to).map_or(LinkState::Up, |link| link.state));
     let words = move || shown.read().link(from, to).map_or_else(String::new, link_description);
@@ -157,6 +163,7 @@ fn link_row(run_state: RunState, shown: FrameSnapshot, from: Endpoint, to: Endpo
     }
 }
 
+/// A link's state in words, followed by any delay and loss rate unless it is cut.
 fn link_description(link: &LinkFrame) -> String {
     let mut words = link.state.label().to_owned();
     for more in [&link.delay, &link.loss] {
@@ -167,7 +174,7 @@ fn link_description(link: &LinkFrame) -> String {
     words
 }
 
-/// A name as a button that selects what it names.
+/// A button labelled `words` that selects `on`, a node, client or link, for the inspector.
 fn select_button(run_state: RunState, on: Selected, words: String) -> impl IntoView {
     view! {
         <button type="button" class="link" on:click=move |_| run_state.selected.set(Some(on))>{words}</button>

@@ -9,7 +9,7 @@ use netsplit_view::layout::Point;
 use crate::ui::details::RenderTick;
 use crate::ui::run_state::{Selected, use_run_state};
 
-/// The ring, if a replica is selected.
+/// The consistent-hashing ring as the selected replica sees it, if one is selected. It refreshes when `beat` changes.
 #[component]
 pub(super) fn RingDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -26,6 +26,7 @@ pub(super) fn RingDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
     move || it.get().map(|it| ring_section(&it, chosen))
 }
 
+/// Renders a key's preference list: a key picker, which sets `chosen`, the hash ring's diagram, and the nodes in order.
 fn ring_section(it: &PreferenceList, chosen: RwSignal<Option<Key>>) -> impl IntoView + use<> {
     let rows = it.entries.iter().map(|stop| {
         let words = format!("{}: {}", stop.node, it.describe_entry(stop));
@@ -42,7 +43,7 @@ fn ring_section(it: &PreferenceList, chosen: RwSignal<Option<Key>>) -> impl Into
     }
 }
 
-/// The choice of a key, if there are several.
+/// A drop-down for the key to show on the hash ring, which sets `chosen`. `None` unless there are several keys.
 fn key_select(it: &PreferenceList, chosen: RwSignal<Option<Key>>) -> Option<impl IntoView + use<>> {
     let options = it.selectable_keys.iter().map(|key| {
         let name = key.to_string();
@@ -60,6 +61,7 @@ fn key_select(it: &PreferenceList, chosen: RwSignal<Option<Key>>) -> Option<impl
     })
 }
 
+/// Draws the hash ring: the nodes' positions, the key's position, and the walk from the key to its replicas.
 fn ring_svg(it: &PreferenceList) -> impl IntoView + use<> {
     let ticks = it.ticks().map(|tick| {
         view! { <line class="tick" data-node=tick.node.to_string() x1=tick.from.x y1=tick.from.y x2=tick.to.x y2=tick.to.y></line> }
@@ -84,15 +86,18 @@ fn ring_svg(it: &PreferenceList) -> impl IntoView + use<> {
     }
 }
 
+/// The names of the key's regular replicas, without fallback nodes, separated by commas.
 fn home_replica_names(it: &PreferenceList) -> String {
     let own = it.entries.iter().filter(|stop| matches!(stop.role, PreferenceRole::Replica(_)));
     own.map(|stop| stop.node.to_string()).collect::<Vec<_>>().join(", ")
 }
 
+/// The dot that marks the key's position in the hash ring's diagram.
 fn key_marker(at: Point) -> impl IntoView {
     view! { <circle class="pointer" cx=at.x cy=at.y r="3.5"></circle> }
 }
 
+/// Draws a node's label beside the hash ring, styled by its role for the key, with a "?" if it is suspected to be down.
 fn node_label(it: &RingLabel) -> impl IntoView + use<> {
     let part = match it.role {
         PreferenceRole::Replica(_) => "stop home-stop",
@@ -114,6 +119,7 @@ fn node_label(it: &RingLabel) -> impl IntoView + use<> {
     }
 }
 
+/// Shortens a key's name to at most seven characters, with an ellipsis, to fit inside the hash ring.
 fn truncate_key(name: &str) -> String {
     if name.chars().count() <= 7 { name.to_owned() } else { name.chars().take(6).chain(['…']).collect() }
 }

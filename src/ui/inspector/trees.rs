@@ -8,7 +8,7 @@ use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::time_labels;
 
-/// The last Merkle tree comparison of the selected replica or link, if there was one.
+/// The last Merkle tree comparison of the selected replica or link, if there was one. It refreshes when `beat` changes.
 #[component]
 pub(super) fn MerkleDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -22,6 +22,8 @@ pub(super) fn MerkleDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
     move || it.get().map(|it| exchange_section(run_state, &it))
 }
 
+/// Renders one Merkle tree comparison between two replicas: its time, the tree's diagram, the exchanged keys and a
+/// summary.
 fn exchange_section(run_state: RunState, it: &MerkleComparison) -> impl IntoView + use<> {
     let (at, time) = (it.started_at, time_labels::format_time(it.started_at));
     let picture = it.diagram();
@@ -62,9 +64,10 @@ fn exchange_section(run_state: RunState, it: &MerkleComparison) -> impl IntoView
     }
 }
 
-/// How many keys are listed.
+/// The most keys that are listed below the diagram of a Merkle tree comparison.
 const MAX_LISTED_KEYS: usize = 12;
 
+/// Draws one vertex of a compared Merkle tree, marked as equal, different or pending, with the edge to its parent.
 fn tree_node(it: &TreeVertex) -> impl IntoView + use<> {
     let (x, y) = (it.at.x, it.at.y);
     let class = match it.result {

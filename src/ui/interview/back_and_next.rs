@@ -22,6 +22,7 @@ enum NextAction {
     List,
 }
 
+/// An interview question's Back and Next buttons. Next also plays the chosen design's run, or skips to its end.
 #[component]
 pub(super) fn BackAndNext() -> impl IntoView {
     let interview = use_interview();

@@ -8,9 +8,10 @@ use super::use_interview;
 use crate::ui::settings::classes::ToggleButton;
 use crate::ui::time_slice::now;
 
-/// The durations on offer; 0 turns the timer off.
+/// The countdown lengths on offer, in minutes; 0 turns the timer off.
 const MINUTES: [u32; 4] = [0, 2, 5, 15];
 
+/// An optional countdown for the candidate's answer, with buttons to choose its length. It pauses while a run plays.
 #[component]
 pub(super) fn CountdownTimer() -> impl IntoView {
     let run_state = use_interview().run_state;

@@ -8,6 +8,8 @@ use super::use_interview;
 use crate::ui::lessons::{blocks, line};
 use crate::ui::settings::classes::ToggleButton;
 
+/// The interview's design phase: a tab for each operation or follow-up, with its decisions and prices. An exercise
+/// lists all its runs instead.
 #[component]
 pub(super) fn Design() -> impl IntoView {
     let interview = use_interview();
@@ -35,7 +37,7 @@ pub(super) fn Design() -> impl IntoView {
     .into_any()
 }
 
-/// The decisions of task `at`, each with its alternatives.
+/// The design decisions of the operation or follow-up with index `at`, each with a button for every alternative.
 #[component]
 fn Decisions(at: usize) -> impl IntoView {
     let interview = use_interview();

@@ -5,6 +5,7 @@ use netsplit_interview::NEEDS;
 
 use super::use_interview;
 
+/// A guide from typical business needs to design choices, each with a button that plays a run to demonstrate it.
 #[component]
 pub(super) fn DecisionGuide() -> impl IntoView {
     let interview = use_interview();

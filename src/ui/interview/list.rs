@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use super::flow::DecisionGuide;
 use super::{storage, use_interview};
 
+/// The list of interview questions, with those due for review first, followed by the exercises and the design guide.
 #[component]
 pub(super) fn QuestionList() -> impl IntoView {
     let interview = use_interview();

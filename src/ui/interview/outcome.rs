@@ -16,6 +16,7 @@ use crate::ui::lessons::line;
 /// Up to this many resources (such as seats) are listed with their holders' names. More are drawn as dots.
 const MAX_NAMED_RESOURCES: usize = 3;
 
+/// The results of the displayed interview run with their explanation, beside those of the previously watched design.
 #[component]
 pub(super) fn Outcomes() -> impl IntoView {
     let interview = use_interview();
@@ -113,6 +114,7 @@ pub(super) fn design_label(question: &Interview, id: RunId) -> String {
     if labels.is_empty() { question.tasks[id.task].name.clone() } else { labels.join(" · ") }
 }
 
+/// Draws a captioned grid of dots, one for each user or item, coloured by outcome.
 fn dot_chart(DotGrid { columns, rows, kinds }: DotGrid, caption: String) -> impl IntoView {
     let paths =
         kinds.into_iter().map(|(class, count, path)| view! { <path class=class data-count=count d=path></path> });
@@ -160,6 +162,7 @@ fn resource_holders(played: &CountedRun, now: SimTime) -> AnyView {
     each.collect_view().into_any()
 }
 
+/// Plots users' waiting times as marks on an axis, highlighting those above the latency target.
 fn latency_plot(WaitChart { target, target_at, marks }: WaitChart) -> impl IntoView {
     let marks = marks.into_iter().map(|(at, is_slow)| view! { <i class:slow=is_slow style:left=format!("{at}%")></i> });
     view! {

@@ -6,6 +6,7 @@ use netsplit_interview::{BusinessMetric, Price, format_number, number_in};
 
 use super::use_interview;
 
+/// Formats cents as dollars, such as "$0.50" or "$1,200". From $100 up, it rounds to whole dollars.
 pub(super) fn dollars(cents: u64) -> String {
     match cents {
         1..10_000 if !cents.is_multiple_of(100) => format!("${}.{:02}", cents / 100, cents % 100),
@@ -13,6 +14,7 @@ pub(super) fn dollars(cents: u64) -> String {
     }
 }
 
+/// The label for one occurrence of an outcome, shown beside its price field.
 fn outcome_label(count: BusinessMetric) -> &'static str {
     match count {
         BusinessMetric::Done => "A success",
@@ -26,6 +28,7 @@ fn outcome_label(count: BusinessMetric) -> &'static str {
     }
 }
 
+/// Input fields for what each bad outcome, such as a double sale, costs in the open operation or follow-up.
 #[component]
 pub(super) fn Prices() -> impl IntoView {
     let interview = use_interview();

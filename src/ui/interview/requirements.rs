@@ -8,6 +8,7 @@ use netsplit_interview::{ClarifyingQuestion, Estimate, format_number, number_in}
 use super::use_interview;
 use crate::ui::lessons::{blocks, line};
 
+/// The interview's first phase: the prompt, the clarifying questions to ask, and the estimates to make.
 #[component]
 pub(super) fn Requirements() -> impl IntoView {
     let question = use_interview().question();
@@ -23,6 +24,7 @@ pub(super) fn Requirements() -> impl IntoView {
     }
 }
 
+/// A button for clarifying question number `at`, which reveals the interviewer's answer when pressed.
 #[component]
 fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView {
     let interview = use_interview();
@@ -42,7 +44,8 @@ fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView 
     }
 }
 
-/// A back-of-the-envelope estimate that the candidate types and compares with the expected figure.
+/// A field for back-of-the-envelope estimate number `at`, which the candidate types and compares with the expected
+/// figure.
 #[component]
 fn EstimateField(at: usize, it: Estimate) -> impl IntoView {
     let interview = use_interview();

@@ -9,6 +9,7 @@ use super::use_interview;
 use crate::ui::lessons::blocks;
 use crate::ui::settings::classes::ToggleButton;
 
+/// The self-grading phase: the rubric's points for the candidate to mark as made or missed, and the total.
 #[component]
 pub(super) fn Rubric() -> impl IntoView {
     let interview = use_interview();
@@ -26,6 +27,8 @@ pub(super) fn Rubric() -> impl IntoView {
     }
 }
 
+/// Rubric point number `at`: its text, the candidate's best-matching sentence, and buttons to grade it as made or
+/// missed.
 #[component]
 fn RubricPointRow(at: usize, point: RubricPoint) -> impl IntoView {
     let interview = use_interview();
@@ -59,6 +62,7 @@ fn RubricPointRow(at: usize, point: RubricPoint) -> impl IntoView {
     }
 }
 
+/// The interview question's model answer, with buttons that play the runs that back its passages.
 #[component]
 pub(super) fn ModelAnswer() -> impl IntoView {
     let interview = use_interview();

@@ -42,11 +42,14 @@ pub(super) struct InterviewState {
     pub(super) heading: NodeRef<H1>,
 }
 
+/// The interview page's state, from the Leptos context. Panics outside that page.
 pub(super) fn use_interview() -> InterviewState {
     expect_context::<InterviewState>()
 }
 
 impl InterviewState {
+    /// Creates the state, starts fetching the well-known databases, and marks each run as watched once it has played to
+    /// its end.
     pub(super) fn new(run_state: RunState, questions: Arc<Vec<Interview>>) -> Self {
         let interview = Self {
             run_state,
@@ -81,16 +84,17 @@ impl InterviewState {
         interview
     }
 
+    /// The open interview question or, while the list is shown, the one that was open last.
     pub(super) fn question(self) -> Arc<Interview> {
         self.questions.with_value(|all| all[self.last_question.get_value()].clone())
     }
 
-    /// The part of the question that is open. Untracked.
+    /// The interview phase that is open, read without subscribing to changes.
     pub(super) fn part(self) -> InterviewPhase {
         self.attempt.read_untracked().part
     }
 
-    /// The parts that the question has.
+    /// The phases that the open question has: an exercise, for example, has no rubric.
     pub(super) fn parts(self) -> Vec<InterviewPhase> {
         let question = self.question();
         let has = |part: &InterviewPhase| match part {
@@ -130,12 +134,13 @@ impl InterviewState {
         }
     }
 
-    /// Goes to the first task of a part.
+    /// Goes to an interview phase, and to its first operation or follow-up.
     pub(super) fn go_to_part(self, part: InterviewPhase) {
         self.go_to(part, None);
     }
 
-    /// Goes to a part and task, scrolls to the top and focuses the heading.
+    /// Goes to an interview phase and to the operation or follow-up with index `task`, or else the first. Scrolls to
+    /// the top and focuses the heading.
     pub(super) fn go_to(self, part: InterviewPhase, task: Option<usize>) {
         self.select_task(part, task);
         request_animation_frame(move || {
@@ -146,6 +151,8 @@ impl InterviewState {
         });
     }
 
+    /// Opens an interview phase at `task`, or at its first task if that one isn't in the phase, and shows the task's
+    /// run.
     fn select_task(self, part: InterviewPhase, task: Option<usize>) {
         let question = self.question();
         self.update_attempt(|attempt| {
@@ -158,6 +165,7 @@ impl InterviewState {
         self.show_design();
     }
 
+    /// Pauses playback and stops showing the current run.
     fn clear_stage(self) {
         self.run_state.pause();
         self.is_run_unfinished.set(false);
@@ -185,7 +193,8 @@ impl InterviewState {
         }
     }
 
-    /// Chooses an alternative. If another design for this task has been watched, the new one plays immediately.
+    /// Chooses an alternative for a design decision, both by index. If another design for this task has been watched,
+    /// the new one plays immediately.
     pub(super) fn pick(self, decision: usize, alternative: usize) {
         self.update_attempt(|attempt| _ = attempt.picks.insert(decision, alternative));
         let has_before = |id: &RunId| self.attempt.read_untracked().previous_design(*id).is_some();
@@ -218,7 +227,7 @@ impl InterviewState {
         })
     }
 
-    /// Puts a run on the stage, paused at its start or, if `is_over`, at its end.
+    /// Loads a run into the cluster diagram, paused at its start or, if `is_over`, at its end.
     fn show_run(self, id: RunId, is_over: bool) {
         let played = self.run_results(id);
         let (begins, ends) = played.playback_range();
@@ -244,7 +253,7 @@ impl InterviewState {
         }
     }
 
-    /// Plays a run on the stage from its beginning.
+    /// Plays a run in the cluster diagram from its beginning.
     pub(super) fn play(self, id: RunId) {
         self.show_run(id, false);
         self.run_state.play();
@@ -252,7 +261,7 @@ impl InterviewState {
         request_animation_frame(|| scroll_to(".stages"));
     }
 
-    /// Goes to the end of the run on the stage.
+    /// Pauses the displayed run and seeks to its end.
     pub(super) fn skip_to_end(self) {
         let Some(id) = self.shown_run.get_untracked() else { return };
         self.run_state.pause();

@@ -10,8 +10,11 @@ use netsplit_interview::{Attempt, Interview, InterviewPhase};
 
 use crate::ui::prefs;
 
+/// The local storage key under which the review schedule of all interview questions is saved.
 const SCHEDULE_KEY: &str = "interviews";
+/// The local storage key, before the question's id, of the user's progress in an interview question.
 const ATTEMPT_KEY_PREFIX: &str = "attempt.interview.";
+/// The local storage key, before the question's id, of the user's written answer to an interview question.
 const ANSWER_KEY_PREFIX: &str = "words.interview.";
 
 /// Days until a question is due again, by Leitner box.
@@ -39,7 +42,8 @@ pub(super) fn is_due(id: &str) -> Option<bool> {
     load_schedule().get(id).map(|(_, due)| *due <= today())
 }
 
-/// Records that a question was answered. Returns the days until its next review, or `None` if that could not be saved.
+/// Records that an interview question was answered, well (`is_good`) or not. Returns the days until its next review, or
+/// `None` if that could not be saved.
 pub(super) fn schedule_review(id: &str, is_good: bool) -> Option<u64> {
     let mut all = load_schedule();
     let place = match all.get(id).copied() {
@@ -53,10 +57,12 @@ pub(super) fn schedule_review(id: &str, is_good: bool) -> Option<u64> {
     prefs::write(SCHEDULE_KEY, &lines.join("\n")).then_some(REVIEW_INTERVAL_DAYS[place])
 }
 
+/// The user's saved written answer to the interview question `id`; empty if there is none.
 pub(super) fn load_answer(id: &str) -> String {
     prefs::read(&format!("{ANSWER_KEY_PREFIX}{id}")).unwrap_or_default()
 }
 
+/// Saves `words`, the user's written answer to the interview question `id`, in local storage.
 pub(super) fn save_answer(id: &str, words: &str) {
     prefs::write(&format!("{ANSWER_KEY_PREFIX}{id}"), words);
 }
@@ -70,6 +76,7 @@ pub(super) fn load_attempt(question: &Interview) -> Attempt {
     if was_done && is_due(&question.id) == Some(true) { Attempt::default() } else { kept }
 }
 
+/// Saves the user's progress in an interview question in local storage.
 pub(super) fn save_attempt(question: &Interview, attempt: &Attempt) {
     prefs::write(&format!("{ATTEMPT_KEY_PREFIX}{}", question.id), &attempt.to_text(question));
 }

@@ -8,6 +8,7 @@ use super::{storage, use_interview};
 use crate::ui::dialogs::file::save_text;
 use crate::ui::lessons::{blocks, line};
 
+/// The last part of an interview question: schedules its next review, and offers a printable summary and Anki cards.
 #[component]
 pub(super) fn SummaryPart() -> impl IntoView {
     let interview = use_interview();

@@ -12,10 +12,12 @@ use crate::ui::embed::use_scene;
 use crate::ui::run_state::RunState;
 use crate::ui::timeline::Slider;
 
+/// The radius of the numbered badge that marks one cause of a stale read or lost write, in pixels.
 const RADIUS: f32 = 10.0;
 
-/// Keeps the causes up to date while the caller is mounted. They are shown only for a single paused run, and not while
-/// a prediction, a lesson or an embedded view needs their line below the narration.
+/// Keeps `run_state.reasons`, the causes that explain a stale read or lost write, up to date while the caller is
+/// mounted. They are shown only for a single paused run, and not while a prediction, a lesson or an embedded view needs
+/// their line below the narration.
 pub(super) fn keep_updated(run_state: RunState) {
     let has_room = use_scene().is_none();
     Effect::new(move |_| {
@@ -32,7 +34,8 @@ pub(super) fn keep_updated(run_state: RunState) {
     on_cleanup(move || drop(run_state.reasons.try_set(Vec::new())));
 }
 
-/// The numbered badges on the lanes. On a client's lane, the badge sits left of the response.
+/// Draws a numbered badge in the space-time diagram for each cause of a stale read or lost write. On a client's row,
+/// the badge sits left of the response.
 pub(super) fn on_lanes(reasons: &[ExplanationStep], lanes: &Lanes, slider: Slider) -> AnyView {
     let view = slider.viewport.get();
     badges(reasons, &|reason| {
@@ -44,7 +47,8 @@ pub(super) fn on_lanes(reasons: &[ExplanationStep], lanes: &Lanes, slider: Slide
     })
 }
 
-/// The numbered badges on the stage.
+/// Draws a numbered badge in the cluster diagram for each cause of a stale read or lost write, at its node, client or
+/// partition.
 pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout) -> AnyView {
     badges(reasons, &|reason| match (reason.endpoint, layout.heal_handle.filter(|_| reason.is_partition)) {
         (_, Some((handle, radius))) => Some(handle.plus(Point::new(0.0, radius + 2.0 * RADIUS))),
@@ -56,7 +60,8 @@ pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout) -> AnyView 
     })
 }
 
-/// Draws a numbered badge for each cause. One that would overlap a later one is moved to its left.
+/// Draws a numbered badge for each cause of a stale read or lost write, at the point that `place` gives. One that would
+/// overlap a later one is moved to its left.
 fn badges(reasons: &[ExplanationStep], place: &dyn Fn(&ExplanationStep) -> Option<Point>) -> AnyView {
     let mut taken: Vec<Point> = Vec::new();
     let number = |(before, reason): (usize, &ExplanationStep)| {

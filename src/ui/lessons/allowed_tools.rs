@@ -6,7 +6,7 @@ use netsplit_sim::base::Endpoint;
 
 use crate::ui::run_state::{RunState, StageTool as InHand};
 
-/// The lesson's name for a tool of the stage; `None` if lessons have none for it.
+/// Maps a pointer tool of the cluster diagram to the name that lessons use for it; `None` if they have none.
 fn lesson_tool(tool: InHand) -> Option<Tool> {
     match tool {
         InHand::Knife => Some(Tool::Knife),
@@ -17,7 +17,7 @@ fn lesson_tool(tool: InHand) -> Option<Tool> {
     }
 }
 
-/// Whether the stage offers a tool.
+/// Whether the toolbar offers a pointer tool, given what the current lesson step allows.
 pub(crate) fn is_tool_offered(run_state: RunState, tool: InHand) -> bool {
     match lesson_tool(tool) {
         Some(word) => run_state.allows(word),
@@ -25,7 +25,7 @@ pub(crate) fn is_tool_offered(run_state: RunState, tool: InHand) -> bool {
     }
 }
 
-/// Whether a lesson highlights a tool of the stage.
+/// Whether the current lesson step highlights this toolbar tool as the one to use.
 pub(crate) fn is_cued(run_state: RunState, tool: InHand) -> bool {
     run_state.guided.cued_tool.get().is_some_and(|cue| lesson_tool(tool) == Some(cue))
 }
@@ -36,12 +36,12 @@ pub(crate) fn has_no_tools(run_state: RunState) -> bool {
     !on_stage.into_iter().any(|tool| run_state.allows(tool))
 }
 
-/// Whether a node or client is highlighted.
+/// Whether the current lesson step highlights this node or client.
 pub(crate) fn is_marked(run_state: RunState, end: Endpoint) -> bool {
     run_state.guided.highlights.read().contains(&StageHighlight::End(end))
 }
 
-/// Whether a link is highlighted.
+/// Whether the current lesson step highlights the link between two endpoints, in either direction.
 pub(crate) fn is_link_marked(run_state: RunState, one: Endpoint, other: Endpoint) -> bool {
     run_state.guided.highlights.read().iter().any(|mark| match mark {
         StageHighlight::Link(wire) => (wire.from, wire.to) == (one, other) || (wire.to, wire.from) == (one, other),

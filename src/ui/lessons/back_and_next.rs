@@ -32,6 +32,7 @@ pub(super) struct NextButton {
 }
 
 impl LessonPlayer {
+    /// The label, action and note that the lesson's Next button has in the current state of the step.
     pub(super) fn next_button(self) -> NextButton {
         let (phase, here) = (self.phase.get(), self.current_step.get());
         let open = |says: &str, does| NextButton { label: says.to_owned(), action: does, note: String::new() };
@@ -73,11 +74,14 @@ impl LessonPlayer {
         }
     }
 
+    /// The Next button of a step that compares two runs: it plays both, or resumes them where they diverge.
     fn next_button_for_comparison(self) -> NextButton {
         let says = if self.is_at_divergence() { "Play on" } else { "Play both" };
         NextButton { label: says.to_owned(), action: NextAction::PlayPair, note: String::new() }
     }
 
+    /// Does what the Next button currently says: plays, skips, goes to the next step, or returns to or leaves the
+    /// lesson.
     pub(super) fn press_next(self) {
         match untrack(|| self.next_button()).action {
             NextAction::Nothing => {}
@@ -96,7 +100,7 @@ impl LessonPlayer {
     }
 }
 
-/// The panel's footer.
+/// The lesson panel's footer: the Back and Next buttons, with a note on why Next is disabled or where it leads.
 #[component]
 pub(super) fn LessonFooter() -> impl IntoView {
     let player = use_lesson_player();

@@ -9,7 +9,7 @@ pub(super) fn label_leading_to(step: &LessonStep) -> &'static str {
     step.kind.word().properties().leads_to
 }
 
-/// Why a step cannot be left yet.
+/// The note beside the disabled Next button that says why a lesson step cannot be left yet.
 pub(super) fn blocked_reason(step: &LessonStep, phase: &StepPhase) -> &'static str {
     match phase {
         StepPhase::Computing => "One moment: preparing the run.",

@@ -14,6 +14,7 @@ use crate::ui::header::ListHeader;
 /// The learner's progress, by lesson.
 type ProgressByLesson = BTreeMap<String, LessonProgress>;
 
+/// The page that fetches and lists all lessons.
 #[component]
 pub(crate) fn CataloguePage() -> impl IntoView {
     let lessons = RwSignal::new(None::<Result<Vec<LessonEntry>, FetchError>>);
@@ -40,7 +41,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
     }
 }
 
-/// Shown when the list could not be fetched.
+/// The error message shown when the list of lessons could not be fetched.
 #[component]
 fn CatalogueFailed(error: FetchError) -> impl IntoView {
     view! {
@@ -51,6 +52,7 @@ fn CatalogueFailed(error: FetchError) -> impl IntoView {
     }
 }
 
+/// The searchable list of lesson cards, with the learner's progress and a suggestion of where to start.
 #[component]
 fn LessonList(lessons: Vec<LessonEntry>) -> impl IntoView {
     let done = RwSignal::new(saved_progress::load_all());
@@ -106,7 +108,7 @@ fn LessonList(lessons: Vec<LessonEntry>) -> impl IntoView {
     }
 }
 
-/// Finds lessons by words, and by the topic of a lecture.
+/// The search field and topic buttons that filter the list of lessons.
 #[component]
 fn LessonFilter(search: RwSignal<String>, topic: RwSignal<Option<Topic>>) -> impl IntoView {
     let key = |(_, it, _): (&str, Topic, &str)| {
@@ -123,7 +125,8 @@ fn LessonFilter(search: RwSignal<String>, topic: RwSignal<Option<Topic>>) -> imp
     }
 }
 
-/// Where to start or to continue: the first lesson that was begun and not finished, else the first that is not finished.
+/// A card that links to where to start or continue: the first lesson that was begun and not finished, else the first
+/// that is not finished.
 fn start_card(lessons: &[LessonEntry], done: &ProgressByLesson) -> AnyView {
     let is_finished = |lesson: &&LessonEntry| done.get(&lesson.id).is_some_and(|done| done.is_finished);
     let is_begun = |lesson: &&LessonEntry| done.contains_key(&lesson.id) && !is_finished(lesson);
@@ -156,6 +159,8 @@ fn start_card(lessons: &[LessonEntry], done: &ProgressByLesson) -> AnyView {
     .into_any()
 }
 
+/// A lesson's card in the list, with its position `number` and the learner's progress from `all`. `titles` pairs lesson
+/// ids with titles, to name prerequisites.
 fn lesson_card(
     number: usize,
     lesson: &LessonEntry,
@@ -213,6 +218,7 @@ fn lesson_card(
     }
 }
 
+/// Describes to the learner who a lesson of this difficulty is for.
 fn level_label(level: Level) -> &'static str {
     match level {
         Level::Beginner => "for everyone",

@@ -11,7 +11,7 @@ use super::state::{LessonPlayer, StepPhase};
 use crate::ui::run_state::{ComparisonRun, PlaybackStatus};
 use crate::ui::time_labels;
 
-/// Where the two runs of a step diverge.
+/// When the two simulation runs that a lesson step compares first differ, and how.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct StepDivergence {
     pub(super) at: SimTime,
@@ -20,7 +20,8 @@ pub(super) struct StepDivergence {
 }
 
 impl LessonPlayer {
-    /// Shows the two runs of a comparison step side by side, from the earlier of their start times.
+    /// Shows the two runs of a comparison step side by side, from the earlier of their start times. `place` is the
+    /// lesson state that holds them.
     pub(super) fn show_pair(self, place: &LessonCursor) {
         let [one, other] = place.sides.as_slice() else { return };
         let run_state = self.run_state;
@@ -54,7 +55,7 @@ impl LessonPlayer {
         }));
     }
 
-    /// The next stop of both runs: where they diverge, then the end of the later one.
+    /// The time at which the two compared runs next pause: where they diverge, then the end of the later one.
     pub(super) fn next_pair_stop(self) -> Option<SimTime> {
         let end = self.end_time(0).max(self.end_time(1))?;
         let parting = self.divergence.get_untracked().map(|parting| parting.at);
@@ -66,7 +67,7 @@ impl LessonPlayer {
         self.has_diverged.get() && self.divergence.read().is_some()
     }
 
-    /// Plays both runs on, or again if they are at their end.
+    /// Resumes the two runs that a step compares, or restarts the step if they are at their end.
     pub(super) fn play_pair(self) {
         let is_at_end =
             self.end_time(0).max(self.end_time(1)).is_some_and(|end| self.run_state.status.get_untracked().time >= end);
@@ -77,7 +78,7 @@ impl LessonPlayer {
         }
     }
 
-    /// Skips to the next stop of both runs.
+    /// Skips the two compared runs ahead to where they diverge or, after that, to their end.
     pub(super) fn skip_pair(self) {
         let Some(stop) = self.next_pair_stop() else { return };
         self.phase.set(StepPhase::Running);
@@ -88,7 +89,8 @@ impl LessonPlayer {
         self.check_progress(self.run_state.status.get_untracked());
     }
 
-    /// Updates the step when either run ends or the pair reaches its divergence.
+    /// Follows the playback of two compared runs: marks each as watched at its end, pauses where they diverge, and
+    /// completes the step when both are over.
     pub(super) fn check_pair_progress(self, clock: PlaybackStatus, phase: &StepPhase) {
         let step = self.current_step.get_untracked();
         for side in [0, 1] {
@@ -120,7 +122,7 @@ impl LessonPlayer {
         }
     }
 
-    /// Whether one run of the pair ended as the lesson intends.
+    /// Whether one of the two compared runs (`side` 0 or 1) reached the end condition that the lesson gives it.
     fn side_ended_as_intended(self, side: usize) -> bool {
         let lesson = self.lesson();
         let until = walk::end_condition(&lesson.steps[self.current_step.get_untracked()], side);
@@ -132,8 +134,8 @@ impl LessonPlayer {
         })
     }
 
-    /// Finds the first record in which the two runs differ. `None` if they differ from the moment the learner starts
-    /// watching, since that is just the setting or action that the step is about.
+    /// Finds the first trace record in which the two compared runs differ. `None` if they differ from `start`, when the
+    /// learner starts watching, since that is just the setting or action that the step is about.
     fn find_divergence(self, start: SimTime) -> Option<StepDivergence> {
         self.runs.with_value(|keep| {
             let [one, other] = keep.end.as_ref()?.sides.as_slice() else { return None };

@@ -11,7 +11,7 @@ use netsplit_session::session::walk::{LessonCursor, Walk, WalkError};
 use super::state::{LessonPlayer, StepPhase};
 use crate::ui::time_slice::TimeSlice;
 
-/// Events between two checks of the wall clock.
+/// How many events to simulate before checking whether it is time to yield to the browser.
 pub(super) const EVENTS_PER_CHECK: u64 = 300;
 
 /// Which state of a lesson to compute, and from where.
@@ -22,7 +22,7 @@ pub(super) enum StepRequest {
     Enter(usize, LessonCursor),
     /// Back to where the learner was.
     Return(LessonCursor),
-    /// To one of the runs of a vary step.
+    /// To one of the alternative runs of a step in which the learner changes a setting.
     Choose(usize, LessonCursor),
     /// From somewhere within a run to its end.
     Solve(LessonCursor),
@@ -30,7 +30,7 @@ pub(super) enum StepRequest {
     Resume(LessonCursor),
 }
 
-/// The start and end states computed for a `StepRequest`.
+/// The simulated lesson states at which a step begins and ends.
 pub(super) struct ComputedStep {
     /// Where a step, or a run in it, begins.
     pub(super) start: LessonCursor,
@@ -39,8 +39,8 @@ pub(super) struct ComputedStep {
 }
 
 impl LessonPlayer {
-    /// Computes a step in the background and calls `then` with the result, unless another computation has started
-    /// meanwhile.
+    /// Simulates a lesson step in the background and calls `then` with its start and end states, unless another
+    /// computation has started meanwhile.
     pub(super) fn compute(self, request: StepRequest, then: impl FnOnce(ComputedStep) + 'static) {
         self.generation.update_value(|walks| *walks += 1);
         let (walk, lesson) = (self.generation.get_value(), self.lesson());
@@ -59,6 +59,7 @@ impl LessonPlayer {
     }
 }
 
+/// Simulates the lesson up to the state that `request` asks for and, if that step plays a run, on to the run's end.
 async fn compute_step(lesson: &Arc<Lesson>, request: StepRequest) -> Result<ComputedStep, WalkError> {
     let place = match request {
         StepRequest::Reach(step) => run_to_completion(Walk::jump_to(lesson, step)?).await?,
@@ -82,13 +83,14 @@ async fn compute_step(lesson: &Arc<Lesson>, request: StepRequest) -> Result<Comp
     }
 }
 
-/// Pairs a start state with the state in which its runs end.
+/// Simulates a lesson step from the state `place` to the end of its runs, and returns both states.
 async fn with_end_state(lesson: &Arc<Lesson>, place: LessonCursor) -> Result<ComputedStep, WalkError> {
     let end = run_to_completion(Walk::solve(lesson, place.clone())?).await?;
     Ok(ComputedStep { start: place, end: Some(end) })
 }
 
-/// Runs a walk through a lesson to its end, in time slices.
+/// Drives `walk`, an incremental simulation of lesson steps, to its end, yielding to the browser between time slices.
+/// Returns the lesson state reached.
 pub(super) async fn run_to_completion(mut walk: Walk) -> Result<LessonCursor, WalkError> {
     let mut slice = TimeSlice::start();
     while !walk.advance_some(EVENTS_PER_CHECK)? {

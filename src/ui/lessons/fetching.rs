@@ -10,6 +10,7 @@ use super::saved_progress;
 use super::state::LessonPlayer;
 use crate::ui::fetch::{FetchError, packed};
 
+/// The site's directory from which compiled lessons and their index are fetched.
 const FOLDER: &str = "lessons";
 
 /// Fetches the list of lessons.
@@ -36,7 +37,7 @@ impl LessonPlayer {
     }
 }
 
-/// Fetches a lesson, and finds the step that the URL names, by id or by number from 1.
+/// Fetches a lesson, and returns it with the index of the `step` that the URL names, by id or by number from 1.
 pub(crate) async fn fetch(id: &str, step: Option<&str>) -> Result<(Arc<Lesson>, usize), String> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
         return Err("A lesson's name consists of lower-case letters, digits and hyphens".to_owned());
@@ -70,6 +71,7 @@ pub(super) fn step_range(lesson: &Lesson, wanted: &str) -> Option<(usize, usize)
     Some((first.min(last_of_all), last.min(last_of_all)))
 }
 
+/// Fails unless the `format` version of a fetched file equals `own`, the version that this page reads.
 fn check_format(file: &str, format: u32, own: u32) -> Result<(), FetchError> {
     if format == own {
         return Ok(());

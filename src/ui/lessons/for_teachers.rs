@@ -8,6 +8,8 @@ use super::teacher::TeacherWindow;
 use super::teacher_pack::TeacherPack;
 use crate::ui::url_parameters::Query;
 
+/// Fetches the lesson that the URL names, and shows its teaching materials if `is_pack`, or else the window that
+/// controls the projector.
 #[component]
 pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     let fetched = RwSignal::new(None);

@@ -14,7 +14,7 @@ use crate::ui::dialogs::file::save_text;
 use crate::ui::run_state::Dialog;
 use crate::ui::{prefs, time_slice};
 
-/// The prefix in storage of each lesson's file.
+/// The local storage key, before the lesson's id, of the learner's homework file.
 pub(super) const KEY_PREFIX: &str = "homework.";
 
 /// The name under which progress is stored while a lesson is homework, so that earlier practice doesn't count.
@@ -22,12 +22,13 @@ pub(super) fn progress_name(lesson: &str) -> String {
     format!("{lesson}+homework")
 }
 
-/// The homework that was begun in this browser, unless the lesson has other seeds by now.
+/// The homework that was begun in this browser, unless the lesson would now give this learner a different random seed.
 pub(super) fn load_homework(lesson: &Lesson) -> Option<Homework> {
     let homework = Submission::read(&prefs::read(&format!("{KEY_PREFIX}{}", lesson.id))?).ok()?.homework;
     (homework.seed == seed_for(lesson, &homework.name)).then_some(homework)
 }
 
+/// The form that asks for the learner's name before homework starts, and then puts the new homework into `begun`.
 #[component]
 pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<Homework>>) -> impl IntoView {
     let (name, is_missing) = (RwSignal::new(String::new()), RwSignal::new(false));
@@ -65,7 +66,8 @@ impl LessonPlayer {
         self.homework.with_value(Option::is_some)
     }
 
-    /// Updates the homework's record of the current step, adds the time since the last update, and saves it.
+    /// Applies `change` to the homework's record of the current step, adds the time since the last update, and saves
+    /// it.
     pub(super) fn record_work(self, change: impl FnOnce(&mut StepWork)) {
         let (step, now) = (self.step_id(self.current_step.get_untracked()), time_slice::now());
         self.homework.update_value(|homework| {
@@ -78,7 +80,8 @@ impl LessonPlayer {
         });
     }
 
-    /// Commits a prediction when the learner moves on to a later step. Until then it can be changed.
+    /// Records the learner's prediction in the homework when they move on to a later step `to`. Until then it can be
+    /// changed.
     pub(super) fn record_leaving_step(self, to: usize) {
         let here = self.current_step.get_untracked();
         let commits = to > here && self.with_step(here, |step| step.kind.word()) == StepKeyword::Predict;
@@ -136,13 +139,15 @@ impl LessonPlayer {
     }
 }
 
+/// The button that opens the dialog for handing in the homework.
 #[component]
 pub(super) fn HandInButton() -> impl IntoView {
     let player = use_lesson_player();
     view! { <button type="button" class="link" id="hand-in" on:click=move |_| player.hand_in()>"Hand in"</button> }
 }
 
-/// The file as it will be saved. `open` is how many questions and goals are not done.
+/// The dialog that shows the homework file and lets the learner save it. `open` is how many questions and goals are not
+/// done.
 #[component]
 pub(crate) fn HandIn(homework: Homework, open: usize) -> impl IntoView {
     let text = homework.to_file();

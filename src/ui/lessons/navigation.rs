@@ -131,15 +131,18 @@ impl LessonPlayer {
         kept.map_or(StepRequest::Reach(step), StepRequest::Return)
     }
 
-    /// Computes the current step's run as the lesson has it, whatever was done in the steps before.
+    /// Recomputes the current step's run as the lesson's author wrote it, discarding what the learner did in earlier
+    /// steps.
     pub(super) fn reset_to_authored_run(self) {
         self.navigate(StepRequest::Reach(self.current_step.get_untracked()));
     }
 
+    /// Pauses playback, computes the requested lesson step in the background, and shows it.
     fn navigate(self, request: StepRequest) {
         self.navigate_then(request, || {});
     }
 
+    /// Pauses playback, computes the requested lesson step in the background, shows it, and then calls `then`.
     fn navigate_then(self, request: StepRequest, then: impl FnOnce() + 'static) {
         self.run_state.pause();
         self.compute(request, move |computed| {
@@ -148,11 +151,12 @@ impl LessonPlayer {
         });
     }
 
+    /// Whether the current step asks the learner to bring about some condition in the simulation.
     fn is_goal(self) -> bool {
         self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Goal { .. }))
     }
 
-    /// The state from which the next step starts.
+    /// The lesson state from which the next step starts; `None` if it must be recomputed, as after skipping a goal.
     fn exit_state(self) -> Option<LessonCursor> {
         let shown = self.run_state.with_playback(|playback| playback.session().clone());
         let step = self.current_step.get_untracked();
@@ -218,7 +222,8 @@ impl LessonPlayer {
         }
     }
 
-    /// Marks the steps on the timeline, each visited one at the time when it began in this run.
+    /// Marks the lesson's steps on the timeline, each visited one at the time when it began according to the lesson
+    /// state `place`.
     fn mark_steps(self, place: &LessonCursor) {
         let mut at = SimTime::ZERO;
         let mark = |(step, it): (usize, &LessonStep)| {
@@ -229,7 +234,8 @@ impl LessonPlayer {
         self.run_state.guided.go_to_step.set_value(Some(Callback::new(move |step| self.go_to(step))));
     }
 
-    /// A step may have a speed of its own. The step after it returns to story pace, unless the learner has chosen another speed.
+    /// Applies a step's own playback speed, if it has one. The step after it returns to the default story pace, unless
+    /// the learner has chosen another speed.
     fn set_speed(self, step: usize) {
         let wanted = self.with_step(step, |step| step.view.speed).map(|length| Speed::Fixed(Rate::per_second(length)));
         let before = self.runs.try_update_value(|keep| std::mem::replace(&mut keep.speed, wanted)).flatten();
@@ -239,6 +245,8 @@ impl LessonPlayer {
         }
     }
 
+    /// The phase in which a step opens: done if it was answered or watched before or has nothing to finish, otherwise
+    /// ready.
     fn first_phase(self, step: usize) -> StepPhase {
         let is_answered = untrack(|| self.answer(step)).is_some();
         let was_watched = self.watched.read_untracked().keys().any(|(watched, _)| *watched == step);
@@ -283,13 +291,13 @@ impl LessonPlayer {
         }));
     }
 
-    /// The tools that a step allows now. Before one of its runs is chosen, there is nothing to play.
+    /// The tools that a step allows now. If it offers alternative runs, Play is withheld until one is chosen.
     pub(super) fn allowed_tools(self, step: &LessonStep) -> Vec<Tool> {
         let is_open = matches!(step.kind, StepKind::Vary { .. }) && self.shown_option.get_untracked().is_none();
         step.allow.iter().copied().filter(|tool| !is_open || *tool != Tool::Play).collect()
     }
 
-    /// Highlights the deciding moment: seeks to it, and marks what happened there.
+    /// In a step that asks what happened, seeks to the event that decided the outcome and highlights it.
     pub(super) fn show_deciding_moment(self) {
         let (run_state, lesson, step) = (self.run_state, self.lesson(), self.current_step.get_untracked());
         let StepKind::Observe { deciding, .. } = &lesson.steps[step].kind else { return };
@@ -325,7 +333,8 @@ impl LessonPlayer {
         )));
     }
 
-    /// Sets what a share link contains besides the run: the lesson, the step, and which of its runs is shown.
+    /// Sets what a share link contains besides the run: the lesson, the step, and which of its alternative runs
+    /// (`option`) is shown.
     pub(super) fn set_share_query(self, step: usize, option: Option<usize>) {
         let (lesson, id) = (self.lesson.with_value(|lesson| lesson.id.clone()), self.step_id(step));
         let option = option.map(|option| format!("&option={}", option + 1)).unwrap_or_default();
@@ -355,7 +364,8 @@ impl LessonPlayer {
     }
 }
 
-/// Allows and shows everything.
+/// Removes everything that a lesson step imposes on the page: tool limits, hidden outcomes, highlights and playback
+/// stops.
 fn lift_restrictions(run_state: RunState) {
     let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
     for run_state in beside.into_iter().chain([run_state]) {

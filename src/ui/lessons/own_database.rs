@@ -11,11 +11,13 @@ use crate::ui::page_layout::title::switch_to_system;
 use crate::ui::run_state::RunState;
 use crate::ui::url_parameters::Query;
 
-/// Context: the database that the URL names, once it has been fetched.
+/// A Leptos context: the real-world database that the URL names for rerunning the lesson on, once it has been fetched.
 #[derive(Clone, Copy)]
 pub(super) struct UserDatabase(RwSignal<Option<KnownSystem>>);
 
 impl UserDatabase {
+    /// Starts fetching the description of the database that the URL's `system` parameter names, if any. A failure shows
+    /// a notice.
     pub(super) fn fetch(run_state: RunState) -> Self {
         let known = RwSignal::new(None);
         if let Some(word) = Query::read().system {
@@ -29,6 +31,8 @@ impl UserDatabase {
         Self(known)
     }
 
+    /// The button that leaves the guided lesson and repeats its run on the database that the URL names; `None` until
+    /// that is fetched.
     pub(super) fn button(self, player: LessonPlayer) -> Option<AnyView> {
         let known = self.0.get()?;
         let says = format!("This run on {}", known.name);

@@ -26,7 +26,8 @@ use crate::ui::run_state::use_run_state;
 use crate::ui::story::NarrationPanel;
 use crate::ui::url_parameters::Query;
 
-/// A lesson, starting at a step; that step has the run of a share link, if there is one.
+/// The panel that guides through a lesson from `step` on, as homework if the URL says so. `linked` is the run of a
+/// share link to show in that step, if there is one.
 #[component]
 pub(crate) fn LessonPanel(lesson: Arc<Lesson>, step: usize, linked: SharedRun) -> impl IntoView {
     document().set_title(&format!("{} – Netsplit", lesson.title));
@@ -48,6 +49,8 @@ pub(crate) fn LessonPanel(lesson: Arc<Lesson>, step: usize, linked: SharedRun) -
     shown.into_any()
 }
 
+/// Sets up the lesson's player at `step`, and renders the current step's text and controls. `linked` is the run of a
+/// share link, if there is one.
 #[component]
 fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: Option<Homework>) -> impl IntoView {
     let run_state = use_run_state();
@@ -97,7 +100,7 @@ fn last_matching(selector: &str) -> Option<HtmlElement> {
     all.item(all.length().checked_sub(1)?)?.dyn_into::<HtmlElement>().ok()
 }
 
-/// Scrolls the text to its beginning.
+/// Scrolls the lesson's text and feedback areas back to their top.
 pub(crate) fn scroll_text_to_top() {
     for scrolled in [last_matching(".lesson-news"), last_matching(".lesson-text, .talk")].into_iter().flatten() {
         scrolled.set_scroll_top(0);
@@ -121,7 +124,8 @@ pub(super) fn scroll_to_new_feedback() {
     }
 }
 
-/// The step's title and introductory text, above the stage.
+/// The title and introductory text of the step at index `here`, above the cluster diagram. `heading` receives the title
+/// element, for focusing.
 #[component]
 fn StepText(here: usize, heading: NodeRef<H1>) -> impl IntoView {
     let player = use_lesson_player();
@@ -133,7 +137,7 @@ fn StepText(here: usize, heading: NodeRef<H1>) -> impl IntoView {
             <div class="so-far">
                 <p id="step-line"><span class="wide">{lesson.title.clone()} ", "</span> "step " <b>{here + 1}</b> " of " {lesson.steps.len()}</p>
                 {player.is_homework().then(|| view! { <HandInButton /> })}
-                // A scene has no details.
+                // An embedded view has no details.
                 {use_scene().is_none().then(|| view! { <DetailsButton /> })}
             </div>
             <div class="lesson-text" tabindex="0">
@@ -144,7 +148,7 @@ fn StepText(here: usize, heading: NodeRef<H1>) -> impl IntoView {
     }
 }
 
-/// The step's controls and its closing explanation, below the stage.
+/// The controls and closing explanation of the step at index `here`, below the cluster diagram.
 #[component]
 fn StepControls(here: usize) -> impl IntoView {
     let player = use_lesson_player();
@@ -217,7 +221,8 @@ fn PreparingNotice() -> impl IntoView {
     move || walks.get().then(|| view! { <p class="quiet" role="status">"Preparing the run …"</p> })
 }
 
-/// The buttons to restart the step or explore freely.
+/// The buttons to restart the step or explore freely. A step that is free exploration already (`is_explore`) has
+/// neither.
 #[component]
 fn SecondaryActions(is_explore: bool) -> impl IntoView {
     let player = use_lesson_player();

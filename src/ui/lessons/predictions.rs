@@ -13,7 +13,7 @@ use super::questions::{choice_text, without_yes};
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::run_state::Selected;
 
-/// The last prediction before a step, and the step whose run decides it.
+/// The lesson step that asks the learner for a prediction, and the later step whose run decides it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct PredictionSteps {
     /// The step that asks the question.
@@ -75,8 +75,8 @@ impl LessonPlayer {
             .map_or_else(Vec::new, |progress| card_predictions(question, self.answer(asked.step).flatten(), progress))
     }
 
-    /// Records which choice the deciding run bore out. If the learner changed more than was asked, it may differ from
-    /// the lesson's answer.
+    /// Records which of the prediction's answer choices came true in the run that decides it. If the learner changed
+    /// more than was asked, it may differ from the lesson's answer.
     pub(super) fn settle_prediction(self) {
         let (lesson, here) = (self.lesson(), self.current_step.get_untracked());
         let Some(asked) = relevant_prediction(&lesson, here).filter(|asked| asked.decided_by == here) else { return };
@@ -104,7 +104,7 @@ impl LessonPlayer {
         self.show_outcome(lesson.steps[asked.step].view.see_as);
     }
 
-    /// Highlights the outcome that decided: that of the client that the question was about, else the last one.
+    /// Highlights the operation result that decided a prediction: that of the client `asked_about`, else the last one.
     fn show_outcome(self, asked_about: Option<Endpoint>) {
         let frame = self.run_state.frame.get_untracked();
         let of_question = |client: &ClientId| asked_about.is_none_or(|end| end.client().is_none_or(|it| it == *client));
@@ -116,7 +116,7 @@ impl LessonPlayer {
             Some((describe_moment(end.shown().cluster(), record)?, client))
         });
         let Some((moment, client)) = found else { return };
-        // What is selected takes the place of the readings.
+        // A selection takes the place of the step's live measurements.
         if let MomentSubject::Operation(operation) = moment.subject
             && self.with_step(self.current_step.get_untracked(), |step| step.view.readings.is_empty())
         {
@@ -158,7 +158,8 @@ pub(super) fn PredictionRecap() -> impl IntoView {
     })
 }
 
-/// What the learner predicted, and once the run is over, the answer that it has confirmed, if any.
+/// A card with the learner's predicted `answer` and its verdict. `decided` is set once the run is over, and holds the
+/// choice that came true, if any. Unless `is_news`, the verdict is collapsed.
 fn recap_card(
     question: &MultipleChoice,
     answer: Option<usize>,
@@ -183,7 +184,7 @@ fn recap_card(
     }
 }
 
-/// What happened, compared with the prediction.
+/// Explains how the choice that came true (`seen`) compares with the learner's prediction (`chosen`).
 fn verdict(question: &MultipleChoice, chosen: Option<&AnswerChoice>, seen: Option<&AnswerChoice>) -> AnyView {
     let right = question.choices.iter().find(|choice| choice.is_right);
     let because = |choice: Option<&AnswerChoice>| choice.map(|choice| line(&without_yes(&choice.why)).into_any());

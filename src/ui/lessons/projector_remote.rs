@@ -29,6 +29,7 @@ pub(super) struct ProjectorRemote {
     pub(super) previews: [NodeRef<Iframe>; 2],
 }
 
+/// Sends another window a slide deck control message of type `kind`, with these fields.
 fn post_message(to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
     let all = [&[("netsplit", 1.into()), ("type", kind.into())], fields].concat();
     // A page that is opened from a file has no origin to name, and these messages hold no secret.
@@ -36,6 +37,8 @@ fn post_message(to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
 }
 
 impl ProjectorRemote {
+    /// Creates a remote control at lesson step `step`, and starts listening for messages from the projector and preview
+    /// windows.
     pub(super) fn new(step: usize) -> Self {
         let remote = Self {
             position: RwSignal::new(ProjectorPosition { step, has_next: true, ..ProjectorPosition::default() }),
@@ -47,11 +50,12 @@ impl ProjectorRemote {
         remote
     }
 
+    /// The window of a preview iframe: 0 mirrors the projector, and 1 shows what the next key press will bring.
     fn preview(self, at: usize) -> Option<Window> {
         self.previews[at].get_untracked()?.content_window()
     }
 
-    /// The window that receives the presses: the projector, or else the first preview.
+    /// The window that receives the teacher's key presses: the projector, or else the first preview.
     fn controlled_window(self) -> Option<Window> {
         self.projector.get_untracked().or_else(|| self.preview(0))
     }
@@ -70,16 +74,20 @@ impl ProjectorRemote {
         self.projector.read_untracked().is_some()
     }
 
+    /// Sends a key press to the projector window, or to the first preview if no projector is open.
     pub(super) fn press(self, key: &str) {
         self.poll_projector_closed();
         self.controlled_window().inspect(|leader| post_message(leader, "key", &[("key", key.into())]));
     }
 
+    /// Makes the projector window, or the first preview if none is open, jump to the lesson step at this index.
     pub(super) fn go_to(self, step: usize) {
         self.poll_projector_closed();
         self.controlled_window().inspect(|leader| post_message(leader, "step", &[("to", (step + 1).into())]));
     }
 
+    /// Handles a message from the projector or a preview: answers its handshake or records the projector's position,
+    /// then updates the previews.
     fn handle_message(self, event: &MessageEvent) {
         let mut own = self.projector.get_untracked().into_iter().chain(self.preview(0)).chain(self.preview(1));
         let Some(from) = event.source().and_then(|source| own.find(|it| js_sys::Object::is(it, &source))) else {
@@ -104,7 +112,7 @@ impl ProjectorRemote {
         self.sync_previews();
     }
 
-    /// Moves one preview to the projector's position, and the other one press further.
+    /// Moves one preview to the projector's position in the lesson, and the other one key press further.
     fn sync_previews(self) {
         let ProjectorPosition { step, progress: shown, is_playing: plays, .. } = self.position.get_untracked();
         for (at, preview) in (0..2).filter_map(|at| Some((at, self.preview(at)?))) {

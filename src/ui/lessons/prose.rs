@@ -11,11 +11,12 @@ use super::state::LessonPlayer;
 use crate::ui::new_window;
 use crate::ui::run_state::use_run_state;
 
-/// A line of text.
+/// Renders a line of lesson text with its inline formatting.
 pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
     spans.iter().map(span).collect_view()
 }
 
+/// Renders one piece of lesson text as plain, bold, emphasised or code.
 fn span(span: &TextSpan) -> AnyView {
     match span {
         TextSpan::Plain(text) => text.clone().into_any(),
@@ -25,18 +26,20 @@ fn span(span: &TextSpan) -> AnyView {
     }
 }
 
-/// Blocks of text, without glossary terms.
+/// Renders paragraphs and lists of lesson text, without turning glossary terms into buttons.
 pub(crate) fn blocks(blocks: &[Block]) -> impl IntoView + use<> {
     blocks.iter().map(|it| block(it, &mut UnusedTerms::none())).collect_view()
 }
 
-/// The text of a step until it is done. The first use of each glossary term is a button.
+/// Renders the part of a step's text that is shown before the step is done. The first use of each of the lesson's
+/// glossary terms is a button.
 pub(super) fn step_text(course: LessonPlayer, text: &[Block]) -> impl IntoView + use<> {
     let lesson = course.lesson();
     let mut terms = UnusedTerms { remaining: lesson.glossary.iter().collect() };
     before_and_after(text).0.iter().map(|it| block(it, &mut terms)).collect_view()
 }
 
+/// Renders a paragraph or list, turning the first use of each glossary term in `terms` into a button.
 fn block(block: &Block, terms: &mut UnusedTerms<'_>) -> AnyView {
     let mut items = |items: &[Vec<TextSpan>]| {
         items.iter().map(|item| view! { <li>{terms.line(item)}</li> }.into_any()).collect::<Vec<AnyView>>()
@@ -55,6 +58,7 @@ struct UnusedTerms<'a> {
 }
 
 impl UnusedTerms<'_> {
+    /// No glossary terms, for text in which no word should become a button.
     fn none() -> Self {
         Self { remaining: Vec::new() }
     }
@@ -71,7 +75,7 @@ impl UnusedTerms<'_> {
         out
     }
 
-    /// Splits a text at the glossary terms.
+    /// Appends a text to `out`, with the first use of each remaining glossary term as a button.
     fn split(&mut self, text: &str, out: &mut Vec<AnyView>) {
         let found = self
             .remaining
@@ -130,13 +134,14 @@ fn window_width() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(400.0)
 }
 
-/// The sources of a step.
+/// A collapsible list of the citations that a step uses, given as indexes into `all`; `None` if there are none.
 pub(super) fn sources(all: &[Citation], used: &[usize]) -> Option<impl IntoView + use<>> {
     let items: Vec<AnyView> = used.iter().filter_map(|at| all.get(*at)).map(source).collect();
     (!items.is_empty())
         .then(|| view! { <details class="sources"><summary>"Sources"</summary><ul>{items}</ul></details> })
 }
 
+/// Renders a citation as a list item, linked if it has a URL.
 fn source(source: &Citation) -> AnyView {
     let (run_state, title) = (use_run_state(), source.title.clone());
     match source.url.clone() {

@@ -9,7 +9,7 @@ use super::remote_control::LearnerActivity;
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::embed::{Scene, use_scene};
 
-/// A question that is answered before anything is seen.
+/// A multiple-choice question that asks the learner to predict what the simulation will show. It is judged later.
 #[component]
 pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
     let player = use_lesson_player();
@@ -49,7 +49,7 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
     }
 }
 
-/// A question about what was seen.
+/// A multiple-choice question about what the simulation just showed, with immediate feedback on each choice.
 #[component]
 pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     let player = use_lesson_player();
@@ -90,6 +90,7 @@ pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     }
 }
 
+/// The feedback under a chosen answer: "Right." or "No.", and why.
 fn choice_feedback(choice: &AnswerChoice) -> impl IntoView + use<> {
     let is_right = choice.is_right;
     let why = line(&without_yes(&choice.why)).into_any();
@@ -101,7 +102,7 @@ fn choice_feedback(choice: &AnswerChoice) -> impl IntoView + use<> {
     }
 }
 
-/// The deciding moment, once it is highlighted.
+/// A card that describes the event that decided the run's outcome, once that event is highlighted.
 #[component]
 pub(super) fn DecidingMoment() -> impl IntoView {
     let player = use_lesson_player();
@@ -147,7 +148,8 @@ impl LessonPlayer {
         self.run_state.announcement.set("Noted. Next shows what happens.".to_owned());
     }
 
-    /// Stores the first observation, and shows the deciding moment.
+    /// Records the learner's answer to a question about what happened, and shows the event that decided it. Only the
+    /// first answer is kept in the saved progress.
     fn observe(self, step: usize, choice: usize, is_right: bool) {
         self.tried_choices.update(|tried| tried.push((step, choice)));
         self.record_work(|work| work.answers.push(Some(choice as u8)));
@@ -163,12 +165,13 @@ impl LessonPlayer {
         self.run_state.announcement.set(if is_right { "Right." } else { "No." }.to_owned());
     }
 
-    /// Whether the step looks back at an earlier run. Where a run has just ended, the moment is on the stage already.
+    /// Whether the current step asks about an earlier run. If a run has just ended instead, its deciding event is on
+    /// screen already.
     fn is_observing(self) -> bool {
         self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Observe { .. }))
     }
 
-    /// Records that the question was skipped, and shows the deciding moment.
+    /// Records that the learner skipped the question about what happened, and shows the event that decided it.
     pub(super) fn skip_observation(self, step: usize) {
         self.record_work(|work| work.answers.push(None));
         self.update_progress(|done| {
@@ -179,6 +182,7 @@ impl LessonPlayer {
     }
 }
 
+/// The text of a multiple-choice answer, without formatting.
 pub(super) fn choice_text(choice: &AnswerChoice) -> String {
     plain_text(&choice.text)
 }

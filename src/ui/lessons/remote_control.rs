@@ -47,7 +47,7 @@ pub(crate) enum RemoteAction {
     PressNext,
 }
 
-/// A step as the host page knows it.
+/// A lesson step's number, id and title, as reported to the page that embeds this one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StepInfo {
     /// The step's number, from 1.
@@ -59,7 +59,7 @@ pub(crate) struct StepInfo {
 }
 
 impl LessonPlayer {
-    /// The step that is shown. Tracked.
+    /// The current step's number, id and title, and the number of steps. Tracked reactively.
     pub(crate) fn step_info(self) -> StepInfo {
         let here = self.current_step.get();
         let title = self.with_step(here, |step| step.title.clone());
@@ -76,7 +76,8 @@ impl LessonPlayer {
         self.lesson.with_value(|lesson| lesson.id.clone())
     }
 
-    /// What a press would do, at most up to step `last`. Tracked.
+    /// What the Next key of a presentation remote would do, going no further than step `last`; `None` if nothing.
+    /// Tracked reactively.
     pub(crate) fn remote_action(self, last: usize) -> Option<RemoteAction> {
         let (here, phase) = (self.current_step.get(), self.phase.get());
         match phase {
@@ -105,7 +106,8 @@ impl LessonPlayer {
         }
     }
 
-    /// Goes on by one press, at most to step `last`. Returns whether there was anything left to do.
+    /// Handles the Next key of a presentation remote, going no further than step `last`. Returns whether there was
+    /// anything left to do.
     pub(crate) fn advance(self, last: usize) -> bool {
         let Some(onward) = untrack(|| self.remote_action(last)) else { return false };
         let here = self.current_step.get_untracked();
@@ -174,6 +176,7 @@ impl LessonPlayer {
         }
     }
 
+    /// The index of the first of the current step's alternative runs that the learner has not watched to its end.
     fn first_unwatched(self) -> Option<usize> {
         let here = self.current_step.get_untracked();
         let count = self.with_step(here, |step| match &step.kind {

@@ -37,7 +37,8 @@ impl LessonPlayer {
         });
     }
 
-    /// What a goal step waits for, and since when.
+    /// The condition that the learner must bring about in this step, and where the run was when it began. `None` if the
+    /// step has no goal.
     fn goal(self) -> Option<(WaitUntil, EntryPoint)> {
         let since = self.runs.with_value(|keep| keep.start.as_ref().map(LessonCursor::since))?;
         self.with_step(self.current_step.get_untracked(), |step| match step.kind {
@@ -47,7 +48,7 @@ impl LessonPlayer {
         .map(|until| (until, since))
     }
 
-    /// The record from which captions start.
+    /// The index of the first trace record that the current step's captions describe.
     fn first_captioned_record(self) -> u64 {
         self.runs.with_value(|keep| keep.start.as_ref().map_or(0, |place| place.since().records))
     }
@@ -61,7 +62,7 @@ impl LessonPlayer {
         })
     }
 
-    /// Plays the run that is shown, with the stage scrolled into view.
+    /// Plays the run that is shown, with the cluster diagram scrolled into view.
     pub(super) fn play(self) {
         self.phase.set(StepPhase::Running);
         self.run_state.guided.cued_tool.set(None);
@@ -80,12 +81,13 @@ impl LessonPlayer {
         self.check_progress(self.run_state.status.get_untracked());
     }
 
-    /// Computes one of the runs of a vary step, and plays it.
+    /// Computes and plays the run with index `option`, in a step where the learner picks among runs with different
+    /// settings.
     pub(super) fn choose(self, option: usize) {
         self.choose_then(option, move || self.play());
     }
 
-    /// Computes one of the runs of a vary step, and shows it.
+    /// Computes and shows the run with index `option` among the step's alternatives, then calls `then`.
     pub(super) fn choose_then(self, option: usize, then: impl FnOnce() + 'static) {
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
@@ -113,7 +115,7 @@ impl LessonPlayer {
         });
     }
 
-    /// Shows the author's solution of a goal.
+    /// Plays the author's solution to the current step's goal, from the start of the step.
     pub(super) fn show_solution(self) {
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
@@ -139,8 +141,8 @@ impl LessonPlayer {
         });
     }
 
-    /// Updates the step's phase. Runs after every change of `RunState::status`, which includes playback and every user
-    /// action.
+    /// Updates whether the current lesson step is ready, running or done. Runs after every change of
+    /// `RunState::status`, which includes playback and every user action.
     pub(super) fn check_progress(self, clock: PlaybackStatus) {
         let phase = self.phase.get_untracked();
         if self.is_exploring.get_untracked()
@@ -169,6 +171,8 @@ impl LessonPlayer {
         }
     }
 
+    /// Completes the step if the learner has reached its goal. Otherwise, after a new action, says what is missing and
+    /// plays on if that helps.
     fn check_goal_progress(self) {
         let (lesson, step) = (self.lesson(), self.current_step.get_untracked());
         let Some(since) = self.runs.with_value(|keep| keep.start.as_ref().map(LessonCursor::since)) else { return };
@@ -239,6 +243,8 @@ impl LessonPlayer {
         });
     }
 
+    /// Follows the playback of a step's run: recomputes it if the learner intervened, or marks it as running or
+    /// finished.
     fn check_run_progress(self, clock: PlaybackStatus, phase: &StepPhase) {
         let plan = self.run_state.with_playback(|playback| command_version(playback.session()));
         if plan != self.runs.with_value(|keep| keep.command_version) {
@@ -318,6 +324,8 @@ impl LessonPlayer {
         self.watched.read_untracked().contains_key(&(self.current_step.get_untracked(), side))
     }
 
+    /// Completes the step when its run has played to the end: notes whether it ended as intended, and judges any
+    /// prediction.
     fn on_run_finished(self) {
         let (step, shown) = (self.current_step.get_untracked(), self.shown_option.get_untracked());
         let is_as_meant = self.ended_as_intended();
@@ -359,6 +367,7 @@ impl LessonPlayer {
         self.run_state.announcement.set(self.with_step(step, |step| step.alt.clone()));
     }
 
+    /// Whether the current step shows two runs side by side.
     pub(super) fn is_comparison_step(self) -> bool {
         self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Twin { .. }))
     }
@@ -370,7 +379,8 @@ pub(super) fn command_version(run: &Session) -> (BranchId, usize) {
     (branch.id(), branch.commands().len())
 }
 
-/// Scrolls the stage into view where it is above the text and was scrolled away: there is something to watch.
+/// Scrolls the cluster diagram into view if it is above the text and was scrolled away, since there is something to
+/// watch.
 fn scroll_stage_into_view() {
     let Ok(Some(stage)) = document().query_selector(".stages") else { return };
     let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ui::prefs;
 
-/// The key in storage.
+/// The local storage key under which the progress in all lessons is saved.
 const KEY: &str = "lessons";
 
-/// The prefix in storage of what the learner wrote in their own words.
+/// The prefix of the local storage keys for the learner's free-text answers.
 const ANSWER_KEY_PREFIX: &str = "words.";
 
 /// The progress in one lesson. Steps are stored by name, since a lesson may change.
@@ -25,6 +25,7 @@ pub(super) struct LessonProgress {
 }
 
 impl LessonProgress {
+    /// Serializes the progress in the lesson with this id as one `|`-separated line, for local storage.
     fn to_line(&self, lesson: &str) -> String {
         let steps: Vec<&str> = self.completed_steps.iter().map(String::as_str).collect();
         let answers: Vec<String> = self
@@ -38,6 +39,7 @@ impl LessonProgress {
         format!("{lesson}|{}|{finished}|{}|{}", self.current_step, steps.join(","), answers.join(","))
     }
 
+    /// Parses a line that `to_line` wrote into the lesson's id and its progress.
     fn parse(line: &str) -> Option<(String, LessonProgress)> {
         let mut parts = line.split('|');
         let (lesson, here, finished) = (parts.next()?, parts.next()?, parts.next()?);
@@ -67,6 +69,7 @@ pub(super) fn load_all() -> BTreeMap<String, LessonProgress> {
     prefs::read(KEY).unwrap_or_default().lines().filter_map(LessonProgress::parse).collect()
 }
 
+/// The saved progress in the lesson with this id; empty if there is none.
 pub(super) fn load(lesson: &str) -> LessonProgress {
     load_all().remove(lesson).unwrap_or_default()
 }

@@ -34,7 +34,8 @@ impl LessonPlayer {
         });
     }
 
-    /// Shows a run in place of the step's own, at the time where it is.
+    /// Shows a share link's run in place of the step's own, at its saved time. One that doesn't fit the step switches
+    /// to free exploration.
     fn adopt_run(self, mut run: Session) {
         run.forget_ahead();
         self.runs.update_value(|keep| keep.command_version = Some(super::runs::command_version(&run)));
@@ -86,6 +87,7 @@ impl LessonPlayer {
     }
 }
 
+/// The commands of a run's active branch, without their times.
 fn commands(run: &Session) -> Vec<Command> {
     run.active_branch().commands().iter().map(|(_, command)| command.clone()).collect()
 }

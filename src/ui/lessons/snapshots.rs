@@ -13,6 +13,7 @@ use super::prose::line;
 use crate::ui::run_state::RunState;
 use crate::ui::stage::Stage;
 
+/// Still pictures of the cluster at the end of each run of a lesson step, for the teacher's printable pack.
 #[component]
 pub(super) fn StepSnapshots(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
     let ends = RwSignal::new_local(None);
@@ -46,6 +47,7 @@ async fn compute_end_states(lesson: &Arc<Lesson>, step: usize) -> Result<Vec<Les
     Ok(if ends.is_empty() { vec![end] } else { ends })
 }
 
+/// A captioned still picture of the cluster at the end of a step's run. `at` is the run's index within the step.
 fn snapshot_view(lesson: &Lesson, at: usize, end: &LessonCursor) -> AnyView {
     let step = &lesson.steps[end.step];
     // Leaking the prefix is fine, since the snapshots last as long as the page.

@@ -18,7 +18,7 @@ use crate::ui::embed::{Scene, use_scene};
 use crate::ui::run_state::RunState;
 use crate::ui::time_slice;
 
-/// How far the current step is.
+/// The phase of the current lesson step: being computed, ready, playing, done or failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum StepPhase {
     /// The run that leads to it is being computed.
@@ -32,7 +32,8 @@ pub(super) enum StepPhase {
     Failed(String),
 }
 
-/// The runs behind a step.
+/// The simulation states that the lesson player keeps: where each step was entered, and the current step's start and
+/// end.
 #[derive(Default)]
 pub(super) struct StepRuns {
     /// The state in which each visited step was entered, for going back.
@@ -104,6 +105,7 @@ pub(crate) struct LessonPlayer {
 }
 
 impl LessonPlayer {
+    /// A player for a lesson, opened at the step with index `step`. Loads the saved progress, except on a projector.
     pub(super) fn new(
         run_state: RunState,
         lesson: Arc<Lesson>,
@@ -162,6 +164,7 @@ impl LessonPlayer {
         self.with_step(step, |step| step.id.clone())
     }
 
+    /// Whether the step with this index is the lesson's last.
     pub(super) fn is_last(self, step: usize) -> bool {
         self.lesson.with_value(|lesson| step + 1 == lesson.steps.len())
     }
@@ -187,6 +190,7 @@ impl LessonPlayer {
     }
 }
 
+/// The name under which a lesson's progress is saved. Homework is saved separately from ordinary progress.
 fn storage_name(lesson: &Lesson, is_homework: bool) -> String {
     if is_homework { super::homework::progress_name(&lesson.id) } else { lesson.id.clone() }
 }

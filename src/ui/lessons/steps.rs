@@ -13,7 +13,7 @@ use super::state::{StepPhase, use_lesson_player};
 /// Said in place of a run's text if the learner has changed the run, so that the text is not true of it.
 pub(super) const CHANGED_RUN_TEXT: &str = "You changed this run, and it ended differently.";
 
-/// The controls of a step's kind.
+/// The controls below a lesson step's text, depending on its kind: a question, hints, runs to compare or a text box.
 pub(super) fn controls(step: &LessonStep) -> AnyView {
     match step.kind.clone() {
         StepKind::Predict(question) => view! { <PredictionQuestion question /> }.into_any(),
@@ -30,7 +30,7 @@ pub(super) fn controls(step: &LessonStep) -> AnyView {
     }
 }
 
-/// What is said once the step is done.
+/// The part of a lesson step's text that appears only once the step is done.
 fn closing_text(step: &LessonStep) -> Vec<Block> {
     before_and_after(&step.say).1.to_vec()
 }
@@ -46,7 +46,8 @@ fn ClosingText(after: Vec<Block>) -> impl IntoView {
     }
 }
 
-/// A goal's hints, one at a time, and a button that shows the solution.
+/// The hints for a step's goal, revealed one at a time, and a button that shows the solution. `after` is the text shown
+/// once the goal is reached.
 #[component]
 fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
     let player = use_lesson_player();
@@ -96,7 +97,7 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
     }
 }
 
-/// The runs to compare. The outcome of each stays visible.
+/// Buttons that each play the simulation with different settings, for comparison. The outcome of each stays visible.
 #[component]
 fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
     let player = use_lesson_player();
@@ -152,7 +153,7 @@ fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
     }
 }
 
-/// The learner's own explanation first, then a model answer.
+/// A text box for the learner's own explanation, and a button that then reveals the model answer.
 #[component]
 fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
     let player = use_lesson_player();

@@ -16,6 +16,8 @@ use super::questions::without_yes;
 use super::teacher_pack::question_text;
 use crate::ui::time_slice;
 
+/// The presenter's view of a lesson, opened at `step`: speaker notes, previews, timing, and controls for the projector
+/// window.
 #[component]
 pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
     document().set_title(&format!("{}: teacher's window – Netsplit", lesson.title));
@@ -74,7 +76,8 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
     }
 }
 
-/// What the next press does.
+/// The label of the presenter's Next button, which says what it will do. `wall` is the projector window's position in
+/// the lesson.
 fn next_press_label(step: &LessonStep, wall: ProjectorPosition) -> &'static str {
     match (step.kind.word(), step.kind.activity()) {
         _ if wall.is_playing => "Skip to the end",

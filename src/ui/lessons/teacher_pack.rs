@@ -16,6 +16,8 @@ use crate::ui::dialogs::page_url;
 use crate::ui::header::ListHeader;
 use crate::ui::prefs;
 
+/// A printable page for teaching a lesson: objectives, a timed plan, each step with pictures and notes, a handout and
+/// the answers.
 #[component]
 pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
     document().set_title(&format!("{}: teacher's pack – Netsplit", lesson.title));
@@ -59,6 +61,7 @@ fn bullet_list(lines: &[Vec<TextSpan>]) -> impl IntoView + use<> {
     view! { <ul>{lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view()}</ul> }
 }
 
+/// The section that lists a lesson's objectives, the misconceptions that it corrects, and the lectures that it suits.
 fn objectives_section(lesson: &Lesson) -> impl IntoView + use<> {
     let course = |(at, name): (usize, &&str)| {
         let mut places: Vec<&str> = lesson.topics.iter().filter_map(|topic| topic.taught_in()[at]).collect();
@@ -84,6 +87,7 @@ fn objectives_section(lesson: &Lesson) -> impl IntoView + use<> {
     }
 }
 
+/// The timetable for teaching a lesson in class, with advice for each step. `minutes` has each step's duration.
 fn plan_table(lesson: &Lesson, minutes: &[u32]) -> impl IntoView + use<> {
     let opening = ("Opening".to_owned(), "Read out what many believe, and count who agrees.", INTRO_OUTRO_MINUTES);
     let closing =
@@ -105,6 +109,8 @@ fn plan_table(lesson: &Lesson, minutes: &[u32]) -> impl IntoView + use<> {
     }
 }
 
+/// The section of the teacher's pack for the step with index `at`: its text, question, pictures, notes and planned
+/// minutes.
 fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
     let step = &lesson.steps[at];
     let (before, after) = before_and_after(&step.say);
@@ -137,6 +143,7 @@ fn steps_with_questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Lesson
     lesson.steps.iter().enumerate().filter(|(_, step)| question_text(step).is_some()).map(|(at, step)| (at + 1, step))
 }
 
+/// A step's question and its choices for the students' handout, without the answer.
 fn handout_question((number, step): (usize, &LessonStep)) -> AnyView {
     let choices = step.kind.question().map(|question| {
         view! { <ol type="A">{question.choices.iter().map(|it| view! { <li>{line(&it.text)}</li> }).collect_view()}</ol> }
@@ -152,6 +159,7 @@ fn handout_question((number, step): (usize, &LessonStep)) -> AnyView {
     .into_any()
 }
 
+/// A step's entry in the answer key: the right choice with its explanation, or the model answer.
 fn answer_key_entry((number, step): (usize, &LessonStep)) -> AnyView {
     let choices = step.kind.question().into_iter().flat_map(|question| ('A'..).zip(&question.choices));
     let right = choices.filter(|(_, it)| it.is_right).map(|(letter, it)| {

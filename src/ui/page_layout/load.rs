@@ -62,6 +62,8 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
     loaded
 }
 
+/// Loads the lesson, interview, shared run or scenario that the URL asks for. A shared run within a lesson is put in
+/// `linked`.
 async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<LoadState, String> {
     let record = match link::decode(&query.fragment) {
         Ok(record) => Some(record),
@@ -178,7 +180,8 @@ fn requested_start(run_state: RunState, query: &Query) -> SimTime {
     })
 }
 
-/// Runs a session until its story's main event is found, then seeks to where the story starts.
+/// Simulates until the main event of the scenario's narration is found, then seeks to where playback starts and returns
+/// its timing.
 async fn find_event(session: &mut Session) -> Option<StorySchedule> {
     let mut search = MainEventSearch::new(session.scenario(), session.seed());
     let (mut reached, mut slice) = (SimTime::ZERO, TimeSlice::start());
@@ -238,7 +241,7 @@ async fn run_to(session: &mut Session, time: SimTime) {
 }
 
 /// Starts the first screen's run. It plays if `plays` is set, unless the user prefers reduced motion; an embedded one
-/// waits for a cut.
+/// waits for the user to cut a link.
 fn start_home_run(run_state: RunState, plays: bool) {
     run_state.is_home.set(true);
     run_state.update(|playback| playback.seek(first_screen::START_TIME));
@@ -333,8 +336,8 @@ pub(super) async fn show_run(run_state: RunState, run: LoadedRun) {
     }
 }
 
-/// Events between two checks of the wall clock.
+/// How many events are simulated between two checks of whether to yield to the browser.
 const EVENTS_PER_CHECK: u64 = 500;
 
-/// Simulated time between two checks of the wall clock.
+/// How much time is simulated between two checks of whether to yield to the browser.
 const SIM_TIME_PER_CHECK: SimDuration = SimDuration::from_millis(100);

@@ -17,7 +17,7 @@ use crate::ui::run_state::RunState;
 /// The size limit for a saved run, with room for an editor having re-saved it as UTF-16.
 const BYTES_MAX: f64 = 3_000_000.0;
 
-/// Context: opens saved runs in place of what the page shows.
+/// A Leptos context that opens a saved run from a file, in place of what the page shows.
 #[derive(Clone, Copy)]
 pub(crate) struct SavedRuns(pub(super) RwSignal<LoadState>);
 
@@ -38,6 +38,8 @@ impl SavedRuns {
         opened.map_err(|reason| format!("{} cannot be opened: {reason}", file.name()))
     }
 
+    /// Decodes the run in a file's text, replays it and shows it. From a lesson or interview, navigates to the run
+    /// instead.
     async fn open(self, run_state: RunState, text: &str) -> Result<(), String> {
         let record = link::decode(text).map_err(|error| match error {
             LinkError::NoRun | LinkError::NotOurs => "it does not contain a Netsplit run".to_owned(),
@@ -97,6 +99,7 @@ fn has_files(event: &DragEvent) -> bool {
     types.is_ok_and(|types| js_sys::Array::from(&types).includes(&"Files".into(), 0))
 }
 
+/// The files that a drag-and-drop event carries.
 fn files(event: &DragEvent) -> Option<FileList> {
     let data = Reflect::get(event, &"dataTransfer".into()).ok()?;
     Reflect::get(&data, &"files".into()).ok()?.dyn_into().ok()

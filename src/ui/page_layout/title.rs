@@ -16,6 +16,8 @@ use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::settings::classes::ClassSwitches;
 use crate::ui::settings::run_again::run_again;
 
+/// The title bar: the run's title, a menu of databases, the counts of request outcomes, its main setting and the
+/// Details button.
 #[component]
 pub(crate) fn Title() -> impl IntoView {
     let (run_state, details, mount) = (use_run_state(), use_details(), use_deferred_mount());

@@ -10,6 +10,7 @@ use super::parts::figure;
 use super::{MetricSpec, any_system};
 use crate::ui::run_state::RunState;
 
+/// The metrics panel's availability section: the share of requests that succeeded within a second.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Done within 1 s",
     selectors: &[(Asked::Availability, any_system)],
@@ -17,6 +18,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(|run_state, all| render(run_state, &all.availability)),
 };
 
+/// Renders the share of recent requests that succeeded, overall and for each side of a partition.
 fn render(run_state: RunState, it: &AvailabilityReport) -> AnyView {
     let window = format!("asked from {} to {}", short_time(it.from), short_time(it.to));
     let Some(per_cent) = it.overall.success_percent() else {
@@ -42,6 +44,7 @@ fn render(run_state: RunState, it: &AvailabilityReport) -> AnyView {
     .into_any()
 }
 
+/// A line with the success rate of requests on the partition side called `name`.
 fn side_share(name: &str, share: OutcomeCounts) -> String {
     match share.success_percent() {
         Some(per_cent) => format!("{name}: {per_cent} %"),

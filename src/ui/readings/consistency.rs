@@ -9,6 +9,7 @@ use super::{Meters, MetricContext, MetricSpec, any_system};
 use crate::ui::glossary::Term;
 use crate::ui::run_state::RunState;
 
+/// The metrics panel's consistency section: whether the clients' history is linearizable.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Consistency",
     selectors: &[(Asked::Consistency, any_system)],
@@ -20,9 +21,11 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| view! { <VerdictView shown /> }.into_any(),
 };
 
+/// The plain-language definition shown for the term "linearizable".
 const LINEARIZABLE_DEFINITION: &str = "every answer is one that a single copy could have given, with each operation taking effect at one moment between \
                        its start and its end.";
 
+/// Shows whether a run's history is linearizable and, on request, an order of operations that explains it.
 #[component]
 fn VerdictView(shown: MetricContext) -> impl IntoView {
     let MetricContext { run_state, readings, meters: taken } = shown;
@@ -36,6 +39,8 @@ fn VerdictView(shown: MetricContext) -> impl IntoView {
     }
 }
 
+/// Renders the linearizability verdict. `readers` says whether any read could have exposed a problem, `has_lost`
+/// whether an acknowledged write was lost, and `taken` holds the toggle for showing the order.
 fn render_verdict(
     run_state: RunState,
     it: &LinearizabilityReport,

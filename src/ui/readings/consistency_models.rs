@@ -9,6 +9,8 @@ use super::{Meters, is_hidden};
 use crate::ui::details::RenderTick;
 use crate::ui::run_state::{RunState, use_run_state};
 
+/// Lists which consistency models the main run's history satisfies, recomputed with `taken` on each render tick
+/// (`beat`).
 #[component]
 pub(super) fn ConsistencyModels(beat: RwSignal<RenderTick>, taken: Meters) -> impl IntoView {
     let run_state = use_run_state();
@@ -20,6 +22,7 @@ pub(super) fn ConsistencyModels(beat: RwSignal<RenderTick>, taken: Meters) -> im
     move || grades.get().map(|grades| models_section(run_state, grades))
 }
 
+/// Renders the verdicts (`grades`) under all consistency models, with a note if only recent operations were checked.
 fn models_section(run_state: RunState, grades: Grades) -> impl IntoView {
     let left_out = (grades.recent_checked < grades.total_operations).then(|| {
         let Grades { recent_checked: checked, earlier_checked: earlier, total_operations: operations, .. } = grades;
@@ -40,6 +43,7 @@ fn models_section(run_state: RunState, grades: Grades) -> impl IntoView {
     }
 }
 
+/// Renders one consistency model's verdict, with a button that jumps to the violating operation, if any.
 fn row(run_state: RunState, grade: Grade) -> impl IntoView {
     let verdict = match grade.is_satisfied {
         Some(true) => "yes",

@@ -13,6 +13,7 @@ use crate::ui::side_by_side::compare_with_contrasting_class;
 use crate::ui::time_labels::format_duration;
 use rows::{CostCell, CostRow, RowLevel, cost_rows};
 
+/// The metrics panel's section on request latency, stale reads, rejections and timeouts.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "How fast, how fresh",
     // A lesson that asks for consistency gets only the stale reads, and only in leaderless systems.
@@ -21,9 +22,11 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| view! { <CostTable shown /> }.into_any(),
 };
 
-/// A run's label and the costs of its requests.
+/// A column of the request cost table: a run's label, and the latency, staleness and failures of its requests.
 type CostColumn = (String, CostReport);
 
+/// The table of request latency, staleness and failures, with a column per run and a button to open or close a
+/// comparison.
 #[component]
 fn CostTable(shown: MetricContext) -> impl IntoView {
     let MetricContext { run_state, readings, meters: taken } = shown;
@@ -68,6 +71,7 @@ fn CostTable(shown: MetricContext) -> impl IntoView {
     }
 }
 
+/// Renders the table of request costs, with a column per run. Unless `is_whole` is set, it only has the staleness rows.
 fn table(columns: &[CostColumn], is_whole: bool) -> AnyView {
     let costs: Vec<&CostReport> = columns.iter().map(|(_, costs)| costs).collect();
     let lines = cost_rows(&costs, is_whole);
@@ -89,7 +93,7 @@ fn table(columns: &[CostColumn], is_whole: bool) -> AnyView {
     .into_any()
 }
 
-/// What the figures mean, as far as it does not go without saying.
+/// The notes that explain the figures in the request cost table. `is_whole` is false if it only shows staleness.
 fn table_caption(costs: &[&CostReport], is_whole: bool) -> String {
     let mut notes = Vec::new();
     if is_whole {
@@ -111,6 +115,7 @@ fn table_caption(costs: &[&CostReport], is_whole: bool) -> String {
     notes.join(" ")
 }
 
+/// Renders one row of the request cost table, with a figure and possibly a latency histogram for each run.
 fn row(line: CostRow) -> AnyView {
     let scope = if line.level == RowLevel::GroupHeader { "rowgroup" } else { "row" };
     let range = DurationStats::used_buckets(line.cells.iter().filter_map(|cell| cell.spread.as_ref()));
@@ -124,7 +129,7 @@ fn row(line: CostRow) -> AnyView {
         .into_any()
 }
 
-/// A histogram of request latencies, with a description for screen readers.
+/// A histogram of request latencies over the buckets in `range`, with a description for screen readers.
 fn latency_histogram(spread: &DurationStats, range: std::ops::Range<usize>) -> AnyView {
     let most = spread.buckets.iter().max().copied().unwrap_or(1).max(1);
     let said = |bar: usize| {

@@ -8,6 +8,7 @@ use super::parts::seek_button;
 use super::{MetricSpec, any_system};
 use crate::ui::run_state::RunState;
 
+/// The metrics panel's headline section: the worst thing that has happened so far, in one sentence.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "So far",
     selectors: &[(Asked::Consistency, any_system), (Asked::Availability, any_system)],
@@ -15,6 +16,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(|run_state, all| sentence(run_state, all.headline.clone())),
 };
 
+/// Renders the metrics' headline, styled by severity, as a button that jumps to its moment if it has one.
 fn sentence(run_state: RunState, it: Headline) -> AnyView {
     let class = match it.severity {
         HeadlineSeverity::Violation | HeadlineSeverity::WrongResponse => "broken",

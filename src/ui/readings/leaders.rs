@@ -9,6 +9,7 @@ use super::parts::figure;
 use crate::ui::run_state::{RunState, Selected};
 use crate::ui::time_labels::format_time;
 
+/// The metrics panel's section on who leads, and how often the leader has changed.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Leader changes",
     selectors: &[(Asked::Leaders, System::has_elections)],
@@ -16,6 +17,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(|run_state, all| render(run_state, &all.leaders)),
 };
 
+/// Renders the number of leader changes, and the nodes that currently believe they lead.
 fn render(run_state: RunState, it: &Leaders) -> AnyView {
     let has_primary = run_state.scenario().is_some_and(|scenario| scenario.system.has_primary());
     let rows = it.current.iter().enumerate().map(|(at, (node, term, since))| {

@@ -8,18 +8,20 @@ use crate::ui::run_state::{RunState, Selected};
 use crate::ui::side_by_side::run_label;
 use crate::ui::time_labels::format_time;
 
+/// Renders a metric's main figure, with `class` as an extra CSS class.
 pub(super) fn figure(class: &'static str, text: impl Into<String>) -> impl IntoView {
     view! { <p class=format!("figure {class}")>{text.into()}</p> }
 }
 
-/// The label of one of two compared runs. A column only has room for a PACELC class's short name.
+/// The column label of one of two compared runs: `given` if set, otherwise the short name of its PACELC class.
 pub(super) fn run_name(run_state: RunState, given: Option<String>) -> String {
     let class = run_state.tracked_scenario().and_then(|scenario| scenario.system.class(scenario.world.nodes));
     let given = given.or(class.map(|class| class.name().to_owned()));
     run_label(given, class)
 }
 
-/// A button that seeks to a time, and selects the operation that it is about. Only the main run's can be selected.
+/// A button labelled `words` that pauses playback at time `at` and selects the operation `op`. Only the main run's
+/// operations can be selected.
 pub(super) fn seek_button(run_state: RunState, words: String, at: SimTime, op: Option<OpId>) -> impl IntoView + use<> {
     view! {
         <button

@@ -7,6 +7,7 @@ use netsplit_view::readings::ReplicaConvergence;
 use super::parts::figure;
 use super::{MetricSpec, is_leaderless};
 
+/// The metrics panel's section on how many replicas are up to date, for leaderless systems.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Copies up to date",
     selectors: &[(Asked::Consistency, is_leaderless)],
@@ -14,6 +15,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(|_, all| render(all.convergence.as_ref())),
 };
 
+/// Renders how many replicas of the least converged key are up to date, and how many hints are undelivered.
 fn render(it: Option<&ReplicaConvergence>) -> AnyView {
     let Some((it, worst)) = it.and_then(|it| Some((it, it.least_converged.as_ref()?))) else { return ().into_any() };
     let looked = if it.compared_keys < it.total_keys {

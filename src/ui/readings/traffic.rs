@@ -7,6 +7,7 @@ use netsplit_view::readings::TrafficRate;
 use super::parts::figure;
 use super::{MetricSpec, any_system};
 
+/// The metrics panel's section on network traffic: messages and bytes in the last simulated second.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Traffic",
     selectors: &[(Asked::Messages, any_system)],
@@ -14,6 +15,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(|_, all| render(all.traffic)),
 };
 
+/// Renders the number of messages and bytes in the last second of simulated time.
 fn render(traffic: TrafficRate) -> AnyView {
     view! {
         {figure("", format!("{} messages", traffic.messages))}

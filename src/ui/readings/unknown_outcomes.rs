@@ -10,6 +10,7 @@ use super::{MetricSpec, any_system};
 use crate::ui::run_state::RunState;
 use crate::ui::time_labels::format_duration;
 
+/// The metrics panel's section that counts clients with an unknown outcome or a pending request.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "People without a clear answer",
     selectors: &[(Asked::Availability, any_system)],
@@ -17,6 +18,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(render),
 };
 
+/// Renders how many clients have an unknown outcome or are still waiting, who they are, and the longest wait.
 fn render(run_state: RunState, all: &Readings) -> AnyView {
     let it = &all.unresolved;
     let people = it.client_count();
@@ -42,6 +44,7 @@ fn render(run_state: RunState, all: &Readings) -> AnyView {
     view! { {figure("unknown", people.to_string())} <p class="detail">{who} {longest}</p> }.into_any()
 }
 
+/// Formats how often something happened: "once", "twice", "3 times".
 fn format_times(count: u32) -> String {
     match count {
         1 => "once".to_owned(),

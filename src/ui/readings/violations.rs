@@ -8,6 +8,7 @@ use super::parts::{figure, seek_button};
 use super::{MetricSpec, any_system};
 use crate::ui::run_state::RunState;
 
+/// The metrics panel's section on violated guarantees: lost writes, wrong responses and broken invariants.
 pub(super) const METRIC: MetricSpec = MetricSpec {
     title: "Its own promises broken",
     selectors: &[(Asked::Consistency, any_system)],
@@ -15,6 +16,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
     view: |shown| shown.render(render),
 };
 
+/// Renders the count and list of violated guarantees, with buttons that jump to lost writes and broken invariants.
 fn render(run_state: RunState, all: &Readings) -> AnyView {
     let it = &all.violations;
     let by_rule = all.convergence.as_ref().map(|replicas| replicas.lost_writes.as_slice()).unwrap_or_default();

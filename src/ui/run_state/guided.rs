@@ -6,7 +6,8 @@ use netsplit_session::lesson;
 use netsplit_view::lessons::prediction::CardPrediction;
 use netsplit_view::timeline::LessonStepMarker;
 
-/// The restrictions and highlights in force. Outside lessons, nothing is restricted.
+/// What a lesson, an interview or a host page imposes on the UI: allowed tools, hidden outcomes and highlights. Outside
+/// lessons, nothing is restricted.
 #[derive(Clone, Copy)]
 pub(crate) struct Guidance {
     /// The tools that a lesson allows; `None` allows all.
@@ -34,7 +35,7 @@ pub(crate) struct Guidance {
 }
 
 impl Guidance {
-    /// Nothing is restricted.
+    /// The state outside lessons: all tools and metrics are available, and nothing is highlighted.
     pub(crate) fn unrestricted() -> Self {
         Self {
             allowed_tools: RwSignal::new(None),

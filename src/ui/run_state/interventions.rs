@@ -11,7 +11,7 @@ use netsplit_view::playback::Playback;
 use super::{ComparisonRun, RunState};
 use crate::ui::side_by_side::run_label;
 
-/// Which of two runs took part in an intervention.
+/// Whether a user's intervention applied to the main run, the comparison run next to it, or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct AffectedRuns {
     main: bool,

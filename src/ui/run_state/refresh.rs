@@ -15,26 +15,30 @@ use crate::ui::animation_loop::NextFrame;
 use crate::ui::prefs::{self, choice};
 use crate::ui::time_slice;
 
-/// The minimum time between two full publishes while the run plays, in milliseconds. Messages move on every frame; nodes, clock
-/// and texts cost several times as much, and eyes cannot tell the difference.
+/// The minimum time between two updates of all the page's signals while the run plays, in milliseconds. Messages move
+/// on every frame; nodes, clock and texts cost several times as much, and eyes cannot tell the difference.
 const PUBLISH_INTERVAL_MS: f64 = 40.0;
 
-/// The minimum time between full publishes when the run is too fast to follow individual messages.
+/// The minimum time between updates of all the page's signals, in milliseconds, when the run is too fast to follow
+/// individual messages.
 const FAST_PUBLISH_INTERVAL_MS: f64 = 150.0;
 
-/// A requested frame comes after about this many milliseconds at the earliest. What is due within that time counts as due.
+/// About the shortest wait for a requested animation frame, in milliseconds. A page update that is due within that time
+/// counts as due now.
 const FRAME_SLACK_MS: f64 = 5.0;
 
 /// The minimum time between two screen reader announcements, in milliseconds.
 const ANNOUNCEMENT_INTERVAL_MS: f64 = 1_500.0;
 
 impl RunState {
-    /// Records that there are unpublished events, if the argument is true.
+    /// If `has_happened`, notes that the run has events that the page does not show yet, so that the cluster is
+    /// redrawn.
     pub(crate) fn mark_dirty(self, has_happened: bool) {
         self.dirty.update_value(|owes| *owes |= has_happened);
     }
 
-    /// Publishes the messages in flight, and everything else if `is_due`. Then does the same for the comparison run.
+    /// Updates the page's signals for the messages in flight, and all others too if `is_due`. Then does the same for
+    /// the comparison run.
     pub(crate) fn publish(self, is_due: bool) {
         let seen_by = self.seen_by.get_untracked();
         // Publish the traffic before the frame: the legend updates with the frame, and reads both.
@@ -68,11 +72,12 @@ impl RunState {
         }
     }
 
-    /// Whether a full publish is due while the run plays: on the frame that is nearest to its time.
+    /// Whether it is time to update all the page's signals during playback, to the nearest animation frame.
     pub(crate) fn is_publish_due(self) -> bool {
         time_slice::now() - self.last_publish_ms.get_value() + FRAME_SLACK_MS >= self.publish_interval_ms()
     }
 
+    /// The minimum time between updates of all the page's signals at the current playback speed, in milliseconds.
     fn publish_interval_ms(self) -> f64 {
         if self.is_too_fast_to_follow() { FAST_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
     }
@@ -82,8 +87,8 @@ impl RunState {
         matches!(self.speed.get_untracked(), Speed::Fixed(rate) if rate >= Rate::BLURRED)
     }
 
-    /// When the next frame is wanted: at once, unless the run is too fast to follow and no message stays in flight from one frame
-    /// to the next. Then the loop waits for the next full publish.
+    /// When the next animation frame is wanted: at once, unless the run is too fast to follow and no message stays in
+    /// flight from one frame to the next. Then the loop waits until all signals are due to be updated.
     pub(crate) fn next_frame(self) -> NextFrame {
         let beside = || {
             self.comparison
@@ -97,6 +102,8 @@ impl RunState {
         NextFrame::After(rest as u32)
     }
 
+    /// Updates the signals for the playback status, the caption and, if events have happened, the cluster as `seen_by`
+    /// sees it.
     fn publish_all(self, seen_by: SeenBy) {
         self.last_publish_ms.set_value(time_slice::now());
         let turn = self.status.get_untracked().revision;
@@ -136,7 +143,8 @@ impl RunState {
         self.status.set(clock);
     }
 
-    /// Moves this run to another run's time, and publishes it.
+    /// Moves this run to the time of `other` and updates its signals: all if `is_due`, otherwise only those for
+    /// messages.
     fn sync_with(self, other: RunState, is_due: bool) {
         let went = other.with_playback(|other| self.update_unpublished(|own| own.sync_with(other))).flatten();
         let happened = self.with_playback(|playback| progress_counts(playback.session()));
@@ -162,7 +170,7 @@ impl RunState {
     }
 }
 
-/// The current pace, and the quiet period that is being skipped.
+/// The current playback rate (`None` while holding on an event), and the quiet period that is being skipped, if any.
 fn pace_of(playback: &Playback) -> (Option<Rate>, Option<Skip>) {
     let (pace, screen) = (playback.pace(), playback.screen());
     (pace.rate_at(screen), pace.skip_at(screen))

@@ -9,7 +9,7 @@ use netsplit_session::session::{RunRecord, ScenarioRef, Session, StoreRun};
 
 use super::{ComparisonRun, RunState};
 
-/// The scenario with both stores, as it was when the run was opened.
+/// A scenario with two data stores on the same nodes, as it was when opened, and which store is shown as the main run.
 #[derive(Clone)]
 pub(crate) struct StorePair {
     scenario: Scenario,
@@ -19,20 +19,22 @@ pub(crate) struct StorePair {
 }
 
 impl StorePair {
+    /// The whole scenario, with both of its data stores.
     pub(crate) fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 }
 
 impl RunState {
-    /// The other store of the run, if it has two.
+    /// The run of the other data store, if the scenario has two on the same nodes.
     pub(crate) fn other_store(self) -> Option<RunState> {
         let main = self.main();
         let comparison = main.comparison.get_untracked().filter(ComparisonRun::is_second_store)?;
         Some(if self.id_prefix.is_empty() { comparison.run_state } else { main })
     }
 
-    /// The scenario's first (0) or second (1) store, regardless of which is shown as the main run.
+    /// The run of the scenario's first (`place` 0) or second (1) data store, regardless of which is shown as the main
+    /// run.
     pub(crate) fn store(self, place: usize) -> Option<RunState> {
         let main = self.main();
         let is_turned = |comparison: &ComparisonRun| comparison.stores.as_ref().is_some_and(|stores| stores.is_swapped);
@@ -40,7 +42,8 @@ impl RunState {
         if (place == 1) == is_turned { Some(main) } else { main.other_store() }
     }
 
-    /// Shows the second store of a scenario beside the first, which is loaded already.
+    /// Loads `session`, the run of a scenario's second data store, and shows it beside the first, which is loaded
+    /// already.
     pub(crate) fn show_store(self, session: Session, scenario: &Scenario, reference: ScenarioRef) {
         let label = |run_state: RunState| {
             let names = scenario.stores.iter().flat_map(|stores| stores.names());
@@ -63,7 +66,8 @@ impl RunState {
         }));
     }
 
-    /// The run record for links and reports. It covers both stores, if there are two.
+    /// The replayable record of the run, for share links and crash reports. It covers both data stores, if there are
+    /// two.
     pub(crate) fn record(self) -> Option<RunRecord> {
         let main = self.main();
         let Some(ComparisonRun { run_state: comparison, stores: Some(stores), .. }) = main.comparison.get_untracked()
@@ -80,7 +84,7 @@ impl RunState {
         Some(record)
     }
 
-    /// The record of this run alone, without a second store.
+    /// The replayable record of this run alone, without the scenario's second data store.
     fn own_record(self) -> Option<RunRecord> {
         let scenario = self.scenario_ref.get_value()?;
         self.with_playback(|playback| playback.session().record(scenario))

@@ -22,7 +22,7 @@ pub(crate) enum Selected {
     Operation(OpId),
 }
 
-/// What a click or a drag on the stage does.
+/// What a click or a drag in the cluster diagram does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum StageTool {
     /// Drags nodes. A drag that starts on the background cuts links.
@@ -40,6 +40,7 @@ pub(crate) enum StageTool {
     Clock,
 }
 
+/// Which dialog is open on the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Dialog {
     /// Choose the sides of a partition.
@@ -58,7 +59,7 @@ pub(crate) enum Dialog {
     HandIn(Box<netsplit_session::session::homework::Homework>, usize),
 }
 
-/// The playback position and speed, as of the last full publish (see `refresh.rs`).
+/// The playback position and speed, as of the last update of the page's signals.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct PlaybackStatus {
     /// The simulated time at the cursor.
@@ -94,7 +95,8 @@ pub(crate) struct ComparisonRun {
 }
 
 impl ComparisonRun {
-    /// Whether the pair shows two classes of PACELC.
+    /// Whether the two runs are an unlabelled comparison of PACELC classes, rather than a lesson's pair or two data
+    /// stores.
     pub(crate) fn compares_classes(&self) -> bool {
         self.label.is_none() && self.lesson_start.is_none() && !self.is_second_store()
     }

@@ -9,7 +9,8 @@ use netsplit_sim::sim::Command;
 use super::RunState;
 use crate::ui::story::restore_story;
 
-/// A run that was replaced by another. It can be restored while the other has no interventions of its own.
+/// A run that a change of settings or an opened file replaced, kept for undo or redo. It can be restored while its
+/// replacement has no interventions of its own.
 pub(crate) struct ReplacedRun {
     session: Session,
     scenario: ScenarioRef,
@@ -18,9 +19,10 @@ pub(crate) struct ReplacedRun {
     successor_baseline: CommandSnapshot,
 }
 
+/// An undo or redo stack of runs that were replaced by a change of settings or an opened file.
 type RunStack = StoredValue<Vec<ReplacedRun>, LocalStorage>;
 
-/// The interventions in a run at one moment, for comparison later.
+/// The user's interventions in a run at one moment, to detect later whether any were added.
 struct CommandSnapshot {
     commands: Vec<(Moment, Command)>,
     /// How many of them were applied at the cursor. A new intervention there, once undone, leaves just these.
@@ -30,6 +32,7 @@ struct CommandSnapshot {
 }
 
 impl CommandSnapshot {
+    /// Takes a snapshot of a session's interventions, and of how many are applied.
     fn capture(session: &Session) -> Self {
         Self {
             commands: session.active_branch().commands().to_vec(),
@@ -64,7 +67,7 @@ impl RunState {
         self.restore_from_stack(|run_state| (run_state.undo_stack, run_state.redo_stack), CommandSnapshot::matches)
     }
 
-    /// Returns to the run that the last [`Lab::undo_run`] left, unless something was done or undone since. Returns whether it
+    /// Returns to the run that the last `undo_run` left, unless something was done or undone since. Returns whether it
     /// did.
     pub(crate) fn redo_run(self) -> bool {
         let is_next =
@@ -72,8 +75,8 @@ impl RunState {
         self.restore_from_stack(|run_state| (run_state.redo_stack, run_state.undo_stack), is_next)
     }
 
-    /// Restores the run on top of one stack and pushes this one onto the other. Two stores on the same nodes are
-    /// restored together or not at all.
+    /// Restores the run on top of the first stack that `piles` selects, if `is_next` allows it, and pushes this one
+    /// onto the second. Two data stores on the same nodes are restored together or not at all. Returns whether it did.
     fn restore_from_stack(
         self,
         piles: fn(RunState) -> (RunStack, RunStack),
@@ -98,6 +101,8 @@ impl RunState {
         true
     }
 
+    /// Pushes a copy of the current run onto an undo or redo stack. `untouched` holds the interventions that its
+    /// replacement starts with.
     fn push_current(self, pile: RunStack, untouched: CommandSnapshot) {
         let kept = self.with_playback(|playback| playback.session().clone()).zip(self.scenario_ref.get_value());
         if let Some((session, scenario)) = kept {
@@ -105,7 +110,7 @@ impl RunState {
         }
     }
 
-    /// Pushes this run to a stack and loads another, keeping the selection and whether it plays.
+    /// Pushes this run onto an undo or redo stack and loads another, keeping the selection and whether it plays.
     fn push_and_load(self, pile: RunStack, session: Session, scenario: ScenarioRef) {
         self.push_current(pile, CommandSnapshot::capture(&session));
         let (selected, is_playing) = (self.selected.get_untracked(), self.status.get_untracked().is_playing);

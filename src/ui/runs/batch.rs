@@ -11,7 +11,7 @@ use super::super::catalogue::{self, ScenarioCache, ScenarioEntry};
 use super::super::time_slice::TimeSlice;
 use super::runner::{RunSummary, Runner};
 
-/// The list of scenarios, which has to be fetched.
+/// The list of scenarios that the batch runner offers: still loading, fetched, or failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum ScenarioListing {
     Loading,
@@ -20,7 +20,7 @@ pub(super) enum ScenarioListing {
     Failed(String),
 }
 
-/// A finished run.
+/// The result of one run in a batch, with its scenario and seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct FinishedRun {
     /// The call to `Batch::run` that produced it. It is part of a table row's key, so that each batch gets fresh rows.
@@ -107,11 +107,13 @@ impl Batch {
         self.progress.set(None);
     }
 
-    /// Whether a batch has been neither stopped nor replaced.
+    /// Whether the batch with the generation number `call` has been neither stopped nor replaced.
     fn is_current(self, call: u32) -> bool {
         self.generation.try_get_untracked() == Some(call)
     }
 
+    /// Runs each job to its end, yielding to the browser between time slices. Stops early once `call` is no longer the
+    /// current batch's generation number.
     async fn run_jobs(self, call: u32, jobs: Vec<BatchJob>) -> Result<(), String> {
         let mut slice = TimeSlice::start();
         let mut finished = Vec::new();
@@ -145,7 +147,8 @@ impl Batch {
         Ok(())
     }
 
-    /// Publishes everything that has finished since the last time slice, at once.
+    /// Moves the runs that have finished since the last time slice into the displayed results, and updates the
+    /// progress.
     fn publish(self, finished: &mut Vec<FinishedRun>, progress: BatchProgress) {
         if !finished.is_empty() {
             self.done.update(|all| all.append(finished));
@@ -153,6 +156,7 @@ impl Batch {
         self.progress.set(Some(progress));
     }
 
+    /// The scenario for an entry of the list, from the cache or else fetched and cached.
     async fn scenario(self, entry: &ScenarioEntry) -> Result<Rc<Scenario>, String> {
         if let Some(scenario) = self.cache.with_value(|shelf| shelf.get(&entry.id)) {
             return Ok(scenario);

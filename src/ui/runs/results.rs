@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use super::batch::{Batch, FinishedRun};
 
+/// A batch's error, progress and results: a single run in full, or a table of several.
 #[component]
 pub(super) fn Results(batch: Batch) -> impl IntoView {
     let wanted = Memo::new(move |_| batch.progress.read().map(|progress| progress.total));
@@ -23,7 +24,7 @@ pub(super) fn Results(batch: Batch) -> impl IntoView {
     }
 }
 
-/// The last error, if there is one.
+/// Shows the batch runner's last error, if there is one.
 #[component]
 fn BatchError(batch: Batch) -> impl IntoView {
     view! {
@@ -33,6 +34,7 @@ fn BatchError(batch: Batch) -> impl IntoView {
     }
 }
 
+/// Shows how many of a batch's runs are done, with a progress bar while it is running.
 #[component]
 fn ProgressBar(batch: Batch) -> impl IntoView {
     // Announced only at the start and at the end: a screen reader cannot follow every update.
@@ -57,7 +59,7 @@ fn ProgressBar(batch: Batch) -> impl IntoView {
     }
 }
 
-/// A single run in full.
+/// Shows one finished run in full: its trace hash, simulated time, and counts of events and operation outcomes.
 #[component]
 fn SingleResult(done: FinishedRun) -> impl IntoView {
     let outcome = done.outcome;
@@ -107,7 +109,7 @@ fn SwitchedOff(rules: Vec<&'static str>) -> impl IntoView {
     view! { <p class="trouble" id="switched-off"><strong>"Rules switched off: "</strong> {names}</p> }
 }
 
-/// Several runs, a line each.
+/// A table of a batch's finished runs, one row each.
 #[component]
 fn ResultsTable(batch: Batch) -> impl IntoView {
     let rows = move || batch.done.get().into_iter().enumerate();
@@ -136,6 +138,7 @@ fn ResultsTable(batch: Batch) -> impl IntoView {
     }
 }
 
+/// One finished run as a table row: scenario, seed, trace hash, and counts of events and operation outcomes.
 #[component]
 fn ResultRow(done: FinishedRun) -> impl IntoView {
     let outcome = done.outcome;

@@ -9,10 +9,11 @@ use super::super::url_parameters::Query;
 use super::batch::Batch;
 use super::seeds;
 
-/// The option for all scenarios.
+/// The value of the scenario selector's option that runs every scenario.
 const ALL_SCENARIOS: &str = "*";
 
-/// The form. URL parameters fill it in, and may start the batch.
+/// The form that chooses scenarios and seeds for a batch of runs. URL parameters (`query`) fill it in, and may start
+/// the batch.
 #[component]
 pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<ScenarioEntry>>, query: Query) -> impl IntoView {
     let first = entries.first().map(|entry| entry.id.clone()).unwrap_or_default();
@@ -51,17 +52,18 @@ pub(super) fn RunForm(batch: Batch, entries: Arc<Vec<ScenarioEntry>>, query: Que
     }
 }
 
-/// Every chosen scenario with every seed.
+/// The runs of a batch: the scenario with the id `chosen`, or all scenarios, paired with every seed.
 fn jobs_for(entries: &[ScenarioEntry], chosen: &str, seeds: &[u32]) -> Vec<(ScenarioEntry, u32)> {
     let chosen = entries.iter().filter(|entry| chosen == ALL_SCENARIOS || entry.id == chosen);
     chosen.flat_map(|entry| seeds.iter().map(|seed| (entry.clone(), *seed))).collect()
 }
 
-/// The seed that a scenario is shown with; for all scenarios, a range.
+/// The initial text of the seeds field: the chosen scenario's own seed, or "0-9" for all scenarios.
 fn default_seeds(entries: &[ScenarioEntry], chosen: &str) -> String {
     entries.iter().find(|entry| entry.id == chosen).map_or_else(|| "0-9".to_owned(), |entry| entry.seed.to_string())
 }
 
+/// The text under the form: the chosen scenario's summary, or how many scenarios will run if all are chosen.
 fn summary(entries: &[ScenarioEntry], chosen: &str) -> String {
     match entries.iter().find(|entry| entry.id == chosen) {
         Some(entry) => entry.summary.clone(),
@@ -69,6 +71,7 @@ fn summary(entries: &[ScenarioEntry], chosen: &str) -> String {
     }
 }
 
+/// The drop-down that chooses a scenario. It also updates `text`, the seeds field, unless the user has changed that.
 #[component]
 fn ScenarioField(
     entries: StoredValue<Arc<Vec<ScenarioEntry>>>,
@@ -103,6 +106,7 @@ fn ScenarioField(
     }
 }
 
+/// The input for the seeds to run, with help text or, if the input is invalid, the `problem`.
 #[component]
 fn SeedsField(text: RwSignal<String>, problem: RwSignal<Option<String>>) -> impl IntoView {
     view! {
@@ -127,6 +131,7 @@ fn SeedsField(text: RwSignal<String>, problem: RwSignal<Option<String>>) -> impl
     }
 }
 
+/// The batch form's Run and Stop buttons. `run` is called to start the batch.
 #[component]
 fn Buttons(batch: Batch, run: Callback<()>) -> impl IntoView {
     // A memo, since the progress changes with every time slice, and the buttons do not.

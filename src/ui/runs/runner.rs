@@ -5,10 +5,11 @@ use netsplit_session::session::Session;
 
 use super::super::time_slice::TimeSlice;
 
-/// Events between two checks of the wall clock: well below a millisecond of work.
+/// How many simulator events run between two checks of whether the time slice is over: well below a millisecond of
+/// work.
 const EVENTS_PER_CHECK: u64 = 500;
 
-/// The result of a run.
+/// The result of one run in a batch: its trace hash, and counts of events and operation outcomes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RunSummary {
     /// The trace's hash, as the command line prints it.
@@ -28,6 +29,7 @@ pub(super) struct RunSummary {
     pub(super) halted: Option<String>,
 }
 
+/// Runs one scenario with one seed to its end, in time slices so that the page stays responsive.
 pub(super) struct Runner {
     session: Session,
 }
@@ -55,7 +57,7 @@ impl Runner {
         if end == 0 { 1.0 } else { now as f64 / end as f64 }
     }
 
-    /// The result so far.
+    /// The run's trace hash and its counts of events and operation outcomes so far.
     pub(super) fn outcome(&self) -> RunSummary {
         let counters = self.session.cluster().counters();
         RunSummary {

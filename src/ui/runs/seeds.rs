@@ -15,12 +15,12 @@ pub(super) enum SeedsError {
     /// A range from high to low.
     #[error("the range {0}-{1} runs backwards")]
     Backwards(u32, u32),
-    /// More than [`MOST`] seeds.
+    /// More than `MAX_SEEDS` seeds.
     #[error("that is more than {MAX_SEEDS} seeds")]
     TooMany,
 }
 
-/// Parses a list, and keeps its order.
+/// Parses a list of seeds and ranges, such as `1, 5, 10-12`, and keeps its order.
 pub(super) fn parse(text: &str) -> Result<Vec<u32>, SeedsError> {
     let mut seeds = Vec::new();
     for part in text.split([',', ' ']).map(str::trim).filter(|part| !part.is_empty()) {
@@ -39,6 +39,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<u32>, SeedsError> {
     if seeds.is_empty() { Err(SeedsError::Empty) } else { Ok(seeds) }
 }
 
+/// Parses a single seed.
 fn number(word: &str) -> Result<u32, SeedsError> {
     word.trim().parse().map_err(|_| SeedsError::InvalidSeed(word.to_owned()))
 }

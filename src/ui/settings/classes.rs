@@ -14,7 +14,8 @@ use super::run_again::run_again;
 use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::side_by_side::compare_with_contrasting_class;
 
-/// The class of a run, tracked. `None` for a single node, or if a rule is switched off. While no run is loaded, it keeps its last value.
+/// The PACELC class of a run, as a reactive memo. `None` for a single node, or if a safety rule is switched off. While
+/// no run is loaded, it keeps its last value.
 pub(crate) fn class_of(run_state: RunState) -> Memo<Option<Class>> {
     let turn = Memo::new(move |_| run_state.status.get().revision);
     Memo::new(move |before: Option<&Option<Class>>| {
@@ -126,6 +127,7 @@ pub(crate) fn ToggleButton(
     }
 }
 
+/// Replays the run with a system of the PACELC class `to`. `is_busy` is set meanwhile and blocks further switches.
 fn switch_class(run_state: RunState, to: Class, is_busy: RwSignal<bool>) {
     if is_busy.get_untracked() {
         return;

@@ -11,7 +11,7 @@ use netsplit_view::settings::describe_implementation;
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::time_slice::TimeSlice;
 
-/// A measurement, with the scenario that it is about.
+/// An empirical measurement of a system's PACELC class, with the scenario that it is about.
 #[derive(Clone, PartialEq)]
 struct ClassMeasurement {
     scenario: Scenario,
@@ -19,6 +19,7 @@ struct ClassMeasurement {
     result: Option<Result<PacelcMeasurement, PacelcError>>,
 }
 
+/// A grid of the four PACELC classes, with a button that measures which of them the current system falls into.
 #[component]
 pub(super) fn PacelcMap() -> impl IntoView {
     let run_state = use_run_state();
@@ -64,7 +65,8 @@ pub(super) fn PacelcMap() -> impl IntoView {
     }
 }
 
-/// Measures the present configuration in time slices. If the run changes meanwhile, the measurement ends.
+/// Measures the current system's PACELC class in time slices, and stores the result in `measured`. If the run changes
+/// meanwhile, the measurement ends.
 fn measure(run_state: RunState, measured: RwSignal<Option<ClassMeasurement>>) {
     let Some(scenario) = run_state.with_playback(|playback| playback.session().scenario().clone()) else { return };
     measured.set(Some(ClassMeasurement { scenario: scenario.clone(), result: None }));
@@ -83,6 +85,7 @@ fn measure(run_state: RunState, measured: RwSignal<Option<ClassMeasurement>>) {
     });
 }
 
+/// Describes the measured PACELC class and the evidence for it, or why the system has none.
 fn describe_measurement(found: Result<PacelcMeasurement, PacelcError>) -> String {
     match found {
         Ok(it) => {

@@ -8,6 +8,7 @@ use netsplit_view::settings::{NetworkPreset, presets, with_system};
 use super::SettingsDraft;
 use crate::ui::catalogue;
 
+/// Buttons that apply ready-made settings: those of a well-known database, or of a kind of network.
 #[component]
 pub(super) fn Presets(draft: SettingsDraft) -> impl IntoView {
     view! {
@@ -44,6 +45,7 @@ fn SystemPresets(draft: SettingsDraft) -> impl IntoView {
     }
 }
 
+/// Buttons that apply a kind of network's message delays, with timeouts that suit them.
 #[component]
 fn NetworkPresets(draft: SettingsDraft) -> impl IntoView {
     let chips = presets().map(|preset: NetworkPreset| {

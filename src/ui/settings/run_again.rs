@@ -9,7 +9,7 @@ use crate::ui::run_state::RunState;
 use crate::ui::story::show_event_again;
 use crate::ui::time_slice::TimeSlice;
 
-/// Events between two checks of the wall clock.
+/// How many simulation events are replayed between two checks of whether to yield to the browser.
 const EVENTS_PER_CHECK: u64 = 500;
 
 /// Reruns a session, replaces the current run with it, and lists `changed` in a notice. Omit changes that a control
@@ -44,12 +44,15 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
     }
 }
 
+/// Replays a run with changed settings and seeks to the previous playback time. Returns the new session and its
+/// scenario.
 async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef), String> {
     let mut session = replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
     session.seek(prepared.cursor_time);
     Ok((session, ScenarioRef::Inline(Box::new(prepared.scenario))))
 }
 
+/// Replays a recorded run in a scenario, yielding to the browser between time slices.
 async fn replay(scenario: &Scenario, record: RunRecord) -> Result<Session, SessionError> {
     let mut replay = Replay::new(scenario, record)?;
     let mut slice = TimeSlice::start();

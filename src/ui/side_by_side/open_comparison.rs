@@ -13,7 +13,8 @@ use crate::ui::run_state::{ComparisonRun, Dialog, RunState, use_run_state};
 /// A difference that a comparison run can have: its label, and the change to the system.
 type Variation = (&'static str, fn(&mut System));
 
-/// The differences on offer. Each changes one thing, and leaves other protocols' systems alone.
+/// The ways in which the user can make a comparison run differ from the main run. Each changes one thing, and leaves
+/// other protocols' systems alone.
 const VARIATIONS: [Variation; 12] = [
     ("with check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = true)),
     ("without check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = false)),
@@ -33,19 +34,21 @@ const VARIATIONS: [Variation; 12] = [
     ("reads repair before they answer", |system| edit_leaderless(system, |it| it.read_repair = ReadRepair::Blocking)),
 ];
 
+/// Applies `change` to the system's configuration if it is Raft, and otherwise does nothing.
 fn edit_raft(system: &mut System, change: impl FnOnce(&mut RaftConfig)) {
     if let System::Raft(raft) = system {
         change(raft);
     }
 }
 
+/// Applies `change` to the system's configuration if it is leaderless, and otherwise does nothing.
 fn edit_leaderless(system: &mut System, change: impl FnOnce(&mut LeaderlessConfig)) {
     if let System::Leaderless(leaderless) = system {
         change(leaderless);
     }
 }
 
-/// The dialog that chooses the difference.
+/// The dialog that opens a side-by-side comparison run, in which the user chooses how it differs from the main run.
 #[component]
 pub(crate) fn ComparisonDialog() -> impl IntoView {
     let run_state = use_run_state();
@@ -146,7 +149,7 @@ fn replay_in(scenario: &Scenario, record: RunRecord) -> Result<Session, String> 
     Ok(session)
 }
 
-/// The button that opens the dialog, or closes the comparison run.
+/// The button that opens the dialog for a side-by-side comparison run, or closes that run if one is open.
 #[component]
 pub(crate) fn ComparisonButton() -> impl IntoView {
     let run_state = use_run_state();

@@ -13,6 +13,7 @@ use crate::ui::lessons::is_marked;
 use crate::ui::run_state::{Selected, use_run_state};
 use crate::ui::text_width::{Ruler, ellipsize};
 
+/// Draws a card for each client in the cluster diagram.
 #[component]
 pub(super) fn Clients() -> impl IntoView {
     let run_state = use_run_state();
@@ -25,6 +26,7 @@ pub(super) fn Clients() -> impl IntoView {
     }
 }
 
+/// Draws one client's card, with its latest request and response, and the link to its contact node.
 #[component]
 fn ClientCardView(id: ClientId) -> impl IntoView {
     let (run_state, placing, gestures) =
@@ -127,6 +129,7 @@ fn map_pin(place: &ClientLayout, person: &ClientCardContent) -> impl IntoView + 
     })
 }
 
+/// The first letter of a client's name, for its avatar.
 fn initial(person: &ClientCardContent) -> String {
     person.name.chars().take(1).collect()
 }
@@ -161,6 +164,7 @@ struct CardLayout {
 }
 
 impl CardLayout {
+    /// Positions the lines within a client's card, as many as its height allows. `text` is the base font size.
     fn new(name: &str, card: Rect, text: f32) -> Self {
         let (has_deed, has_two) = (card.height >= 7.0 * text, card.height >= 3.4 * text);
         // All sizes go by the card's height, which has room for three, two or one line; no letter gets too small to read.
@@ -198,6 +202,7 @@ impl CardLayout {
         Rect { x: at.x, y: at.y - 0.8 * size, width: self.right_edge - at.x, height: size }
     }
 
+    /// Draws the avatar, name, request and response of a client's card, shortening text that doesn't fit.
     fn draw(&self, person: &ClientCardContent) -> impl IntoView + use<> {
         let fits = |words: &str, (at, size): (Point, f32), is_bold: bool| {
             (if is_bold { Ruler(size).bold_width(words) } else { Ruler(size).plain_width(words) })

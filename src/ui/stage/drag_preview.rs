@@ -11,10 +11,10 @@ use crate::ui::prefs::prefers_reduced_motion;
 use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 
-/// The height of the estimate, in pixels.
+/// The height of the box that shows the estimated write latency during a drag over the map, in pixels.
 const ESTIMATE_HEIGHT: f32 = 76.0;
 
-/// The width reserved for the label next to a bar.
+/// The width reserved for the label next to a latency bar, in pixels.
 const BAR_LABEL_WIDTH: f32 = 96.0;
 
 /// The simulated time that one loop of the animation represents. It is constant, so that distances can be compared.
@@ -23,6 +23,7 @@ const LOOP_SIM_DURATION: SimDuration = SimDuration::from_millis(600);
 /// How long one loop takes on screen. SVG animations follow the document's clock, so redrawing doesn't restart them.
 const LOOP_SCREEN_DURATION: &str = "3s";
 
+/// While a node or client is dragged over the map, shows where it would land and how long a write would then take.
 #[component]
 pub(super) fn DragPreview() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -58,7 +59,7 @@ pub(super) fn DragPreview() -> impl IntoView {
     view! { <g class="carried" aria-hidden="true">{aimed}{estimate}</g> }
 }
 
-/// A simulated duration as a fraction of one loop.
+/// A simulated duration as a fraction of one loop of the write animation, at most 1.
 fn loop_fraction(time: SimDuration) -> f32 {
     (time.0 as f32 / LOOP_SIM_DURATION.0 as f32).min(1.0)
 }

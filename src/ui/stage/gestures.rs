@@ -45,7 +45,7 @@ enum Gesture {
     Panning(Point),
 }
 
-/// An open menu.
+/// The context menu that is open: the node, link or client that it is for, and whether it lists map regions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct OpenMenu {
     /// The element that the menu belongs to.
@@ -54,7 +54,7 @@ pub(crate) struct OpenMenu {
     pub(crate) has_regions: bool,
 }
 
-/// The stage's input state: the gesture in progress, the focus, the zoom and the open menu.
+/// The input state of the stage (the cluster diagram): the gesture in progress, the focus, the zoom and the open menu.
 #[derive(Clone, Copy)]
 pub(crate) struct Gestures {
     run_state: RunState,
@@ -92,7 +92,8 @@ impl Gestures {
         }
     }
 
-    /// The CSS class for what a press would do: the knife cuts, and while the run is paused, a press selects the message under the pointer.
+    /// The CSS class of the mouse cursor, which shows what a press would do: cut links or, while the run is paused,
+    /// select the message under the pointer.
     pub(super) fn cursor_class(self) -> &'static str {
         let takes = self.run_state.hovered.get().is_some() && !self.run_state.status.with(|clock| clock.is_playing);
         match (self.is_cutting(), takes) {
@@ -118,6 +119,7 @@ impl Gestures {
         path
     }
 
+    /// Starts a press, or a drag of the handle that heals a partition. For a touch, also starts the long-press timer.
     pub(super) fn on_pointer_down(self, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
             return;
@@ -135,6 +137,7 @@ impl Gestures {
         }
     }
 
+    /// Continues the current gesture (dragging, panning, healing or cutting links), or updates the hovered message.
     pub(super) fn on_pointer_move(self, event: &PointerEvent) {
         let at = self.pointer_position(event);
         let gesture = self.gesture.get_untracked();
@@ -169,6 +172,7 @@ impl Gestures {
         }
     }
 
+    /// Completes the current gesture: selects, drops a node, heals the partition, or cuts the links that were crossed.
     pub(super) fn on_pointer_up(self, event: &PointerEvent) {
         let gesture = self.gesture.get_untracked();
         self.gesture.set(Gesture::Idle);
@@ -263,7 +267,7 @@ impl Gestures {
         if is_covered { None } else { super::messages::message_at(self.run_state, &layout, at) }
     }
 
-    /// The browser has taken over the pointer, for example to scroll.
+    /// Abandons the current gesture because the browser has taken over the pointer, for example to scroll.
     pub(super) fn cancel(self) {
         self.press_generation.update_value(|presses| *presses += 1);
         if matches!(self.gesture.get_untracked(), Gesture::Healing(_)) {
@@ -273,11 +277,12 @@ impl Gestures {
         self.layout_state.map_drag.set(None);
     }
 
+    /// Zooms the cluster diagram around the pointer when the wheel is turned with Ctrl held.
     pub(super) fn on_wheel(self, event: &WheelEvent) {
         zoom::on_wheel(self.zoom, event, self.pointer_position(event), self.size());
     }
 
-    /// The size of the layout, before zooming.
+    /// The width and height of the cluster diagram in pixels, before zooming.
     pub(super) fn size(self) -> (f32, f32) {
         let size = self.layout_state.size.get_untracked();
         (size.width, size.height)
@@ -311,8 +316,8 @@ impl Gestures {
         point.minus(zoom.corner).times(zoom.scale)
     }
 
-    /// The area available to a menu (the window minus a margin) and the stage's area, in pixels from the stage's
-    /// corner.
+    /// The area available to a menu (the window minus a margin) and the area of the stage (the cluster diagram), in
+    /// pixels from the stage's corner.
     pub(crate) fn window_and_stage_rects(self) -> (Rect, Rect) {
         let size = self.layout_state.size.get_untracked();
         let stage = Rect::new(0.0, 0.0, size.width, size.height);
@@ -341,6 +346,8 @@ impl Gestures {
         });
     }
 
+    /// Turns a press at `from` on the element `on`, now moved to `at`, into a drag: moving a node or client, panning
+    /// (with Shift) or cutting links.
     fn begin_drag(self, (from, at): (Point, Point), on: Option<StageHit>, is_shifted: bool) {
         self.press_generation.update_value(|presses| *presses += 1);
         self.menu.set(None);
@@ -359,18 +366,20 @@ impl Gestures {
         }
     }
 
-    /// Pans the enlarged stage so that the same point of it stays under the pointer.
+    /// Pans the zoomed diagram so that the point grabbed at `from` stays under the pointer, which is now at `at`.
     fn pan(self, from: Point, at: Point) {
         let size = self.size();
         self.zoom.update(|zoom| *zoom = zoom.panned(at.minus(from).times(zoom.scale), size));
     }
 
+    /// Captures the pointer, so that a drag continues outside the diagram's SVG element.
     fn capture(self, event: &PointerEvent) {
         if let Some(svg) = self.svg.get_untracked() {
             let _ = svg.set_pointer_capture(event.pointer_id());
         }
     }
 
+    /// Whether an event's target is the diagram's `<svg>` element itself, rather than something drawn in it.
     fn is_background(self, target: &web_sys::EventTarget) -> bool {
         use wasm_bindgen::JsCast;
         target.dyn_ref::<web_sys::Element>().is_some_and(|element| element.tag_name() == "svg")
@@ -386,6 +395,7 @@ impl Gestures {
     }
 }
 
+/// Converts the node, client or link that a hit test found to a selection.
 fn hit_to_selection(hit: StageHit) -> Selected {
     match hit {
         StageHit::Node(node) => Selected::Node(node),

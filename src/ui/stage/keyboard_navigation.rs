@@ -14,9 +14,10 @@ use crate::ui::run_state::{RunState, Selected};
 
 /// How far an arrow moves a grabbed node, in pixels; with Shift, less.
 const STEP: f32 = 16.0;
+/// How far an arrow key with Shift moves a grabbed node, in pixels.
 const SMALL_STEP: f32 = 4.0;
 
-/// Handles a key that was pressed on the stage.
+/// Handles a key pressed in the cluster diagram: moves a grabbed node, zooms, controls playback or moves the focus.
 pub(super) fn on_key_down(run_state: RunState, placing: LayoutState, gestures: Gestures, event: &KeyboardEvent) {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
@@ -40,7 +41,8 @@ pub(super) fn on_key_down(run_state: RunState, placing: LayoutState, gestures: G
     }
 }
 
-/// Keys while a node is grabbed.
+/// Handles a key while a node is grabbed: arrows move it (less with `is_small`), Enter drops it and Escape resets it.
+/// Returns whether the key was used.
 fn handle_node_move_key(
     run_state: RunState,
     placing: LayoutState,
@@ -82,8 +84,8 @@ fn handle_node_move_key(
     true
 }
 
-/// Handles keys while a node or client is being moved on the map. Arrows go from region to region, or anywhere with
-/// Shift.
+/// Handles a key while a node or client is being moved on the map, and returns whether it was used. Arrows go from
+/// region to region, or anywhere with Shift (`is_free`).
 fn handle_map_move_key(
     run_state: RunState,
     placing: LayoutState,
@@ -150,8 +152,9 @@ fn handle_focus_key(run_state: RunState, placing: LayoutState, gestures: Gesture
     true
 }
 
-/// With the arrow keys, the clients come below the lowest node.
+/// An extension trait that lets the down arrow move the focus from the lowest node to the first client.
 trait OrClient {
+    /// Selects this node or, if there is none, the first client.
     fn or_else_client(self, run_state: RunState) -> Option<Selected>;
 }
 
@@ -162,6 +165,7 @@ impl OrClient for Option<NodeId> {
     }
 }
 
+/// The node, link or client that has the diagram's keyboard focus, or had it last.
 fn focused(gestures: Gestures, run_state: RunState) -> Option<Selected> {
     let nodes = run_state.frame.read_untracked().nodes.len();
     let is_stop = |on: &Selected| untrack(|| gestures.is_tab_stop(*on));
@@ -172,7 +176,7 @@ fn focused(gestures: Gestures, run_state: RunState) -> Option<Selected> {
     all_nodes.chain(links).chain(clients).find(is_stop)
 }
 
-/// The next or the previous link of a node.
+/// The next or previous link of `node` after the focused element `here`, wrapping around.
 fn adjacent_link(run_state: RunState, here: Selected, node: NodeId, is_next: bool) -> Option<Selected> {
     let frame = run_state.frame.get_untracked();
     let own: Vec<Selected> = frame
@@ -205,6 +209,7 @@ fn activate(run_state: RunState, gestures: Gestures, here: Selected) -> bool {
     }
 }
 
+/// Opens the context menu of the focused element `here`. Returns whether it has a position in the diagram to open at.
 fn open_menu_for(gestures: Gestures, here: Selected) -> bool {
     gestures.anchor(here).map(|_| gestures.open_menu(here)).is_some()
 }
@@ -219,7 +224,7 @@ fn dismiss(run_state: RunState, gestures: Gestures) -> bool {
     true
 }
 
-/// Moves the keyboard focus to an element of the stage.
+/// Moves the keyboard focus to a node, client or link in the cluster diagram.
 pub(crate) fn focus_on(run_state: RunState, on: Selected) {
     let prefix = run_state.id_prefix;
     let id = match on {

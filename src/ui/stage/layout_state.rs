@@ -45,7 +45,7 @@ pub(crate) struct MapDrag {
     pub(crate) target: DropTarget,
 }
 
-/// The stage's reactive layout, including the animation between layouts.
+/// The reactive positions of nodes, clients and links in the cluster diagram, including the animation between layouts.
 #[derive(Clone, Copy)]
 pub(crate) struct LayoutState {
     /// The stage's size in CSS pixels.
@@ -64,7 +64,7 @@ pub(crate) struct LayoutState {
     pub(crate) round_trips: Memo<RoundTrips>,
 }
 
-/// The duration of an animation, in milliseconds.
+/// The duration of the animation from one layout of the cluster diagram to the next, in milliseconds.
 const ANIMATION_MS: f64 = 600.0;
 
 impl LayoutState {
@@ -133,7 +133,7 @@ impl LayoutState {
         self.layout.set(if share > 0.0 { SharedLayout(Arc::new(pushed)) } else { torn });
     }
 
-    /// Animates from one layout to another.
+    /// Animates from one layout to another. The animation stops if the generation counter `run` changes.
     fn animate(self, run: StoredValue<u32>, from: SharedLayout, to: SharedLayout) {
         let (own, began) = (run.get_value(), time_slice::now());
         fn step(
@@ -165,6 +165,7 @@ fn should_animate(from: &SharedLayout, to: &SharedLayout) -> bool {
     from.size == to.size && from.nodes.len() == to.nodes.len() && !crate::ui::prefs::prefers_reduced_motion()
 }
 
+/// Keeps `size` equal to the size of the element `ground`, using a `ResizeObserver`.
 fn observe_size(ground: NodeRef<Div>, size: RwSignal<StageSize>) {
     Effect::new(move |_| {
         let Some(ground) = ground.get() else { return };

@@ -9,11 +9,12 @@ use netsplit_view::stage::LinkState;
 use super::layout_state::LayoutState;
 use crate::ui::run_state::use_run_state;
 
-/// The CSS class for each kind of light, weakest first, with whether it is for messages other than heartbeats and
-/// whether it is fading.
+/// The CSS class for each kind of highlight on a link that carried a message too fast to see, weakest first, with
+/// whether it is for messages other than heartbeats and whether it is fading.
 const LIGHT_STYLES: [(&str, bool, bool); 4] =
     [("light out", false, true), ("light", false, false), ("light mail out", true, true), ("light mail", true, false)];
 
+/// Highlights the links that have just carried messages too fast to be seen.
 #[component]
 pub(super) fn LinkLights() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -38,7 +39,7 @@ pub(super) fn LinkLights() -> impl IntoView {
     view! { <g aria-hidden="true">{LIGHT_STYLES.map(light).collect_view()}</g> }
 }
 
-/// The link that a light lies on, as SVG path data.
+/// The SVG path data of the link to highlight for a message that was too fast to be seen.
 fn light_path(layout: &Layout, light: &Streak) -> Option<String> {
     match light.from.client().or(light.to.client()) {
         Some(client) => Some(layout.client_curve(client, light.from.node().or(light.to.node())?)?.path()),

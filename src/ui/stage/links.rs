@@ -25,6 +25,7 @@ pub(super) fn Links() -> impl IntoView {
     }
 }
 
+/// Draws the link between two nodes, styled by its state, as a button that cuts or heals it.
 #[component]
 fn Link(from: NodeId, to: NodeId) -> impl IntoView {
     let (run_state, placing, gestures) =

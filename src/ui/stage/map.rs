@@ -27,7 +27,7 @@ pub(crate) fn fetch_coast(run_state: RunState) {
     });
 }
 
-/// The map; nothing in a run without places.
+/// The world map behind the nodes; empty in a run without geographic locations.
 #[component]
 pub(super) fn MapLayer() -> impl IntoView {
     let placing = expect_context::<LayoutState>();
@@ -35,6 +35,7 @@ pub(super) fn MapLayer() -> impl IntoView {
     move || is_there.get().then(|| view! { <WorldMap /> })
 }
 
+/// Draws the world map: sea, land, named regions, and lines to nodes that are drawn away from their sites.
 #[component]
 fn WorldMap() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -66,7 +67,7 @@ fn WorldMap() -> impl IntoView {
         <g class="map" aria-hidden="true">
             {move || placing.layout.read().map.as_ref().map(|map| {
                 let Rect { x, y, width, height } = map.bounds;
-                // A stage without a size, as in a hidden frame, has no sheet.
+                // A stage without a size, as in a hidden frame, can give the map a negative height.
                 let height = height.max(0.0);
                 let round = 1.75 * placing.layout.read().font_size;
                 view! {

@@ -26,17 +26,19 @@ const BAND_THRESHOLD: usize = 12;
 /// The opacity of a heartbeat.
 const HEARTBEAT_OPACITY: f64 = 0.3;
 
-/// Half the size of a message without a value.
+/// The radius in pixels of the small symbol drawn for a message that carries no value.
 const SHAPE_RADIUS: f64 = 5.0;
 
-/// The discs that trail a value in flight: each one's distance behind as a fraction of the link, its opacity and its
-/// relative size.
+/// The fading circles that trail a value in flight: each one's distance behind as a fraction of the link, its opacity
+/// and its relative size.
 const TRAIL: [(f32, f64, f64); 2] = [(0.13, 0.25, 0.5), (0.07, 0.5, 0.66)];
 
-/// Four points with a waist between them, so that it is not taken for a diamond, however small it is.
+/// The corners of the four-pointed star drawn for pre-votes. Its narrow waist keeps it from looking like a diamond,
+/// however small it is.
 const STAR: [(f64, f64); 8] =
     [(8.0, 0.0), (2.0, 2.0), (0.0, 8.0), (-2.0, 2.0), (-8.0, 0.0), (-2.0, -2.0), (0.0, -8.0), (2.0, -2.0)];
 
+/// The canvas over the cluster diagram on which messages in flight and dropped messages are drawn.
 #[component]
 pub(super) fn Messages() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -83,6 +85,7 @@ struct MessagePainter<'a> {
 }
 
 impl MessagePainter<'_> {
+    /// Draws all messages in flight and those just dropped, with a ring around the hovered one, `marked`.
     fn draw(&self, marked: Option<RecordId>) {
         let mut lanes: BTreeMap<(Endpoint, Endpoint), usize> = BTreeMap::new();
         for mover in &self.traffic.in_flight {
@@ -105,6 +108,7 @@ impl MessagePainter<'_> {
         self.context.set_global_alpha(1.0);
     }
 
+    /// Draws one message on its link: as a value, word or symbol, or as a faint streak if it is background traffic.
     fn draw_in_flight(&self, mover: &FlyingMessage) {
         let at = |progress| self.layout.message_at(mover.from, mover.to, progress);
         let Some(spot) = at(mover.progress) else { return };
@@ -140,17 +144,18 @@ impl MessagePainter<'_> {
         self.layout.merged_sets.iter().any(|shape| shape.contains(from) && shape.contains(to))
     }
 
-    /// The text and hue of the value that a message carries.
+    /// The text and colour of the value that a message carries for the write `brings`, if any.
     fn carried_value(&self, brings: Option<OpId>) -> Option<(&str, Hue)> {
         let (op, text) = self.traffic.payload_labels.iter().find(|(op, _)| Some(*op) == brings)?;
         Some((text, self.frame.write_colours.hue_of(*op)))
     }
 
-    /// The radius of a value on its way.
+    /// The radius in pixels of the circle drawn for a message that carries a value.
     fn value_radius(&self) -> f64 {
         0.9 * f64::from(self.layout.font_size)
     }
 
+    /// Draws a filled circle in a value's colour, with the opacity `strength`.
     fn draw_disc(&self, at: Point, radius: f64, hue: Hue, strength: f64) {
         self.context.set_global_alpha(strength);
         self.context.set_fill_style_str(&self.palette.hue(hue).0);
@@ -159,7 +164,8 @@ impl MessagePainter<'_> {
         self.context.fill();
     }
 
-    /// Draws a message with its heading and, if it was dropped, its rotation as it falls.
+    /// Draws a message as the value of the write that it `brings`, the word that it `says`, or else its kind's symbol.
+    /// `turn` is a dropped message's rotation as it falls, and `strength` the opacity.
     fn draw_message(
         &self,
         (kind, brings, says): (MessageKind, Option<OpId>, Option<&str>),
@@ -221,7 +227,7 @@ impl MessagePainter<'_> {
         self.context.stroke();
     }
 
-    /// A heartbeat is a faint piece of the line that moves along.
+    /// Draws a heartbeat as a short, faint streak along its link.
     fn draw_heartbeat(&self, spot: MessagePosition) {
         let heading = spot.heading.to_radians();
         let reach = Point::new(10.0 * libm::cosf(heading), 10.0 * libm::sinf(heading));
@@ -267,7 +273,7 @@ impl MessagePainter<'_> {
         pen.stroke();
     }
 
-    /// Many messages at once, as one band with their number.
+    /// Draws `count` messages in one direction of a link as a single band labelled with their number.
     fn draw_band(&self, (from, to): (Endpoint, Endpoint), count: usize) {
         let spot = |share: f32| self.layout.message_at(from, to, share).map(|spot| spot.point);
         let Some(((start, middle), end)) = spot(0.0).zip(spot(0.3)).zip(spot(0.49)) else { return };
@@ -280,6 +286,7 @@ impl MessagePainter<'_> {
     }
 }
 
+/// Adds a closed polygon to the canvas path, with its `corners` rotated by `turn` radians and offset by `(x, y)`.
 fn polygon(pen: &CanvasRenderingContext2d, (x, y): (f64, f64), turn: f64, corners: &[(f64, f64)]) {
     let (cos, sin) = (libm::cos(turn), libm::sin(turn));
     for (at, (dx, dy)) in corners.iter().enumerate() {

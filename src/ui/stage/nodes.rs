@@ -17,6 +17,7 @@ use crate::ui::prefs;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::text_width::{Ruler, ellipsize};
 
+/// Draws all nodes of the cluster diagram.
 #[component]
 pub(super) fn Nodes() -> impl IntoView {
     let run_state = use_run_state();
@@ -28,6 +29,7 @@ pub(super) fn Nodes() -> impl IntoView {
     }
 }
 
+/// Draws one node as a focusable button: a circle with its value inside, and its name and role next to it.
 #[component]
 fn Node(id: NodeId) -> impl IntoView {
     let (run_state, placing, gestures) =
@@ -75,6 +77,8 @@ fn Node(id: NodeId) -> impl IntoView {
     }
 }
 
+/// The CSS classes for a node's role, value and state. `is_joined` says that it is merged with others into one shape,
+/// and `is_ring` that it is drawn hollow because its text is shown elsewhere.
 fn classes(
     run_state: RunState,
     id: NodeId,
@@ -102,10 +106,10 @@ fn classes(
     class
 }
 
-/// A value is truncated rather than drawn smaller than this.
+/// The smallest font size for the value in a node's circle, in pixels. A value that needs less is truncated instead.
 const MIN_FONT_SIZE: f32 = 12.0;
 
-/// The text in a node's disc: one value as large as fits, or up to three lines.
+/// The text inside the circle that draws a node: one value as large as fits, or up to three lines.
 pub(super) fn value_labels(shown: &DiscContent, radius: f32) -> impl IntoView + use<> {
     // A disc has three lines, and the number of the rest takes one of them.
     let items = &shown.items[..shown.items.len().min(if shown.overflow_count > 0 { 2 } else { 3 })];
@@ -156,10 +160,11 @@ fn watch_discarded_value(run_state: RunState, shown: Memo<DiscContent>) -> RwSig
     broken
 }
 
-/// The crack through a broken disc, from top to bottom, in radii.
+/// The SVG path of the crack through a node's circle when its value loses a conflict, from top to bottom, in radii.
 const CRACK: &str = "L.18 -.62L-.16 -.3L.2 .02L-.12 .34L.14 .66L-.06 1.1";
 
-/// The two halves of a disc that breaks.
+/// The two halves of a node's circle that fall apart when its `old` value loses a conflict. `prefix` keeps element ids
+/// unique.
 fn cracked_halves(prefix: &str, id: NodeId, old: &DiscContent, radius: f32) -> impl IntoView + use<> {
     let half = |side: &'static str, far: f32| {
         let clip = format!("{prefix}crack-{side}-{id}");
@@ -175,7 +180,7 @@ fn cracked_halves(prefix: &str, id: NodeId, old: &DiscContent, radius: f32) -> i
     view! { <g class=format!("breaks {}", old.hue.class())>{half("left", -1.2)} {half("right", 1.2)}</g> }
 }
 
-/// Whether the nodes are a primary and its backups, which have words of their own.
+/// Whether the run uses primary/backup replication, where the leader is labelled "primary".
 fn has_primary(run_state: RunState) -> bool {
     run_state.tracked_scenario().is_some_and(|scenario| scenario.system.has_primary())
 }
@@ -226,7 +231,7 @@ fn node_tag(run_state: RunState, placing: LayoutState, frame: &NodeFrame) -> Nod
     }
 }
 
-/// A node's name, with its tag if there is room.
+/// The SVG label with a node's name, followed by its annotation (such as "leader") if there is room.
 fn name_label(
     place: &NodeLayout,
     NodeTag { text: word, quorum_overlap: meets, background: paper, ruler }: NodeTag,

@@ -10,8 +10,9 @@ use super::layout_state::LayoutState;
 use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 
-/// The badge's font size, in pixels.
+/// The font size of the badge that shows a learner's prediction on a client's card, in pixels.
 const FONT_SIZE: f32 = 13.0;
+/// The height of the badge that shows a learner's prediction on a client's card, in pixels.
 const BADGE_HEIGHT: f32 = 22.0;
 
 /// The predicted response on a client's card; empty while no question concerns this client.

@@ -6,6 +6,7 @@ use netsplit_view::disabled_rules;
 
 use crate::ui::run_state::use_run_state;
 
+/// A warning that the cluster runs with some of its protocol's rules switched off; empty if none is.
 #[component]
 pub(crate) fn RulesOff() -> impl IntoView {
     let run_state = use_run_state();

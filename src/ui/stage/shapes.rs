@@ -14,6 +14,7 @@ use super::sheet::common_hue;
 use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 
+/// In large clusters, draws each group of agreeing nodes as one shape, and the node count of each side of a partition.
 #[component]
 pub(super) fn MergedShapes() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -57,6 +58,7 @@ fn majority_counters(layout: &Layout, sides: &[(Side, Hue)]) -> Vec<impl IntoVie
     layout.pieces.iter().filter_map(count).collect()
 }
 
+/// Draws a set of nodes that agree as one shape of overlapping circles, with their shared value in the middle.
 #[component]
 fn MergedShape(set: NodeSet) -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -109,7 +111,7 @@ fn MergedShape(set: NodeSet) -> impl IntoView {
     }
 }
 
-/// The discs as one path, so that their translucent fills don't add up where they overlap.
+/// The nodes' circles as one SVG path, so that their translucent fills don't add up where they overlap.
 fn circles(discs: &[NodeLayout], radius: impl Fn(&NodeLayout) -> f32) -> String {
     let mut path = String::new();
     for disc in discs {
@@ -125,7 +127,7 @@ fn circles(discs: &[NodeLayout], radius: impl Fn(&NodeLayout) -> f32) -> String 
     path
 }
 
-/// Lines between neighbours, which fill the holes between four discs.
+/// An SVG path of lines between neighbouring nodes of a merged shape, which fill the holes between their circles.
 fn gap_filler_path(discs: &[NodeLayout]) -> String {
     let mut path = String::new();
     for (at, one) in discs.iter().enumerate() {

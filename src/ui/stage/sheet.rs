@@ -11,6 +11,7 @@ use super::gestures::Gestures;
 use super::layout_state::LayoutState;
 use crate::ui::run_state::use_run_state;
 
+/// The cluster diagram's background, drawn as a sheet of paper that a partition tears into one piece per side.
 #[component]
 pub(super) fn Sheet() -> impl IntoView {
     let placing = expect_context::<LayoutState>();
@@ -36,20 +37,20 @@ fn SheetPiece(nodes: NodeSet) -> impl IntoView {
     view! { <path class=move || hue.get().class() d=path></path> }
 }
 
-/// The background hue under a node.
+/// The colour of the background under a node: that of the value shared by its side of the partition, or else neutral.
 pub(super) fn hue_under_node(layout: &Layout, frame: &StageFrame, node: NodeId) -> Hue {
     let piece = layout.pieces.iter().find(|piece| piece.nodes.contains(node));
     piece.map_or(Hue::Neutral, |piece| common_hue(frame, piece.nodes))
 }
 
-/// The hue that all these nodes share, or the neutral one if they disagree.
+/// The value colour that all these nodes share, or the neutral one if they disagree.
 pub(super) fn common_hue(frame: &StageFrame, nodes: NodeSet) -> Hue {
     let mut hues = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| node.disc.hue);
     let first = hues.next().unwrap_or_default();
     if hues.all(|hue| hue == first) { first } else { Hue::Neutral }
 }
 
-/// The round handle on the tear. Clicking or dragging it heals the partition.
+/// The round handle between the two sides of a partition. Clicking or dragging it heals the partition.
 #[component]
 pub(super) fn HealHandle() -> impl IntoView {
     let (run_state, placing, gestures) =

@@ -7,7 +7,8 @@ use netsplit_view::stage::{Conflict, SeenBy, conflicts};
 use crate::ui::interventions;
 use crate::ui::run_state::{RunState, use_run_state};
 
-/// The question about the first conflict that is known from the current perspective.
+/// Asks the user which version to keep after a client has read conflicting versions (siblings) of a key. Shows only the
+/// first conflict that is known from the current perspective.
 #[component]
 pub(super) fn Siblings() -> impl IntoView {
     let run_state = use_run_state();
@@ -36,6 +37,7 @@ pub(super) fn Siblings() -> impl IntoView {
     }
 }
 
+/// Asks which of the conflicting versions that a client has read should stay, with a button for each resolution.
 fn conflict_prompt(run_state: RunState, conflict: Conflict) -> impl IntoView {
     let frame = run_state.frame.get_untracked();
     let name = frame.clients.iter().find(|it| it.id == conflict.client).map(|it| it.name.clone()).unwrap_or_default();

@@ -13,15 +13,15 @@ use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice;
 
-/// The least height of a line, in pixels.
+/// The minimum height of a line of the replicated text in the cluster diagram, in pixels.
 const MIN_LINE_HEIGHT: f32 = 15.0;
 
-/// How long the letters of a merge take to slide into place.
+/// How long letters take to slide into place when two versions of the replicated text merge.
 const MERGE_ANIMATION_MS: f64 = 1_200.0;
-/// How long merged letters keep their colours.
+/// How long letters keep their side's colour after two versions of the replicated text merge.
 const MERGE_HIGHLIGHT_MS: f64 = 6_000.0;
 
-/// The current versions of the text, and the latest merge.
+/// The current versions of the replicated text, and the state of the animation of their latest merge.
 #[derive(Clone, Default, PartialEq)]
 struct TextAnimation {
     texts: Vec<TextVersion>,
@@ -31,6 +31,7 @@ struct TextAnimation {
     merge_started_ms: f64,
 }
 
+/// Draws the replicated text on each side of a partition, and animates the merging of its versions.
 #[component]
 pub(super) fn Texts() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -47,6 +48,7 @@ pub(super) fn Texts() -> impl IntoView {
     view! { <g class="sheet-text" aria-hidden="true">{all}</g> }
 }
 
+/// Draws a line in `room` for each version of the replicated text that the nodes in `piece` hold, as far as they fit.
 fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl IntoView + use<> {
     let own: Vec<&TextVersion> = shown.texts.iter().filter(|it| !it.nodes.intersection(piece).is_empty()).collect();
     let count = own.len().min((room.height / MIN_LINE_HEIGHT) as usize);
@@ -63,7 +65,7 @@ fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl 
     own.iter().take(count).enumerate().map(line).collect_view()
 }
 
-/// The coloured runs of a line, or its single letters while a merge is animated.
+/// One version of the replicated text as coloured SVG spans, or as single letters while a merge is animated.
 fn spans(text: &TextVersion, shown: &TextAnimation) -> impl IntoView + use<> {
     let age = time_slice::now() - shown.merge_started_ms;
     let span = |words: String, hue: Hue, tooth: Option<usize>| {

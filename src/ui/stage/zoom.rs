@@ -8,7 +8,7 @@ use web_sys::WheelEvent;
 use super::gestures::Gestures;
 use crate::ui::run_state::{RunState, Selected};
 
-/// The scale of the stage, and which point of it is in the upper left corner.
+/// The zoom factor of the cluster diagram, and which point of it is in the upper left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Zoom {
     /// The factor by which the stage is enlarged.
@@ -26,10 +26,10 @@ impl Default for Zoom {
 /// The maximum scale.
 const MAX_SCALE: f32 = 4.0;
 
-/// The factor of one press on a key.
+/// The factor by which one press of `+` or `-` zooms.
 const STEP: f32 = 1.4;
 
-/// What gets the focus is kept this far from the edges, in pixels of the layout.
+/// How far from the edges a focused element is kept when panning to it, in pixels of the layout.
 const MARGIN: f32 = 60.0;
 
 impl Zoom {
@@ -57,6 +57,7 @@ impl Zoom {
         Self { corner, ..self }.clamped(size)
     }
 
+    /// Limits the panning so that nothing beyond the edges of a diagram of this size is shown.
     fn clamped(self, (width, height): (f32, f32)) -> Self {
         let most = |length: f32| length - length / self.scale;
         let corner = Point::new(self.corner.x.clamp(0.0, most(width)), self.corner.y.clamp(0.0, most(height)));
@@ -74,7 +75,7 @@ impl Zoom {
     }
 }
 
-/// Zooms with Ctrl. Otherwise, the page scrolls.
+/// Zooms around the pointer position `at` if the wheel is turned with Ctrl held. Otherwise, the page scrolls.
 pub(super) fn on_wheel(zoom: RwSignal<Zoom>, event: &WheelEvent, at: Point, size: (f32, f32)) {
     if event.ctrl_key() {
         event.prevent_default();

@@ -70,7 +70,8 @@ impl Slider {
         }
     }
 
-    /// Moves the cursor to the clock's time. `draw` returns the scale that holds now.
+    /// Moves the playhead to the playback time, and updates the values for screen readers. `draw` redraws the timeline
+    /// if needed, and returns its current time scale.
     pub(crate) fn update(self, clock: &PlaybackStatus, draw: impl FnOnce(&Playback, &TimelineInput<'_>) -> TimeScale) {
         let run_state = self.run_state;
         let (seen_by, hides) = (run_state.seen_by.get_untracked(), run_state.guided.hides_outcomes.get());
@@ -94,24 +95,24 @@ impl Slider {
         });
     }
 
-    /// The current scale, if it only extends the one that was drawn, so that no redraw is needed.
+    /// The run's current time scale, if it only extends the one that was drawn, so that no redraw is needed.
     pub(crate) fn compatible_scale(self, sight: &TimelineInput<'_>) -> Option<TimeScale> {
         let scale = TimeScale::new(sight, &connectivity_periods(sight));
         self.scale.with_value(|drawn| scale.extends(drawn)).then_some(scale)
     }
 
-    /// The width of the plot, right of the names.
+    /// The slider's width in pixels, without the column of names on its left.
     pub(crate) fn plot_width(self) -> f64 {
         (self.width.get() - self.viewport.read().name_column_width).max(1.0)
     }
 
-    /// The place of the cursor, right of the names.
+    /// The playhead's x coordinate in pixels, measured from the right edge of the column of names.
     pub(crate) fn cursor_x(self) -> f64 {
         let view = self.viewport.get();
         self.cursor.get() * view.zoom * self.plot_width() - view.scroll_left
     }
 
-    /// The place in the plot that a pointer is at.
+    /// The pointer's position in pixels from the slider's top left corner, not counting the column of names.
     pub(crate) fn pointer_position(self, event: &MouseEvent) -> (f64, f64) {
         let Some(element) = self.element.get_untracked() else { return (0.0, 0.0) };
         let (frame, names) = (element.get_bounding_client_rect(), self.viewport.read_untracked().name_column_width);
@@ -123,7 +124,7 @@ impl Slider {
         self.run_state.allows(Tool::Timeline)
     }
 
-    /// Goes to a time, but not beyond what was ever run.
+    /// Seeks to a time if that is allowed, but not beyond the furthest time simulated so far.
     pub(crate) fn seek(self, time: SimTime) {
         let clock = self.run_state.status.get_untracked();
         let time =
@@ -133,6 +134,7 @@ impl Slider {
         }
     }
 
+    /// Seeks with the keyboard: arrows by event, PageUp and PageDown by a tenth, and Home and End to either end.
     pub(crate) fn on_key_down(self, event: &KeyboardEvent) {
         if event.ctrl_key() || event.alt_key() || event.meta_key() {
             return;
@@ -159,6 +161,7 @@ impl Slider {
         }
     }
 
+    /// Starts dragging the playhead, and seeks to the pointer unless it is a finger.
     pub(crate) fn on_pointer_down(self, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
             return;
@@ -172,6 +175,7 @@ impl Slider {
         }
     }
 
+    /// Seeks to the pointer while the playhead is being dragged.
     pub(crate) fn on_pointer_move(self, event: &PointerEvent) {
         let is_held =
             self.element.get_untracked().is_some_and(|element| element.has_pointer_capture(event.pointer_id()));
@@ -180,7 +184,7 @@ impl Slider {
         }
     }
 
-    /// Goes to what is under the pointer.
+    /// Seeks to the time under the pointer, snapping to a nearby event.
     pub(crate) fn seek_to_pointer(self, event: &MouseEvent) {
         let (view, (x, _)) = (self.viewport.get_untracked(), self.pointer_position(event));
         let whole = untrack(|| self.plot_width()) * view.zoom;

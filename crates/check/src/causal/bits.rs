@@ -1,5 +1,6 @@
 //! A fixed-size bit set.
 
+/// A fixed-size set of small numbers, one bit each; used for sets of vertices of the causal graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct BitSet(Vec<u64>);
 

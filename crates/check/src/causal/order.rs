@@ -8,7 +8,7 @@ use super::bits::BitSet;
 use crate::observed::{Datum, Observed, ObservedOp};
 use crate::setup::Setup;
 
-/// Why the search ends early.
+/// Why the search for violations of causal consistency ends early.
 #[derive(Debug)]
 pub(super) enum Stop {
     /// A bad pattern was found, with its operations.
@@ -17,7 +17,7 @@ pub(super) enum Stop {
     OutOfBudget,
 }
 
-/// Deducts `cost` from the step budget.
+/// Deducts `cost` from `steps`, the search's remaining work budget. Fails if too little is left.
 pub(super) fn spend(steps: &mut u64, cost: usize) -> Result<(), Stop> {
     *steps = steps.checked_sub(cost as u64).ok_or(Stop::OutOfBudget)?;
     Ok(())
@@ -52,7 +52,7 @@ pub(super) enum ReadSource {
 }
 
 impl OpNode {
-    /// Whether this node returned before another one of the same session was invoked.
+    /// Whether this operation returned before another one of the same session was invoked.
     pub(super) fn is_earlier_in_session(&self, other: &Self) -> bool {
         self.session == other.session && self.returned.is_some_and(|returned| returned < other.invoked)
     }
@@ -74,10 +74,12 @@ pub(super) struct CausalOrder {
     pub(super) is_ambiguous: bool,
 }
 
-/// The writes of each value, by key.
+/// The graph vertices that write each value, by key index and value.
 type Writers<'o> = BTreeMap<(usize, &'o Datum), Vec<usize>>;
 
 impl CausalOrder {
+    /// Builds the causal order of a history, charging the work to the budget `steps`. Fails on a cycle, on a read of a
+    /// value that was never written, or if the budget runs out.
     pub(super) fn new(observed: &Observed, setup: &Setup, steps: &mut u64) -> Result<Self, Stop> {
         let mut keys: BTreeMap<Option<&Arc<str>>, bool> = BTreeMap::new();
         for op in observed.ops() {
@@ -113,7 +115,7 @@ impl CausalOrder {
         Ok(order)
     }
 
-    /// Adds the vertices of one operation: a read, a write or both.
+    /// Adds the vertices of the history's operation number `at`: a read, a write or both. Records a write in `writers`.
     fn add_op<'o>(&mut self, at: usize, op: &'o ObservedOp, key: usize, writers: &mut Writers<'o>) {
         let (session, invoked, returned) = (op.session, op.invoked, op.returned());
         let node = |seen| OpNode { op: at, session, invoked, returned, key, reads_from: seen };
@@ -190,7 +192,8 @@ impl CausalOrder {
         Ok(())
     }
 
-    /// The source of a value; `None` if nothing can explain it.
+    /// Where the `value` that vertex `read` returned came from: the key's initial value, one write, or one of several.
+    /// `None` if nothing can explain it.
     fn source_of(&self, read: usize, value: &Datum, initial: &[Datum], writers: &Writers<'_>) -> Option<ReadSource> {
         let OpNode { op, key, .. } = self.nodes[read];
         let writers = writers.get(&(key, value)).map_or(&[][..], Vec::as_slice);
@@ -203,7 +206,8 @@ impl CausalOrder {
         }
     }
 
-    /// Computes the transitive closure, or finds a cycle.
+    /// Computes each vertex's causal past (the transitive closure). Fails on a cycle, or if the budget `steps` runs
+    /// out.
     fn compute_closure(&mut self, steps: &mut u64) -> Result<(), Stop> {
         let count = self.nodes.len();
         let sorted = topological_sort(&self.predecessors).map_err(|cycle| {
@@ -228,7 +232,8 @@ impl CausalOrder {
     }
 }
 
-/// Sorts the nodes topologically. If there is a cycle, returns it: each node in it depends on the next one.
+/// Sorts a graph topologically; `before` lists each vertex's predecessors. The error is a cycle, in which each vertex
+/// depends on the next one.
 pub(super) fn topological_sort(before: &[Vec<usize>]) -> Result<Vec<usize>, Vec<usize>> {
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); before.len()];
     let mut waits: Vec<usize> = before.iter().map(Vec::len).collect();

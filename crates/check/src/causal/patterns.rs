@@ -6,7 +6,8 @@ use super::bits::BitSet;
 use super::order::{CausalOrder, OpNode, ReadSource, Stop, spend, topological_sort};
 use super::{BadPattern, CausalLevel};
 
-/// Searches for the patterns of a level. The order exists, which rules out `ThinAirRead` and `CyclicCo`.
+/// Searches for the patterns that violate a variant of causal consistency, and returns the first as an error. Building
+/// the order has already ruled out `ThinAirRead` and `CyclicCo`.
 pub(super) fn find(order: &CausalOrder, level: CausalLevel, steps: &mut u64) -> Result<(), Stop> {
     check_causal(order, steps)?;
     match level {
@@ -16,12 +17,12 @@ pub(super) fn find(order: &CausalOrder, level: CausalLevel, steps: &mut u64) -> 
     }
 }
 
-/// The reads, each with the sources of its values.
+/// The reads in the causal graph, each with its vertex index and the sources of its values.
 fn reads(order: &CausalOrder) -> impl Iterator<Item = (usize, &OpNode, &[ReadSource])> {
     order.nodes.iter().enumerate().filter_map(|(at, node)| Some((at, node, node.reads_from.as_deref()?)))
 }
 
-/// The reads that one known write explains, with the write.
+/// The reads that exactly one write explains, as pairs of vertex indexes: the read and that write.
 fn unambiguous_reads(order: &CausalOrder) -> impl Iterator<Item = (usize, usize)> {
     reads(order).filter_map(|(at, _, seen)| match seen {
         [ReadSource::Write(write)] => Some((at, *write)),
@@ -60,8 +61,8 @@ fn check_causal(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     Ok(())
 }
 
-/// Builds the conflict order: a read that returned one write, with another write of the key in its past, shows that the other
-/// one was overwritten. Together with the causal order, this must have no cycle.
+/// Checks causal convergence by building the conflict order: a read that returned one write, with another write of the
+/// key in its past, shows that the other one was overwritten. Together with the causal order, this must have no cycle.
 fn check_convergent(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     let mut before = order.predecessors.clone();
     let mut shown: BTreeMap<(usize, usize), usize> = BTreeMap::new();
@@ -88,7 +89,7 @@ fn check_convergent(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     Err(bad_pattern(order, BadPattern::CyclicCf, reads.into_iter().chain(writes)))
 }
 
-/// Checks each session's happens-before order, as its reads show it up to the last one.
+/// Checks causal memory: each session's reads, up to its last one, must fit a single happens-before order of writes.
 fn check_memory(order: &CausalOrder, steps: &mut u64) -> Result<(), Stop> {
     let mut sessions: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
     for (at, node, _) in reads(order) {
@@ -117,6 +118,7 @@ struct HappensBefore<'o> {
 }
 
 impl<'o> HappensBefore<'o> {
+    /// Starts from the causal past of vertex `last`, a session's last read. The work is charged to the budget `steps`.
     fn new(order: &'o CausalOrder, last: usize, steps: &mut u64) -> Result<Self, Stop> {
         let count = order.nodes.len();
         let all = &order.past[last];
@@ -129,7 +131,8 @@ impl<'o> HappensBefore<'o> {
         Ok(Self { order, past, members })
     }
 
-    /// Adds the order that the reads show, until they show nothing new.
+    /// Adds the orderings of writes that the session's reads (`own`) imply, until a fixed point. Fails on a
+    /// contradiction.
     fn saturate(&mut self, own: &[usize], steps: &mut u64) -> Result<(), Stop> {
         let mut is_new = true;
         while is_new {
@@ -177,7 +180,7 @@ impl<'o> HappensBefore<'o> {
     }
 }
 
-/// A bad pattern, with each of its operations once.
+/// The `Stop` that reports a violating pattern found at these graph vertices, listing each operation once.
 fn bad_pattern(order: &CausalOrder, pattern: BadPattern, nodes: impl IntoIterator<Item = usize>) -> Stop {
     let mut ops: Vec<usize> = Vec::new();
     for at in nodes {

@@ -1,4 +1,4 @@
-//! The facts of a simulated world.
+//! Implements `Facts`, the observer's queries about a cluster, for a simulated world.
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::data::WireSize as _;
@@ -128,7 +128,7 @@ impl<P: Protocol> Facts for World<P> {
     }
 }
 
-/// The clients' history so far, and the setup to check it.
+/// The clients' history so far, and the checker configuration for it, with the keys' initial values.
 fn history<P: Protocol>(world: &World<P>) -> (Observed, Setup) {
     let mut setup = Setup::new(Model::Any);
     setup.data = world.config().data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::{History, HistoryStep, RecordedOp};
 
-/// How to write a history where tools differ.
+/// The convention for exporting a history, where tools differ on how to write a compare-and-set that didn't match.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Dialect {
     /// As Jepsen's register workloads write and Knossos reads it: a compare-and-set that found another value is a `fail`.
@@ -47,6 +47,7 @@ pub struct HistoryEvent<'h> {
     pub error: Option<&'static str>,
 }
 
+/// The `type` of an exported history event, as in Jepsen: an invocation, or one of three ways to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HistoryKind {
@@ -60,6 +61,7 @@ pub enum HistoryKind {
     Info,
 }
 
+/// The `value` of an exported history event, in the shape in which it is serialized.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum HistoryValue<'h> {
@@ -101,15 +103,17 @@ impl<'h> From<&'h Element> for HistoryValue<'h> {
 }
 
 impl<'h> HistoryValue<'h> {
+    /// Raw bytes as an exported value, in hexadecimal.
     fn bytes(bytes: &[u8]) -> Self {
         Self::Bytes { hex: bytes.iter().map(|byte| format!("{byte:02x}")).collect() }
     }
 
+    /// Converts a value that may be absent.
     fn optional(value: Option<&'h Value>) -> Self {
         value.map_or(Self::None, Self::from)
     }
 
-    /// The value of an operation's invocation.
+    /// The `value` in an operation's invocation event: its argument, such as the value to write.
     fn invocation_value(update: &'h Update) -> Self {
         match update {
             Update::Read | Update::ReadAt(_) | Update::Delete => Self::None,
@@ -121,6 +125,7 @@ impl<'h> HistoryValue<'h> {
         }
     }
 
+    /// A read's result as an exported value: nothing, one value, or several concurrent siblings.
     fn read(values: &'h [Value]) -> Self {
         match values {
             [] => Self::None,
@@ -159,7 +164,7 @@ impl History {
     }
 }
 
-/// Allocates process numbers.
+/// Allocates Jepsen process numbers to clients. A Jepsen process runs one operation at a time.
 struct Processes {
     clients: u64,
     /// Each client's idle processes.
@@ -169,6 +174,7 @@ struct Processes {
 }
 
 impl Processes {
+    /// A Jepsen process for the client's next operation: one of its idle ones, or else a new one.
     fn take(&mut self, client: u64) -> u64 {
         if let Some(process) = self.free.get_mut(&client).and_then(Vec::pop) {
             return process;
@@ -180,6 +186,7 @@ impl Processes {
     }
 }
 
+/// The exported event, numbered `index`, for an operation's invocation by a Jepsen process.
 fn invoke(index: u64, process: u64, recorded: &RecordedOp) -> HistoryEvent<'_> {
     HistoryEvent {
         index,
@@ -196,6 +203,7 @@ fn invoke(index: u64, process: u64, recorded: &RecordedOp) -> HistoryEvent<'_> {
     }
 }
 
+/// The exported `ok`, `fail` or `info` event, numbered `index`, for an operation that has ended.
 fn completion(index: u64, process: u64, recorded: &RecordedOp, dialect: Dialect) -> HistoryEvent<'_> {
     let mut event = invoke(index, process, recorded);
     let Some((time, outcome)) = &recorded.end else { unreachable!("an end has its outcome") };
@@ -227,6 +235,7 @@ fn completion(index: u64, process: u64, recorded: &RecordedOp, dialect: Dialect)
     event
 }
 
+/// The word in an exported event's `error` field for the reason why a request was refused.
 fn error_keyword(refusal: Refusal) -> &'static str {
     match refusal {
         Refusal::NotLeader { .. } => "not-leader",

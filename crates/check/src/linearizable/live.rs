@@ -13,7 +13,7 @@ use crate::search::{SearchInput, SearchOp, SearchResult, search};
 use crate::setup::{Setup, search_op};
 use crate::verdict::{Undecided, Verdict, Violation};
 
-/// The incremental checker. A clone shares its data, so that every checkpoint can keep one.
+/// Checks a history for linearizability event by event. A clone shares its data, so that every checkpoint can keep one.
 #[derive(Clone, Debug)]
 pub struct LiveLinearizability {
     setup: Arc<Setup>,
@@ -29,7 +29,7 @@ pub struct LiveLinearizability {
     is_out_of_budget: bool,
 }
 
-/// The operations on one key.
+/// The operations on one key, with a linearization of them so far.
 #[derive(Clone, Debug)]
 struct KeyLinearization {
     initial: Datum,
@@ -156,7 +156,7 @@ impl KeyLinearization {
         later.any(|placed| placed.op == index)
     }
 
-    /// Inserts an operation that succeeded, if that is possible without a search.
+    /// Inserts the key's successful operation number `index` into the linearization. False if that needs a full search.
     fn try_insert(&mut self, index: usize, setup: &Setup) -> bool {
         let op = &self.ops[index];
         let action = setup.model.canonical_action(&op.ask, op.response());
@@ -185,6 +185,7 @@ impl KeyLinearization {
         false
     }
 
+    /// Searches from scratch for a linearization of the key's operations within the first `events` events.
     fn search(&self, setup: &Setup, events: usize) -> SearchResult {
         let ops = self.ops.iter().enumerate().filter_map(|(id, op)| {
             let op = search_op(op, setup.model, events)?;

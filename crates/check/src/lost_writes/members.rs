@@ -7,7 +7,8 @@ use crate::observed::{Datum, ObservedOp, OpRequest};
 use crate::verdict::Undecided;
 
 impl KeyHistory<'_> {
-    /// Whether an operation that replaces the whole value, or one that `undoes` accepts, may have come after this one.
+    /// Whether `op`'s effect may have been legitimately undone: by an operation that may have come later and that
+    /// either replaces the whole value or satisfies the predicate `undoes`.
     fn may_be_undone(&self, op: &ObservedOp, undoes: impl Fn(&OpRequest) -> bool) -> bool {
         self.ops.iter().any(|other| {
             let replaces = self.written_value(other).is_some() || undoes(&other.ask);
@@ -34,7 +35,8 @@ impl KeyHistory<'_> {
         lost
     }
 
-    /// Acknowledged inclusions whose member no final value has, and exclusions whose member every final value still has.
+    /// The lost updates of a set: acknowledged insertions whose member no final value has, and removals whose member
+    /// every final value still has.
     pub(super) fn lost_members(&self) -> Vec<usize> {
         let is_lost = |at: &usize| {
             let op = self.ops[*at];
@@ -104,6 +106,7 @@ impl KeyHistory<'_> {
     }
 }
 
+/// Whether `value` is a list that contains `member`.
 fn has_member(value: &Datum, member: &Datum) -> bool {
     matches!(value, Datum::List(list) if list.contains(member))
 }

@@ -3,7 +3,7 @@
 use super::{Completion, Datum, ObservedOp, OpRequest, OpResponse};
 
 impl OpRequest {
-    /// Whether it is a register operation.
+    /// Whether it is a register operation: a read, write, compare-and-set or delete.
     pub(crate) fn is_register_op(&self) -> bool {
         matches!(self, Self::Read | Self::Write(_) | Self::CompareAndSet { .. } | Self::Delete)
     }

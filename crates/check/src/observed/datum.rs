@@ -44,7 +44,8 @@ impl Datum {
         }
     }
 
-    /// The result of a read in a system that may return siblings.
+    /// Packs the values that a read returned into one datum: `Nil` for none, the value itself for one, and a map that
+    /// lists them as siblings for several concurrent ones.
     #[must_use]
     pub fn siblings(values: &[Value]) -> Self {
         match values {
@@ -67,11 +68,12 @@ impl Datum {
     }
 }
 
-/// The JSON name for siblings.
+/// The JSON key under which a read's concurrent values (siblings) are listed.
 const SIBLINGS: &str = "siblings";
 /// The JSON name for raw bytes, which are written as hexadecimal digits.
 const HEX: &str = "hex";
 
+/// Raw bytes as the map `{"hex": "00ff"}`.
 fn hexadecimal(bytes: &[u8]) -> Datum {
     let digits: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
     Datum::Map(Arc::new([(HEX.into(), Datum::Text(digits.into()))]))

@@ -15,7 +15,7 @@ use thiserror::Error;
 use super::{Completion, Datum, Observed, OpRequest, OpResponse};
 use crate::Model;
 
-/// How to interpret a history where tools differ.
+/// Which tool's conventions to follow when reading a history file: they differ on `null` and on failed operations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum HistoryDialect {
     /// As Knossos reads Jepsen's output: a `fail` had no effect, whatever the operation; a read that returned `null` may have
@@ -100,7 +100,7 @@ pub enum BadLine {
     },
 }
 
-/// Builds a history from lines.
+/// Builds a history from the lines of a Jepsen-style file, pairing each completion with its invocation.
 #[derive(Clone, Debug)]
 pub struct LineReader {
     model: Model,
@@ -152,6 +152,8 @@ impl LineReader {
         }
     }
 
+    /// Adds the invocation on line `number` of the file. Fails if it is malformed or its process has a pending
+    /// operation.
     fn add_invocation(&mut self, number: usize, line: EventLine) -> Result<(), BadLine> {
         let process = line.process;
         if let Some(open) = self.pending.get(&process) {
@@ -168,7 +170,7 @@ impl LineReader {
         Ok(())
     }
 
-    /// A session is a client if the lines name clients, otherwise a process.
+    /// The session number for a line, allocated on first use: by client if the line names one, otherwise by process.
     fn session(&mut self, process: &Datum, client: Datum) -> u64 {
         let name = match client {
             Datum::Nil => (false, process.clone()),
@@ -178,6 +180,7 @@ impl LineReader {
         *self.sessions.entry(name).or_insert(next)
     }
 
+    /// Ends a process's pending operation with the completion on line `number`. Fails if the two don't match.
     fn add_completion(&mut self, number: usize, line: &EventLine) -> Result<(), BadLine> {
         let process = &line.process;
         let Some(open) = self.pending.get(process) else {
@@ -204,6 +207,7 @@ impl LineReader {
         Ok(())
     }
 
+    /// Interprets a completion line for the request `ask`, whose operation name in the file is `f`.
     fn parse_completion(&self, ask: &OpRequest, f: &str, line: &EventLine) -> Result<Completion, BadLine> {
         let is_cas = matches!(ask, OpRequest::CompareAndSet { .. });
         let is_mismatch = match line.kind {
@@ -225,6 +229,8 @@ impl LineReader {
         }
     }
 
+    /// The result of a successful read. In Jepsen's dialect, `null` means an unknown value unless the line says
+    /// `absent`.
     fn read_response(&self, line: &EventLine) -> OpResponse {
         let is_unsaid = line.value == Datum::Nil && !line.absent && self.dialect == HistoryDialect::Jepsen;
         if is_unsaid { OpResponse::Unsaid } else { OpResponse::Value(line.value.clone()) }

@@ -40,7 +40,8 @@ pub struct ReadFreshness {
     pub is_alone: bool,
 }
 
-/// Checks the registers of a history event by event. A clone shares its data, so that every checkpoint can keep one.
+/// Checks event by event whether a history's keys are safe and regular registers, and how stale each read is. A clone
+/// shares its data, so that every checkpoint can keep one.
 #[derive(Clone, Debug)]
 pub struct LiveRegisters {
     setup: Arc<Setup>,
@@ -53,7 +54,7 @@ pub struct LiveRegisters {
     events: usize,
 }
 
-/// The operations on one key.
+/// The register checker's state for one key: its writes, its completed reads and its first violations.
 #[derive(Clone, Debug)]
 struct RegisterState {
     initial: Datum,
@@ -82,7 +83,7 @@ struct Ack {
     latest: usize,
 }
 
-/// The writes of one value.
+/// The invocations and acknowledgements of all writes of one value to one key.
 #[derive(Clone, Debug, Default)]
 struct ValueWrites {
     /// The invocation events of those that have not failed.
@@ -176,6 +177,8 @@ impl LiveRegisters {
         }
     }
 
+    /// Feeds event number `event` of a history to the checker: the invocation of operation `op` or, if `is_end`, its
+    /// end.
     fn replay_event(&mut self, observed: &Observed, event: usize, op: usize, is_end: bool) {
         let seen = &observed.ops()[op];
         match &seen.end {
@@ -233,6 +236,7 @@ impl RegisterState {
         }
     }
 
+    /// Records the invocation of the request `ask` at this event: a write is now in progress.
     fn begin(&mut self, ask: &OpRequest, event: usize) {
         self.has_other_ops |= !ask.is_register_op();
         if let Some(value) = ask.value_after() {
@@ -241,6 +245,7 @@ impl RegisterState {
         }
     }
 
+    /// Records the end of operation `number` at this event: acknowledges or retracts a write, and checks a read.
     fn end(&mut self, number: usize, op: &ObservedOp, event: usize) {
         if let Some(value) = op.ask.value_after() {
             if op.written().is_none() {

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use netsplit_sim::base::SharedVec;
 
-/// The block size: each full block has its minimum on the next level.
+/// How many numbers form a block in `RangeCounter`'s tree: each full block has its minimum on the next level.
 const BLOCK: usize = 16;
 
 /// A sequence of numbers with a tree of block minima, for counting the numbers in a range that are below a bound. A

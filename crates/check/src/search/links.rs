@@ -1,6 +1,7 @@
 //! Linked rings whose members are removed and put back in reverse order (Knuth's dancing links).
 
-/// Several rings of numbered members. Each ring has a head, which is not a member.
+/// Circular doubly linked lists (rings) of numbered members, with constant-time removal and undo, as in Knuth's dancing
+/// links. Each ring has a head, which is not a member.
 #[derive(Clone, Debug)]
 pub(super) struct DancingLinks {
     next: Vec<u32>,
@@ -10,7 +11,7 @@ pub(super) struct DancingLinks {
 }
 
 impl DancingLinks {
-    /// Builds one ring for each order. The members' numbers are below `members`.
+    /// Builds one ring for each list in `orders`, in that list's order. The members' numbers are below `members`.
     pub(super) fn new(members: usize, orders: &[Vec<u32>]) -> Self {
         let total = members + orders.len();
         let mut rings = Self { next: vec![0; total], previous: vec![0; total], members: members as u32 };
@@ -26,11 +27,13 @@ impl DancingLinks {
         rings
     }
 
+    /// Makes `second` the successor of `first` in a ring.
     fn link(&mut self, first: u32, second: u32) {
         self.next[first as usize] = second;
         self.previous[second as usize] = first;
     }
 
+    /// The index of a ring's sentinel head.
     fn head(&self, ring: usize) -> u32 {
         self.members + ring as u32
     }
@@ -40,6 +43,7 @@ impl DancingLinks {
         self.after(self.head(ring))
     }
 
+    /// The next member in the same ring; `None` at the ring's end.
     pub(super) fn after(&self, member: u32) -> Option<u32> {
         let next = self.next[member as usize];
         (next < self.members).then_some(next)

@@ -56,15 +56,16 @@ impl PairTable {
     }
 }
 
-/// The two numbers are never both `u32::MAX`: that would be the key of a free slot.
+/// Packs two numbers into one hash key. They are never both `u32::MAX`: that would be the key of a free slot.
 fn pack_pair(first: u32, second: u32) -> u64 {
     (u64::from(first) << 32) | u64::from(second)
 }
 
-/// The configurations that have been visited.
+/// The states (configurations) that the linearization search has visited.
 ///
-/// A configuration is a key (the mandatory operations done, and the state) and the set of optional operations used so far.
-/// One that used more than another with the same key can do nothing that the other cannot. So only minimal sets matter.
+/// A configuration is a key (the completed operations ordered so far, and the objects' values) and the set of optional
+/// operations, those with an unknown outcome, used so far. One that used more than another with the same key can do
+/// nothing that the other cannot. So only minimal sets matter.
 #[derive(Clone, Debug)]
 pub(super) struct Memo {
     /// Indexes in `entries`, plus one; 0 marks a free slot.
@@ -78,6 +79,7 @@ pub(super) struct Memo {
     set_words: Vec<u64>,
 }
 
+/// One key in the table of visited search states: its hash, where it is stored, and its sets of optional operations.
 #[derive(Clone, Debug)]
 struct MemoEntry {
     hash: u64,
@@ -93,7 +95,8 @@ impl Memo {
         Self { slots: vec![0; 64], entries: Vec::new(), words: Vec::new(), sets: Vec::new(), set_words: Vec::new() }
     }
 
-    /// Adds a configuration. Returns false if an earlier one with the same key used a subset of its optional operations.
+    /// Records a visited search state: its `key`, and the bit set of operations with an unknown outcome that it `used`.
+    /// Returns false if an earlier one with the same key used a subset of them.
     pub(super) fn insert(&mut self, key: &[u64], used: &[u64]) -> bool {
         if self.entries.len() * 2 >= self.slots.len() {
             self.grow();
@@ -135,6 +138,7 @@ impl Memo {
         at
     }
 
+    /// Doubles the hash table and reinserts all entries.
     fn grow(&mut self) {
         let mask = self.slots.len() * 2 - 1;
         self.slots = vec![0; mask + 1];

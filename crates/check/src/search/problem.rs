@@ -7,7 +7,7 @@ use super::states::{ComparedValues, StateTable};
 use crate::model::{ModelOp, is_prefix};
 use crate::observed::{Datum, OpRequest};
 
-/// The input of a search.
+/// The input of the search for a valid order: the operations, and the objects' initial values.
 #[derive(Clone, Debug)]
 pub(crate) struct SearchInput {
     pub(crate) ops: Vec<SearchOp>,
@@ -18,7 +18,7 @@ pub(crate) struct SearchInput {
     pub(crate) initial: Vec<Datum>,
 }
 
-/// One operation in the input of a search.
+/// One operation in the input of the search for a valid order.
 #[derive(Clone, Debug)]
 pub(crate) struct SearchOp {
     /// The caller's number for it.
@@ -34,7 +34,8 @@ pub(crate) struct SearchOp {
     pub(crate) returned: Option<u32>,
 }
 
-/// A prepared operation. Mandatory ones come first, by lane and then by end.
+/// An operation preprocessed for the linearization search. The mandatory (completed) ones are sorted first, by lane and
+/// then by end.
 #[derive(Clone, Debug)]
 pub(super) struct PreparedOp {
     /// The caller's number for the operation.
@@ -57,10 +58,10 @@ pub(super) struct PreparedOp {
     pub(super) after: Option<u32>,
 }
 
-/// The completion event of an optional operation: later than every real event.
+/// The completion event of an operation with an unknown outcome: later than every real event.
 pub(super) const NEVER: u32 = u32::MAX;
 
-/// There is no lookahead if the product of operations and of one object's writes exceeds this.
+/// The search skips lookahead pruning if the number of operations times that of one object's writes exceeds this.
 const LOOKAHEAD_MAX: usize = 4_000_000;
 
 /// A search's input, preprocessed: sorted operations, interned states, and the tables for lookahead pruning.
@@ -96,7 +97,8 @@ impl Problem {
         problem
     }
 
-    /// Uses equal optional operations in the order of their invocations: the earlier one is possible whenever the later one is.
+    /// Breaks symmetry: equal operations with an unknown outcome must be used in invocation order, since the earlier
+    /// one is possible whenever the later one is.
     fn chain_equal_ops(&mut self) {
         let mut last: BTreeMap<(usize, usize, u32), u32> = BTreeMap::new();
         for at in self.mandatory..self.ops.len() {
@@ -157,6 +159,7 @@ fn compared_values(task: &SearchInput) -> Vec<ComparedValues> {
     all
 }
 
+/// Converts an operation to the search's compact form, interning its request and response in `states`.
 fn prepare_op(task: &SearchOp, states: &mut StateTable) -> PreparedOp {
     PreparedOp {
         id: task.id,

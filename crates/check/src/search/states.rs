@@ -6,7 +6,7 @@ use super::memo::PairTable;
 use crate::model::{ModelOp, is_prefix};
 use crate::observed::{Datum, OpRequest};
 
-/// The result of a step that is impossible.
+/// The marker in the transition cache for an operation that is impossible in a state.
 const IMPOSSIBLE: u32 = u32::MAX;
 /// The state number shared by all texts that no operation can tell apart.
 const UNOBSERVED_TEXT: u32 = 0;
@@ -33,7 +33,8 @@ pub(super) struct StateTable {
     compared: Vec<ComparedValues>,
 }
 
-/// The values with which an object's operations compare its state.
+/// The values that an object's reads returned or its compare-and-sets expect. The search need not tell other states
+/// apart.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ComparedValues {
     /// Sorted.
@@ -55,7 +56,7 @@ impl ComparedValues {
 }
 
 impl StateTable {
-    /// For objects that are compared with these values.
+    /// An empty table. `compared` has, for each object, the values that its operations read or expect.
     pub(super) fn new(mut compared: Vec<ComparedValues>) -> Self {
         for object in &mut compared {
             netsplit_sim::base::sort(&mut object.values);
@@ -71,7 +72,7 @@ impl StateTable {
         }
     }
 
-    /// The number of an object's state, which is new if the state is.
+    /// Interns a value of an object and returns its number. Values that no operation can tell apart share one.
     pub(super) fn intern_state(&mut self, object: usize, value: &Datum) -> u32 {
         if !self.compared[object].is_observable(value) {
             return match value {
@@ -89,7 +90,7 @@ impl StateTable {
         number
     }
 
-    /// The number of an action on an object, which is new if the action is.
+    /// Interns an operation on an object, with its response, and returns its number.
     pub(super) fn intern_action(&mut self, object: usize, action: ModelOp) -> u32 {
         let next = self.actions.len() as u32;
         let entry = (object, action);
@@ -115,6 +116,7 @@ impl StateTable {
         (next != IMPOSSIBLE).then_some(next)
     }
 
+    /// Computes the interned state after an action, bypassing the cache; `None` if the action is impossible there.
     fn compute(&mut self, state: u32, action: u32) -> Option<u32> {
         let (object, action) = &self.actions[action as usize];
         let object = *object;
@@ -125,7 +127,8 @@ impl StateTable {
         Some(self.intern_state(object, &next))
     }
 
-    /// The step from a state that equals none of the values with which operations compare it.
+    /// Applies an action to a placeholder state, which stands for values that no operation reads or expects; `None` if
+    /// it is impossible there.
     fn step_unobserved(&mut self, state: u32, object: usize, action: &ModelOp) -> Option<u32> {
         match &action.request {
             OpRequest::Write(value) => Some(self.intern_state(object, value)),

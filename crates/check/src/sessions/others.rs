@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use super::SessionFindings;
 use super::registers::{KeyId, Registers, SessionRead, ValueSource};
 
-/// A reader that has seen a write has also seen those that its session had completed before it.
+/// Checks monotonic writes: a reader that has seen a write has also seen those that the writer's session had completed
+/// before it.
 pub(super) fn monotonic_writes(registers: &Registers<'_>, report: &mut SessionFindings) {
     for session in registers.sessions.values() {
         let mut known = KnownWrites::default();
@@ -25,7 +26,7 @@ pub(super) fn monotonic_writes(registers: &Registers<'_>, report: &mut SessionFi
     }
 }
 
-/// What a reader knows from the writes that it has seen.
+/// For the monotonic writes check: the latest write of each session that one reader has seen.
 #[derive(Default)]
 struct KnownWrites {
     /// Each session's write that was invoked last among those seen, with the read that showed it.
@@ -50,6 +51,7 @@ impl WitnessedWrite {
     }
 }
 
+/// Stores `witnessed` under `key`, unless the write already there was invoked no earlier.
 fn keep_latest<K: Ord>(map: &mut BTreeMap<K, WitnessedWrite>, key: K, witnessed: WitnessedWrite) {
     let latest = map.entry(key).or_insert(witnessed);
     if latest.call < witnessed.call {
@@ -58,6 +60,7 @@ fn keep_latest<K: Ord>(map: &mut BTreeMap<K, WitnessedWrite>, key: K, witnessed:
 }
 
 impl KnownWrites {
+    /// Records that `read` returned the value of operation `write`.
     fn learn(&mut self, registers: &Registers<'_>, read: &SessionRead, write: usize) {
         let op = registers.op(write);
         let witnessed = WitnessedWrite { call: op.invoked, write, read: read.op };
@@ -65,7 +68,8 @@ impl KnownWrites {
         keep_latest(&mut self.latest_of_key, (op.session, read.key), witnessed);
     }
 
-    /// What contradicts a read; `None` if any of its values has a source without a contradiction.
+    /// The operations that prove a read returned an overwritten value; `None` if any of its values has a source that
+    /// isn't known to be overwritten.
     fn contradiction(&self, registers: &Registers<'_>, read: &SessionRead) -> Option<Vec<usize>> {
         let mut first = None;
         for value in &read.values {
@@ -88,7 +92,8 @@ impl KnownWrites {
         })
     }
 
-    /// A known write of the same session and key that began after this one was acknowledged.
+    /// Evidence that operation `write` was overwritten: a known write of the same session and key that began after it
+    /// was acknowledged.
     fn overwriter_of(&self, registers: &Registers<'_>, key: KeyId, write: usize) -> Option<Vec<usize>> {
         let op = registers.op(write);
         let returned = op.returned()?;
@@ -104,7 +109,8 @@ impl KnownWrites {
     }
 }
 
-/// A reader that has seen a write has also seen what its session had read before it.
+/// Checks writes-follow-reads: a reader that has seen a write has also seen what the writer's session had read before
+/// it.
 pub(super) fn writes_follow_reads(registers: &Registers<'_>, report: &mut SessionFindings) {
     let pasts = seen_writes_by_session(registers);
     for session in registers.sessions.values() {
@@ -132,6 +138,7 @@ struct SeenWrites {
     first: BTreeMap<usize, usize>,
 }
 
+/// For each session, the writes that it has certainly seen: those that alone can explain one of its reads.
 fn seen_writes_by_session(registers: &Registers<'_>) -> BTreeMap<u64, SeenWrites> {
     let mut pasts: BTreeMap<u64, SeenWrites> = BTreeMap::new();
     for (&name, session) in &registers.sessions {
@@ -146,7 +153,8 @@ fn seen_writes_by_session(registers: &Registers<'_>) -> BTreeMap<u64, SeenWrites
     pasts
 }
 
-/// What a reader knows from the writes that it has seen, and from what their sessions had seen before them.
+/// For the writes-follow-reads check: the writes that one reader has seen, and those that their sessions had seen
+/// before them.
 #[derive(Default)]
 struct KnownReads {
     /// For each key and session, the known write that was invoked last.
@@ -158,6 +166,8 @@ struct KnownReads {
 }
 
 impl KnownReads {
+    /// Records that `read` saw `write`, and with it everything that the writer had read before. `pasts` has the writes
+    /// that each session has seen.
     fn learn(
         &mut self,
         registers: &Registers<'_>,
@@ -179,7 +189,8 @@ impl KnownReads {
         }
     }
 
-    /// What contradicts a read; `None` if any of its values has a source without a contradiction.
+    /// The operations that prove a read returned an overwritten value; `None` if any of its values has a source that
+    /// isn't known to be overwritten.
     fn contradiction(
         &self,
         registers: &Registers<'_>,
@@ -199,7 +210,7 @@ impl KnownReads {
         first
     }
 
-    /// A known write of the key whose session had seen this one before.
+    /// A write of the key, known to the reader, whose session had seen `write` before and so overwrote it.
     fn overwriter_of(&self, pasts: &BTreeMap<u64, SeenWrites>, key: KeyId, write: usize) -> Option<WitnessedWrite> {
         let of_key = self.latest.range((key, 0)..=(key, u64::MAX));
         of_key.map(|((_, session), witnessed)| (session, *witnessed)).find_map(|(session, witnessed)| {

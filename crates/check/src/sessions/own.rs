@@ -7,8 +7,8 @@ use super::SessionFindings;
 use super::registers::{KeyId, Registers, SessionRead};
 use crate::observed::Datum;
 
-/// After an acknowledged write, the reads of its session return this write, one of another session, or one that the session
-/// itself made later or at the same time.
+/// Checks read-your-writes: after an acknowledged write, the reads of its session return this write, one of another
+/// session, or one that the session itself made later or at the same time.
 pub(super) fn read_your_writes(registers: &Registers<'_>, report: &mut SessionFindings) {
     for (&name, session) in &registers.sessions {
         for read in &session.reads {
@@ -31,7 +31,8 @@ pub(super) fn read_your_writes(registers: &Registers<'_>, report: &mut SessionFi
     }
 }
 
-/// Whether a read may return this write, if its session's latest write before the read began at `latest_call`.
+/// Whether read-your-writes lets `read` return `write`, given that the session's latest acknowledged write before the
+/// read was invoked at event `latest_call`.
 fn is_possible(registers: &Registers<'_>, session: u64, read: &SessionRead, latest_call: usize, write: usize) -> bool {
     let writer = registers.op(write);
     if writer.session != session {
@@ -42,7 +43,8 @@ fn is_possible(registers: &Registers<'_>, session: u64, read: &SessionRead, late
     writer.invoked < read.returned && !is_replaced
 }
 
-/// A session's view of a key only moves forward: whenever a value newly appears, there must be one more write of it.
+/// Checks monotonic reads: a session's view of a key only moves forward, so whenever a value newly appears, there must
+/// be one more write of it.
 pub(super) fn monotonic_reads(registers: &Registers<'_>, report: &mut SessionFindings) {
     for (&name, session) in &registers.sessions {
         let mut by_key: BTreeMap<KeyId, Vec<&SessionRead>> = BTreeMap::new();
@@ -95,13 +97,15 @@ struct UnusedWrites {
 }
 
 impl UnusedWrites {
+    /// Collects all writes of the value that `read` returned, split into the session's own and those of others.
     fn new(registers: &Registers<'_>, session: u64, read: &SessionRead) -> Self {
         let writers = registers.writers(read.key, &read.values[0]).iter().map(|&op| registers.op(op));
         let (own, others): (Vec<_>, Vec<_>) = writers.partition(|op| op.session == session);
         Self { others: others.len(), own: own.iter().rev().map(|op| op.invoked).collect(), last_read: None }
     }
 
-    /// Assigns a write to a read, preferably one of the session's own: those of others can explain later reads as well.
+    /// Uses up one write to explain `read`; false if none is left. Prefers the session's own: those of others can
+    /// explain later reads as well.
     fn take(&mut self, read: &SessionRead) -> bool {
         if self.own.last().is_some_and(|&invoked| invoked < read.returned) {
             self.own.pop();

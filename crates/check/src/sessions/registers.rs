@@ -54,6 +54,7 @@ impl AckedWrites {
         self.ends.push((returned, call, op));
     }
 
+    /// Sorts the writes by completion and computes the running latest invocation, as `latest_before` needs.
     fn finish(&mut self) {
         netsplit_sim::base::sort(&mut self.ends);
         let mut latest = (0, 0);
@@ -80,6 +81,7 @@ pub(super) enum ValueSource {
 }
 
 impl<'o> Registers<'o> {
+    /// Indexes a history's reads and writes by session and by value. Skips keys with non-register operations.
     pub(super) fn new(observed: &'o Observed, setup: &Setup) -> Self {
         let mut keys: BTreeMap<Option<&Arc<str>>, bool> = BTreeMap::new();
         for op in observed.ops() {
@@ -111,6 +113,7 @@ impl<'o> Registers<'o> {
         registers
     }
 
+    /// Adds the history's operation number `at` to its session's reads and writes, and to the writers of its value.
     fn add_op(&mut self, at: usize, op: &ObservedOp, key: KeyId) {
         let session = self.sessions.entry(op.session).or_default();
         if let (Some(value), Some(returned)) = (op.value_read(), op.returned()) {
@@ -132,6 +135,7 @@ impl<'o> Registers<'o> {
         self.writers.get(&(key, value.clone())).map_or(&[], Vec::as_slice)
     }
 
+    /// Whether `value` is the key's initial value.
     pub(super) fn is_initial(&self, key: KeyId, value: &Datum) -> bool {
         self.initial[key] == *value
     }
@@ -154,6 +158,7 @@ impl<'o> Registers<'o> {
         }
     }
 
+    /// The operation with this index in the history.
     pub(super) fn op(&self, at: usize) -> &'o ObservedOp {
         &self.observed.ops()[at]
     }

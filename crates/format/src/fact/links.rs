@@ -1,4 +1,4 @@
-//! Facts about links: which nodes and clients can reach each other.
+//! Predicates about links: which nodes and clients can reach each other.
 
 use netsplit_session::lesson::Fact;
 use netsplit_sim::base::NodeId;
@@ -12,6 +12,7 @@ use crate::schema_model::{SchemaBuilder, SchemaType};
 /// The most sides of a partition: one for each node that a cluster may start with.
 const SIDES_MAX: usize = 9;
 
+/// Registers the predicate keys about connectivity: `sides`, `side_sizes`, `cut` and `isolated`.
 pub(super) fn add_link_facts(choice: &mut KeyChoice<'_, '_, '_, RawPredicate>) {
     let doc = "The nodes are split into exactly these sides: everybody on a side reaches the others on it both ways, and \
                nothing passes between sides. Every node is on one; clients do not count.";
@@ -23,7 +24,7 @@ pub(super) fn add_link_facts(choice: &mut KeyChoice<'_, '_, '_, RawPredicate>) {
     choice.case("isolated", EndpointName, doc, |end| Fact::Isolated(end).into());
 }
 
-/// The nodes on each side. Every node is on one.
+/// Parses the `sides` predicate: the nodes on each side of a network partition. Every node is on exactly one.
 struct SidesKind;
 
 impl FieldKind for SidesKind {
@@ -50,9 +51,10 @@ impl FieldKind for SidesKind {
     }
 }
 
-/// The sizes of the sides.
+/// Parses the `side_sizes` predicate: how many nodes are on each side of a network partition, sorted largest first.
 struct SideSizesKind;
 
+/// The list in the `side_sizes` predicate: the number of nodes on each side of a network partition.
 const SIZES: List<Integer<u8>> = List { of: Integer { min: 1, max: NodeId::MAX }, min: 1, max: SIDES_MAX };
 
 impl FieldKind for SideSizesKind {

@@ -27,8 +27,10 @@ impl FileConfigurable for LeaderlessConfig {
     }
 }
 
+/// The allowed range for the anti-entropy interval and the failure detector's timeout: 1 ms to an hour.
 const TIMER: DurationKind = DurationKind { min: SimDuration::from_millis(1), ..DurationKind::ANY };
 
+/// One entry of `rules`: a key with its own way of resolving conflicting versions.
 const RULE: TableDef<KeyRule> = TableDef {
     name: "rule of a key",
     heading: "`rules`",
@@ -41,6 +43,7 @@ const RULE: TableDef<KeyRule> = TableDef {
     },
 };
 
+/// The `anti_entropy` table: how often and how replicas compare Merkle trees. Gives `None` if it is switched off.
 const ANTI_ENTROPY: TableDef<Option<AntiEntropy>> = TableDef {
     name: "anti-entropy",
     heading: "`anti_entropy`",
@@ -59,6 +62,7 @@ const ANTI_ENTROPY: TableDef<Option<AntiEntropy>> = TableDef {
     },
 };
 
+/// The `detector` table, which selects the failure detector: a timeout, phi accrual, or none.
 const DETECTOR: TableDef<Detector> = TableDef {
     name: "detector",
     heading: "`detector`",

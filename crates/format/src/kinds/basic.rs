@@ -11,7 +11,7 @@ use crate::nearest::help;
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
 
-/// `true` or `false`.
+/// Parses a TOML value that is `true` or `false`.
 #[doc(hidden)]
 pub struct Flag;
 
@@ -143,6 +143,7 @@ impl Percent {
     /// A probability: 100% at most.
     pub(crate) const CHANCE: Self = Self { max_ppm: 1_000_000 };
 
+    /// Reports why `text`, at `span` in the file, is not a valid percentage.
     fn report_error(&self, span: Range<usize>, text: &str, why: DecimalError, reader: &mut FileReader) {
         let (text, max) = (FileReader::shorten(text), decimal::format_fixed(self.max_ppm.into(), 10_000));
         match why {

@@ -11,7 +11,7 @@ pub(crate) enum DecimalError {
     TooLarge,
 }
 
-/// More decimal places are too fine for any unit.
+/// The most decimal places that are parsed; more would be too fine for any unit.
 const FRACTION_DIGITS: usize = 12;
 
 /// Parses a decimal as a fixed-point integer: `1.5` with a scale of 1,000 is 1,500.

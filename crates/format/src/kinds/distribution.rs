@@ -13,6 +13,7 @@ use crate::schema_model::{SchemaBuilder, SchemaType};
 #[derive(Clone, Copy)]
 pub(crate) struct Delay;
 
+/// A distribution of durations written as a table with one key, such as `{ uniform = ["1ms", "5ms"] }`.
 const TABLE: TableDef<Distribution> = TableDef {
     name: "distribution table",
     heading: "a distribution",
@@ -20,6 +21,7 @@ const TABLE: TableDef<Distribution> = TableDef {
     form: read_distribution,
 };
 
+/// The table of an exponential distribution of durations: a minimum, and the mean above it.
 const EXPONENTIAL: TableDef<Distribution> = TableDef {
     name: "exponential",
     heading: "`exponential`",
@@ -31,6 +33,7 @@ const EXPONENTIAL: TableDef<Distribution> = TableDef {
     },
 };
 
+/// The table of a log-normal distribution of durations: its median and sigma.
 const LOG_NORMAL: TableDef<Distribution> = TableDef {
     name: "log-normal",
     heading: "`log_normal`",
@@ -43,6 +46,7 @@ const LOG_NORMAL: TableDef<Distribution> = TableDef {
     },
 };
 
+/// The table of a Pareto distribution of durations: its minimum and shape.
 const PARETO: TableDef<Distribution> = TableDef {
     name: "pareto",
     heading: "`pareto`",
@@ -55,6 +59,7 @@ const PARETO: TableDef<Distribution> = TableDef {
     },
 };
 
+/// Reads a distribution of durations from its one key: `constant`, `uniform`, `exponential`, `log_normal` or `pareto`.
 fn read_distribution(form: &mut Form<'_, '_>) -> Option<Distribution> {
     let mut choice = form.choice("a kind of distribution");
     choice.case("constant", DurationKind::ANY, "Always the same length.", Distribution::Constant);

@@ -10,13 +10,18 @@ use crate::keys::{FieldKind, TomlItem};
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
 
-/// The units. One that ends like another comes first: `ms` before `s`.
+/// The time units, each with its length in microseconds. One that ends like another comes first: `ms` before `s`.
 const UNITS: [(&str, u64); 5] = [("us", 1), ("ms", 1_000), ("min", 60_000_000), ("s", 1_000_000), ("h", 3_600_000_000)];
+/// The schema's regular expression for a duration, such as `150ms`.
 const PATTERN: &str = r"^[0-9]+(\.[0-9]+)? *(us|ms|s|min|h)$";
+/// The schema's regular expression for a duration with an optional sign, such as `-300ms`.
 const SIGNED_PATTERN: &str = r"^[+-]?[0-9]+(\.[0-9]+)? *(us|ms|s|min|h)$";
+/// The description of a duration in the schema and the generated documentation.
 const DOC: &str = "A length of time with its unit: `\"200us\"`, `\"1.5ms\"`, `\"2s\"`, `\"10min\"`, `\"1h\"`. No finer than a microsecond.";
+/// What the error message says was expected when a duration is not a string.
 const EXPECTED: &str = "this is a length of time with its unit, such as \"150ms\"";
 
+/// Parses a duration with its unit, such as `1.5ms`, into microseconds.
 fn microseconds(text: &str) -> Result<u64, DecimalError> {
     let unit = UNITS.iter().find_map(|(name, us)| text.strip_suffix(name).map(|number| (number, *us)));
     let (number, us) = unit.ok_or(DecimalError::Malformed)?;
@@ -45,6 +50,7 @@ pub fn duration(text: &str) -> Result<SimDuration, String> {
     })
 }
 
+/// Parses a duration such as `150ms`, or reports what is wrong with it at `span`.
 fn read_duration(text: &str, span: Range<usize>, reader: &mut FileReader) -> Option<SimDuration> {
     let message = match duration(text) {
         Ok(length) => return Some(length),

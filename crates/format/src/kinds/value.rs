@@ -15,15 +15,20 @@ use crate::schema_model::{SchemaBuilder, SchemaType};
 #[derive(Clone, Copy)]
 pub(crate) struct ValueLiteral;
 
+/// The most characters in a text value written in a scenario file.
 const TEXT_MAX: usize = 4_096;
+/// The most elements in a list value written in a scenario file.
 const LIST_MAX: usize = 256;
+/// Parses a text value of a key, which may be empty.
 const TEXT: Text = Text { min: 0, max: TEXT_MAX };
+/// Parses a list value of a key, which may be empty.
 const LIST: List<ListElement> = List { of: ListElement, min: 0, max: LIST_MAX };
 
 /// An element of a list: a value that is not a list.
 #[derive(Clone, Copy)]
 pub(crate) struct ListElement;
 
+/// The table `{ hex = "00ff" }`, which writes a value of raw bytes.
 const HEX: TableDef<Arc<[u8]>> = TableDef {
     name: "raw bytes",
     heading: "a value of raw bytes",
@@ -104,6 +109,7 @@ impl FieldKind for ValueLiteral {
 pub(crate) struct ExpectedValues;
 
 impl ExpectedValues {
+    /// Reads the values that a read is expected to return, from one of the keys `is`, `siblings` and `absent`.
     pub(crate) fn read(form: &mut Form<'_, '_>) -> Option<Vec<Value>> {
         let mut choice = form.choice("what is read");
         choice.case("is", ValueLiteral, "This one value.", |value| vec![value]);

@@ -13,7 +13,7 @@ use crate::nearest::help;
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
 
-/// The contents of the front matter.
+/// The TOML header of a lesson file: its id, title, audience, objectives, sources and scenario.
 pub(super) struct FrontMatter {
     pub(super) id: String,
     pub(super) title: String,
@@ -37,6 +37,7 @@ pub(super) enum ScenarioSpec {
     Inline(Box<Scenario>),
 }
 
+/// The TOML table between the two `+++` lines at the top of a lesson file.
 pub(super) const FRONT_MATTER: TableDef<FrontMatter> = TableDef {
     name: "front matter",
     heading: "the front matter",
@@ -44,6 +45,7 @@ pub(super) const FRONT_MATTER: TableDef<FrontMatter> = TableDef {
     form: front,
 };
 
+/// Reads the keys of a lesson's front matter.
 fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/lessons` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
@@ -98,11 +100,16 @@ fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     })
 }
 
+/// The keywords for the sections of the lesson catalogue.
 const SECTIONS: Keywords<Section> = Keywords { what: "a section", words: &Section::ALL };
+/// The most extra random seeds that a lesson may list for homework.
 const SEEDS_MAX: usize = 200;
+/// The keywords for the lecture topics by which teachers find a lesson.
 const TOPICS: Keywords<Topic> = Keywords { what: "a topic", words: &Topic::ALL };
+/// The keywords for the level of a lesson's audience.
 const LEVELS: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
 
+/// One entry of a lesson's `sources`: a citation's id, title and URL.
 const SOURCE: TableDef<(String, Citation)> = TableDef {
     name: "source",
     heading: "a source",
@@ -140,9 +147,10 @@ impl FieldKind for LessonId {
     }
 }
 
-/// The id of a scenario, such as `"minority-cut"`, or a table with a whole one.
+/// Parses a lesson's `scenario` key: the id of one, such as `"minority-cut"`, or a table with a whole one.
 struct ScenarioSpecKind;
 
+/// The `[scenario]` table: a scenario written directly in a lesson's front matter.
 const INLINE: TableDef<Scenario> = TableDef {
     name: "scenario of a lesson",
     heading: "[scenario]",

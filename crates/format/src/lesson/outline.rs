@@ -12,7 +12,7 @@ use crate::problem::Problem;
 /// The line before and after the front matter.
 const FENCE: &str = "+++";
 
-/// The parts of a file.
+/// A lesson file split into its front matter and its unparsed steps, with any problems in that structure.
 #[derive(Debug, Default)]
 pub(super) struct Outline {
     /// The position of the front matter, which may be empty; `None` if there is none.
@@ -21,7 +21,7 @@ pub(super) struct Outline {
     pub(super) problems: Vec<Problem>,
 }
 
-/// One step, not parsed yet.
+/// One step of a lesson, with its heading and text, before its `toml` block is parsed.
 #[derive(Debug)]
 pub(super) struct RawStep {
     pub(super) heading: Range<usize>,
@@ -34,7 +34,7 @@ pub(super) struct RawStep {
     pub(super) block: Option<Range<usize>>,
 }
 
-/// Splits a file into its parts.
+/// Splits a lesson file into its front matter and its steps.
 pub(super) fn outline(source: &str) -> Outline {
     let mut out = Outline::default();
     let Some(body) = front_matter(source, &mut out) else { return out };
@@ -95,6 +95,8 @@ fn front_matter(source: &str, out: &mut Outline) -> Option<usize> {
     None
 }
 
+/// Reads a `## step-id {kind}` heading and appends a new step. A malformed one is reported, and gives an empty id and
+/// kind.
 fn heading(cursor: &mut MarkdownCursor<'_>, span: Range<usize>, steps: &mut Vec<RawStep>) {
     let mut text = String::new();
     while let Some((event, _)) = cursor.next() {

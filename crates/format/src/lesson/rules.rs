@@ -12,7 +12,8 @@ const WORDS_A_MINUTE: usize = 200;
 /// The most words in the text of a step.
 pub(super) const SAY_MAX: usize = 60;
 
-/// Checks the steps that could be parsed, each with the position of its heading.
+/// Checks that a lesson has the required kinds of steps in a valid order, and that its declared `minutes` suffice. Each
+/// step, and `minutes`, comes with its position in the file.
 pub(super) fn check(
     steps: &[(Range<usize>, LessonStep)],
     minutes: Option<(u8, Range<usize>)>,
@@ -64,6 +65,7 @@ fn estimated_seconds(steps: &[(Range<usize>, LessonStep)]) -> usize {
     (read * 60).div_ceil(WORDS_A_MINUTE) + done
 }
 
+/// How many words a learner reads in a lesson step, for estimating the lesson's duration.
 fn step_words(step: &LessonStep) -> usize {
     let mut count = words(&step.say) + step.kind.question().map_or(0, question_words);
     if let StepKind::Explain { question, model } = &step.kind {

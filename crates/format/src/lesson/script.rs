@@ -27,17 +27,19 @@ use crate::system::SYSTEM_CHANGE;
 const ACTIONS_MAX: usize = 40;
 /// The longest duration in a script.
 const LIMIT_MAX: SimDuration = SimDuration::from_secs(120);
-/// The default limit of a wait.
+/// How long a scripted wait for a condition may last, unless the lesson gives a `limit`.
 const DEFAULT_LIMIT: SimDuration = SimDuration::from_secs(20);
 
+/// The allowed range for a duration in a lesson's script: 1 µs to two minutes.
 const LENGTH: DurationKind = DurationKind { min: SimDuration(1), max: LIMIT_MAX };
 
-/// A list of actions, carried out in order.
+/// A lesson's script: a list of commands and waits, carried out in order.
 pub(super) const SCRIPT: List<TableDef<ScriptAction>> = List { of: ACTION, min: 1, max: ACTIONS_MAX };
 
-/// The claims of a step or of one of its runs.
+/// The `[[claim]]` list of a lesson step or of one of its runs: assertions that must hold while it plays.
 pub(super) const CLAIMS: List<TableDef<Claim>> = List { of: CLAIM, min: 1, max: 20 };
 
+/// One action in a lesson's script: a command, a fixed wait, or a wait until a condition holds.
 const ACTION: TableDef<ScriptAction> = TableDef {
     name: "act",
     heading: "an act",
@@ -72,7 +74,8 @@ const ACTION: TableDef<ScriptAction> = TableDef {
     },
 };
 
-/// Checks that the nodes and clients in a command exist. If the command adds a node, later keys may refer to it.
+/// Turns a command into a script action, if the nodes and clients in it exist. If it adds a node, later keys may refer
+/// to that.
 fn command_action(form: &mut Form<'_, '_>, command: Command) -> Option<ScriptAction> {
     let names = form.reader().map(|reader| (reader.names.nodes, reader.names.clients.len() as u8));
     if let Some(Err(error)) = names.map(|(nodes, clients)| command.check(nodes, clients)) {
@@ -108,7 +111,8 @@ pub(super) fn final_predicate(form: &mut Form<'_, '_>, key: &str, predicate: Pre
     Some(predicate)
 }
 
-/// The condition or time that ends a run.
+/// Reads when a lesson's run stops: once the condition `until` holds, up to a time `limit`, or after the duration
+/// `for`.
 pub(super) fn end_condition(form: &mut Form<'_, '_>) -> Option<WaitUntil> {
     let holds = form.optional("until", PREDICATE, "It is over when this holds.");
     let limit = form.optional("limit", LENGTH, "With `until`: it takes no longer; `\"20s\"` if it is left out.");
@@ -133,6 +137,7 @@ pub(super) fn end_condition(form: &mut Form<'_, '_>) -> Option<WaitUntil> {
     }
 }
 
+/// The `change` table of a lesson step or run: the nodes, settings, data or workload that differ from the scenario.
 pub(super) const CHANGE: TableDef<ScenarioChange> = TableDef {
     name: "change",
     heading: "`change`",
@@ -154,6 +159,7 @@ pub(super) const CHANGE: TableDef<ScenarioChange> = TableDef {
     },
 };
 
+/// The `workload` table in a lesson's `change`: a client, and the operations that it issues automatically.
 const CLIENT_WORKLOAD: TableDef<(ClientId, Workload)> = TableDef {
     name: "busy client",
     heading: "`workload`",
@@ -165,6 +171,7 @@ const CLIENT_WORKLOAD: TableDef<(ClientId, Workload)> = TableDef {
     },
 };
 
+/// A lesson's `[[claim]]` table: a named assertion that is checked over one step, or one of its runs.
 const CLAIM: TableDef<Claim> = TableDef {
     name: "claim of a step",
     heading: "[[claim]]",
@@ -177,7 +184,8 @@ const CLAIM: TableDef<Claim> = TableDef {
     },
 };
 
-/// The state from which the compared runs start.
+/// Reads where the runs that a lesson step compares begin: a moment of the lesson (`from`) and a setup script
+/// (`before`).
 pub(super) fn start(form: &mut Form<'_, '_>) -> Option<ComparisonStart> {
     let doc = "From which moment of the lesson's run: `\"here\"`, `\"start\"`, or where an earlier step was entered.";
     let from = form.with_default("from", OriginKind, doc, Origin::Here);
@@ -185,7 +193,7 @@ pub(super) fn start(form: &mut Form<'_, '_>) -> Option<ComparisonStart> {
     Some(ComparisonStart { from, before })
 }
 
-/// `"here"`, `"start"`, or the id of an earlier step.
+/// Parses the moment of a lesson from which compared runs start: `"here"`, `"start"`, or the id of an earlier step.
 struct OriginKind;
 
 impl FieldKind for OriginKind {
@@ -212,6 +220,8 @@ impl FieldKind for OriginKind {
     }
 }
 
+/// The earlier lesson step `id`, as a starting point for runs. Reports it if it is unknown or the run has restarted
+/// since.
 fn resolve_earlier_step(id: &str, span: Range<usize>, reader: &mut FileReader) -> Option<Origin> {
     let names = &reader.names;
     let found = names.steps.iter().position(|other| other == id);
@@ -230,7 +240,7 @@ fn resolve_earlier_step(id: &str, span: Range<usize>, reader: &mut FileReader) -
     }
 }
 
-/// One of the runs that a step compares.
+/// The table of one of the runs that a lesson step compares: its label, changed settings, script and end.
 pub(super) const VARIANT: TableDef<Variant> = TableDef {
     name: "variant",
     heading: "a run",
@@ -251,7 +261,7 @@ pub(super) const VARIANT: TableDef<Variant> = TableDef {
     },
 };
 
-/// Sets how many nodes later keys may refer to.
+/// Sets how many nodes later keys may refer to. `None` leaves the number unchanged.
 pub(super) fn set_node_count(form: &mut Form<'_, '_>, nodes: Option<u8>) {
     if let (Some(reader), Some(nodes)) = (form.reader(), nodes) {
         reader.names.nodes = nodes.min(NodeId::MAX);

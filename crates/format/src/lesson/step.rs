@@ -16,12 +16,12 @@ use crate::nearest::help;
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
 
-/// The most tools, panels or readings of one step.
+/// The most tools, panels or displayed metrics (readings) that one lesson step may list.
 const CONTROLS_MAX: usize = 3;
-/// The longest time that a goal may take after its solution was carried out.
+/// The longest simulated time that a lesson's goal may take to be reached after its reference solution has run.
 const GOAL_MAX: SimDuration = SimDuration::from_secs(60);
 
-/// The table of a kind of step.
+/// The definition of the `toml` block for one kind of lesson step.
 pub(super) fn table(word: StepKeyword) -> TableDef<LessonStep> {
     let (name, form): (_, fn(&mut Form<'_, '_>) -> Option<LessonStep>) = match word {
         StepKeyword::Predict => ("predict step", predict),
@@ -36,7 +36,8 @@ pub(super) fn table(word: StepKeyword) -> TableDef<LessonStep> {
     TableDef { name, heading: "the step", doc: word.meaning(), form }
 }
 
-/// Reads the keys that all steps share. The caller fills in the kind.
+/// Reads the keys that all lesson steps share, and the list of allowed tools if `takes_tools`. The caller fills in the
+/// kind.
 fn common(form: &mut Form<'_, '_>, takes_tools: bool) -> Option<LessonStep> {
     let title = form.required("title", Text { min: 1, max: 60 }, "Its heading.");
     let doc = "What the picture shows when the step is done, for those who do not see it.";
@@ -52,6 +53,8 @@ fn common(form: &mut Form<'_, '_>, takes_tools: bool) -> Option<LessonStep> {
     Some(LessonStep { id, title: title?, say, view, allow, hints, sources, notes, alt: alt?, setup, kind, claims })
 }
 
+/// Reads `allow`, the controls that the learner may use in a step, and checks that it has the one that `view` points
+/// at.
 fn tools(form: &mut Form<'_, '_>, view: &StepView) -> Vec<Tool> {
     let tools = List { of: ToolKind, min: 0, max: CONTROLS_MAX };
     let allow = form.optional("allow", tools, "What may be used: three at most.").unwrap_or_default();
@@ -61,6 +64,7 @@ fn tools(form: &mut Form<'_, '_>, view: &StepView) -> Vec<Tool> {
     allow
 }
 
+/// Reads what happens before a lesson step is shown: an optional restart, changed settings, and a setup script.
 fn setup(form: &mut Form<'_, '_>) -> StepSetup {
     let start_over = form.with_default("start_over", Flag, "Whether the lesson's run begins anew.", false);
     let change = form.optional("change", CHANGE, "Settings that change from here on.").unwrap_or_default();
@@ -75,18 +79,20 @@ fn setup(form: &mut Form<'_, '_>) -> StepSetup {
     StepSetup { start_over, change, acts }
 }
 
+/// Reads a lesson step's `[[claim]]` entries: assertions that must hold while it plays.
 fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
     let doc = "What holds from its beginning to its end, done as its author would.";
     form.optional("claim", CLAIMS, doc).unwrap_or_default()
 }
 
+/// Reads a `{predict}` lesson step, in which the learner answers a multiple-choice question on what will happen.
 fn predict(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let question = question(form, true)?;
     Some(LessonStep { kind: StepKind::Predict(question?), ..step? })
 }
 
-/// `None` if the question is optional and absent, `Some(None)` if it is invalid.
+/// Reads a lesson step's multiple-choice question. `None` if it is optional and absent, `Some(None)` if it is invalid.
 #[expect(clippy::option_option, reason = "left out and wrong are two things")]
 fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<MultipleChoice>> {
     let is_there = is_required || form.table().is_none_or(|table| table.get("question").is_some());
@@ -109,6 +115,8 @@ fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<Multipl
     Some(text.zip(choices).map(|(text, choices)| MultipleChoice { text, choices }))
 }
 
+/// A `[[choice]]` table: one answer to a multiple-choice question, with its feedback and the condition that makes it
+/// right.
 const CHOICE: TableDef<AnswerChoice> = TableDef {
     name: "choice",
     heading: "[[choice]]",
@@ -124,6 +132,7 @@ const CHOICE: TableDef<AnswerChoice> = TableDef {
     },
 };
 
+/// Reads a `{run}` lesson step, which plays the simulation with an optional script until an end condition.
 fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let script = form.optional("script", SCRIPT, "What is done while the learner watches.").unwrap_or_default();
@@ -132,6 +141,7 @@ fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { claims, kind: StepKind::Run { script, until: until? }, ..step? })
 }
 
+/// Reads an `{observe}` lesson step, which points out the event that decided the outcome and may ask a question.
 fn observe(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let question = question(form, false);
@@ -140,6 +150,7 @@ fn observe(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { kind: StepKind::Observe { question: question.flatten(), deciding: deciding? }, ..step? })
 }
 
+/// The `deciding` table of an `{observe}` lesson step: how to find the trace event that decided the run's outcome.
 const DECIDING_RECORD: TableDef<DecidingRecord> = TableDef {
     name: "deciding",
     heading: "`deciding`",
@@ -156,6 +167,7 @@ const DECIDING_RECORD: TableDef<DecidingRecord> = TableDef {
     },
 };
 
+/// The `dropped` table, which picks a lost message by sender, receiver and reason as the event that decided a run.
 const DROPPED: TableDef<DecidingRecord> = TableDef {
     name: "dropped",
     heading: "`dropped`",
@@ -168,8 +180,10 @@ const DROPPED: TableDef<DecidingRecord> = TableDef {
     },
 };
 
+/// The keywords for why a message was dropped.
 const REASONS: Keywords<DropReason> = Keywords { what: "a reason", words: &DropReason::ALL };
 
+/// Reads an `{explain}` lesson step: an open question, and a model answer.
 fn explain(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let question = form.required("question", Paragraph { words: 40 }, "What is asked.");
@@ -177,6 +191,7 @@ fn explain(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { kind: StepKind::Explain { question: question?, model: model? }, ..step? })
 }
 
+/// Reads a `{goal}` lesson step: a condition that the learner must bring about, with hints and a reference solution.
 fn goal(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let hints = List { of: Paragraph { words: 30 }, min: 3, max: 3 };
@@ -192,6 +207,7 @@ fn goal(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { hints: hints?, claims, kind, ..step? })
 }
 
+/// Reads a `{vary}` lesson step, in which the learner chooses among runs with different settings or scripts.
 fn vary(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let start = start(form);
@@ -200,6 +216,7 @@ fn vary(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { kind: StepKind::Vary { start: start?, options: options? }, ..step? })
 }
 
+/// Reads a `{twin}` lesson step, which plays two runs with one difference side by side.
 fn comparison_step(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, true);
     let start = start(form);
@@ -213,17 +230,23 @@ fn comparison_step(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     Some(LessonStep { kind: StepKind::Twin { start: start?, first: first?, second: second? }, ..step? })
 }
 
+/// Reads an `{explore}` lesson step, in which the learner experiments freely. It has only the shared keys.
 fn explore(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     common(form, false)
 }
 
+/// The keywords for the controls that a lesson step may let the learner use, such as `play`.
 const TOOLS: Keywords<Tool> = Keywords { what: "a tool", words: &Tool::ALL };
+/// The keywords for the panels of the page that a lesson step may open.
 const PANELS: Keywords<Panel> = Keywords { what: "a panel", words: &Panel::ALL };
+/// The keywords for the live metrics (readings) that a lesson step may display.
 const READINGS: Keywords<Reading> = Keywords { what: "a reading", words: &Reading::ALL };
 
-/// At the slowest, messages between continents can be followed; at the fastest, the page can still keep up.
+/// The allowed playback speeds of a lesson step, as simulated time per second. At the slowest, messages between
+/// continents can be followed; at the fastest, the page can still keep up.
 const SPEED: DurationKind = DurationKind { min: SimDuration::from_millis(20), max: SimDuration::from_secs(100) };
 
+/// A lesson step's `view` table: the panels, metrics, perspective, highlights and playback speed to show.
 const VIEW: TableDef<StepView> = TableDef {
     name: "view",
     heading: "`view`",
@@ -246,7 +269,8 @@ const VIEW: TableDef<StepView> = TableDef {
     },
 };
 
-/// A tool. It has a definition of its own, since every kind of step names tools.
+/// Parses the name of a control that a learner may use. It has its own schema definition, since every kind of step
+/// names such tools.
 #[derive(Clone, Copy)]
 struct ToolKind;
 
@@ -263,7 +287,7 @@ impl FieldKind for ToolKind {
     }
 }
 
-/// A node, a client or a link.
+/// Parses what a lesson step highlights in the cluster diagram: a node, a client or a link.
 #[derive(Clone, Copy)]
 struct MarkKind;
 
@@ -284,6 +308,7 @@ impl FieldKind for MarkKind {
     }
 }
 
+/// Parses the name of a node or a client.
 fn read_endpoint(item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Endpoint> {
     EndpointName.read(item, reader)
 }

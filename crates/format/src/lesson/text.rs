@@ -13,7 +13,7 @@ use crate::schema_model::{SchemaBuilder, SchemaType};
 /// The most characters of a text within a `toml` block.
 const CHARS_MAX: usize = 2_000;
 
-/// A cursor over the events of a piece of Markdown.
+/// Walks the parser events of a piece of Markdown, converting them to lesson text and collecting problems.
 pub(super) struct MarkdownCursor<'m> {
     events: Vec<(Event<'m>, Range<usize>)>,
     at: usize,
@@ -25,22 +25,25 @@ pub(super) struct MarkdownCursor<'m> {
 }
 
 impl<'m> MarkdownCursor<'m> {
-    /// A piece of the file that begins at `offset`.
+    /// A cursor over Markdown that begins at byte `offset` of the file.
     pub(super) fn of_file(piece: &'m str, offset: usize) -> Self {
         let events = Parser::new_ext(piece, Options::empty()).into_offset_iter().collect();
         Self { events, at: 0, offset, value_span: None, problems: Vec::new() }
     }
 
+    /// A cursor over the Markdown in a TOML string. All problems are reported at `place`, the string's position.
     fn of_value(piece: &'m str, place: Range<usize>) -> Self {
         Self { value_span: Some(place), ..Self::of_file(piece, 0) }
     }
 
+    /// The next Markdown event, with its byte range shifted by the piece's offset in the file.
     pub(super) fn next(&mut self) -> Option<(Event<'m>, Range<usize>)> {
         let (event, span) = self.events.get(self.at)?.clone();
         self.at += 1;
         Some((event, self.offset + span.start..self.offset + span.end))
     }
 
+    /// Reports a problem at `span` or, if the Markdown is a TOML string, at that whole string.
     pub(super) fn problem(&mut self, span: Range<usize>, message: impl Into<String>) {
         let span = self.value_span.clone().unwrap_or(span);
         self.problems.push(Problem { span, message: message.into(), help: None });
@@ -67,6 +70,7 @@ impl<'m> MarkdownCursor<'m> {
         }
     }
 
+    /// Reads the items of a Markdown list, up to the list's end.
     fn items(&mut self) -> Vec<Vec<TextSpan>> {
         let mut items = Vec::new();
         while let Some((event, span)) = self.next() {
@@ -79,7 +83,7 @@ impl<'m> MarkdownCursor<'m> {
         items
     }
 
-    /// The spans up to the end of a tag.
+    /// Reads runs of plain, bold, italic and code text up to the closing tag `end`.
     fn spans(&mut self, end: TagEnd) -> Vec<TextSpan> {
         let mut spans = Vec::new();
         while let Some((event, span)) = self.next() {
@@ -118,6 +122,7 @@ impl<'m> MarkdownCursor<'m> {
         words
     }
 
+    /// Skips events up to and including the closing tag `end`, allowing for nested tags of the same kind.
     pub(super) fn skip(&mut self, end: TagEnd) {
         let mut depth = 1;
         while depth > 0 {
@@ -131,6 +136,7 @@ impl<'m> MarkdownCursor<'m> {
     }
 }
 
+/// Appends a run of text, merging it with the previous one if both are plain.
 fn push_span(spans: &mut Vec<TextSpan>, span: TextSpan) {
     match (spans.last_mut(), &span) {
         (Some(TextSpan::Plain(text)), TextSpan::Plain(more)) => *text += more,
@@ -138,6 +144,7 @@ fn push_span(spans: &mut Vec<TextSpan>, span: TextSpan) {
     }
 }
 
+/// Names an unsupported Markdown construct, to complete an error such as "a lesson's text has no …".
 fn describe_tag(tag: &Tag<'_>) -> &'static str {
     match tag {
         Tag::Heading { .. } => "headings but `## step-id {kind}`",
@@ -152,7 +159,7 @@ fn describe_tag(tag: &Tag<'_>) -> &'static str {
     }
 }
 
-/// A text of one or several paragraphs.
+/// Parses a TOML string as one or several paragraphs of Markdown, with a word limit.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct Prose {
@@ -216,6 +223,7 @@ impl FieldKind for Paragraph {
     }
 }
 
+/// Reports a problem at `span` if a text's word `count` is 0 or more than `most`.
 pub(super) fn check_words(count: usize, most: usize, span: Range<usize>, reader: &mut FileReader) {
     if count == 0 {
         reader.problem(span, "this text says nothing");

@@ -29,6 +29,8 @@ struct TaskSource<'a, 's> {
 /// A filter on designs: for each listed decision, one of the listed alternatives must be chosen.
 type DesignFilter = Vec<(usize, Vec<usize>)>;
 
+/// Builds a question's decisions, its tasks (operations and follow-ups), and a scenario for every combination of
+/// choices. Reports problems and returns `None` on failure.
 pub(super) fn compile(
     form: &mut Form<'_, '_>,
     operations: Vec<RawTask>,
@@ -69,6 +71,7 @@ pub(super) fn compile(
     Some((decisions, tasks, scenarios))
 }
 
+/// Entry number `at` of the array `list` in a TOML table.
 fn child<'a, 's>(item: &'a TomlItem<'s>, list: &str, at: usize) -> Option<&'a TomlItem<'s>> {
     item.get_ref().get(list)?.get_ref().get(at)
 }
@@ -78,7 +81,8 @@ fn scenario_keys<'s>(item: &TomlItem<'s>) -> DeTable<'s> {
     item.get_ref().get("scenario").and_then(|it| it.get_ref().as_table()).cloned().unwrap_or_default()
 }
 
-/// Builds a task and the runs of all its designs.
+/// Builds a task (an operation or a follow-up question) with a run for each design, that is, each combination of
+/// choices.
 struct TaskBuilder<'a, 's> {
     /// The operation, followed by the follow-up if the task is one.
     entries: Vec<TaskSource<'a, 's>>,
@@ -90,6 +94,8 @@ struct TaskBuilder<'a, 's> {
 }
 
 impl<'a, 's> TaskBuilder<'a, 's> {
+    /// A builder for task number `at` of `all`; `placed` has each task's own decisions. Fails on a duplicate id, or if
+    /// a follow-up names an unknown operation or decision.
     fn new(
         all: &[TaskSource<'a, 's>],
         placed: &[Vec<DecisionSource<'a, 's>>],
@@ -129,6 +135,8 @@ impl<'a, 's> TaskBuilder<'a, 's> {
         })
     }
 
+    /// Turns the ids of alternatives into a filter on designs, grouped by their decision in `among`. Fails on an
+    /// unknown id.
     fn resolve_filter(among: &[DecisionSource<'_, '_>], names: &[String]) -> Result<DesignFilter, String> {
         let mut condition = DesignFilter::new();
         for name in names {
@@ -145,6 +153,7 @@ impl<'a, 's> TaskBuilder<'a, 's> {
         Ok(condition)
     }
 
+    /// Whether a design, given as the alternative picked for each decision, satisfies the filter.
     fn matches_filter(&self, picks: &[usize], condition: &DesignFilter) -> bool {
         let chosen = || self.decisions.iter().zip(picks);
         condition
@@ -220,6 +229,8 @@ impl<'a, 's> TaskBuilder<'a, 's> {
         }))
     }
 
+    /// Builds one design's scenario by merging the TOML of the question, the task and the picked alternatives.
+    /// `Ok(None)` if parse errors were reported.
     fn build_scenario(&self, form: &mut Form<'_, '_>, picks: &[usize]) -> Result<Option<BuiltDesign>, String> {
         let mut merged: Vec<(Option<&TomlItem<'s>>, &DesignChange)> = Vec::new();
         for (placed, pick) in self.decisions.iter().zip(picks) {
@@ -256,9 +267,11 @@ impl<'a, 's> TaskBuilder<'a, 's> {
 /// A design's scenario, its combined changes, and their notes.
 type BuiltDesign = (Scenario, DesignChange, Vec<Vec<TextSpan>>);
 
+/// The most designs (combinations of choices) that one operation or follow-up may have.
 const DESIGNS_MAX: usize = 64;
 
-/// Tables are merged key by key, and clients by their names. Commands are added. Everything else is replaced.
+/// Merges one scenario's TOML into another: tables key by key, and clients by name. Timed commands are appended;
+/// everything else is replaced.
 fn merge<'s>(into: &mut DeTable<'s>, from: DeTable<'s>) {
     let name = |client: &TomlItem<'s>| Some(client.get_ref().get("name")?.get_ref().as_str()?.to_owned());
     for (key, item) in from {
@@ -281,6 +294,7 @@ fn merge<'s>(into: &mut DeTable<'s>, from: DeTable<'s>) {
 }
 
 impl DesignChange {
+    /// Combines two changes, with the settings of `later` taking precedence. The note is dropped.
     fn overridden_by(self, later: &Self) -> Self {
         Self {
             store: later.store.clone().or(self.store),
@@ -293,6 +307,8 @@ impl DesignChange {
         }
     }
 
+    /// Applies a design's choices to a scenario: its database, conflict resolution, compare-and-set, request ids and
+    /// sharding. Fails if the users can't be divided evenly among the clusters.
     fn apply(&self, scenario: &mut Scenario) -> Result<(), String> {
         let apps = if let System::Raft(config) = &scenario.system { config.apps.clone() } else { None };
         scenario.system = self.store.clone().unwrap_or_else(|| scenario.system.clone());

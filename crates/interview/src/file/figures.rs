@@ -7,8 +7,8 @@ use netsplit_format::lesson::text::Paragraph;
 use super::task::ID;
 use crate::{ClarifyingQuestion, Estimate, format_number};
 
-/// Reads the clarifying questions and the estimates, and stores their figures in the reader, so that client pools can
-/// use them as sizes.
+/// Reads the clarifying questions and the estimates, and stores their named numbers in the reader, so that scenarios
+/// can use them as numbers of virtual users.
 pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<ClarifyingQuestion>, Vec<Estimate>) {
     let clarify = form.optional("clarify", List { of: CLARIFY, min: 1, max: 8 }, "What a candidate may ask back.");
     let estimates = form.optional(
@@ -19,6 +19,8 @@ pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<ClarifyingQuestion>,
     (clarify.unwrap_or_default(), estimates.unwrap_or_default())
 }
 
+/// A `[[clarify]]` table: a question that the candidate may ask, the interviewer's answer, and the numbers that it
+/// gives.
 const CLARIFY: TableDef<ClarifyingQuestion> = TableDef {
     name: "clarifying question",
     heading: "[[clarify]]",
@@ -37,6 +39,7 @@ const CLARIFY: TableDef<ClarifyingQuestion> = TableDef {
     },
 };
 
+/// An `[[estimate]]` table: a back-of-the-envelope number for the candidate to work out, with its formula.
 const ESTIMATE: TableDef<Estimate> = TableDef {
     name: "estimate",
     heading: "[[estimate]]",
@@ -54,7 +57,8 @@ const ESTIMATE: TableDef<Estimate> = TableDef {
     },
 };
 
-/// Evaluates an expression of products and quotients. Also returns it with the figures filled in.
+/// Evaluates a product or quotient such as `seats / 3600`, looking up names in `figures`. Also returns it as text, with
+/// the numbers filled in.
 fn evaluate(sum: &str, figures: &[(String, f64)]) -> Result<(f64, String), String> {
     let (mut result, mut how, mut divides) = (1.0, String::new(), false);
     for term in sum.split_inclusive(['*', '/']) {

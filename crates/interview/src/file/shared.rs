@@ -11,9 +11,12 @@ use toml::de::DeTable;
 
 use crate::{BusinessMetric, Card};
 
+/// The length limits for a title or label in an interview question's file.
 pub(crate) const NAME: Text = Text { min: 1, max: 80 };
+/// The length limits for a sentence in an interview question's file.
 pub(crate) const SENTENCE: Text = Text { min: 1, max: 400 };
 
+/// The `words` table: the label shown for each outcome count, such as `twice = "sold twice"`.
 pub(crate) const METRIC_LABELS: TableDef<Vec<(BusinessMetric, String)>> = TableDef {
     name: "words for counts",
     heading: "`words`",
@@ -35,12 +38,14 @@ pub(crate) const METRIC_LABELS: TableDef<Vec<(BusinessMetric, String)>> = TableD
     },
 };
 
+/// Reads the optional bounds on each outcome count, such as `twice = 0`.
 pub(crate) fn read_metric_bounds(form: &mut Form<'_, '_>) -> Vec<(BusinessMetric, Comparison)> {
     let bound =
         |count: BusinessMetric| Some((count, form.optional(count.word(), ComparisonKind, "How many there are.")?));
     BusinessMetric::ALL.into_iter().filter_map(bound).collect()
 }
 
+/// A `[[card]]` table: a flashcard's id, front and back.
 pub(crate) const CARD: TableDef<Card> = TableDef {
     name: "card",
     heading: "[[card]]",
@@ -54,6 +59,7 @@ pub(crate) const CARD: TableDef<Card> = TableDef {
     },
 };
 
+/// A scenario written inside an interview question: the keys of a scenario file but `id`, `title` and `summary`.
 const INLINE_SCENARIO: TableDef<Scenario> = TableDef {
     name: "scenario of a question",
     heading: "[operation.scenario]",
@@ -61,6 +67,8 @@ const INLINE_SCENARIO: TableDef<Scenario> = TableDef {
     form: scenario_body,
 };
 
+/// Parses and validates a scenario inside a question, with its own node and client names. `at` is its position in the
+/// file.
 pub(crate) fn scenario(table: &DeTable<'_>, at: std::ops::Range<usize>, reader: &mut FileReader) -> Option<Scenario> {
     reader.names = FileReader::new(None).names;
     let scenario = INLINE_SCENARIO.read_table(table, at.clone(), reader)?;
@@ -88,6 +96,7 @@ impl FieldKind for PartialScenario {
     }
 }
 
+/// Reports the first flashcard whose id an earlier one already has.
 pub(crate) fn reject_duplicate_cards(form: &mut Form<'_, '_>, all: &[Card]) {
     let is_again = |at: &usize| all[..*at].iter().any(|other| other.id == all[*at].id);
     if let Some(at) = (0..all.len()).find(is_again) {

@@ -15,10 +15,13 @@ use netsplit_sim::protocol::Key;
 use super::shared::{METRIC_LABELS, NAME, PartialScenario, SENTENCE, read_metric_bounds};
 use crate::{Alternative, BusinessMetric, CountingRules, Ending, Price, Service};
 
+/// The length limits for the id of an operation, follow-up, decision, alternative or estimate.
 pub(super) const ID: Text = Text { min: 1, max: 30 };
+/// A list of ids of design alternatives or decisions.
 pub(super) const IDS: List<Text> = List { of: ID, min: 0, max: 12 };
 
-/// How an alternative changes a run, besides the keys of its `scenario`.
+/// How a design alternative changes a run, besides the keys of its `scenario`: the database, conflict resolution and so
+/// on.
 #[derive(Clone, Default)]
 pub(super) struct DesignChange {
     pub(super) store: Option<System>,
@@ -30,7 +33,8 @@ pub(super) struct DesignChange {
     pub(super) note: Option<Vec<TextSpan>>,
 }
 
-/// Reads a change, and returns with it the name and the description of its store.
+/// Reads how a design changes a run, and the name and description of the database that it selects, if any. `scenario`
+/// is the documentation for its `scenario` key.
 fn read_change(form: &mut Form<'_, '_>, scenario: &'static str) -> (DesignChange, Option<(String, String)>) {
     let _ = form.optional("scenario", PartialScenario, scenario);
     let known = form.optional(
@@ -60,9 +64,11 @@ fn read_change(form: &mut Form<'_, '_>, scenario: &'static str) -> (DesignChange
     (DesignChange { store, conflicts, compare_and_set, request_ids, cells, shows_class, note }, about)
 }
 
+/// The documentation for the `scenario` key of a design alternative or combination.
 const MERGED_KEYS_DOC: &str =
     "Keys that are merged into the scenario: tables key by key, clients by name; commands of `at` are added.";
 
+/// One entry of a decision's `alternatives`: an option that the candidate can pick, and how it changes the run.
 const ALTERNATIVE: TableDef<(Alternative, DesignChange)> = TableDef {
     name: "alternative",
     heading: "`alternatives`",
@@ -88,6 +94,7 @@ const ALTERNATIVE: TableDef<(Alternative, DesignChange)> = TableDef {
     },
 };
 
+/// A design decision as parsed: its id, its question, and its alternatives with their changes to the run.
 #[derive(Clone)]
 pub(super) struct RawDecision {
     pub(super) id: String,
@@ -95,6 +102,7 @@ pub(super) struct RawDecision {
     pub(super) alternatives: Vec<(Alternative, DesignChange)>,
 }
 
+/// An `[[operation.decision]]` table: a design question and the alternatives to choose from.
 const DECISION: TableDef<RawDecision> = TableDef {
     name: "decision",
     heading: "[[operation.decision]]",
@@ -108,9 +116,11 @@ const DECISION: TableDef<RawDecision> = TableDef {
     },
 };
 
+/// The documentation for the `with` key, which selects designs by the ids of their alternatives.
 const WITH_KEY_DOC: &str =
     "The designs that it is for: of the alternatives that it names, one in each of their decisions.";
 
+/// An `[[operation.together]]` table: an extra change for the designs that combine certain alternatives.
 const COMBINATION: TableDef<(Vec<String>, DesignChange)> = TableDef {
     name: "combination",
     heading: "[[operation.together]]",
@@ -122,6 +132,7 @@ const COMBINATION: TableDef<(Vec<String>, DesignChange)> = TableDef {
     },
 };
 
+/// An `[[operation.end]]` table: the headline and explanation for runs with certain designs and outcome counts.
 const END: TableDef<(Vec<String>, Ending)> = TableDef {
     name: "end of a run",
     heading: "[[operation.end]]",
@@ -136,6 +147,7 @@ const END: TableDef<(Vec<String>, Ending)> = TableDef {
     },
 };
 
+/// The keywords for the bad outcomes that can be given a price, such as `twice` for a double sale.
 const PRICED_METRICS: Keywords<BusinessMetric> = Keywords {
     what: "a count",
     words: &[
@@ -149,6 +161,7 @@ const PRICED_METRICS: Keywords<BusinessMetric> = Keywords {
     ],
 };
 
+/// One entry of `prices`: what one occurrence of a bad outcome costs, and the source of that figure.
 const PRICE: TableDef<Price> = TableDef {
     name: "price",
     heading: "`prices`",
@@ -178,6 +191,7 @@ pub(super) struct RawTask {
     pub(super) endings: Vec<(Vec<String>, Ending)>,
 }
 
+/// One entry of `services`: a named service and its keys, whose values the page shows over time.
 const SERVICE: TableDef<Service> = TableDef {
     name: "service",
     heading: "`services`",
@@ -189,6 +203,7 @@ const SERVICE: TableDef<Service> = TableDef {
     },
 };
 
+/// The `count` table: which clients are users, and what counts as slow, stale, oversold or lost in a run.
 const COUNTING: TableDef<CountingRules> = TableDef {
     name: "counting",
     heading: "`count`",
@@ -216,6 +231,8 @@ const COUNTING: TableDef<CountingRules> = TableDef {
     },
 };
 
+/// Reads the keys that operations and follow-ups share. `about` is the name and documentation of the key that describes
+/// it.
 fn task(form: &mut Form<'_, '_>, about: (&'static str, &'static str)) -> Option<RawTask> {
     let id = form.required("id", ID, "Its name within the file.");
     let name = form.required("name", Text { min: 1, max: 40 }, "Its name for people.");
@@ -250,6 +267,7 @@ fn task(form: &mut Form<'_, '_>, about: (&'static str, &'static str)) -> Option<
     })
 }
 
+/// An `[[operation]]` table: something that the system does for users, which the candidate has to design.
 pub(super) const OPERATION: TableDef<RawTask> = TableDef {
     name: "operation of a question",
     heading: "[[operation]]",
@@ -257,6 +275,7 @@ pub(super) const OPERATION: TableDef<RawTask> = TableDef {
     form: |form| task(form, ("about", "What happens in its run.")),
 };
 
+/// A follow-up question as parsed, with the unresolved ids of its operation and of the designs that it is asked of.
 #[derive(Clone)]
 pub(super) struct RawFollowUp {
     pub(super) task: RawTask,
@@ -265,6 +284,7 @@ pub(super) struct RawFollowUp {
     pub(super) kept_decisions: Option<Vec<String>>,
 }
 
+/// A `[[follow_up]]` table: a further question that tests an operation's design in another situation.
 pub(super) const FOLLOW_UP: TableDef<RawFollowUp> = TableDef {
     name: "follow-up",
     heading: "[[follow_up]]",

@@ -35,9 +35,11 @@ pub fn tables() -> String {
     extension_tables(guide, &[("scenario of a question", "scenario")])
 }
 
+/// The top-level table of a format 1 interview question.
 const QUESTION: TableDef<QuestionV1> =
     TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
+/// Reads a format 1 interview question, and resolves the references in its follow-ups and model answer.
 fn question(form: &mut Form<'_, '_>) -> Option<QuestionV1> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews` the file is called so too.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
@@ -74,6 +76,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<QuestionV1> {
     })
 }
 
+/// A `[[clarify]]` table: a question that the candidate may ask, and the interviewer's answer.
 const CLARIFY: TableDef<ClarifyingQuestion> = TableDef {
     name: "clarifying question",
     heading: "[[clarify]]",
@@ -86,6 +89,7 @@ const CLARIFY: TableDef<ClarifyingQuestion> = TableDef {
     },
 };
 
+/// An `[[operation]]` table: something that the system does for users, with its scenario and how outcomes are counted.
 const OPERATION: TableDef<OperationV1> = TableDef {
     name: "operation of a question",
     heading: "[[operation]]",
@@ -142,6 +146,7 @@ fn user_indexes(form: &mut Form<'_, '_>, names: Option<Vec<String>>, scenario: O
     names.iter().filter_map(found).collect()
 }
 
+/// An `[[operation.end]]` table: the text shown for runs with certain PACELC choices and outcome counts.
 const END: TableDef<EndingV1> = TableDef {
     name: "end of a run",
     heading: "[[operation.end]]",
@@ -155,6 +160,7 @@ const END: TableDef<EndingV1> = TableDef {
     },
 };
 
+/// The keywords for PACELC's choice during a partition: `refuse` (consistency) or `answer` (availability).
 const WHEN_CUT: Keywords<OnPartition> = Keywords {
     what: "what happens when cut",
     words: &[
@@ -163,12 +169,13 @@ const WHEN_CUT: Keywords<OnPartition> = Keywords {
     ],
 };
 
+/// The keywords for PACELC's choice without a partition: `wait` (consistency) or `fast` (low latency).
 const OTHERWISE: Keywords<Otherwise> = Keywords {
     what: "what happens otherwise",
     words: &[("wait", Otherwise::Wait, "For the copies."), ("fast", Otherwise::BeFast, "The nearest copy answers.")],
 };
 
-/// A claim whose names are not resolved yet.
+/// A statement of the model answer, before the operation and follow-up that it names are looked up.
 struct UnresolvedClaim {
     say: Vec<TextSpan>,
     operation: String,
@@ -178,6 +185,7 @@ struct UnresolvedClaim {
     counts: Vec<(BusinessMetric, Comparison)>,
 }
 
+/// An `[[answer]]` table: a statement of the model answer, with the run and the outcome counts that back it.
 const ANSWER_CLAIM: TableDef<UnresolvedClaim> = TableDef {
     name: "claim of an answer",
     heading: "[[answer]]",
@@ -201,6 +209,7 @@ const ANSWER_CLAIM: TableDef<UnresolvedClaim> = TableDef {
 };
 
 impl UnresolvedClaim {
+    /// Looks up the operation and follow-up that `[[answer]]` entry number `at` names, or reports that they don't fit.
     fn resolve(
         self,
         form: &mut Form<'_, '_>,
@@ -245,13 +254,14 @@ impl FieldKind for InlineScenario {
     }
 }
 
-/// The table `scenario` of an entry as written.
+/// The unparsed `scenario` table of entry number `at` in the array `list`, with its position in the file.
 fn raw_scenario_table<'s>(form: &Form<'_, 's>, list: &str, at: usize) -> Option<(DeTable<'s>, std::ops::Range<usize>)> {
     let entry = form.table()?.get(list)?.get_ref().get(at)?.get_ref().get("scenario")?;
     let DeValue::Table(table) = entry.get_ref() else { return None };
     Some((table.clone(), entry.span()))
 }
 
+/// Resolves each follow-up's operation, and builds its scenario by overriding that operation's keys.
 fn follow_ups(
     form: &mut Form<'_, '_>,
     asked: Vec<Option<UnresolvedFollowUp>>,
@@ -281,6 +291,7 @@ struct UnresolvedFollowUp {
     ends: Vec<EndingV1>,
 }
 
+/// A `[[follow_up]]` table: a further question that reruns an operation with a changed scenario.
 const FOLLOW_UP: TableDef<UnresolvedFollowUp> = TableDef {
     name: "follow-up",
     heading: "[[follow_up]]",

@@ -78,13 +78,17 @@ impl From<&QuestionV1> for Interview {
     }
 }
 
+/// A string as rich text without any styling.
 fn plain_spans(text: &str) -> Vec<TextSpan> {
     vec![TextSpan::Plain(text.to_owned())]
 }
 
+/// PACELC's two choices during a partition, each with its id and label as a design alternative.
 const WHEN_CUT: [(OnPartition, &str); 2] = [(OnPartition::Refuse, "refuse"), (OnPartition::Answer, "answer")];
+/// PACELC's two choices without a partition, each with its id and label as a design alternative.
 const OTHERWISE: [(Otherwise, &str); 2] = [(Otherwise::Wait, "wait"), (Otherwise::BeFast, "be fast")];
 
+/// A format 1 operation's choices as design decisions: the two of PACELC, and conflict resolution if it offers any.
 fn decisions_for(operation: &OperationV1) -> Vec<Decision> {
     let it = |id: &str, label: &str, means: &str| Alternative {
         id: id.to_owned(),
@@ -105,8 +109,8 @@ fn decisions_for(operation: &OperationV1) -> Vec<Decision> {
 type TaskKey = (usize, Option<usize>);
 
 impl QuestionV1 {
-    /// Every design, with its picks. If one side of a partition rejects requests, the conflict resolution rule has no
-    /// effect.
+    /// Every design of an operation or follow-up: the alternative picked for each decision, and the format 1 run. If
+    /// one side of a partition rejects requests, the conflict resolution rule has no effect.
     fn designs(&self, (operation, follow_up): TaskKey) -> Vec<(Vec<usize>, RunIdV1)> {
         let it = &self.operations[operation];
         let mut all = Vec::new();
@@ -121,6 +125,8 @@ impl QuestionV1 {
         all
     }
 
+    /// Converts an operation or follow-up to a format 2 task with these decision indexes, adding its runs to
+    /// `scenarios`.
     fn task(&self, place @ (operation, follow_up): TaskKey, decisions: &[usize], scenarios: &mut Scenarios) -> Task {
         let (it, turns) = (&self.operations[operation], self.designs(place));
         let ending = |end: &super::EndingV1| {

@@ -33,7 +33,8 @@ pub struct CountedRunV1 {
 }
 
 impl QuestionV1 {
-    /// The scenario of a run.
+    /// The scenario for a run: that of its operation or follow-up, configured for the chosen PACELC class and conflict
+    /// resolution rule.
     #[must_use]
     pub fn scenario(&self, turn: RunIdV1) -> Scenario {
         let base = match turn.follow_up {
@@ -63,6 +64,7 @@ impl QuestionV1 {
         CountedRunV1 { scenario, counts, decided }
     }
 
+    /// The rules for counting outcomes in the runs of an operation or, if given, of its follow-up. Both are indexes.
     pub(super) fn counting(&self, operation: usize, follow_up: Option<usize>) -> CountingRules {
         let it = &self.operations[operation];
         let places = follow_up.and_then(|at| self.follow_ups[at].places).or(it.places);
@@ -93,6 +95,7 @@ impl QuestionV1 {
         Some(config.n).filter(|copies| config.sloppy && *copies < world.nodes)
     }
 
+    /// The possible outcome texts of the follow-up with this index or, without one, of the operation.
     pub(super) fn ends(&self, operation: usize, follow_up: Option<usize>) -> &[EndingV1] {
         match follow_up {
             Some(at) => &self.follow_ups[at].ends,

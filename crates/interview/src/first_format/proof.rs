@@ -5,7 +5,8 @@ use netsplit_protocols::leaderless::node::settings::CONFLICTS;
 use super::{QuestionV1, RunIdV1};
 use crate::Proof;
 
-/// Runs everything that a candidate can choose.
+/// Validates a question by simulating every choice: each run must have an outcome text, each text must be reachable,
+/// and the model answer's counts must hold.
 #[must_use]
 pub fn prove(question: &QuestionV1) -> Proof {
     let mut proof = Proof::default();

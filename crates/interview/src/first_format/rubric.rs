@@ -9,9 +9,10 @@ pub struct Criterion {
     pub levels: [&'static str; 3],
 }
 
-/// The names of the levels.
+/// The names of the seniority levels at which interview answers are graded.
 pub const LEVELS: [&str; 3] = ["Mid", "Senior", "Staff"];
 
+/// The grading rubric shared by all format 1 questions: ten skills, each described at three seniority levels.
 pub const RUBRIC: [Criterion; 10] = [
     Criterion {
         line: "Asks before it designs",

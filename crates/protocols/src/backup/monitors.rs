@@ -17,7 +17,7 @@ use self::leases::LeaseMonitor;
 use self::logs::LogMonitor;
 use super::node::{Backup, BackupConfig};
 
-/// The monitors of one run.
+/// Checks the invariants of primary/backup replication after every event of one simulation run.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     cursor: TraceCursor,

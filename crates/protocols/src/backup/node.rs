@@ -247,7 +247,7 @@ impl Backup {
         self.members.contains(self.id)
     }
 
-    /// The latest epoch that it has granted, followed or led; 0 without failover.
+    /// The latest epoch (like a Raft term) that this node has voted in, followed or led; 0 without failover.
     #[must_use]
     pub fn epoch(&self) -> u64 {
         self.epoch
@@ -333,6 +333,8 @@ impl Backup {
         }
     }
 
+    /// Handles a completed disk write: a backup acknowledges it, a candidate may take over, a primary commits and
+    /// replicates.
     fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
         let before = self.disk_writes.durable();
         self.disk_writes.mark_durable(token);

@@ -12,7 +12,7 @@ use super::node::{
 };
 use crate::raft::node::{Index, Term};
 
-/// The monitors of one run.
+/// Checks clock bounds, commit-wait, external consistency and snapshot reads after every event of one simulation run.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     cursor: TraceCursor,
@@ -28,7 +28,7 @@ pub struct Monitors {
     report: ViolationLog,
 }
 
-/// What the monitors have recorded about one group.
+/// What the monitors have recorded about one Raft group: how far it has committed, and each term's timestamps.
 #[derive(Clone, Debug, Default)]
 struct GroupHistory {
     committed: Index,
@@ -73,11 +73,13 @@ fn ordering_scope(config: &ClockedConfig, key: &Key) -> Option<Key> {
     config.is_hybrid().then(|| key.clone())
 }
 
+/// The nodes that are running and have not stopped themselves for clock skew, each with its state and clock readings.
 fn running_nodes(world: &World<Clocked>) -> impl Iterator<Item = (NodeId, &Clocked, netsplit_sim::base::LocalTime)> {
     let all = world.nodes().filter_map(|(node, slot)| Some((node, slot.process()?, slot.clock(world.now().time))));
     all.filter(|(_, it, _)| !it.has_stopped())
 }
 
+/// The value that the scenario gives a key before the run starts, if any.
 fn initial_value<'a>(world: &'a World<Clocked>, key: &Key) -> Option<&'a Value> {
     world.config().data.iter().find(|(other, _)| other == key).map(|(_, value)| value)
 }
@@ -125,6 +127,8 @@ impl Monitors {
         }
     }
 
+    /// Checks the timestamp invariants for one decision that `node` recorded in the trace at true time `now`: a write
+    /// was timestamped or acknowledged, or a read served.
     fn check_note(&mut self, world: &World<Clocked>, (node, now): (NodeId, SimTime), note: ClockedNote) {
         let config = world.protocol();
         match note {

@@ -48,7 +48,7 @@ pub const CLOCK_TIMER: TimerId = TimerId(WAIT_TIMER.0 + 1);
 /// What survives a crash: the disk of each group's Raft.
 pub type ClockedDurable = [RaftDurable; MAX_GROUPS as usize];
 
-/// One node of a clocked cluster.
+/// One node of a Spanner- or CockroachDB-style cluster: a replica of every Raft group, with a clock of bounded error.
 #[derive(Clone, Debug)]
 pub struct Clocked {
     id: NodeId,
@@ -154,12 +154,13 @@ impl Clocked {
         &self.config
     }
 
+    /// This node's replica of each Raft group that the keys are sharded over.
     #[must_use]
     pub fn groups(&self) -> &[GroupReplica] {
         &self.groups
     }
 
-    /// The group to which a key belongs.
+    /// This node's replica of the Raft group that a key is sharded to.
     #[must_use]
     pub fn group(&self, key: &Key) -> &GroupReplica {
         &self.groups[self.config.group_of(key)]
@@ -229,6 +230,7 @@ impl Clocked {
         }
     }
 
+    /// Passes a completed disk write on to the Raft group that issued it.
     fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
         for group_index in 0..self.groups.len() {
             if let Some(token) = self.groups[group_index].take_synced_token(token) {
@@ -263,6 +265,7 @@ impl Clocked {
         }
     }
 
+    /// Sends a message, with the hybrid clock reading if there is one, once the disk write `after` (if any) is durable.
     fn send(&mut self, after: Option<PersistToken>, to: NodeId, body: ClockedBody, out: &mut Effects<Self>) {
         out.send_after(after, to, ClockedMessage { clock: self.clock_to_send(), body });
     }

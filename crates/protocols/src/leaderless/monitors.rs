@@ -29,7 +29,8 @@ use crate::leaderless::node::Leaderless;
 
 pub use self::LeaderlessMonitors as Monitors;
 
-/// The monitors of one run. Call `check` after every event, starting with the first.
+/// Checks the invariants of leaderless replication in one simulation run. Call `check` after every event, starting with
+/// the first.
 #[derive(Clone, Debug, Default)]
 pub struct LeaderlessMonitors {
     cursor: TraceCursor,
@@ -54,7 +55,7 @@ impl netsplit_check::Monitors<Leaderless> for LeaderlessMonitors {
 }
 
 impl LeaderlessMonitors {
-    /// Checks the cluster after an event.
+    /// Checks all invariants of leaderless replication after an event, and records violations.
     pub fn check(&mut self, world: &World<Leaderless>) {
         self.report.set_moment(world.now());
         self.records.clear();

@@ -264,12 +264,12 @@ impl Leaderless {
         self.store.iter()
     }
 
-    /// The hints that it keeps for others.
+    /// The hinted-handoff hints that this node keeps, each with the replica that missed a write and the key.
     pub fn hints(&self) -> impl Iterator<Item = (NodeId, &Key, Hint)> {
         self.hints.iter()
     }
 
-    /// The requests that it coordinates.
+    /// The client requests that this node is currently coordinating.
     pub fn coordinations(&self) -> impl Iterator<Item = &Coordination> {
         self.open.values().map(Box::as_ref)
     }

@@ -44,7 +44,8 @@ use crate::raft::node::Raft;
 
 pub use self::RaftMonitors as Monitors;
 
-/// The monitors of one run. Call `check` after every event, starting with the first.
+/// Checks Raft's invariants incrementally in one simulation run. Call `check` after every event, starting with the
+/// first.
 #[derive(Clone, Debug, Default)]
 pub struct RaftMonitors {
     cursor: TraceCursor,
@@ -77,7 +78,7 @@ impl netsplit_check::Monitors<Raft> for RaftMonitors {
 }
 
 impl RaftMonitors {
-    /// Checks the cluster after an event.
+    /// Checks all of Raft's invariants after an event, and records violations.
     pub fn check(&mut self, world: &World<Raft>) {
         self.report.set_moment(world.now());
         self.read_trace(world);
@@ -109,6 +110,7 @@ impl RaftMonitors {
         self.locks.check(world, &self.records, report);
     }
 
+    /// Collects the trace records added since the last check, and the messages that nodes handled in them.
     fn read_trace(&mut self, world: &World<Raft>) {
         self.records.clear();
         self.handled.clear();

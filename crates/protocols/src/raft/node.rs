@@ -284,6 +284,8 @@ impl Raft {
         &self.config
     }
 
+    /// This node's role in the protocol-independent form that observers see: pre-candidates count as candidates, and
+    /// learners are told apart.
     fn observed_role(&self) -> Role {
         match self.role {
             RaftRole::Follower { .. } if self.configuration().learners.contains(self.id) => Role::Learner,

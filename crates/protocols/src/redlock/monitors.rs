@@ -6,7 +6,7 @@ use netsplit_sim::sim::{TraceCursor, World};
 
 use super::node::Redlock;
 
-/// The monitors of one run.
+/// Checks during a Redlock run that locks are mutually exclusive, and collects the violations.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     cursor: TraceCursor,

@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 /// Fires periodically while any lock is held, to remove expired ones.
 pub const SWEEP_TIMER: TimerId = TimerId(0);
 
-/// Redis checks for expired keys ten times a second.
+/// How often a node removes expired locks: ten times a second, as Redis does.
 const SWEEP_INTERVAL: SimDuration = SimDuration::from_millis(100);
 
 /// One independent Redlock node, or the storage node that the locks guard.
@@ -53,6 +53,7 @@ pub struct RedlockDurable {
     files: Files,
 }
 
+/// One write to a Redlock node's disk: the mark that it has run before, or a file saved on the storage node.
 #[derive(Clone, Debug)]
 pub enum RedlockChange {
     HasRun,
@@ -63,6 +64,7 @@ pub enum RedlockChange {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NoMessage {}
 
+/// An event at a Redlock node that is recorded in the trace, to be explained to the user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RedlockNote {
     /// A lock expired by this node's clock.
@@ -139,6 +141,8 @@ impl Protocol for Redlock {
 }
 
 impl Redlock {
+    /// Starts the process: the storage node loads its files, and a restarted lock node grants nothing for one lease
+    /// length.
     fn on_start(&mut self, durable: RedlockDurable, now: LocalTime, out: &mut Effects<Self>) {
         if self.storage.is_some() {
             self.storage = Some(Storage::new(durable.files, false));
@@ -150,11 +154,13 @@ impl Redlock {
         }
     }
 
+    /// Writes a change to disk under the next write token, which replies then wait for.
     fn persist(&mut self, change: RedlockChange, out: &mut Effects<Self>) {
         self.last_token.0 += 1;
         out.persist(self.last_token, change);
     }
 
+    /// Handles a client's lock operation or, on the storage node, its request to save a file.
     fn on_request(&mut self, request: &Request, now: LocalTime, out: &mut Effects<Self>) {
         let key = &request.operation.key;
         let reply = match (&request.operation.update, &mut self.storage) {
@@ -199,7 +205,7 @@ impl Redlock {
         self.unavailable_until
     }
 
-    /// The storage, if this node hosts it.
+    /// The file storage that the locks guard, if this node hosts it.
     #[must_use]
     pub fn storage(&self) -> Option<&Storage> {
         self.storage.as_ref()

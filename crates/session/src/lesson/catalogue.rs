@@ -4,9 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use super::LinkTarget;
 
-/// The format version of the index.
+/// The format version of the index file that lists the built-in scenarios.
 pub const INDEX_FORMAT: u32 = 1;
 
+/// The index file that the page fetches: all built-in scenarios, the featured ones, and common questions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScenarioIndex {
     /// The format version: [`INDEX_FORMAT`].

@@ -61,7 +61,7 @@ impl ScenarioChange {
     }
 }
 
-/// One action in a lesson's script.
+/// One action in a lesson's script: carry out a command, or let simulated time pass.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ScriptAction {

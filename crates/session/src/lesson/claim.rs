@@ -14,6 +14,7 @@ pub use describe::FactDescriber;
 pub use fact::{ClaimedOutcome, Comparison, Fact, FactContext, ProcessState, highest_term};
 pub use names::FactSubjects;
 
+/// An assertion about a simulation run: a condition that must hold always, sometimes, eventually or never in a period.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Claim {
@@ -50,7 +51,8 @@ words! {
     }
 }
 
-/// A condition: all or any of some facts. It does not nest, so that no input can nest it without limit.
+/// A condition on a run: all or any of some statements about its state. It does not nest, so that no input can nest it
+/// without limit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Predicate {
@@ -59,7 +61,7 @@ pub enum Predicate {
     Any(Vec<Literal>),
 }
 
-/// A fact or its negation.
+/// A statement about the state of a run, such as "n1 is the leader", or its negation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Literal {
@@ -69,13 +71,13 @@ pub struct Literal {
 }
 
 impl Predicate {
-    /// Whether it needs a check of the whole history so far.
+    /// Whether evaluating the condition needs a pass over the clients' whole history so far.
     #[must_use]
     pub fn is_about_history(&self) -> bool {
         self.literals().iter().any(|literal| literal.fact.is_about_history())
     }
 
-    /// Whether it certainly holds now.
+    /// Whether the condition holds in this state of a run. False if a consistency checker can't decide it.
     #[must_use]
     pub fn holds(&self, context: &FactContext<'_>) -> bool {
         self.evaluate(context) == Ok(true)
@@ -99,6 +101,7 @@ impl Predicate {
         undecided.map_or(Ok(!deciding), Err)
     }
 
+    /// The statements, possibly negated, that this condition combines with "all" or "any".
     #[must_use]
     pub fn literals(&self) -> &[Literal] {
         match self {

@@ -8,9 +8,10 @@ use super::step::LessonStep;
 use super::text::{TextSpan, plain_text};
 use super::topic::Topic;
 
-/// The version of the compiled format. Older versions must stay readable forever.
+/// The version of the format of compiled lessons. Older versions must stay readable forever.
 pub const LESSON_FORMAT: u32 = 1;
 
+/// A guided lesson as the page fetches it: its description, the scenario that it simulates, and its steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lesson {
@@ -110,7 +111,7 @@ impl Lesson {
 /// The format version of the lesson index.
 pub const LESSON_INDEX_FORMAT: u32 = 1;
 
-/// The contents of the catalogue in one file: `index.json` beside the lessons.
+/// The catalogue of all lessons in one file: `index.json` beside the lessons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonIndex {

@@ -31,7 +31,8 @@ pub fn one_way_delay(SimDuration(round_trip): SimDuration) -> Distribution {
     Distribution::Uniform { min: part(100 - JITTER_PER_CENT), max: part(100 + JITTER_PER_CENT) }
 }
 
-/// The command that moves a node or a client, given where the others are.
+/// The command that moves a node or a client to a geographic site, with new link delays to the others at their sites in
+/// `all`.
 #[must_use]
 pub fn move_command(who: Endpoint, to: Site, all: &[(Endpoint, Site)]) -> Command {
     let is_linked = |other: Endpoint| other != who && (other.node().is_some() || who.node().is_some());

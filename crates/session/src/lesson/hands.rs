@@ -103,7 +103,7 @@ pub fn command_keyword(command: &Command) -> &'static str {
     }
 }
 
-/// The tools that can each send this command directly.
+/// The page's tools, such as the one that cuts links, with which a user can send this command directly.
 #[must_use]
 pub fn tools_for(command: &Command) -> &'static [Tool] {
     match command {
@@ -146,13 +146,13 @@ pub fn equivalent_tools(command: &Command) -> &'static [Tool] {
     }
 }
 
-/// Whether one of the tools can send a command.
+/// Whether a user who may use only these tools of the page can send a command.
 #[must_use]
 pub fn permits(tools: &[Tool], command: &Command) -> bool {
     tools_for(command).iter().any(|tool| tools.contains(tool))
 }
 
-/// The key that manual requests use: the first in the scenario's data, or `x` if there is none.
+/// The key that a user's manual reads and writes use: the first in the scenario's data, or `x` if there is none.
 #[must_use]
 pub fn manual_key(scenario: &Scenario) -> Key {
     scenario.world.data.first().map_or_else(|| Key::from("x"), |(key, _)| key.clone())

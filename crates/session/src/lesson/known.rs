@@ -81,7 +81,8 @@ impl KnownSystem {
     }
 }
 
-/// A known system as the page reads it, with the measurements taken when it was compiled.
+/// A well-known database, with the PACELC class and latencies that were measured by simulating it when its file was
+/// compiled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasuredSystem {
     pub system: KnownSystem,

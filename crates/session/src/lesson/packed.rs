@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 /// The magic bytes that start packed data, so that an unrelated file is not mistaken for a corrupt one.
 const MAGIC: [u8; 3] = *b"NSP";
 
-/// The format version that is written. Older versions must stay readable forever.
+/// The version of the binary format that `pack` writes. Older versions must stay readable forever.
 pub const PACKED_FORMAT: u8 = 2;
 
 /// Why bytes cannot be unpacked.
@@ -30,6 +30,7 @@ pub enum PackedError {
     Damaged,
 }
 
+/// Serializes a value in the page's binary format, after a header with the magic bytes and the format version.
 #[must_use]
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
     let [a, b, c] = MAGIC;

@@ -11,7 +11,7 @@ use super::stores::Stores;
 
 /// The longest value that a workload may write, in bytes.
 const VALUE_BYTES_MAX: u32 = 65_536;
-/// The most keys of a workload.
+/// The maximum number of distinct keys that a client's workload may use.
 const KEYS_MAX: u32 = 1_000_000;
 /// The most timed commands of a scenario; the limit for data, link rules and claims is the same.
 const ENTRIES_MAX: usize = 10_000;
@@ -45,6 +45,8 @@ impl Scenario {
         found.list
     }
 
+    /// Checks the format version, the run's length, and the numbers of nodes, clients and list entries against their
+    /// limits.
     fn check_sizes(&self, found: &mut ErrorList) {
         if self.format > SCENARIO_FORMAT {
             found.add(ScenarioError::Format { found: self.format });
@@ -69,6 +71,7 @@ impl Scenario {
         }
     }
 
+    /// Validates the scenario's network, disk, clients and resource limits.
     fn check_world(&self, found: &mut ErrorList) {
         let world = &self.world;
         check_link("network.between_nodes", &world.network.between_nodes, found);
@@ -86,6 +89,7 @@ impl Scenario {
         check_limits(&world.limits, found);
     }
 
+    /// Validates a client's timeout, retries, contact node, workload and lock program.
     fn check_client(&self, client: &ClientConfig, found: &mut ErrorList) {
         if client.timeout.is_zero() {
             found.add_value_error("client.timeout", "must be longer than nothing");
@@ -104,6 +108,8 @@ impl Scenario {
         }
     }
 
+    /// Validates a client's lock-holding program: the system must offer locks (and storage, to save), and no interval
+    /// may be zero.
     fn check_holder(&self, holder: &LockHolder, found: &mut ErrorList) {
         match self.system.locks() {
             None => {
@@ -120,6 +126,7 @@ impl Scenario {
         }
     }
 
+    /// Validates each timed command against the nodes and clients that exist at its time.
     fn check_schedule(&self, found: &mut ErrorList) {
         let mut nodes = self.world.nodes;
         let mut schedule: Vec<_> = self.world.schedule.iter().collect();
@@ -134,6 +141,7 @@ impl Scenario {
         }
     }
 
+    /// Checks that an assertion about the run names only times, nodes, clients and features that the scenario has.
     fn check_claim(&self, claim: &Claim, found: &mut ErrorList) {
         if claim.from > self.until || claim.until.is_some_and(|until| until > self.until || until < claim.from) {
             found.add_value_error("claim", "is about a time that the run does not have");
@@ -161,6 +169,7 @@ impl Scenario {
         }
     }
 
+    /// Reports an error for `field` unless the node exists from the start or is added by a timed command.
     fn check_node(&self, field: &'static str, node: NodeId, found: &mut ErrorList) {
         let added = self.world.schedule.iter().filter(|(_, command)| matches!(command, Command::AddNode)).count();
         if node.0 == 0 || usize::from(node.0) > usize::from(self.world.nodes) + added {
@@ -168,11 +177,13 @@ impl Scenario {
         }
     }
 
+    /// The number of clients, capped at the maximum allowed.
     fn client_count(&self) -> u8 {
         self.world.clients.len().min(Self::CLIENTS_MAX) as u8
     }
 }
 
+/// Collects the problems found while validating a scenario.
 #[derive(Default)]
 struct ErrorList {
     list: Vec<ScenarioError>,
@@ -183,11 +194,13 @@ impl ErrorList {
         self.list.push(problem);
     }
 
+    /// Records that the value at the path `field` in the scenario file is invalid, and why.
     fn add_value_error(&mut self, field: &'static str, problem: &'static str) {
         self.add(ScenarioError::Value { field, problem });
     }
 }
 
+/// Checks that a scenario with several data stores has an allowed number of them, with distinct names of valid length.
 fn check_store_names(stores: &Stores, found: &mut ErrorList) {
     let names: Vec<&str> = stores.names().take(Stores::MAX + 1).collect();
     if !(2..=Stores::MAX).contains(&names.len()) {
@@ -201,6 +214,7 @@ fn check_store_names(stores: &Stores, found: &mut ErrorList) {
     }
 }
 
+/// Validates a link's delay distribution and its probabilities. `field` is its path in the scenario file.
 fn check_link(field: &'static str, link: &LinkSettings, found: &mut ErrorList) {
     check_distribution(field, &link.delay, found);
     if link.loss_ppm > 1_000_000 || link.duplicate_ppm > 1_000_000 {
@@ -208,6 +222,7 @@ fn check_link(field: &'static str, link: &LinkSettings, found: &mut ErrorList) {
     }
 }
 
+/// Validates a client's automatic workload: its pace, mix of operations, number of keys and value size.
 fn check_workload(workload: &Workload, found: &mut ErrorList) {
     let (Pace::Closed { think: pause } | Pace::Open { interval: pause }) = &workload.pace;
     check_distribution("client.workload.pace", pause, found);
@@ -225,6 +240,7 @@ fn check_workload(workload: &Workload, found: &mut ErrorList) {
     }
 }
 
+/// Validates a plan of random faults: its intervals, its durations and the weights of its kinds of fault.
 fn check_plan(plan: &FaultPlan, found: &mut ErrorList) {
     check_distribution("faults.every", &plan.every, found);
     check_distribution("faults.lasts", &plan.lasts, found);
@@ -236,7 +252,7 @@ fn check_plan(plan: &FaultPlan, found: &mut ErrorList) {
     }
 }
 
-/// A file may lower the limits that protect the machine, but not raise them.
+/// Checks that a scenario only lowers the resource limits that protect the machine, and never raises them.
 fn check_limits(limits: &Limits, found: &mut ErrorList) {
     let most = Limits::default();
     let is_lifted = limits.messages_in_flight > most.messages_in_flight
@@ -249,6 +265,7 @@ fn check_limits(limits: &Limits, found: &mut ErrorList) {
     }
 }
 
+/// Reports an error for `field` if a distribution of durations has invalid parameters.
 fn check_distribution(field: &'static str, distribution: &Distribution, found: &mut ErrorList) {
     if let Some(problem) = distribution.problem() {
         found.add_value_error(field, problem);

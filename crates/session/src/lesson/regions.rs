@@ -6,6 +6,7 @@ use netsplit_sim::sim::{LinkPatch, LinkRule, LinkSpec, Site};
 
 use super::distance;
 
+/// The tab-separated table of geographic regions, with their coordinates and the round-trip times between them.
 const TABLE: &str = include_str!("../../../../assets/regions.tsv");
 
 /// A geographic region: one row of the table.
@@ -25,6 +26,7 @@ pub struct Region {
 }
 
 impl Region {
+    /// The region's name and coordinates, as a site where a node or client can be placed.
     #[must_use]
     pub fn site(&self) -> Site {
         let hundredths = |degrees: f32| libm::roundf(degrees * 100.0) as i32;
@@ -71,7 +73,7 @@ pub fn round_trip(one: &str, other: &str) -> Option<SimDuration> {
     Some(SimDuration::from_millis(ms))
 }
 
-/// The links between nodes and clients that are in regions: half a round trip each way.
+/// The link delays for nodes and clients that are placed in regions, given by id: half a round trip each way.
 #[must_use]
 pub fn region_links(places: &[(Endpoint, String)]) -> Vec<LinkRule> {
     let mut links = Vec::new();

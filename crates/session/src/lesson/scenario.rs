@@ -11,9 +11,10 @@ use super::stores::Stores;
 use super::story::Story;
 use super::system::System;
 
-/// The version of the compiled format. Older versions must stay readable forever.
+/// The version of the format of compiled scenarios. Older versions must stay readable forever.
 pub const SCENARIO_FORMAT: u32 = 1;
 
+/// The complete setup of a simulation: protocol, cluster, clients, faults, assertions about the run, and narration.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
@@ -96,9 +97,9 @@ pub enum ScenarioError {
 impl Scenario {
     /// The most nodes that a scenario may start with.
     pub const NODES_MAX: u8 = 9;
-    /// The most clients.
+    /// The maximum number of clients in a scenario.
     pub const CLIENTS_MAX: usize = 32;
-    /// The longest run.
+    /// The latest simulated time at which a scenario may end.
     pub const UNTIL_MAX: SimTime = SimTime::from_secs(24 * 3_600);
 
     /// The world for a run with this seed: timed commands and random faults are merged into one schedule.

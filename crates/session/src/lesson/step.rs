@@ -13,6 +13,7 @@ use super::text::{Block, TextSpan};
 
 pub use kinds::{RunMode, StepActivity, StepProperties};
 
+/// One step of a lesson: its text, the tools that the learner may use, what happens in it, and when it is done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonStep {
@@ -42,7 +43,7 @@ pub struct LessonStep {
     pub claims: Vec<Claim>,
 }
 
-/// Preparations before a step is shown.
+/// What is done to a lesson's simulation before a step is shown: a restart, changed settings, scripted actions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct StepSetup {
@@ -54,7 +55,7 @@ pub struct StepSetup {
     pub acts: Vec<ScriptAction>,
 }
 
-/// What a step shows besides the stage.
+/// What a lesson step shows besides the cluster diagram (panels and metrics), and its viewpoint, highlights and speed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct StepView {
@@ -72,7 +73,7 @@ pub struct StepView {
     pub speed: Option<SimDuration>,
 }
 
-/// Something to highlight on the stage.
+/// A node, client or link to highlight in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StageHighlight {
@@ -220,7 +221,7 @@ pub struct AnswerChoice {
     pub shows: Predicate,
 }
 
-/// Where the runs that a step compares start.
+/// The common starting point of the runs that a lesson step compares.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ComparisonStart {
@@ -230,7 +231,7 @@ pub struct ComparisonStart {
     pub before: Vec<ScriptAction>,
 }
 
-/// A moment of the lesson's run.
+/// The moment of the lesson's main run at which a step's comparison runs branch off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Origin {
@@ -243,7 +244,7 @@ pub enum Origin {
     Step(usize),
 }
 
-/// One of the runs that a step compares.
+/// One of the alternative runs that a lesson step compares: its changed settings, its script and when it ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Variant {
@@ -261,7 +262,8 @@ pub struct Variant {
     pub claims: Vec<Claim>,
 }
 
-/// Selects the trace record that an observe step points to: the last one of this kind since the step's run began.
+/// Selects the trace event that a lesson step shows as the one that decided the outcome: the last of this kind since
+/// the step's run began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DecidingRecord {
@@ -286,7 +288,7 @@ pub enum DecidingRecord {
 }
 
 impl StepKind {
-    /// The keyword in files.
+    /// This kind of step without its data, as the keyword that lesson files use.
     #[must_use]
     pub fn word(&self) -> StepKeyword {
         match self {

@@ -10,7 +10,7 @@ use super::claim::Claim;
 use super::scenario::Scenario;
 use super::system::System;
 
-/// The stores of a scenario that has several.
+/// The data stores of a scenario that runs several independent databases on the same nodes and network.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stores {
@@ -19,7 +19,8 @@ pub struct Stores {
     pub others: Vec<ExtraStore>,
 }
 
-/// A store other than the first: the parts of the scenario that are specific to it.
+/// An additional database in a scenario, which shares the first one's nodes and network but has its own protocol and
+/// data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExtraStore {
@@ -37,19 +38,20 @@ pub struct ExtraStore {
 }
 
 impl Stores {
-    /// The most stores of a scenario: the page shows two side by side.
+    /// The maximum number of databases (stores) in one scenario: the page shows two side by side.
     pub const MAX: usize = 2;
-    /// The longest name, in characters.
+    /// The maximum length of a store's name, in characters.
     pub const NAME_MAX: usize = 32;
 
-    /// The names, in order.
+    /// The names of all stores, starting with the first.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         std::iter::once(&self.first).chain(self.others.iter().map(|store| &store.name)).map(String::as_str)
     }
 }
 
 impl Scenario {
-    /// This scenario with the current settings of its stores: the reverse of [`Scenario::per_store`].
+    /// Recombines the standalone scenarios of this scenario's two databases (stores) into one: the reverse of
+    /// `per_store`.
     #[must_use]
     pub fn with_stores(&self, first: &Self, other: &Self) -> Self {
         let others = self.stores.iter().flat_map(|stores| &stores.others).take(1).map(|store| ExtraStore {
@@ -75,7 +77,7 @@ impl Scenario {
         moved
     }
 
-    /// One scenario for each store, which can run alone. With one store, that is this scenario.
+    /// One standalone scenario for each database (store) in this one. With a single store, that is this scenario.
     #[must_use]
     pub fn per_store(&self) -> Vec<Self> {
         let Some(stores) = &self.stores else { return vec![self.clone()] };

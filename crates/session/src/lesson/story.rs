@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::claim::Predicate;
 
+/// The narration of a scenario: labels for keys, when its main event happens, a prediction question and follow-up
+/// links.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Story {
@@ -21,7 +23,8 @@ pub struct Story {
 }
 
 impl Story {
-    /// Whether this is the story of a known database, which links to the list of all databases.
+    /// Whether this narration belongs to a well-known database's partition demo, which links to the list of all
+    /// databases.
     #[must_use]
     pub fn is_of_database(&self) -> bool {
         self.next.iter().any(|next| next.open == LinkTarget::Databases)
@@ -58,6 +61,7 @@ pub struct StoryPrediction {
     pub why: String,
 }
 
+/// One answer to a prediction question, with the condition on the run that makes it the right one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PredictionChoice {
@@ -71,7 +75,7 @@ pub struct PredictionChoice {
     pub then: String,
 }
 
-/// A follow-up link, offered at the end of a story.
+/// A link to another scenario, lesson or database, offered when a narrated run ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FollowUpLink {
@@ -81,6 +85,7 @@ pub struct FollowUpLink {
     pub open: LinkTarget,
 }
 
+/// What a link on the page opens: a scenario, a lesson, or one, two or all well-known databases.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkTarget {

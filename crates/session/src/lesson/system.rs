@@ -166,15 +166,16 @@ macro_rules! system {
 
 families!(system);
 
-/// The configuration of a family, which is one variant of [`System`].
+/// Implemented by each protocol's configuration type, to extract it from the `System` enum.
 pub trait Configures: Settings {
-    /// The configuration, if the system is of this family.
+    /// The configuration inside `system`, if that runs this protocol.
     fn of(system: &System) -> Option<&Self>;
 
-    /// The same, mutable.
+    /// The configuration inside `system`, mutably, if that runs this protocol.
     fn of_mut(system: &mut System) -> Option<&mut Self>;
 }
 
+/// Disables the safety rule with this name in a protocol's configuration. Returns false if there is no such rule.
 fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
     let Some(Setting { value: SettingType::Switch(field), .. }) = C::RULES.iter().find(|it| it.key == rule) else {
         return false;
@@ -183,6 +184,7 @@ fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
     true
 }
 
+/// The names of the safety rules that are disabled in a protocol's configuration.
 fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
     let is_off = |rule: &&Setting<C>| matches!(rule.value, SettingType::Switch(Field { get, .. }) if get(config));
     C::RULES.iter().filter(is_off).map(|rule| rule.key).collect()

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 #[doc(hidden)]
 pub use crate::compat::lesson_text::*;
 
-/// A paragraph or a list.
+/// A block of lesson text: a paragraph, a list, or the separator before the text that appears once a step is done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Block {

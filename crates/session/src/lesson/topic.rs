@@ -25,6 +25,7 @@ pub const COURSES: [&str; 3] = [
 ];
 
 impl Topic {
+    /// The topic's display name, such as "Consensus and Raft".
     #[must_use]
     pub fn title(self) -> &'static str {
         self.meaning().trim_end_matches('.')

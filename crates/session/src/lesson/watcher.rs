@@ -7,7 +7,8 @@ use serde::Serialize;
 
 use super::claim::{Claim, FactContext, Quantifier, highest_term};
 
-/// Evaluates the claims of one run. It must see every state in order before it is asked for the verdicts.
+/// Evaluates a scenario's assertions (claims) over one run. It must see every state in order before it is asked for the
+/// verdicts.
 #[derive(Clone, Debug)]
 pub struct ClaimMonitor {
     claims: Vec<ClaimState>,
@@ -15,6 +16,7 @@ pub struct ClaimMonitor {
     end: SimTime,
 }
 
+/// One assertion about a run, with when its condition was first true and first false, and whether it holds now.
 #[derive(Clone, Debug)]
 struct ClaimState {
     claim: Claim,
@@ -27,7 +29,7 @@ struct ClaimState {
     undecided: Option<Undecided>,
 }
 
-/// The verdict on one claim.
+/// Whether one of a scenario's assertions (claims) held in a run, and when that was decided.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ClaimVerdict {
     /// The claim, in words.
@@ -103,6 +105,7 @@ impl ClaimMonitor {
 }
 
 impl ClaimState {
+    /// Whether the assertion held, given what was seen and its quantifier: always, sometimes, eventually or never.
     fn verdict(&self) -> ClaimVerdict {
         let was_seen = self.first_true_at.is_some() || self.first_false_at.is_some();
         let (holds, decided_at) = match self.claim.quantifier {

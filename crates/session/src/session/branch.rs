@@ -58,7 +58,8 @@ impl Branch {
         self.furthest.moment
     }
 
-    /// Forks a branch that shares everything up to a position, and nothing after it.
+    /// Creates a branch of the run's history that shares this one's commands and checkpoints up to `at`, and nothing
+    /// after it.
     pub(super) fn fork(&self, id: BranchId, name: String, at: BranchPosition) -> Self {
         Self {
             id,

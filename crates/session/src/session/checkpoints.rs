@@ -59,6 +59,7 @@ impl Checkpoints {
         }
     }
 
+    /// Drops every other checkpoint and doubles the distance between future ones, to bound memory.
     fn thin_out(&mut self) {
         let mut at = 0;
         self.list.retain(|_| {

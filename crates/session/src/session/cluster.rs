@@ -34,7 +34,7 @@ macro_rules! cluster {
 families!(cluster);
 
 impl Cluster {
-    /// The world, if Raft runs in it.
+    /// The simulated world with its concrete type, if the protocol is Raft.
     #[must_use]
     pub fn as_raft(&self) -> Option<&World<Raft>> {
         match self {
@@ -43,7 +43,7 @@ impl Cluster {
         }
     }
 
-    /// The world, if leaderless replicas run in it.
+    /// The simulated world with its concrete type, if the protocol is leaderless replication.
     #[must_use]
     pub fn as_leaderless(&self) -> Option<&World<Leaderless>> {
         match self {
@@ -94,7 +94,7 @@ impl Cluster {
         with_world!(self, world => world.config())
     }
 
-    /// Running counts.
+    /// The simulation's running totals so far, such as the number of operations invoked.
     #[must_use]
     pub fn counters(&self) -> &Counters {
         with_world!(self, world => world.counters())
@@ -142,10 +142,12 @@ impl Cluster {
     }
 }
 
-/// An operation on a world of any protocol.
+/// A visitor that is generic over the protocol, so that it can inspect the simulated world inside any `Cluster`.
 pub trait Visit {
+    /// What the visitor returns.
     type Out;
 
+    /// Inspects the simulated world, whichever protocol it runs.
     fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out;
 }
 

@@ -9,13 +9,13 @@ use netsplit_sim::sim::World;
 use super::cluster::Cluster;
 use super::steering::Session;
 
-/// Runs that share a clock.
+/// Several simulation runs that advance and seek together, for a side-by-side comparison.
 #[derive(Clone, Debug)]
 pub struct Ensemble {
     sessions: Vec<Session>,
 }
 
-/// The first record in which two runs differ.
+/// The first trace record in which two runs differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// Its index in both traces.
@@ -77,6 +77,7 @@ macro_rules! differences {
 
 families!(differences);
 
+/// The first trace record in which two runs of the same protocol differ; `None` if their traces are equal.
 fn first_difference<P: Protocol>(first: &World<P>, second: &World<P>) -> Option<Difference> {
     let (mut ones, mut others) = (first.trace().iter(), second.trace().iter());
     let mut number = 0;

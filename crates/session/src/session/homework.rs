@@ -21,6 +21,7 @@ pub use marks::{GoalGrade, HomeworkGrades};
 #[doc(hidden)]
 pub use crate::compat::session_homework::*;
 
+/// A learner's recorded work in a lesson, which they hand in and a teacher replays for grading.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Homework {
     /// The lesson's id.
@@ -73,11 +74,13 @@ impl Homework {
         (!name.is_empty()).then(|| Self { lesson: lesson.id.clone(), edition, name, seed, steps: Vec::new() })
     }
 
+    /// What the learner did in the step with this id; `None` if they never visited it.
     #[must_use]
     pub fn work(&self, step: &str) -> Option<&StepWork> {
         self.steps.iter().find(|work| work.step == step)
     }
 
+    /// The record of what the learner did in the step with this id, created if it is missing.
     pub fn work_mut(&mut self, step: &str) -> &mut StepWork {
         let at = self.steps.iter().position(|work| work.step == step).unwrap_or_else(|| {
             self.steps.push(StepWork { step: step.to_owned(), ..StepWork::default() });

@@ -13,7 +13,7 @@ pub use crate::compat::session_link::*;
 /// The longest link, in characters of the fragment: too many programs that pass links on cut off longer ones.
 pub const LINK_MAX: usize = 8_000;
 
-/// The record's key among the key-value pairs of the fragment.
+/// The key that precedes the encoded run among the key-value pairs of a share link's URL fragment.
 const KEY: &str = "s=";
 
 /// The version of the link format, which stands before the dot.

@@ -27,7 +27,7 @@ use crate::lesson::Scenario;
 #[doc(hidden)]
 pub use crate::compat::session_pacelc::*;
 
-/// The measured behaviour of a configuration.
+/// A configuration's PACELC class as measured by simulating it, with the latencies and counts that support it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PacelcMeasurement {
     pub class: Class,
@@ -78,6 +78,7 @@ impl Anomaly {
     }
 }
 
+/// Why a configuration's PACELC class could not be measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PacelcError {
     #[error("a single server has no copies that could differ: PACELC is about several")]
@@ -148,7 +149,8 @@ pub async fn measure_pacelc(
     })
 }
 
-/// Looks for linearizability violations that occur even though no read misses an acknowledged write.
+/// Looks for linearizability violations that occur even though no read misses an acknowledged write. Each experiment
+/// forks `whole`, a run without a partition, and delays some messages by `late`.
 async fn find_subtle_anomaly<G: AsyncFnMut() -> bool>(
     whole: &mut Probe<'_, G>,
     nodes: u8,

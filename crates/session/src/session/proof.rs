@@ -21,7 +21,7 @@ pub use seeds::SeedProver;
 #[doc(hidden)]
 pub use crate::compat::session_proof::*;
 
-/// The result for a lesson.
+/// The result of checking a lesson against its simulation: which of its statements hold, and which do not.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proof {
     /// The statements that hold.
@@ -30,7 +30,7 @@ pub struct Proof {
     pub refuted: Vec<Finding>,
 }
 
-/// The result for one statement.
+/// One statement about a lesson that was confirmed or refuted by simulating it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The step; `None` if the statement is about the lesson's scenario.
@@ -63,6 +63,7 @@ pub fn prove(lesson: &Arc<Lesson>) -> Proof {
     proof
 }
 
+/// Plays through a lesson as its author intends, and checks its assertions, answers and goals against the simulation.
 struct Prover {
     lesson: Arc<Lesson>,
     step: Option<String>,
@@ -77,7 +78,7 @@ impl Prover {
         Self { lesson, step: None, proof: Proof::default(), pending_prediction: None, milestones: Vec::new() }
     }
 
-    /// Proves step after step, as long as `goes_on` says so.
+    /// Plays and checks the lesson's steps in order, until `goes_on` returns false.
     fn walk(&mut self, goes_on: impl Fn(&Self) -> bool) {
         let lesson = self.lesson.clone();
         self.check_scenario();
@@ -100,10 +101,12 @@ impl Prover {
         }
     }
 
+    /// Records that something in the current lesson step is wrong, as described by `what`.
     fn refute(&mut self, what: impl Into<String>) {
         self.proof.refuted.push(Finding { step: self.step.clone(), what: what.into() });
     }
 
+    /// Records the statement `what` as confirmed if `is_so`, and else records the failure message `otherwise`.
     fn record(&mut self, is_so: bool, what: impl Into<String>, otherwise: impl Into<String>) {
         if is_so {
             self.proof.proven.push(Finding { step: self.step.clone(), what: what.into() });
@@ -112,7 +115,7 @@ impl Prover {
         }
     }
 
-    /// Checks the claims of the scenario, if it has any.
+    /// Runs the lesson's scenario on its own and checks its assertions (claims), if it has any.
     fn check_scenario(&mut self) {
         let scenario = &self.lesson.clone().scenario;
         if scenario.claims.is_empty() {
@@ -156,6 +159,8 @@ impl Prover {
         Ok(LessonCursor { sides: Vec::new(), ..state })
     }
 
+    /// Checks a step in which the learner watches the simulation: it must end as scripted, and bear out its assertions
+    /// and any pending prediction.
     fn check_run_step(&mut self, step: &LessonStep, until: &WaitUntil, mut state: LessonCursor) -> LessonCursor {
         let since = state.since();
         self.play_and_check(&mut state.trunk, &since, until, &step.claims, "");
@@ -164,7 +169,7 @@ impl Prover {
         state
     }
 
-    /// Plays a run to its end, and checks its claims on the way.
+    /// Plays a run until its end condition, and checks its assertions on the way. `name` is the prefix of the messages.
     fn play_and_check(
         &mut self,
         session: &mut Session,
@@ -189,7 +194,8 @@ impl Prover {
         self.record_claims(claims, name);
     }
 
-    /// Records which claims hold, and what happened instead for the others.
+    /// Records each named assertion as confirmed or, if it comes with what happened instead, as refuted. `name`
+    /// prefixes the messages.
     fn record_claims(&mut self, claims: Vec<(String, Option<String>)>, name: &str) {
         for (claim, refuted) in claims {
             let otherwise = refuted.as_ref().map(|seen| format!("{name}the claim does not hold: {claim}: {seen}"));
@@ -197,6 +203,8 @@ impl Prover {
         }
     }
 
+    /// Checks a step that asks what happened: the trace must contain the event `what`, and only the right answer may
+    /// hold.
     fn check_observe_step(&mut self, question: Option<&MultipleChoice>, what: DecidingRecord, state: &LessonCursor) {
         let since = state.observed_since(&self.lesson);
         let record = find_deciding_record(what, &state.trunk, &since);
@@ -223,6 +231,7 @@ impl Prover {
         }
     }
 
+    /// Checks a step in which the learner picks among runs with different settings, by playing each of them.
     fn check_vary_step(&mut self, options: &[Variant], state: &LessonCursor) -> Result<(), WalkError> {
         for (at, option) in options.iter().enumerate() {
             let made =
@@ -240,6 +249,7 @@ impl Prover {
         Ok(())
     }
 
+    /// Checks a step that shows two runs side by side: each must end as scripted, and their traces must differ.
     fn check_comparison_step(&mut self, first: &Variant, second: &Variant, state: &LessonCursor) {
         let mut sides = state.sides.clone();
         for (side, variant) in sides.iter_mut().zip([first, second]) {
@@ -252,12 +262,14 @@ impl Prover {
         self.record(difference.is_some(), "the two runs differ", "the two runs do not differ in any event");
     }
 
+    /// Plays one of a step's comparison runs to its end, and checks its assertions and the protocol's invariants.
     fn check_variant(&mut self, variant: &Variant, session: &mut Session, since: &EntryPoint) {
         let name = format!("{}: ", variant.label);
         self.play_and_check(session, since, &variant.until, &variant.claims, &name);
         self.check_invariants(session, &name);
     }
 
+    /// Checks that the lesson's main run has not halted or violated an invariant so far.
     fn check_main_run(&mut self, state: &LessonCursor) {
         self.check_invariants(&state.trunk, "the lesson's run up to here: ");
     }

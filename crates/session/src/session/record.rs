@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::lesson::{Scenario, Stores};
 
-/// The format version that is written.
+/// The format version in which runs are saved for links and files.
 pub const RECORD_FORMAT: u8 = 2;
 
-/// The longest record, in bytes: as much as a link or a small file holds.
+/// The maximum size of an encoded run, in bytes: as much as a link or a small file holds.
 const BYTES_MAX: usize = 1 << 20;
 
-/// The most commands of a record.
+/// The maximum number of commands in a saved run.
 const COMMANDS_MAX: usize = 50_000;
 
 /// The data needed to repeat a run, and no more.
@@ -37,7 +37,7 @@ pub struct RunRecord {
     pub stores: Vec<StoreRun>,
 }
 
-/// The run of a store other than the first.
+/// The saved commands and position of an additional database (store), in a scenario that runs several.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoreRun {
     /// The commands that this store took part in, in order, each with its moment in this run.
@@ -50,7 +50,7 @@ pub struct StoreRun {
     pub hash: u64,
 }
 
-/// The scenario of a record.
+/// How a saved run identifies its scenario: by a built-in id, or by including it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ScenarioRef {
     /// A scenario that comes with the program, by its id.
@@ -129,7 +129,8 @@ impl RunRecord {
         }
     }
 
-    /// The standalone record of one of the other stores. `at` is zero-based and doesn't count the first store.
+    /// The standalone record of an additional database (store) in this run. `at` is zero-based and doesn't count the
+    /// first store.
     #[must_use]
     pub fn of_store(&self, at: usize) -> Option<Self> {
         let StoreRun { commands, at, applied, hash } = self.stores.get(at)?.clone();
@@ -137,8 +138,8 @@ impl RunRecord {
         Some(Self { engine, scenario, seed, commands, at, applied, hash, stores: Vec::new() })
     }
 
-    /// The standalone record of the store with this zero-based index. A store that the record lacks is treated as not
-    /// started.
+    /// The standalone record of the database (store) with this zero-based index. A store that the record lacks is
+    /// treated as not started.
     #[must_use]
     pub fn of_store_at(&self, at: usize) -> Self {
         let first = Self { stores: Vec::new(), ..self.clone() };
@@ -148,6 +149,7 @@ impl RunRecord {
         }
     }
 
+    /// Returns the decoded record if it is within the limits and consistent, with its commands in order.
     fn validated(self) -> Result<Self, RecordError> {
         if self.stores.len() >= Stores::MAX {
             return Err(RecordError::Contradiction("it has more stores than a run can have"));

@@ -5,7 +5,7 @@ use super::record::RunRecord;
 use super::steering::{Session, SessionError};
 use crate::lesson::Scenario;
 
-/// A record that is being replayed into a session.
+/// A saved run that is being re-simulated from its seed and commands, a slice at a time.
 #[derive(Clone, Debug)]
 pub struct Replay {
     session: Session,
@@ -68,7 +68,7 @@ impl Replay {
         }
     }
 
-    /// How many commands were skipped.
+    /// How many recorded commands were skipped because they could no longer be carried out.
     #[must_use]
     pub fn skipped_count(&self) -> usize {
         self.skipped.len()

@@ -8,7 +8,7 @@ use netsplit_sim::sim::{Command, Counters, Halt};
 use super::cluster::Cluster;
 use crate::lesson::{Claim, ClaimMonitor, ClaimVerdict, Scenario};
 
-/// The result of a run.
+/// The result of simulating a scenario: the final state, the verdicts on its assertions, and any invariant violations.
 #[derive(Clone, Debug)]
 pub struct RunReport {
     /// The world at the end, with its trace.
@@ -115,6 +115,7 @@ pub fn run_with(
     }
 }
 
+/// Checks the protocol's invariants and the scenario's assertions against the cluster's current state.
 fn check_state(cluster: &Cluster, claim_monitor: &mut ClaimMonitor, invariants: &mut Invariants) {
     cluster.check_invariants(invariants);
     if !claim_monitor.is_empty() {

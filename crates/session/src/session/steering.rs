@@ -17,7 +17,7 @@ use super::record::{RunRecord, ScenarioRef};
 use super::replay::Replay;
 use crate::lesson::{Scenario, ScenarioError};
 
-/// A run that the user steers.
+/// A simulation run that the user steers, with commands, seeking in time, undo and alternative histories (branches).
 #[derive(Clone, Debug)]
 pub struct Session {
     scenario: Arc<Scenario>,
@@ -129,7 +129,7 @@ impl Session {
         self.seed
     }
 
-    /// The world at the cursor.
+    /// The simulated cluster at the current playback position.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
@@ -142,7 +142,7 @@ impl Session {
         branch.head.as_deref().filter(|_| self.cursor < branch.furthest).unwrap_or(&self.cluster)
     }
 
-    /// The moment of the cursor.
+    /// The current playback position: the simulated time and the number of events processed.
     #[must_use]
     pub fn now(&self) -> Moment {
         self.cluster.now()
@@ -155,7 +155,7 @@ impl Session {
         self.cluster.next_event_at().into_iter().chain(command).min()
     }
 
-    /// The trace hash at the cursor.
+    /// The hash of the event trace up to the current playback position.
     #[must_use]
     pub fn trace_hash(&self) -> u64 {
         self.cluster.trace_hash()
@@ -241,13 +241,14 @@ impl Session {
         self.return_to(moment, applied);
     }
 
-    /// How many checkpoints the active branch keeps.
+    /// How many saved states (checkpoints) the current branch of the run's history keeps for seeking.
     #[must_use]
     pub fn checkpoints(&self) -> usize {
         self.branches[self.active].checkpoints.len()
     }
 
-    /// The record of the active branch, with the cursor's moment and hash.
+    /// What a share link or file needs to repeat this run: the seed, the active branch's commands, and the current
+    /// position and trace hash.
     #[must_use]
     pub fn record(&self, scenario: ScenarioRef) -> RunRecord {
         RunRecord {

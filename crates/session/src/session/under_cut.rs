@@ -24,7 +24,8 @@ pub struct PartitionOutcome {
     pub others: Option<SimDuration>,
 }
 
-/// Partitions a known system three times: with Bob's write, without it, and with a late write from Alice.
+/// Measures what clients of a well-known database experience in a partition, by simulating it three times: with a write
+/// by Bob (majority side), without it, and with a late write by Alice (minority side).
 #[must_use]
 pub fn measure_partition(known: &KnownSystem) -> PartitionOutcome {
     let (both, alone) = (PartitionRun::of(known, true, Update::Read), PartitionRun::of(known, false, Update::Read));
@@ -59,6 +60,7 @@ pub fn measure_partition(known: &KnownSystem) -> PartitionOutcome {
     PartitionOutcome { write, refuses_later: acknowledged.is_some() && is_refused, read, others }
 }
 
+/// The result of simulating a database's partition scenario once: the clients' history and the final values.
 struct PartitionRun {
     history: History,
     /// The values on Bob's node at the end.
@@ -66,6 +68,8 @@ struct PartitionRun {
 }
 
 impl PartitionRun {
+    /// Runs the partition scenario, with or without the majority side's write. `late` is the minority client's last
+    /// request before it heals.
     fn of(known: &KnownSystem, with_bob: bool, late: Update) -> Self {
         let scenario = known.partition_scenario_with(with_bob, Some(late));
         let cluster: Cluster = run_scenario(&scenario, scenario.seed, scenario.until, |_| true).cluster;
@@ -74,6 +78,7 @@ impl PartitionRun {
         Self { history: cluster.history(), final_values: left }
     }
 
+    /// The operations of one client in the history.
     fn of_client(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &RecordedOp> {
         self.history.operations().iter().filter(move |it| it.client == client)
     }

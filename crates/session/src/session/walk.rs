@@ -55,13 +55,14 @@ impl StepEntries {
         self.0.get(step).copied().flatten()
     }
 
+    /// Records where the run was when a step was entered, and forgets the entries of later steps.
     fn mark(&mut self, step: usize, entry: EntryPoint) {
         self.0.resize(step, None);
         self.0.push(Some(entry));
     }
 }
 
-/// One of the comparison runs that a vary or twin step shows.
+/// A run that a lesson step shows for comparison, separate from the lesson's main run.
 #[derive(Clone, Debug)]
 pub struct SideRun {
     pub session: Session,
@@ -92,18 +93,19 @@ pub struct LessonCursor {
 }
 
 impl LessonCursor {
-    /// The run that is shown: the first side if there is one, otherwise the lesson's own.
+    /// The run on screen: the step's first comparison run if there is one, otherwise the lesson's main run.
     #[must_use]
     pub fn shown(&self) -> &Session {
         self.sides.first().map_or(&self.trunk, |side| &side.session)
     }
 
-    /// The run that is shown, mutably.
+    /// The run on screen, mutably: the step's first comparison run if there is one, otherwise the lesson's main run.
     pub fn shown_mut(&mut self) -> &mut Session {
         self.sides.first_mut().map_or(&mut self.trunk, |side| &mut side.session)
     }
 
-    /// Where the last run or goal step before this one began. An observe step looks at what has happened since then.
+    /// Where the main run was at the start of the last earlier step that advanced it. A step that asks what happened
+    /// looks at the events since then.
     #[must_use]
     pub fn observed_since(&self, lesson: &Lesson) -> EntryPoint {
         let happened = |step: &usize| lesson.steps[*step].kind.word().advances_run();
@@ -111,7 +113,7 @@ impl LessonCursor {
         last.and_then(|step| self.trail.entry(step)).unwrap_or_default()
     }
 
-    /// Where the run that is shown entered this step.
+    /// The position of the run on screen when the current lesson step began.
     #[must_use]
     pub fn since(&self) -> EntryPoint {
         self.sides.first().map_or_else(|| self.trail.entry(self.step).unwrap_or_default(), |side| side.since)
@@ -140,7 +142,7 @@ pub struct Walk {
     place: LessonCursor,
 }
 
-/// The progress of a step's run.
+/// Whether a lesson step's run is still going, has met its end condition, or has run out of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepProgress {
     /// It continues.
@@ -192,10 +194,12 @@ impl Walk {
         Ok(walk)
     }
 
-    /// Makes one of the runs of the current vary step. `option` is its index.
+    /// Prepares the run with index `option` in the current step, in which the learner picks among runs with different
+    /// settings.
     ///
     /// # Errors
-    /// When the step is no vary step, or has no such run.
+    ///
+    /// When the step offers no such choice, or has no such run.
     pub fn choose(lesson: &Arc<Lesson>, option: usize, place: LessonCursor) -> Result<Self, WalkError> {
         let step = lesson.steps.get(place.step).ok_or(WalkError::NoStep(place.step))?;
         let StepActivity::Compared { start, runs, are_together: false } = step.kind.activity() else {
@@ -266,6 +270,7 @@ impl Walk {
         Ok(self.place)
     }
 
+    /// Whether all queued simulation jobs have been executed.
     #[must_use]
     pub fn is_done(&self) -> bool {
         self.jobs.is_empty()
@@ -284,7 +289,8 @@ impl Walk {
     }
 }
 
-/// The script that is carried out in a run of a step while the learner watches.
+/// The author's actions that are carried out while the learner watches a step's run. `variant` selects one of its
+/// comparison runs.
 fn script(step: &LessonStep, variant: Option<usize>) -> &[ScriptAction] {
     match step.kind.activity() {
         StepActivity::Watched { script, .. } => script,
@@ -314,7 +320,8 @@ fn script_progress(script: &[ScriptAction], run: &Session, since: &EntryPoint) -
     (done, began)
 }
 
-/// When the current run of a step is over; `None` if the learner decides. `option` is the index of a run in a vary or twin step.
+/// When the current run of a lesson step is over; `None` if the learner decides. `option` is the index of the run, in a
+/// step that compares several.
 #[must_use]
 pub fn end_condition(step: &LessonStep, option: usize) -> Option<WaitUntil> {
     match step.kind.activity() {
@@ -327,7 +334,7 @@ pub fn end_condition(step: &LessonStep, option: usize) -> Option<WaitUntil> {
     }
 }
 
-/// The progress of a run since it began.
+/// Whether a run that began at `since` has met the end condition `until`, has run out of time, or is still going.
 #[must_use]
 pub fn progress(until: &WaitUntil, session: &Session, since: &EntryPoint) -> StepProgress {
     let is_over = session.now().time.since(since.moment.time) >= until.limit;
@@ -374,7 +381,8 @@ pub fn play(
     (false, progress(until, session, since))
 }
 
-/// The deciding record of an observe step: the last one of its kind since an entry.
+/// Finds the trace event that a lesson step shows as having decided the outcome: the last of the kind `what` after
+/// `since`.
 #[must_use]
 pub fn find_deciding_record(what: DecidingRecord, session: &Session, since: &EntryPoint) -> Option<RecordId> {
     session.cluster().visit(job::FindDecidingRecord { what, since: since.records })

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{SimDuration, range};
 
-/// A distribution of durations: maps one draw to one duration.
+/// A probability distribution of durations, which maps one 64-bit random number to one duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Distribution {

@@ -139,9 +139,10 @@ pub struct NodeSet(u64);
 impl NodeSet {
     pub const EMPTY: Self = Self(0);
 
+    /// The number of bits in the set: one more than the highest node number that it can hold.
     pub const CAPACITY: usize = 64;
 
-    /// `n1` to `n{count}`.
+    /// The set of the first `count` nodes: `n1` to `n{count}`.
     #[must_use]
     pub fn first(count: u8) -> Self {
         (1..=count).map(NodeId).collect()

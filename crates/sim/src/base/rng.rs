@@ -8,7 +8,7 @@ use rand::rngs::ChaCha8Rng;
 
 use super::PPM;
 
-/// What a draw is for. The numbers are part of the key of every draw: never change one, only add.
+/// What a random number is drawn for. The discriminants are part of the generator's key: never change one, only add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u32)]
 pub enum Purpose {
@@ -71,6 +71,7 @@ pub struct Stream {
     memo: Option<Box<CachedGenerator>>,
 }
 
+/// A random generator kept with its position, so that sequential draws need no seek.
 #[derive(Debug)]
 struct CachedGenerator {
     generator: ChaCha8Rng,
@@ -79,12 +80,13 @@ struct CachedGenerator {
 }
 
 impl Stream {
+    /// The stream of random numbers for one purpose at one place, such as a link, in the run with this seed.
     #[must_use]
     pub const fn new(seed: u32, purpose: Purpose, place: StreamId) -> Self {
         Self { seed, purpose, place, memo: None }
     }
 
-    /// The n-th draw, from 0.
+    /// The random number with index `n` in this stream, counted from 0.
     pub fn at(&mut self, n: u64) -> u64 {
         if self.memo.is_none() {
             self.memo = Some(Box::new(CachedGenerator { generator: ChaCha8Rng::from_seed(self.key()), next: 0 }));
@@ -97,6 +99,7 @@ impl Stream {
         memo.generator.next_u64()
     }
 
+    /// The ChaCha key of this stream, made of the run's seed, the purpose and the place.
     fn key(&self) -> [u8; 32] {
         let mut key = *b"netsplit keyed draw ----++++====";
         for (at, word) in [self.purpose as u32, self.place.0, self.place.1].into_iter().enumerate() {

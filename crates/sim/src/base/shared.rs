@@ -13,9 +13,10 @@ const VEC_CHUNK: usize = 64;
 /// The most entries in a chunk of a map; beyond that it is split in half.
 const MAX_MAP_CHUNK: usize = 48;
 
+/// A copy-on-write list of copy-on-write chunks: the storage of `SharedVec` and `SharedMap`.
 type Chunks<T> = Arc<Vec<Arc<Vec<T>>>>;
 
-/// A vector that grows at its end and can be truncated at either end.
+/// A copy-on-write vector that is cheap to clone. It grows at its end and can be truncated at either end.
 #[derive(Clone, Debug)]
 pub struct SharedVec<T> {
     /// All but the last are full.
@@ -69,6 +70,7 @@ impl<T: Clone> SharedVec<T> {
         chunks.iter().flat_map(|chunk| chunk.iter()).skip(first % VEC_CHUNK)
     }
 
+    /// The elements from last to first.
     pub fn iter_back(&self) -> impl Iterator<Item = &T> {
         self.chunks.iter().rev().flat_map(|chunk| chunk.iter().rev()).take(self.len())
     }
@@ -149,7 +151,7 @@ impl<T: Clone + PartialEq> PartialEq for SharedVec<T> {
 
 impl<T: Clone + Eq> Eq for SharedVec<T> {}
 
-/// A map sorted by key.
+/// A copy-on-write map, sorted by key, that is cheap to clone.
 #[derive(Clone, Debug)]
 pub struct SharedMap<K, V> {
     /// In key order. A chunk is empty only if it is the only one.
@@ -185,6 +187,7 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         (chunk, if is_here { Ok(offset) } else { Err(offset) })
     }
 
+    /// The entries of the chunk with this index, copied first if a clone of the map shares them.
     fn chunk_mut(&mut self, at: usize) -> &mut Vec<(K, V)> {
         Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[at])
     }

@@ -132,7 +132,7 @@ pub struct TimeSpan {
 }
 
 impl TimeSpan {
-    /// A span with one possible duration: needs no draw.
+    /// A range that contains only this duration, so that no random number is needed to pick one.
     #[must_use]
     pub const fn exactly(length: SimDuration) -> Self {
         Self { min: length, max: length }

@@ -31,7 +31,7 @@ pub enum Delivery<M> {
     },
 }
 
-/// Which operations have been delivered, and which are pending.
+/// Delivers operations in causal order, each once, by buffering those whose dependencies have not arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CausalBuffer<M> {
     seen: VersionVector,

@@ -9,7 +9,7 @@ use super::merge::{Merge, MergeNote};
 use super::version_vector::{Causality, Dot, VersionVector};
 use crate::base::NodeId;
 
-/// A version: a value, its dot, and what its writer had seen.
+/// One version of a key in a dotted version vector: its value, its unique id (dot), and what its writer had seen.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Dotted<V> {
     pub dot: Dot,
@@ -25,6 +25,7 @@ impl<V> Dotted<V> {
         self.past.contains(other.dot)
     }
 
+    /// Whether this version is the same as the other, causally before or after it, or concurrent with it.
     #[must_use]
     pub fn causality(&self, other: &Self) -> Causality {
         let is_same = self.dot == other.dot;
@@ -63,7 +64,7 @@ impl<V: Clone> Siblings<V> {
         Self::default()
     }
 
-    /// Sorted by dot.
+    /// The concurrent versions, sorted by their ids (dots).
     #[must_use]
     pub fn versions(&self) -> &[Dotted<V>] {
         &self.versions
@@ -104,6 +105,7 @@ impl<V: Clone> Siblings<V> {
         (!by.is_empty()).then_some(by)
     }
 
+    /// Whether the version with this id (dot) is among the siblings here.
     fn holds(&self, dot: Dot) -> bool {
         self.versions.binary_search_by_key(&dot, |version| version.dot).is_ok()
     }

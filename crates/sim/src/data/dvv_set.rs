@@ -31,7 +31,7 @@ impl<V> ReplicaWrites<V> {
     }
 }
 
-/// The concurrent values of one key, under one clock.
+/// A dotted version vector set (DVVSet): the concurrent values of one key, under one clock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct DvvSet<V> {
     /// Sorted by replica.

@@ -7,6 +7,7 @@ use super::merge::{Merge, MergeNote};
 use super::sorted::Sorted;
 use crate::base::NodeId;
 
+/// A grow-only counter CRDT: each replica counts its own increments, and the value is their sum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct GCounter {
     /// The total of each replica's increments. No entry is zero.

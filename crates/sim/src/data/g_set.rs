@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::merge::{Merge, MergeNote};
 use super::sorted::Sorted;
 
+/// A grow-only set CRDT: elements can only be added, and a merge is the union.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(bound(deserialize = "T: Ord + Deserialize<'de>"))]
 pub struct GSet<T> {

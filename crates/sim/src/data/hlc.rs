@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::{SimDuration, Wall};
 
-/// A timestamp. The field names are the paper's: `l` and `c`.
+/// A timestamp of a hybrid logical clock. The field names are the paper's: `l` and `c`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Hlc {
     /// The greatest wall clock reading among the event and its causes.
@@ -31,6 +31,7 @@ pub struct TooFarAhead {
     pub bound: SimDuration,
 }
 
+/// A hybrid logical clock: its timestamps respect causality and stay close to the wall clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct HybridClock {
     last: Hlc,
@@ -52,6 +53,7 @@ impl HybridClock {
         Self { last: Hlc { l: Wall(i64::MIN), c: 0 }, bound }
     }
 
+    /// The latest timestamp that this clock has issued.
     #[must_use]
     pub fn last(&self) -> Hlc {
         self.last
@@ -80,8 +82,8 @@ impl HybridClock {
         Ok(self.advance(l, own.max(their)))
     }
 
-    /// The timestamp after the greatest one with the same `l`. A counter that is full continues in the next
-    /// microsecond.
+    /// Issues the timestamp with wall time `l` and the counter that follows `after` (0 for `None`). A counter that is
+    /// full continues in the next microsecond.
     fn advance(&mut self, l: Wall, after: Option<u32>) -> Hlc {
         self.last = match after {
             None => Hlc { l, c: 0 },

@@ -11,7 +11,8 @@ use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRu
 
 use crate::base::NodeId;
 
-/// One step of a trial with three replicas. A trial has few enough steps that its updates fit a 64-bit set.
+/// One step of a random CRDT test with three replicas: an update or a merge. A test has few enough steps that its
+/// updates fit a 64-bit set.
 #[derive(Clone, Debug)]
 pub(super) enum TrialStep {
     /// A replica makes an update; the type defines what each number does.
@@ -21,7 +22,7 @@ pub(super) enum TrialStep {
     Merge { into: u8, from: u8, ago: usize },
 }
 
-/// An update made during a trial.
+/// An update made during a random CRDT test, with the updates that its replica had seen.
 #[derive(Clone, Debug)]
 pub(super) struct TrialUpdate {
     /// The replica that made the update.
@@ -52,7 +53,7 @@ impl<'a> VisibleUpdates<'a> {
     }
 }
 
-/// A type under test, or a variant of it that breaks a rule.
+/// A CRDT under property test, or a deliberately broken variant: its initial state, update, merge and specification.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Subject<T, U, M, V> {
     /// The initial state of a replica.
@@ -71,18 +72,21 @@ where
     M: Fn(&mut T, &T),
     V: Fn(&T, &VisibleUpdates<'_>) -> bool,
 {
-    /// Runs many trials, the same ones every time.
+    /// Checks the merge laws and the specification on many random sequences of updates and merges, the same ones every
+    /// time.
     pub(super) fn check(&self) -> Result<(), String> {
         holds(prop::collection::vec(step(), 1..28), |steps| self.trial(&steps))
     }
 
+    /// The result of merging `other` into a clone of `into`.
     fn joined(&self, into: &T, other: &T) -> T {
         let mut joined = into.clone();
         (self.merge)(&mut joined, other);
         joined
     }
 
-    /// Runs the steps, then compares all states that any replica ever had.
+    /// Runs updates and merges on three replicas, checking each state against the specification, then checks the merge
+    /// laws on all states.
     fn trial(&self, steps: &[TrialStep]) -> Result<(), String> {
         let mut replicas = vec![vec![(self.start.clone(), 0_u64)]; 3];
         let mut updates = Vec::new();
@@ -114,6 +118,8 @@ where
         self.compare(&replicas.concat())
     }
 
+    /// Checks that merge is idempotent, commutative and associative on these states, and that those with the same bit
+    /// set of seen updates are equal.
     fn compare(&self, states: &[(T, u64)]) -> Result<(), String> {
         for (at, (a, seen)) in states.iter().enumerate() {
             expect_equal("a merge with itself does nothing", &self.joined(a, a), a)?;
@@ -135,10 +141,12 @@ where
     }
 }
 
+/// Returns an error that names the violated `law` unless the two states are equal.
 fn expect_equal<T: PartialEq + Debug>(law: &str, left: &T, right: &T) -> Result<(), String> {
     if left == right { Ok(()) } else { Err(format!("{law}: {left:?} is not {right:?}")) }
 }
 
+/// A proptest strategy for one random step: an update at one of three replicas, or a merge of one's state into another.
 fn step() -> impl Strategy<Value = TrialStep> {
     let replica = 0_u8..3;
     prop_oneof![

@@ -55,6 +55,7 @@ impl<V: Clone + Ord> LwwRegister<V> {
         self.newest.as_ref().map(|newest| &newest.value)
     }
 
+    /// The winning write: the current value with its timestamp. `None` if nothing was written.
     #[must_use]
     pub fn newest(&self) -> Option<&Stamped<V>> {
         self.newest.as_ref()

@@ -10,7 +10,7 @@ use super::merge::{Merge, MergeNote};
 use super::sorted::Sorted;
 use crate::base::Wall;
 
-/// A key with its value, for the notes of a merge.
+/// A map key with its value or tombstone, for reporting what a merge did.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Slot<K, V> {
     pub key: K,
@@ -27,6 +27,7 @@ impl<K: fmt::Display, V: fmt::Display> fmt::Display for Slot<K, V> {
     }
 }
 
+/// A map CRDT in which each key is a last-writer-wins register, and a removal leaves a tombstone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(bound(deserialize = "K: Ord + Deserialize<'de>, V: Deserialize<'de>"))]
 pub struct LwwMap<K, V> {
@@ -55,6 +56,7 @@ impl<K: Clone + Ord, V: Clone + Ord> LwwMap<K, V> {
         self.registers.iter().filter_map(|(key, register)| Some((key, register.value()?.as_ref()?)))
     }
 
+    /// Writes a key's value unless a later write is here. Returns a note on which write won.
     pub fn set(&mut self, stamp: LwwTimestamp, key: K, value: V) -> Option<MergeNote<Slot<K, V>>> {
         self.write(stamp, key, Some(value))
     }
@@ -64,6 +66,8 @@ impl<K: Clone + Ord, V: Clone + Ord> LwwMap<K, V> {
         self.write(stamp, key, None)
     }
 
+    /// Writes a key's value, or a tombstone for `None`, unless a later write is here. Returns a note on which write
+    /// won.
     fn write(&mut self, stamp: LwwTimestamp, key: K, value: Option<V>) -> Option<MergeNote<Slot<K, V>>> {
         let note = self.registers.entry(key.clone()).write(stamp, value)?;
         Some(note.map(|value| Slot { key: key.clone(), value }))

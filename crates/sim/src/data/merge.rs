@@ -9,7 +9,7 @@ use crate::base::NodeId;
 /// "Conflict-free Replicated Data Types", 2011, section 2.2). Merging is commutative, associative and idempotent, and
 /// loses no update that either side has seen.
 pub trait Merge {
-    /// What the notes refer to: a register's value, a set's element.
+    /// The type of the values that a merge reports on: a register's value, a set's element.
     type Value;
 
     /// Merges the other state into this one. In the notes, "ours" is what was here, and "theirs" is what came in. There

@@ -31,7 +31,7 @@ impl Branch {
     }
 }
 
-/// What a comparison found, and what it cost.
+/// The result of comparing two Merkle trees: which tree nodes were compared, and which leaves differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {
     /// Every branch that was compared, with whether it differs, in the order of the comparison.
@@ -48,6 +48,7 @@ impl Comparison {
     }
 }
 
+/// A fixed-depth Merkle tree over ranges of hashed keys, with which two replicas find where their data differs.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct MerkleTree {
@@ -126,6 +127,7 @@ impl TreeEntry {
 }
 
 impl LeafUpdate {
+    /// The change to a leaf when the key with hash `place` goes from contributing `old` to contributing `new`.
     #[must_use]
     pub fn new(place: KeyHash, old: TreeEntry, new: TreeEntry) -> Self {
         Self { key_hash: place, flips: old.0 ^ new.0 }
@@ -158,11 +160,13 @@ impl MerkleTree {
         self.depth
     }
 
+    /// The index of the leaf whose range of hashes contains this key.
     #[must_use]
     pub fn leaf_of(&self, key: &[u8]) -> u32 {
         self.leaf_at(KeyHash::of_key(key))
     }
 
+    /// The index of the leaf whose range contains this key hash.
     fn leaf_at(&self, KeyHash(hash): KeyHash) -> u32 {
         // The upper bits: a leaf is a range of hashed keys, like an arc of a ring. Two shifts, since one by all 64 bits
         // would overflow.
@@ -176,6 +180,7 @@ impl MerkleTree {
         is_here.then(|| self.compute_hash(branch))
     }
 
+    /// The root hash, which summarizes all keys and their versions.
     #[must_use]
     pub fn root(&self) -> u64 {
         self.compute_hash(Branch::ROOT)
@@ -229,7 +234,8 @@ impl MerkleTree {
         theirs.iter().filter(differs).map(|(branch, _)| *branch).collect()
     }
 
-    /// The next message about branches that differ: the hashes of their children, and the leaves among them.
+    /// The next step of a comparison, given the tree nodes that differ: their children's hashes, and the indexes of
+    /// those that are leaves.
     #[must_use]
     pub fn descend(&self, differing: &[Branch]) -> (Vec<(Branch, u64)>, Vec<u32>) {
         let leaves = differing.iter().filter(|branch| branch.level == self.depth).map(|branch| branch.index).collect();
@@ -257,9 +263,11 @@ impl MerkleTree {
     }
 }
 
-/// Hash seeds, one for each kind of input, so that no hash can be mistaken for one of another kind.
+/// The seed for hashing keys. Each kind of input has its own, so that no hash can be mistaken for one of another kind.
 const KEY_SEED: u64 = 1;
+/// The seed for hashing a key's version into its contribution to a leaf.
 const ENTRY_SEED: u64 = 2;
+/// The seed for hashing two children's hashes into their parent's.
 const PARENT_SEED: u64 = 3;
 
 /// Marks a hash that has not been computed. A hash that happens to have this value is computed again at every read.

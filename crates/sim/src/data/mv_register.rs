@@ -38,11 +38,13 @@ impl<V: Clone> MvRegister<V> {
         self.versions.values()
     }
 
+    /// The concurrent values, each with its id (dot) and what its writer had seen.
     #[must_use]
     pub fn versions(&self) -> &[Dotted<V>] {
         self.versions.versions()
     }
 
+    /// The version vector of all writes that this register has seen.
     #[must_use]
     pub fn context(&self) -> VersionVector {
         self.versions.context()

@@ -28,6 +28,7 @@ impl<T> Default for OptOrSet<T> {
     }
 }
 
+/// The ids (dots) of an element's live additions; none if the element is absent.
 fn dots(additions: Option<&Additions>) -> impl Iterator<Item = Dot> + Clone {
     additions
         .into_iter()
@@ -40,7 +41,7 @@ impl<T: Clone + Ord> OptOrSet<T> {
         Self::default()
     }
 
-    /// Returns the dot of the addition.
+    /// Adds an element on behalf of a replica. Returns the addition's unique id (dot).
     pub fn add(&mut self, replica: NodeId, element: T) -> Dot {
         let dot = self.seen.increment(replica);
         self.elements.entry(element).insert(replica, dot.count);
@@ -66,6 +67,7 @@ impl<T: Clone + Ord> OptOrSet<T> {
         dots(self.elements.get(element))
     }
 
+    /// The version vector of all additions that this set has seen, including removed ones.
     #[must_use]
     pub fn seen(&self) -> &VersionVector {
         &self.seen

@@ -25,6 +25,7 @@ impl<T> Default for OrSet<T> {
     }
 }
 
+/// Whether an element is in the set: at least one of its additions has not been removed.
 fn is_live(additions: &Additions) -> bool {
     additions.iter().any(|(_, is_removed)| !is_removed)
 }
@@ -35,7 +36,7 @@ impl<T: Clone + Ord> OrSet<T> {
         Self::default()
     }
 
-    /// Returns the dot of the addition.
+    /// Adds an element on behalf of a replica. Returns the addition's unique id (dot).
     pub fn add(&mut self, replica: NodeId, element: T) -> Dot {
         let all = self.elements.iter().flat_map(|(_, additions)| additions.iter().map(|(dot, _)| *dot));
         let dot = all.collect::<VersionVector>().next(replica);

@@ -8,6 +8,7 @@ use super::g_counter::GCounter;
 use super::merge::{Merge, MergeNote};
 use crate::base::NodeId;
 
+/// A counter CRDT that can also decrease: one grow-only counter for increments and one for decrements.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct PnCounter {
     up: GCounter,

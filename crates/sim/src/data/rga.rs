@@ -29,7 +29,7 @@ pub struct LetterId {
 }
 
 impl LetterId {
-    /// The id of the character `letters` places further on in the same run.
+    /// The id of the character that the same writer typed `letters` characters later, in one sequence.
     #[must_use]
     pub fn plus(self, letters: u64) -> Self {
         Self { count: self.count + letters, ..self }
@@ -65,6 +65,8 @@ pub enum RgaError {
     Misnamed(LetterId),
 }
 
+/// A replicated growable array (RGA): a text CRDT in which each character has an id, and deleted ones stay as
+/// tombstones.
 #[derive(Clone, Debug, Default)]
 pub struct Rga {
     letters: Sequence,
@@ -222,7 +224,8 @@ impl Rga {
         Ok(patches)
     }
 
-    /// How many characters from this id on are here already, up to the end of one run.
+    /// How many characters with consecutive ids, starting at `id`, are here already, counting within one stored run of
+    /// them.
     fn known_from(&self, id: LetterId) -> u64 {
         self.letters.find(id).map_or(0, |position| u64::from(self.letters.run(position).length - position.offset))
     }

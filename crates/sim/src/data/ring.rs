@@ -33,11 +33,13 @@ impl RingPosition {
     }
 }
 
-/// Hash seeds: a key and a replica with the same bytes get different positions.
+/// The seed for hashing keys onto the ring. It differs from that for nodes, so that the same bytes get different
+/// positions.
 const KEY_SEED: u64 = 4;
+/// The seed for hashing virtual nodes onto the ring.
 const NODE_SEED: u64 = 5;
 
-/// The virtual nodes of all replicas.
+/// A consistent-hashing ring: the positions of all replicas' virtual nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Ring {
     /// All virtual nodes, sorted by position.

@@ -9,6 +9,7 @@ use super::merge::{Merge, MergeNote};
 use super::version_vector::{Causality, VersionVector};
 use crate::base::NodeId;
 
+/// One version of a key: a value with its version vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 struct Version<V> {
     clock: VersionVector,
@@ -34,6 +35,7 @@ impl<V: Clone + Ord> ServerVectorSiblings<V> {
         Self::default()
     }
 
+    /// The concurrent values, each with its version vector.
     pub fn versions(&self) -> impl Iterator<Item = (&VersionVector, &V)> {
         self.versions.iter().map(|version| (&version.clock, &version.value))
     }
@@ -57,6 +59,8 @@ impl<V: Clone + Ord> ServerVectorSiblings<V> {
         self.merge(&Self { versions: vec![Version { clock, value }] })
     }
 
+    /// The values of the versions here whose vectors are strictly later than that of `version`; `None` if there are
+    /// none.
     fn overwritten_by(&self, version: &Version<V>) -> Option<Vec<V>> {
         let sees = |other: &&Version<V>| other.clock.causality(&version.clock) == Causality::After;
         let by: Vec<V> = self.versions.iter().filter(sees).map(|other| other.value.clone()).collect();

@@ -35,7 +35,7 @@ pub enum Edit {
 /// The edits that were made at once, with their causal dependencies, as they are sent.
 pub type TextChange = CausalOp<Vec<Edit>>;
 
-/// The result of receiving changes.
+/// The result of receiving remote text edits: how the visible text changed, and what is pending or was rejected.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Received {
     /// The changes that a text field must make to its content, in this order.
@@ -47,7 +47,7 @@ pub struct Received {
     pub refused: Vec<RgaError>,
 }
 
-/// A text with its log of changes and its pending changes.
+/// One replica of a collaborative text (an RGA CRDT), with its log of changes and those that await their dependencies.
 #[derive(Clone, Debug, Default)]
 pub struct Text {
     letters: Rga,
@@ -156,6 +156,8 @@ impl Text {
         received
     }
 
+    /// Applies the edits of a change whose dependencies have been delivered, and reports their effect on the visible
+    /// text.
     fn apply(&mut self, change: &TextChange) -> Received {
         let mut done = Received::default();
         for edit in &change.operation {
@@ -180,7 +182,7 @@ impl Text {
     }
 }
 
-/// Adds notes to others: what one writer typed is summed up, and so is what was deleted.
+/// Adds merge reports to a list, summing up the characters that each writer typed, and those that were deleted.
 fn add_notes(notes: &mut Vec<MergeNote<char>>, more: Vec<MergeNote<char>>) {
     for note in more {
         let sum = notes.iter_mut().find_map(|other| match (other, &note) {

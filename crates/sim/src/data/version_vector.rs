@@ -113,12 +113,14 @@ impl VersionVector {
         other.iter().for_each(|dot| self.include(dot));
     }
 
+    /// The entry-wise maximum of the two vectors: all that either has seen.
     #[must_use]
     pub fn joined(mut self, other: &Self) -> Self {
         self.join(other);
         self
     }
 
+    /// Whether this vector is equal to the other, causally before or after it, or concurrent with it.
     #[must_use]
     pub fn causality(&self, other: &Self) -> Causality {
         Causality::from_seen(self.includes(other), other.includes(self))

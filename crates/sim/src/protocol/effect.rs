@@ -58,7 +58,8 @@ pub enum Effect<P: Protocol> {
     Note(P::Note),
 }
 
-/// The buffer that a handler fills. The world owns it, and drains it after each input.
+/// Collects the actions that a node requests while it handles an input, such as sends, timers and disk writes. The
+/// simulator drains it after each input.
 #[derive(Debug)]
 pub struct Effects<P: Protocol> {
     list: Vec<Effect<P>>,
@@ -95,6 +96,7 @@ impl<P: Protocol> Effects<P> {
         self.list.push(Effect::CancelTimer(id));
     }
 
+    /// Starts a disk write. The node gets `Input::Persisted` with this token once it is durable.
     pub fn persist(&mut self, token: PersistToken, change: P::Change) {
         self.list.push(Effect::Persist { token, change });
     }
@@ -104,7 +106,8 @@ impl<P: Protocol> Effects<P> {
         self.list.push(Effect::Reply { request, reply, after });
     }
 
-    /// Starts a wait for responses from other nodes.
+    /// Reports that the node starts waiting for `need` responses from `members`, possibly for a client's request. Only
+    /// used to explain timeouts to the user.
     pub fn wait(&mut self, wait: WaitId, request: Option<RequestId>, members: NodeSet, need: u8) {
         self.list.push(Effect::Await { wait, request, members, need });
     }

@@ -65,7 +65,7 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Applies one write to the content of the disk.
     fn write(durable: &mut Self::Durable, change: Self::Change);
 
-    /// The node's state in terms that all protocols share.
+    /// The node's role, term, leader and log indexes, in terms that all protocols share.
     fn observe(&self) -> Observation;
 
     /// The values that this node would return for a key if it replied now, without asking other nodes.

@@ -73,7 +73,7 @@ impl Ord for Key {
     }
 }
 
-/// How many bytes of the name `prefix` holds.
+/// How many leading bytes of a key's name are cached as a number, for fast comparison.
 const PREFIX_LEN: usize = 8;
 
 impl From<Arc<str>> for Key {

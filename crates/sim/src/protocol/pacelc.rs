@@ -43,6 +43,7 @@ pub enum Otherwise {
 }
 
 impl Class {
+    /// The four PACELC classes: PC/EC, PC/EL, PA/EC and PA/EL.
     pub const ALL: [Self; 4] = [
         Self::new(OnPartition::Refuse, Otherwise::Wait),
         Self::new(OnPartition::Refuse, Otherwise::BeFast),
@@ -68,7 +69,7 @@ impl Class {
 }
 
 impl OnPartition {
-    /// Its verb: "refuse", "answer".
+    /// What the cluster does with requests during a partition, as a verb for display: "refuse" or "answer".
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -77,6 +78,7 @@ impl OnPartition {
         }
     }
 
+    /// The opposite choice during a partition: availability for consistency, and vice versa.
     #[must_use]
     pub fn other(self) -> Self {
         match self {
@@ -85,7 +87,7 @@ impl OnPartition {
         }
     }
 
-    /// What it means, in a sentence.
+    /// A sentence for users that explains this behaviour during a partition.
     #[must_use]
     pub fn sentence(self) -> &'static str {
         match self {
@@ -96,7 +98,7 @@ impl OnPartition {
 }
 
 impl Otherwise {
-    /// Its verb: "wait for the copies", "be fast".
+    /// What the cluster does without a partition, as a phrase for display: "wait for the copies" or "be fast".
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -105,6 +107,7 @@ impl Otherwise {
         }
     }
 
+    /// The opposite choice without a partition: low latency for consistency, and vice versa.
     #[must_use]
     pub fn other(self) -> Self {
         match self {
@@ -113,7 +116,7 @@ impl Otherwise {
         }
     }
 
-    /// What it means, in a sentence.
+    /// A sentence for users that explains this behaviour without a partition.
     #[must_use]
     pub fn sentence(self) -> &'static str {
         match self {

@@ -61,6 +61,7 @@ fn mismatch_reply(current: Option<&Value>) -> Reply {
     Reply::Done { values: current.cloned().into_iter().collect(), context: Default::default(), swapped: false }
 }
 
+/// A register's number plus `amount`; a missing value counts as 0. Fails on overflow or on a value of another type.
 fn added(current: Option<&Value>, amount: i64) -> Result<Value, Refusal> {
     match current {
         None => Ok(Value::Int(amount)),

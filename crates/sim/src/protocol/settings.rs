@@ -17,7 +17,7 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     const ABOUT: &'static str;
     /// All settings, grouped into sections.
     const SECTIONS: &'static [Section<Self>];
-    /// The rules that can be switched off, each as a switch that is on while the rule is off.
+    /// The safety rules that users can disable to see what breaks, each as a switch that is on while the rule is off.
     const RULES: &'static [Setting<Self>];
     /// The roles that its nodes can have.
     const ROLES: &'static [Role];
@@ -33,7 +33,7 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     /// Values that would make a run stall or make no sense: the key of the setting, and what is wrong with it.
     fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)>;
 
-    /// The worst possible consequence of switching a rule off.
+    /// The worst possible consequence of disabling the safety rule with this name.
     fn cost(rule: &str) -> Consequence;
 
     /// Whether its nodes elect leaders.
@@ -91,7 +91,7 @@ impl Consequence {
     }
 }
 
-/// Settings that belong together.
+/// A named group of a protocol's settings, such as "Elections".
 #[derive(Debug)]
 pub struct Section<C: 'static> {
     pub name: &'static str,
@@ -128,7 +128,7 @@ pub enum SettingType<C: 'static> {
     Table,
 }
 
-/// One option of a choice.
+/// One option of a setting that offers a fixed choice: its keyword, label and explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ChoiceOption {
     /// The option's keyword in files.
@@ -161,19 +161,19 @@ pub enum Unit {
 }
 
 impl NumberLimits {
-    /// The duration of something that repeats: a shorter one would flood the run with events.
+    /// The limits of a setting for a recurring timer: 1 ms to an hour. A shorter one would flood the run with events.
     pub const TIMER: Self = Self { unit: Unit::Milliseconds, min: 1_000, max: SimDuration::from_secs(3_600).0 };
     /// How long something is retained. The limit is ten years, since real systems keep tombstones for days, however
     /// short a run is.
     pub const RETENTION: Self = Self { unit: Unit::Seconds, min: 0, max: SimDuration::from_secs(10 * 365 * 86_400).0 };
 
-    /// A count of something, with its limits.
+    /// The limits of a setting that counts something. `of` is the noun shown with the number, such as "entries".
     #[must_use]
     pub const fn count(min: u64, max: u64, of: &'static str) -> Self {
         Self { unit: Unit::Count(of), min, max }
     }
 
-    /// A fraction of up to `max_ppm` parts per million.
+    /// The limits of a setting that is entered in per cent, from 0 to `max_ppm` parts per million.
     #[must_use]
     pub const fn fraction(max_ppm: u64) -> Self {
         Self { unit: Unit::PerCent, min: 0, max: max_ppm }

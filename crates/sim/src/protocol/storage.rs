@@ -19,7 +19,7 @@ pub struct Saved {
 /// The files on a storage server's disk.
 pub type Files = SharedMap<Key, Saved>;
 
-/// A storage server's decision on a save.
+/// Whether the storage server accepted a write to a file or rejected its fencing token, as recorded in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StorageNote {
     /// The save was accepted.
@@ -47,7 +47,7 @@ impl StorageNote {
     }
 }
 
-/// The running process of a storage server.
+/// The running process of the file server that a lock guards, which may check fencing tokens.
 #[derive(Clone, Debug, Default)]
 pub struct Storage {
     files: Files,
@@ -56,7 +56,7 @@ pub struct Storage {
 }
 
 impl Storage {
-    /// A storage server that starts with the files on its disk.
+    /// A storage server that starts with the files on its disk. `checks` says whether it rejects stale fencing tokens.
     #[must_use]
     pub fn new(files: Files, checks: bool) -> Self {
         let fences = checks.then(|| files.iter().map(|(file, saved)| (file.clone(), saved.token)).collect());

@@ -139,7 +139,8 @@ impl ReceivedContexts {
         (self.count, Context(bytes.map(Into::into)))
     }
 
-    /// Adds the context of a reply. It covers everything that its request carried, and replaces that.
+    /// Adds the causal context of a reply. It replaces the contexts numbered up to `carried`, which its request had
+    /// sent.
     pub(super) fn record_reply(&mut self, carried: u32, context: Context) {
         self.contexts.retain(|(number, _)| *number > carried);
         self.count += 1;
@@ -195,6 +196,7 @@ pub struct OpenOperation {
 }
 
 impl OpenOperation {
+    /// The id of the request for this operation's latest attempt.
     pub(super) fn request(&self) -> RequestId {
         RequestId { client: self.client, op: self.id, attempt: self.attempt }
     }
@@ -220,6 +222,7 @@ pub struct ClientView<'a> {
 }
 
 impl Client {
+    /// The initial state of client `id` in a run with this seed and these numbers of clients and nodes.
     pub(super) fn new(seed: u32, id: ClientId, clients: u8, nodes: u8, config: &ClientConfig) -> Self {
         let stream = |purpose| Stream::new(seed, purpose, StreamId(256 + u32::from(id.0), 0));
         let contact = match config.contact {
@@ -256,6 +259,7 @@ impl Client {
         }
     }
 
+    /// A read-only view of the client's state, for display and checks.
     pub(super) fn view(&self) -> ClientView<'_> {
         ClientView {
             config: &self.config,

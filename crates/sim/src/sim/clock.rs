@@ -24,6 +24,7 @@ impl Clock {
         LocalTime { monotonic: self.monotonic + ran, wall: Wall(self.wall.0.saturating_add_unsigned(passed.0)) }
     }
 
+    /// How much faster than true time this node's clocks run.
     #[must_use]
     pub fn drift(&self) -> Drift {
         self.drift
@@ -35,6 +36,7 @@ impl Clock {
         self.since + self.drift.until_local(reading.since(self.monotonic))
     }
 
+    /// Changes the clocks' rate from `now` on, without a jump in their readings.
     pub(super) fn set_drift(&mut self, now: SimTime, drift: Drift) {
         self.rebase(now);
         self.drift = drift;
@@ -52,6 +54,7 @@ impl Clock {
         self.stopped = true;
     }
 
+    /// Restarts the monotonic clock when the node comes up.
     pub(super) fn start(&mut self, now: SimTime) {
         self.rebase(now);
         self.stopped = false;

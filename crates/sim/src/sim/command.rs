@@ -10,6 +10,8 @@ use super::world::Halt;
 use crate::base::{ClientId, Distribution, Drift, Endpoint, NodeId, SimDuration};
 use crate::protocol::{AdminCommand, Operation, Typing};
 
+/// An intervention in the simulation, by a user or a schedule: a fault, a repair, a client's request or an operator's
+/// command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Command {
@@ -143,6 +145,7 @@ pub struct LinkSpec {
     pub direction: Direction,
 }
 
+/// Whether a link is meant in both directions or in only one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Direction {
@@ -221,13 +224,14 @@ pub enum CommandError {
 }
 
 impl Command {
+    /// Whether the command cuts at least one link, as a partition or an isolation does.
     #[must_use]
     pub fn cuts_links(&self) -> bool {
         matches!(self, Self::Cut(_) | Self::CutMany(_) | Self::Partition { .. } | Self::Isolate(_))
     }
 
-    /// Whether the command is a request to one store. All other commands affect nodes, links, clocks and clients, which
-    /// several stores can share.
+    /// Whether the command is a request to one database (store). All other commands affect nodes, links, clocks and
+    /// clients, which several stores can share.
     #[must_use]
     pub fn is_store_request(&self) -> bool {
         matches!(self, Self::Invoke { .. } | Self::Type { .. } | Self::Order { .. })
@@ -306,8 +310,10 @@ impl Command {
     }
 }
 
+/// One day in microseconds: the largest step of a wall clock that a command may make.
 const DAY_US: u64 = 86_400_000_000;
 
+/// Rejects a command's distribution of durations if its parameters are invalid.
 fn check_distribution(distribution: &Distribution) -> Result<(), CommandError> {
     distribution.problem().map_or(Ok(()), |problem| Err(CommandError::Distribution(problem)))
 }
@@ -326,7 +332,7 @@ impl LinkPatch {
     }
 }
 
-/// The ids that a command may use.
+/// The numbers of nodes and clients that exist, for checking the ids in a command.
 struct ValidIds {
     nodes: u8,
     clients: u8,
@@ -348,6 +354,7 @@ impl ValidIds {
         }
     }
 
+    /// Checks that both ends exist, that they differ, and that at least one is a node.
     fn check_link(&self, link: LinkSpec) -> Result<(), CommandError> {
         self.check_endpoint(link.from)?;
         self.check_endpoint(link.to)?;

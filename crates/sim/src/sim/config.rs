@@ -30,6 +30,7 @@ pub struct WorldConfig {
     pub regions: Vec<(Endpoint, String)>,
 }
 
+/// The initial settings of all links: defaults between nodes and to clients, and exceptions for single links.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct NetworkConfig {
@@ -53,7 +54,7 @@ impl NetworkConfig {
     }
 }
 
-/// An exception for one link.
+/// Overrides some of the network's default settings, such as delay or loss, for one link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LinkRule {
@@ -94,6 +95,7 @@ impl LinkSettings {
     }
 }
 
+/// How a node's simulated disk behaves: how long a write takes to become durable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct DiskSettings {
@@ -108,6 +110,7 @@ impl Default for DiskSettings {
     }
 }
 
+/// How a simulated client behaves: which node it contacts, its timeout and retries, and what it does by itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ClientConfig {

@@ -33,6 +33,7 @@ pub(super) struct DiskWrite<C> {
 }
 
 impl<P: Protocol> Disk<P> {
+    /// An empty disk. `sync` is the distribution of the time that a write takes to become durable.
     pub(super) fn new(sync: Distribution) -> Self {
         Self {
             durable: P::Durable::default(),
@@ -46,6 +47,7 @@ impl<P: Protocol> Disk<P> {
         }
     }
 
+    /// Puts a scenario's initial data on the disk before any process starts. `members` are the cluster's first members.
     pub(super) fn preload(&mut self, members: NodeSet, data: &[(Key, Value)]) {
         P::preload(&mut self.durable, members, data);
     }
@@ -74,6 +76,7 @@ impl<P: Protocol> Disk<P> {
         self.flush_after.is_some()
     }
 
+    /// Queues a write that is not durable yet. `record` is the trace record of its start.
     pub(super) fn begin(&mut self, token: PersistToken, record: RecordId, change: P::Change) {
         self.writes.push_back(DiskWrite { token, record, change });
     }
@@ -101,6 +104,8 @@ impl<P: Protocol> Disk<P> {
         }
     }
 
+    /// Makes the disk report writes as durable `flush_after` before they are. `None` makes it honest and flushes its
+    /// cache.
     pub(super) fn set_lying(&mut self, flush_after: Option<SimDuration>) {
         self.flush_after = flush_after;
         if flush_after.is_none() {
@@ -122,6 +127,7 @@ impl<P: Protocol> Disk<P> {
         unsynced - survivors.min(unsynced)
     }
 
+    /// Erases the disk, pending writes included, and lets the protocol initialize the empty replacement.
     pub(super) fn wipe(&mut self) {
         self.crash(0);
         self.durable = P::Durable::default();

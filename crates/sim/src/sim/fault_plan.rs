@@ -11,7 +11,7 @@ use crate::base::{
 #[doc(hidden)]
 pub use crate::compat::sim_fault_plan::*;
 
-/// How a random plan is drawn.
+/// The parameters for injecting random faults into a run: in which period, how often, for how long, and of which kinds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct FaultPlan {
@@ -78,6 +78,7 @@ pub struct FaultKinds {
 }
 
 impl FaultKinds {
+    /// Each kind of fault with its weight: its relative probability of being chosen.
     fn weights(&self) -> [(u32, FaultKind); 16] {
         [
             (self.cut, FaultKind::Cut),
@@ -99,12 +100,14 @@ impl FaultKinds {
         ]
     }
 
+    /// The sum of the weights of all kinds of fault.
     #[must_use]
     pub fn total(&self) -> u64 {
         self.weights().iter().map(|(weight, _)| u64::from(*weight)).sum()
     }
 }
 
+/// A kind of fault that can be injected at random into links, processes, disks or clocks.
 #[derive(Clone, Copy, Debug)]
 enum FaultKind {
     Cut,
@@ -161,6 +164,7 @@ impl FaultPlan {
         commands
     }
 
+    /// Picks a kind of fault by weight, using the random number `draw`.
     fn choose(&self, draw: u64) -> FaultKind {
         let mut at = range(draw, 0, self.kinds.total() - 1);
         for (weight, kind) in self.kinds.weights() {
@@ -272,6 +276,7 @@ fn pick_partition(draw: u64, nodes: u8) -> Option<Command> {
     Some(Command::Partition { groups: vec![side(1), side(0)] })
 }
 
+/// Independent streams of random numbers for the time, duration, kind, target and severity of injected faults.
 struct FaultStreams {
     time: Stream,
     length: Stream,

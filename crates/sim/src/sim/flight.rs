@@ -51,6 +51,7 @@ pub(super) struct Flights<M> {
     free: Vec<u32>,
 }
 
+/// A reusable slot for one message in flight, with a generation count to detect stale events.
 #[derive(Clone, Debug)]
 struct FlightSlot<M> {
     /// A generation count, incremented each time the slot is reused.
@@ -81,11 +82,14 @@ impl<M> Flights<M> {
         (self.slots.len() as u32 - 1, 0)
     }
 
+    /// Whether the slot still holds the message that got this ticket (generation count), so that its event is not
+    /// stale.
     pub(super) fn is_current(&self, slot: u32, ticket: u32) -> bool {
         let slot = &self.slots[slot as usize];
         slot.ticket == ticket && slot.flight.is_some()
     }
 
+    /// Removes and returns the message in flight in a slot, and frees the slot.
     pub(super) fn take(&mut self, slot: u32) -> Flight<M> {
         self.free.push(slot);
         self.slots[slot as usize].flight.take().expect("the event for this flight is current")

@@ -72,6 +72,7 @@ impl ClientClock {
         SimTime(self.stopped_since.unwrap_or(now).0 - self.suspended_for.0)
     }
 
+    /// Whether the clock stands still because the client's machine is suspended.
     #[must_use]
     pub fn is_stopped(self) -> bool {
         self.stopped_since.is_some()
@@ -82,10 +83,12 @@ impl ClientClock {
         reading + self.suspended_for
     }
 
+    /// Stops the clock when the client's machine is suspended.
     pub(super) fn stop(&mut self, now: SimTime) {
         self.stopped_since.get_or_insert(now);
     }
 
+    /// Restarts the clock when the client's machine resumes. The time in between is not counted.
     pub(super) fn start(&mut self, now: SimTime) {
         if let Some(since) = self.stopped_since.take() {
             self.suspended_for = self.suspended_for + now.since(since);

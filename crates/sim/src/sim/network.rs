@@ -7,6 +7,7 @@ use super::config::{LinkSettings, NetworkConfig};
 use super::record::DropReason;
 use crate::base::{ClientId, Distribution, Endpoint, NodeId, Purpose, SimDuration, SimTime, Stream, StreamId, chance};
 
+/// The simulated network: a directed link each way between any two nodes, and between each client and each node.
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     seed: u32,
@@ -38,6 +39,7 @@ pub struct Link {
     flip_draws: Stream,
 }
 
+/// The state of a flapping link: the distributions of its up and down periods, and whether it is up now.
 #[derive(Clone, Debug)]
 struct Flap {
     up: Distribution,
@@ -88,11 +90,13 @@ impl Network {
         self.links.push(row);
     }
 
+    /// Creates the directed link between the endpoints with these indexes, with its configured settings.
     fn make_link(&self, from: usize, to: usize) -> Link {
         let (from, to) = (self.endpoint(from), self.endpoint(to));
         Link::new(self.seed, StreamId(endpoint_id(from), endpoint_id(to)), self.config.link(from, to))
     }
 
+    /// The endpoint with this index in the table of links: clients come first, then nodes.
     fn endpoint(&self, at: usize) -> Endpoint {
         match at.checked_sub(self.clients) {
             None => Endpoint::Client(ClientId(at as u8)),
@@ -100,6 +104,7 @@ impl Network {
         }
     }
 
+    /// An endpoint's index in the table of links: clients come first, then nodes.
     fn index_of(&self, endpoint: Endpoint) -> usize {
         match endpoint {
             Endpoint::Client(client) => client.slot(),
@@ -117,6 +122,7 @@ impl Network {
         &mut self.links[row][column]
     }
 
+    /// Where a directed link is in the table of links: the sender's row and the receiver's column.
     fn row_and_column(&self, from: Endpoint, to: Endpoint) -> (usize, usize) {
         (self.index_of(from), self.index_of(to) - self.first_receiver(from))
     }
@@ -131,6 +137,7 @@ impl Network {
         endpoint_id(from) << 16 | endpoint_id(to)
     }
 
+    /// The sender and receiver of the link with this number: the inverse of `link_id`.
     pub(super) fn endpoints(&self, link: u32) -> (Endpoint, Endpoint) {
         (endpoint_from_id(link >> 16), endpoint_from_id(link & 0xFFFF))
     }
@@ -153,7 +160,8 @@ impl Network {
     }
 }
 
-/// The number of an endpoint in the keys of its draws. It does not depend on how many clients and nodes there are.
+/// A stable number for an endpoint, which keys its random streams. It does not depend on how many clients and nodes
+/// there are.
 pub(super) fn endpoint_id(endpoint: Endpoint) -> u32 {
     match endpoint {
         Endpoint::Node(node) => u32::from(node.0),
@@ -161,6 +169,7 @@ pub(super) fn endpoint_id(endpoint: Endpoint) -> u32 {
     }
 }
 
+/// The inverse of `endpoint_id`: numbers below 256 are nodes, and the others clients.
 fn endpoint_from_id(number: u32) -> Endpoint {
     match number {
         0..256 => Endpoint::Node(NodeId(number as u8)),
@@ -169,6 +178,7 @@ fn endpoint_from_id(number: u32) -> Endpoint {
 }
 
 impl Link {
+    /// A link that is up. `seed` and `place` select its random streams for delay, loss, duplication and flapping.
     fn new(seed: u32, place: StreamId, settings: LinkSettings) -> Self {
         let stream = |purpose| Stream::new(seed, purpose, place);
         Self {
@@ -211,6 +221,7 @@ impl Link {
         &mut self.settings
     }
 
+    /// Cuts the link, or heals it if `cut` is false.
     pub(super) fn set_cut(&mut self, cut: bool) {
         self.cut = cut;
     }
@@ -278,6 +289,7 @@ impl Link {
         Transmission { arrives_at, dropped: None, copy_arrives_at }
     }
 
+    /// Draws the latency of the link's message number `n`.
     fn draw_delay(&mut self, n: u64) -> SimDuration {
         let delay = self.settings.delay;
         delay.constant().unwrap_or_else(|| delay.sample(self.delay.at(n)))
@@ -288,6 +300,7 @@ impl Link {
         if self.settings.reorder { arrival } else { arrival.max(self.last_arrival) }
     }
 
+    /// Remembers the latest arrival time, so that later messages don't overtake it on a link that keeps order.
     fn record_arrival(&mut self, arrival: SimTime) {
         self.last_arrival = self.last_arrival.max(arrival);
     }

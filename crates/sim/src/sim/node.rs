@@ -12,6 +12,7 @@ use crate::base::{
 };
 use crate::protocol::{AdminCommand, Protocol, Typing};
 
+/// Whether a simulated node's process is running, paused or crashed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeStatus {
     Up,
@@ -21,7 +22,7 @@ pub enum NodeStatus {
     Down,
 }
 
-/// One node as the world sees it.
+/// The simulator's state for one node: its process, clocks, disk, timers and inbox.
 #[derive(Clone, Debug)]
 pub struct NodeSlot<P: Protocol> {
     pub(super) status: NodeStatus,
@@ -51,10 +52,10 @@ pub struct NodeSlot<P: Protocol> {
     pub(super) waits: PendingWaits,
 }
 
-/// A message or a reply that waits for a write, with its receiver.
+/// An outgoing message or reply, with its receiver, that is held back until a disk write is durable.
 pub(super) type Gated<P> = (Endpoint, Payload<<P as Protocol>::Message>);
 
-/// An input in the inbox.
+/// An input that waits in a node's inbox because the process is paused or busy.
 #[derive(Clone, Debug)]
 pub(super) enum QueuedInput<P: Protocol> {
     /// A message that has arrived.
@@ -69,7 +70,8 @@ pub(super) enum QueuedInput<P: Protocol> {
     Persisted { token: PersistToken, record: RecordId },
 }
 
-/// A timer. It has at most one live event in the queue, which is moved only when it comes up too early.
+/// One of a node's timers. It has at most one live event in the event queue, which is rescheduled only if it comes up
+/// before the deadline.
 #[derive(Clone, Debug)]
 pub(super) struct Timer {
     pub(super) id: TimerId,
@@ -94,6 +96,7 @@ pub(super) struct Deadline {
 }
 
 impl<P: Protocol> NodeSlot<P> {
+    /// A node that is down until its process is started. `seed` is the run's seed, for the node's random streams.
     pub(super) fn new(seed: u32, id: NodeId, disk: Disk<P>) -> Self {
         let stream = |purpose| Stream::new(seed, purpose, StreamId(u32::from(id.0), 0));
         Self {
@@ -122,7 +125,7 @@ impl<P: Protocol> NodeSlot<P> {
         self.status
     }
 
-    /// The process, unless the node is down, for observers to look at.
+    /// The node's protocol state machine, for observers to inspect. `None` while the node is down.
     #[must_use]
     pub fn process(&self) -> Option<&P> {
         self.process.as_ref()
@@ -133,7 +136,7 @@ impl<P: Protocol> NodeSlot<P> {
         &self.disk
     }
 
-    /// What the node's clocks read at a true time.
+    /// What the node's monotonic and wall clocks read at the true simulated time `now`.
     #[must_use]
     pub fn clock(&self, now: SimTime) -> LocalTime {
         self.clock.read(now)
@@ -151,7 +154,7 @@ impl<P: Protocol> NodeSlot<P> {
         self.incarnation
     }
 
-    /// How many inputs are queued.
+    /// How many inputs are queued because the process is paused or busy.
     #[must_use]
     pub fn inbox_len(&self) -> usize {
         self.inbox.len()
@@ -164,6 +167,7 @@ impl<P: Protocol> NodeSlot<P> {
         timer.deadline.map(|deadline| (deadline.set_at, deadline.at))
     }
 
+    /// The timer with this id, created on first use. `seed` and `node` select the random stream for its durations.
     pub(super) fn timer_mut(&mut self, seed: u32, node: NodeId, id: TimerId) -> &mut Timer {
         let at = self.timers.iter().position(|timer| timer.id == id).unwrap_or_else(|| {
             let draws = Stream::new(seed, Purpose::Timer, StreamId(u32::from(node.0), u32::from(id.0)));
@@ -173,7 +177,7 @@ impl<P: Protocol> NodeSlot<P> {
         &mut self.timers[at]
     }
 
-    /// Whether an input that arrives now must be queued.
+    /// Whether an input that arrives now must wait in the inbox, because the node is paused, busy or slow.
     pub(super) fn must_queue(&self) -> bool {
         self.status == NodeStatus::Paused || self.draining.is_some() || !self.is_instant()
     }
@@ -199,6 +203,7 @@ impl<P: Protocol> NodeSlot<P> {
 }
 
 impl<P: Protocol> QueuedInput<P> {
+    /// Whether this input is the expiry of the given timer.
     pub(super) fn is_timer(&self, id: TimerId) -> bool {
         matches!(self, Self::Timer(timer) if *timer == id)
     }

@@ -7,7 +7,8 @@ use std::collections::{BinaryHeap, VecDeque};
 use super::workload::ScriptStep;
 use crate::base::{ClientId, NodeId, OpId, RecordId, SimTime, TimerId};
 
-/// A scheduled event. It is small and `Copy`: the data that it refers to stays with its owner.
+/// Something that is scheduled to happen in the simulation. It is small and `Copy`: the data that it refers to stays
+/// with its owner.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Event {
     /// A message arrives or is dropped on the way. Stale if the slot has been reused under another ticket.
@@ -84,18 +85,19 @@ pub(super) struct Queue {
 }
 
 impl Queue {
-    /// Takes the next sequence number.
+    /// Takes the next sequence number, which breaks ties between events that are due at the same time.
     pub(super) fn sequence(&mut self) -> u64 {
         self.next_sequence += 1;
         self.next_sequence
     }
 
+    /// Schedules an event at `time`, after all events already scheduled for that time.
     pub(super) fn push(&mut self, time: SimTime, event: Event) {
         let sequence = self.sequence();
         self.push_with_sequence(time, sequence, event);
     }
 
-    /// Adds an event under a sequence number that was taken before.
+    /// Schedules an event with a tie-breaking sequence number that was reserved earlier with `sequence`.
     pub(super) fn push_with_sequence(&mut self, time: SimTime, sequence: u64, event: Event) {
         let pending = QueuedEvent { time, sequence, event };
         if self.fifo.back().is_none_or(|last| last.sort_key() < pending.sort_key()) {
@@ -105,11 +107,13 @@ impl Queue {
         }
     }
 
+    /// The earliest pending event, with its due time and tie-breaking sequence number.
     pub(super) fn peek(&self) -> Option<(SimTime, u64, Event)> {
         let next = if self.is_fifo_next() { self.fifo.front() } else { self.heap.peek() };
         next.map(|next| (next.time, next.sequence, next.event))
     }
 
+    /// Removes the earliest pending event.
     pub(super) fn pop(&mut self) {
         if self.is_fifo_next() {
             self.fifo.pop_front();
@@ -118,6 +122,7 @@ impl Queue {
         }
     }
 
+    /// Whether the earliest pending event is at the front of the FIFO queue, rather than on top of the heap.
     fn is_fifo_next(&self) -> bool {
         match (self.fifo.front(), self.heap.peek()) {
             (Some(first), Some(top)) => first.sort_key() < top.sort_key(),

@@ -12,7 +12,8 @@ use crate::base::{
 use crate::protocol::{Operation, Reply, Request};
 use crate::words;
 
-/// One entry of the trace. `B` is the type of what messages carry, and `N` that of the nodes' notes.
+/// One entry of the trace, the log of all that happens in a run. `B` is the type of message payloads, and `N` that of
+/// the decisions that nodes log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<B, N> {
     pub id: RecordId,
@@ -22,7 +23,7 @@ pub struct Record<B, N> {
     pub kind: Kind<B, N>,
 }
 
-/// What a message carries.
+/// What a simulated message carries: a protocol message `M` between nodes, a client's request, or the response to one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Payload<M> {
     Node(M),
@@ -179,7 +180,7 @@ pub enum Kind<B, N> {
     LeaseOver { client: ClientId },
 }
 
-/// Where something happened.
+/// Where a trace record's event happened: at a node or client, on a link, or in a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Location {
     /// Nowhere in particular.
@@ -193,6 +194,7 @@ pub enum Location {
 }
 
 impl<B, N> Kind<B, N> {
+    /// Where the recorded event happened: at a node or client, on a link, or in a client operation.
     pub fn location(&self) -> Location {
         match self {
             Self::Command(_) | Self::Halted(_) => Location::World,

@@ -18,9 +18,10 @@ use crate::base::packing::Packer;
 use crate::base::{Moment, OpId, RecordId, SharedVec, SimTime};
 use crate::protocol::Protocol;
 
-/// The name of the hash, for outputs that include it.
+/// The name of the algorithm that hashes a trace, for outputs that include the hash.
 pub const TRACE_HASH_NAME: &str = "xxh64-chain-1";
 
+/// A trace record with the message and note (logged decision) types of protocol `P`.
 pub type TraceRecord<P> = Record<Payload<<P as Protocol>::Message>, <P as Protocol>::Note>;
 
 /// A position in a trace, for a reader that polls for new records.
@@ -34,11 +35,12 @@ pub struct TraceCursor {
     moment: Moment,
 }
 
-/// A chunk is sealed once it reaches one of these sizes.
+/// A chunk of the trace is sealed (made immutable and shareable) once it holds this many records.
 const CHUNK_RECORDS: u64 = 256;
+/// A chunk of the trace is sealed (made immutable and shareable) once its encoded records reach this size.
 const CHUNK_BYTES: usize = 4096;
 
-/// The records of one run so far.
+/// The append-only log of everything that has happened in one run, stored encoded and with a running hash.
 #[derive(Clone, Debug)]
 pub struct Trace<P: Protocol> {
     sealed: SharedVec<Arc<Chunk>>,
@@ -56,7 +58,7 @@ pub struct Trace<P: Protocol> {
     protocol: PhantomData<fn() -> P>,
 }
 
-/// Consecutive records, with what is needed to decode them.
+/// A block of consecutive encoded trace records, with what is needed to decode them.
 #[derive(Clone, Debug, Default)]
 struct Chunk {
     first: u64,
@@ -97,6 +99,7 @@ impl<P: Protocol> Trace<P> {
         self.hash
     }
 
+    /// Appends a record of what happened at `moment`, updates the hash, and returns the new record's id.
     pub(super) fn push<N: Serialize>(
         &mut self,
         moment: Moment,
@@ -126,6 +129,7 @@ impl<P: Protocol> Trace<P> {
         id
     }
 
+    /// Freezes the chunk of records being appended to, so that clones of the trace can share it, and starts a new one.
     fn seal(&mut self) {
         // The sealed copy is as long as its content. The next records reuse the buffer, which has already grown.
         self.sealed.push(Arc::new(self.open.clone()));
@@ -156,6 +160,7 @@ impl<P: Protocol> Trace<P> {
         self.iter_from(RecordId(0))
     }
 
+    /// Decodes the records from `first` on, in order.
     pub fn iter_from(&self, first: RecordId) -> impl Iterator<Item = TraceRecord<P>> {
         let skipped = self.chunk_of(first);
         let chunks = self.sealed.iter_from(skipped).map(Arc::as_ref).chain(std::iter::once(&self.open));
@@ -181,11 +186,12 @@ impl<P: Protocol> Trace<P> {
         Some(record)
     }
 
+    /// The chunk of encoded records at index `at`. The last one is the chunk that is still being appended to.
     fn chunk(&self, at: usize) -> Option<&Chunk> {
         if at == self.sealed.len() { Some(&self.open) } else { self.sealed.get(at).map(Arc::as_ref) }
     }
 
-    /// The first record at or after a time.
+    /// The id of the first record at or after `time`, or one past the last id if there is none.
     #[must_use]
     pub fn first_at(&self, time: SimTime) -> RecordId {
         let mut chunk = 0;
@@ -216,6 +222,7 @@ impl<P: Protocol> Trace<P> {
     }
 }
 
+/// Decodes the trace records stored in one chunk, in order.
 fn decode_chunk<P: Protocol>(chunk: &Chunk) -> impl Iterator<Item = TraceRecord<P>> {
     let (mut rest, mut moment) = (chunk.bytes.as_slice(), chunk.before);
     (0..chunk.records).map(move |offset| {
@@ -236,19 +243,23 @@ fn decode_record<P: Protocol>(id: RecordId, before: Moment, bytes: &[u8]) -> (Tr
 /// The header of a record: time and events since the last record, and the distance to the cause.
 type RecordHeader = (u64, u64, u64);
 
+/// Decodes one record's header and event kind `K` from the start of `bytes`, and returns the remaining bytes too.
 fn decode<K: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<((RecordHeader, K), &[u8])> {
     postcard::take_from_bytes(bytes)
 }
 
-/// Causes are usually recent: the distance takes fewer bytes than the id. 0 stands for no cause.
+/// Encodes a record's cause as how many records back it lies, or 0 for no cause. Causes are usually recent, so this
+/// takes fewer bytes than the id.
 fn distance(id: RecordId, cause: Option<RecordId>) -> u64 {
     cause.map_or(0, |cause| id.0 - cause.0)
 }
 
+/// The id of the cause that lies `distance` records before `id`. `None` for 0, which encodes no cause.
 fn cause_at(id: RecordId, distance: u64) -> Option<RecordId> {
     (distance > 0).then(|| RecordId(id.0 - distance))
 }
 
+/// Appends a trace record's header and event kind to `bytes`, in postcard encoding.
 fn encode<K: Serialize>((time, events, back): RecordHeader, kind: &K, bytes: &mut Vec<u8>) {
     let mut packer = Packer::<false>(bytes);
     for number in [time, events, back] {

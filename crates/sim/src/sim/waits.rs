@@ -18,7 +18,7 @@ pub(super) struct PendingWaits {
     peers: BTreeMap<NodeId, PeerStatus>,
 }
 
-/// A pending wait.
+/// One node's pending wait for responses from other nodes, such as votes or acknowledgements.
 #[derive(Clone, Debug)]
 struct Wait {
     request: Option<RequestId>,
@@ -39,6 +39,7 @@ struct PeerStatus {
 pub(super) struct Drops(VecDeque<RecordId>);
 
 impl Drops {
+    /// Remembers the trace record of a dropped message, and forgets the oldest beyond `MAX_DROPS`.
     pub(super) fn add(&mut self, drop: RecordId) {
         if self.0.len() == MAX_DROPS {
             self.0.pop_front();
@@ -56,6 +57,8 @@ impl Drops {
 }
 
 impl PendingWaits {
+    /// Starts a wait for responses from `members`. `request` is the client attempt that depends on it, if any, and
+    /// `record` the trace record of its start.
     pub(super) fn begin(&mut self, id: WaitId, request: Option<RequestId>, record: RecordId, members: NodeSet) {
         self.open.insert(id, Wait { request, record, members });
         // A number can be reused, as a log index is after a truncation: earlier responses were for a different wait.
@@ -66,7 +69,7 @@ impl PendingWaits {
         }
     }
 
-    /// Records that a member has responded to a wait and to all earlier ones of its kind.
+    /// Records that `member` has responded to the wait `through` and to all earlier waits of the same kind.
     pub(super) fn answered(&mut self, member: NodeId, through: WaitId) {
         let answered = self.peers.entry(member).or_default().answered.entry(through.kind).or_default();
         *answered = (*answered).max(through.number);
@@ -79,11 +82,12 @@ impl PendingWaits {
         }
     }
 
-    /// Ends a wait. Returns the record of its start.
+    /// Ends a wait for responses. Returns the trace record of its start, or `None` if it was not pending.
     pub(super) fn end(&mut self, id: WaitId) -> Option<RecordId> {
         self.open.remove(&id).map(|wait| wait.record)
     }
 
+    /// Remembers the trace record of a dropped message to or from `other`, if any wait is pending.
     pub(super) fn record_drop(&mut self, other: NodeId, drop: RecordId) {
         if !self.open.is_empty() {
             self.peers.entry(other).or_default().drops.add(drop);
@@ -106,6 +110,7 @@ impl PendingWaits {
         Some((members, drops))
     }
 
+    /// Whether `member` has responded to the wait `id`, judging by its cumulative responses to waits of that kind.
     fn has_answered(&self, member: NodeId, id: WaitId) -> bool {
         let answered = self.peers.get(&member).and_then(|other| other.answered.get(&id.kind));
         answered.is_some_and(|answered| *answered >= id.number)

@@ -9,6 +9,7 @@ use crate::base::{ClientId, Distribution, Purpose, SimDuration, SimTime, Stream,
 use crate::protocol::{Element, Key, Operation, Update, Value};
 use crate::sim::Outcome;
 
+/// The operations that a client invokes by itself: a random mix at some pace, or a fixed script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Workload {
@@ -50,7 +51,9 @@ pub struct ClientPool {
 }
 
 impl ClientPool {
+    /// The maximum number of virtual users in a pool.
     pub const USERS_MAX: u32 = 10_000;
+    /// A pool with a single virtual user.
     const ONE: Self = Self { people: 1, within: SimDuration::ZERO, at_once: None, keys: 1 };
 
     /// How long after the first user this one (counted from 0) arrives.
@@ -60,7 +63,7 @@ impl ClientPool {
     }
 }
 
-/// A virtual user's position in the script.
+/// Which action of a client's script one virtual user is running or undoing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ScriptStep {
     pub(super) user: u32,
@@ -78,7 +81,7 @@ pub(super) struct PoolProgress {
     pub(super) finished: u32,
 }
 
-/// One operation of a script. It only runs if the previous one succeeded.
+/// One operation of a client's scripted workload. It only runs if the previous one succeeded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UserAction {
@@ -103,14 +106,16 @@ impl UserAction {
 }
 
 impl Workload {
-    /// The workload's client pool. A single user whose script has compensating operations counts as a pool of one.
+    /// The pool of virtual users that run the workload's script, if any. A single user whose script has compensating
+    /// operations counts as a pool of one.
     #[must_use]
     pub fn as_pool(&self) -> Option<ClientPool> {
         let undoes = || self.errand.iter().any(|action| action.undo.is_some()).then_some(ClientPool::ONE);
         self.crowd.filter(|_| !self.errand.is_empty()).or_else(undoes)
     }
 
-    /// The operation that a virtual user invokes in a step.
+    /// The operation that a virtual user invokes at a step of the script, with each `#` placeholder replaced by a
+    /// number.
     pub(super) fn operation_of(&self, step: ScriptStep) -> Option<Operation> {
         let action = self.errand.get(usize::from(step.action))?;
         let Operation { key, update } = if step.is_undo { action.undo.as_ref()? } else { &action.operation };
@@ -137,7 +142,8 @@ impl Workload {
         Some(Operation { key: numbered(key.name(), step.user % pool.keys.max(1)).into(), update })
     }
 
-    /// The step that follows one with the given outcome; `None` if the virtual user is finished.
+    /// A virtual user's next script step after `step` ended with `outcome`: the next action, or the undoing of an
+    /// earlier one. `None` if the user is finished.
     pub(super) fn step_after(&self, step: ScriptStep, outcome: &Outcome) -> Option<ScriptStep> {
         let has_succeeded = matches!(outcome, Outcome::Ok { swapped: true, .. });
         let undo_below = |action: u8| {
@@ -185,7 +191,7 @@ pub enum Pace {
     Open { interval: Distribution },
 }
 
-/// The weight of each kind of operation.
+/// The relative weight of each kind of operation in a client's random workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Mix {
@@ -207,13 +213,14 @@ impl Default for Mix {
 }
 
 impl Mix {
+    /// The sum of the weights of all kinds of operation.
     #[must_use]
     pub fn total(&self) -> u64 {
         [self.read, self.write, self.cas, self.append, self.add].into_iter().map(u64::from).sum()
     }
 }
 
-/// The type of the written values. Each value is written only once in a run.
+/// The type of the values that a random workload writes. Each value is written only once in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ValueKind {
@@ -223,7 +230,7 @@ pub enum ValueKind {
     Bytes(u32),
 }
 
-/// The state of a workload.
+/// Generates the keys, operations and pauses of one client's workload from seeded random streams.
 #[derive(Clone, Debug)]
 pub(super) struct WorkloadGenerator {
     pub(super) workload: Workload,
@@ -236,10 +243,11 @@ pub(super) struct WorkloadGenerator {
     arrival: Stream,
 }
 
-/// How many keys are created in advance.
+/// How many of a workload's keys are created in advance, so that operations share the memory of their names.
 const PREALLOCATED_KEYS: u32 = 1_000;
 
 impl WorkloadGenerator {
+    /// A generator for `client`. `clients` is the number of clients in the run, used to keep written values unique.
     pub(super) fn new(seed: u32, client: ClientId, clients: u8, workload: Workload) -> Self {
         let stream = |purpose| Stream::new(seed, purpose, StreamId(256 + u32::from(client.0), 0));
         let (operation, key) = (stream(Purpose::Operation), stream(Purpose::Key));
@@ -330,6 +338,7 @@ impl WorkloadGenerator {
     }
 }
 
+/// The workload key with this number: `k0`, `k1`, ...
 fn key_name(number: u64) -> Key {
     format!("k{number}").as_str().into()
 }

@@ -35,7 +35,8 @@ use super::trace::Trace;
 use crate::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, OpId, RecordId, SimTime};
 use crate::protocol::{Effects, Protocol};
 
-/// One run of one protocol, at one moment. A clone is a checkpoint: it continues exactly as the original does.
+/// The whole simulation of one protocol at one moment: nodes, clients, network, event queue and trace. A clone is a
+/// checkpoint: it continues exactly as the original does.
 #[derive(Clone, Debug)]
 pub struct World<P: Protocol> {
     seed: u32,
@@ -67,7 +68,8 @@ pub struct World<P: Protocol> {
 /// The most events at one instant. A run that exceeds this is stuck in a loop that takes no time.
 const MAX_EVENTS_PER_INSTANT: u32 = 100_000;
 
-/// The effects buffer. It is kept between events to reuse its memory, and is always empty between them.
+/// Collects the effects (sends, timers, disk writes) that a node's handler requests. It is kept between events to reuse
+/// its memory, and is always empty between them.
 #[derive(Debug)]
 struct EffectsBuffer<P: Protocol>(Effects<P>);
 
@@ -83,7 +85,7 @@ impl<P: Protocol> Clone for EffectsBuffer<P> {
     }
 }
 
-/// Running counts, so that readers need not scan the trace.
+/// Running counts of a run's messages, client operations and commands, so that readers need not scan the trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counters {
     /// Messages sent, without duplicates.
@@ -101,7 +103,7 @@ pub struct Counters {
     pub commands: u64,
 }
 
-/// Why a run was halted.
+/// The resource limit at which a simulation run was halted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Halt {
@@ -184,7 +186,8 @@ impl<P: Protocol> World<P> {
         self.history_memo.get(invoked + ok + failed + unknown, compute)
     }
 
-    /// Like [`Self::memoized`], for the verdict of the checker with the given number.
+    /// Memoizes the encoded verdict of the consistency checker numbered `checker`. `compute` is called only if the
+    /// checker differs, or an operation has begun or ended, since the last call.
     #[doc(hidden)]
     pub fn memoized_verdict(&self, checker: u8, compute: impl FnOnce() -> u32) -> u32 {
         let Counters { invoked, ok, failed, unknown, .. } = self.counters;
@@ -198,6 +201,7 @@ impl<P: Protocol> World<P> {
         self.trace_sum.get(self.trace.len(), |first| add_up(RecordId(first)))
     }
 
+    /// The current simulated time, with the number of events processed so far.
     #[must_use]
     pub fn now(&self) -> Moment {
         self.now
@@ -213,22 +217,25 @@ impl<P: Protocol> World<P> {
         &self.config
     }
 
+    /// The settings of the protocol that the nodes run.
     #[must_use]
     pub fn protocol(&self) -> &P::Config {
         &self.protocol
     }
 
+    /// The log of everything that has happened in the run so far.
     #[must_use]
     pub fn trace(&self) -> &Trace<P> {
         &self.trace
     }
 
+    /// The counts of messages, client operations and commands so far.
     #[must_use]
     pub fn counters(&self) -> &Counters {
         &self.counters
     }
 
-    /// The members that the run began with: all its nodes except a storage server.
+    /// The cluster's initial members: all nodes that the run began with, except a storage server guarded by locks.
     #[must_use]
     pub fn initial_members(&self) -> NodeSet {
         self.members
@@ -276,7 +283,8 @@ impl<P: Protocol> World<P> {
         self.network.iter()
     }
 
-    /// The nodes and clients that were moved, and where each is now. All others are where the configuration puts them.
+    /// The nodes and clients that were moved to another geographic location, and where each is now. All others are
+    /// where the configuration puts them.
     #[must_use]
     pub fn moved(&self) -> &[(Endpoint, Site)] {
         &self.sites
@@ -332,6 +340,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
+    /// Runs the handler for an event that is due, or defers the event if its client is asleep.
     fn dispatch(&mut self, event: Event) {
         match event {
             _ if self.defer_if_asleep(event) => {}
@@ -364,7 +373,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Whether a queued event is still live, rather than stale.
+    /// Whether a queued event still applies, rather than being stale, as after a crash or a timer reset. `time` and
+    /// `sequence` are its position in the queue.
     fn is_current(&self, time: SimTime, sequence: u64, event: Event) -> bool {
         let lives = |node: NodeId, incarnation: u32| {
             let slot = &self.nodes[node.slot()];
@@ -392,6 +402,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Halts the run if it has hit a resource limit, such as too many events or messages in flight.
     fn check_limits(&mut self) {
         let limits = &self.config.limits;
         let reached = [
@@ -406,6 +417,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Stops the run for good and records the reason in the trace, unless it is already halted.
     fn halt(&mut self, halt: Halt) {
         if self.halted.is_none() {
             self.halted = Some(halt);
@@ -413,11 +425,12 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Appends a record to the trace at the current moment and returns its id. `cause` is the record that led to it.
     fn record(&mut self, cause: Option<RecordId>, kind: &Kind<&Payload<P::Message>, &P::Note>) -> RecordId {
         self.trace.push(self.now, cause, kind)
     }
 
-    /// How many nodes a client chooses its contact from: all but a storage server that is the last node.
+    /// How many nodes a client may send requests to: all, except a lock-guarded storage server that is the last node.
     fn contact_count(&self) -> u8 {
         self.node_count() - u8::from(self.storage() == Some(NodeId(self.node_count())))
     }

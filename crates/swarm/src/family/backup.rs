@@ -27,7 +27,7 @@ use crate::{ConfigTemplate, Coverage, Failure, FailureKind, FaultClass, Fuzzable
 const RECOVERY_TIME: SimDuration = SimDuration::from_secs(3);
 /// Extra recovery time with failover, in maximum failover timeouts: two nodes may split the vote repeatedly.
 const RECOVERY_FAILOVER_TIMEOUTS: u64 = 15;
-/// For how many more replication intervals the logs may differ, since a write may be in flight.
+/// For how many replication intervals after a test run's end the logs may still differ, since a write may be in flight.
 const CONVERGENCE_INTERVALS: u64 = 10;
 /// The minimum lease length, in multiples of one link delay plus one disk sync. A lease too short for a heartbeat and
 /// its acknowledgement is never held.
@@ -157,7 +157,8 @@ fn recovery_time(config: &BackupConfig) -> SimDuration {
     SimDuration(RECOVERY_TIME.0 + extra)
 }
 
-/// Draws the settings independently of each other, within what makes a valid cluster.
+/// Draws primary/backup settings independently of each other, within what makes a valid cluster. `copy_interval` is the
+/// replication interval, and `rules` supplies the switched-off protocol rules.
 fn draw_settings(
     draws: &mut Draws,
     nodes: u8,
@@ -207,7 +208,7 @@ fn draw_settings(
     }
 }
 
-/// Draws a few operator orders that move the primary.
+/// Draws a few operator commands, timed before `stop`, that transfer the primary role to a random node.
 fn draw_switchovers(draws: &mut Draws, config: &BackupConfig, nodes: u8, stop: SimTime) -> Vec<(SimTime, Command)> {
     let count = if config.has_failover() { draws.range(0, 4) } else { 0 };
     let order = |_| {
@@ -294,6 +295,7 @@ fn event_counts(report: &RunReport) -> Vec<(&'static str, u64)> {
     ]
 }
 
+/// Draws a client, named after `number`, with a random workload that stops when faults are healed at `heal_at`.
 fn draw_client(draws: &mut Draws, number: u64, heal_at: SimTime) -> ClientConfig {
     let mix = Mix { read: 1, write: 2, cas: draws.range(0, 1) as u32, append: 0, add: 0 };
     let think = draws.log_uniform(5_000, 100_000);
@@ -308,13 +310,15 @@ fn draw_client(draws: &mut Draws, number: u64, heal_at: SimTime) -> ClientConfig
     ClientConfig { name: format!("C{number}"), contact, workload: Some(workload), ..ClientConfig::default() }
 }
 
+/// Draws which kinds of fault a run has and how often, among those that `class` allows, up to time `stop`.
 fn draw_faults(class: FaultClass, seed: u32, stop: SimTime) -> FaultPlan {
     let allowed =
         AllowedFaults { clocks: true, lying_disks: class == FaultClass::Hostile, wipes: class != FaultClass::Safe };
     draws::draw_fault_plan(&mut Draws::new(class, seed, DrawTopic::FaultProfile), &allowed, stop)
 }
 
-/// The claim that the probe client's write is acknowledged between `from` and `until`.
+/// The liveness assertion of a test run: the `probe` client's write, issued after healing, is acknowledged between
+/// `from` and `until`.
 fn progress_claim(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
     let fact = Fact::LastOutcome { client: probe, is: ClaimedOutcome::Ok };
     Claim {

@@ -28,9 +28,10 @@ const RECOVERY_ELECTION_TIMEOUTS: u64 = 8;
 /// Extra recovery time for queues to drain and clients to retry.
 const RECOVERY_SLACK: SimDuration = SimDuration::from_secs(2);
 
-/// Assumption bit: no disk lies about syncing or is erased.
+/// The bit for one of the safety assumptions that a test scenario can meet: no disk lies about syncing or is erased.
 const RELIABLE_DISKS: u32 = 1;
-/// Assumption bit: no clock exceeds its bound.
+/// The bit for one of the safety assumptions that a test scenario can meet: no clock's error exceeds its configured
+/// bound.
 const BOUNDED_CLOCKS: u32 = 2;
 
 impl Fuzzable for ClockedConfig {
@@ -131,14 +132,15 @@ impl Fuzzable for ClockedConfig {
     }
 }
 
-/// How long after healing a new write must be acknowledged. Allows for two leases to expire and for a wide interval to
-/// be resynchronised.
+/// How long after healing a new write must be acknowledged. Allows for two leases to expire and for a wide clock
+/// uncertainty interval to be resynchronised.
 fn recovery_time(config: &ClockedConfig) -> SimDuration {
     let lease = config.lease_length.0 + 4 * config.bound.0 + config.sync_interval.map_or(0, |interval| interval.0);
     SimDuration(RECOVERY_SLACK.0 + RECOVERY_ELECTION_TIMEOUTS * config.election_timeout.max.0 + 2 * lease)
 }
 
-/// Draws the settings. `hop_us` is the time for one message plus one disk write, in microseconds.
+/// Draws random protocol settings. `hop_us` is the time for one message plus one disk write, in microseconds, and
+/// `rules` supplies the switched-off protocol rules.
 fn draw_settings(draws: &mut Draws, hop_us: u64, rules: &ClockedConfig) -> ClockedConfig {
     let heartbeat_interval = draws.log_uniform(40_000, 150_000);
     let shortest = heartbeat_interval.0 * draws.range(2, 4) + 8 * hop_us;
@@ -183,6 +185,7 @@ fn draw_transfers_and_slow_links(
     commands
 }
 
+/// Draws a client, named after `number`, with a random workload that stops when faults are healed at `heal_at`.
 fn draw_client(draws: &mut Draws, number: u64, heal_at: SimTime) -> ClientConfig {
     let mix = Mix { read: 3, write: 2, cas: draws.range(0, 1) as u32, append: 0, add: 0 };
     let think = draws.log_uniform(2_000, 100_000);
@@ -197,7 +200,8 @@ fn draw_client(draws: &mut Draws, number: u64, heal_at: SimTime) -> ClientConfig
     ClientConfig { name: format!("C{number}"), contact, workload: Some(workload), ..ClientConfig::default() }
 }
 
-/// The claim that the probe client's write is acknowledged between `from` and `until`.
+/// The liveness assertion of a test run: the `probe` client's write, issued after healing, is acknowledged between
+/// `from` and `until`.
 fn progress_claim(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
     let fact = Fact::LastOutcome { client: probe, is: ClaimedOutcome::Ok };
     Claim {
@@ -244,7 +248,7 @@ fn find_failures(scenario: &Scenario, report: &RunReport, assumptions: u32) -> V
     failures
 }
 
-/// Reports a group whose live members have different logs.
+/// Reports a Raft group whose live members have different logs.
 fn find_diverged(cluster: &Cluster) -> Option<(FailureKind, String)> {
     let Cluster::Clocked(world) = cluster else { return None };
     let up = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up);

@@ -62,7 +62,8 @@ const EVENTS_MAX: u64 = 3_000_000;
 /// The clients' names in the log and on the page.
 const CLIENT_NAMES: [&str; 3] = ["Alice", "Bob", "Carol"];
 
-/// The scenario of a class and a seed, with some rules of the protocol switched off.
+/// Generates the random leaderless test scenario for a fault class and seed, with the protocol rules in `breaks`
+/// switched off.
 #[must_use]
 pub fn draw_leaderless(class: FaultClass, seed: u32, breaks: Breaks) -> Scenario {
     draw_with(
@@ -72,6 +73,8 @@ pub fn draw_leaderless(class: FaultClass, seed: u32, breaks: Breaks) -> Scenario
     )
 }
 
+/// Generates the random leaderless test scenario for a fault class and seed, keeping the settings that `template`
+/// fixes.
 fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, LeaderlessConfig>) -> Scenario {
     let mut draws = Draws::new(class, seed, DrawTopic::Settings);
     let nodes = draws.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 6, 7]).max(if class == FaultClass::Wipe { 3 } else { 1 });
@@ -126,7 +129,8 @@ fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Leaderle
     }
 }
 
-/// Draws a seed's scenario, runs it and judges it.
+/// Generates a seed's leaderless test scenario with the protocol rules in `breaks` switched off, runs it and checks it
+/// for failures.
 #[must_use]
 pub fn run_leaderless_seed(class: FaultClass, seed: u32, breaks: Breaks) -> Trial {
     run_trial(&draw_leaderless(class, seed, breaks))
@@ -226,8 +230,8 @@ fn draw_text_edits(draws: &mut Draws, nodes: u8, heal_at: SimTime) -> Vec<(SimTi
     all
 }
 
-/// Draws some kinds of fault out of those that the class allows. In the class of wiped disks, one node's disk is wiped, and in
-/// half of the seeds the node restarts without its data.
+/// Draws a run's faults as timed commands, of kinds that `class` allows. In the wipe class, one node's disk is wiped,
+/// and in half of the seeds the node restarts without its data.
 fn draw_faults(
     class: FaultClass,
     seed: u32,
@@ -300,6 +304,7 @@ fn isolate_last_replicas(
     ]
 }
 
+/// Whether a command crashes, restarts, pauses or resumes this node.
 fn is_about_process(command: &Command, node: NodeId) -> bool {
     match command {
         Command::Crash { node: of, .. } | Command::Restart(of) | Command::Pause(of) | Command::Resume(of) => {
@@ -309,6 +314,7 @@ fn is_about_process(command: &Command, node: NodeId) -> bool {
     }
 }
 
+/// The command that makes `client` write the key `probe`, to test that the cluster makes progress after healing.
 fn probe_write(client: ClientId) -> Command {
     let operation = Operation { key: "probe".into(), update: Update::Write(Value::Int(1)) };
     Command::Invoke { client, operation, contact: None }
@@ -325,7 +331,8 @@ fn probe_client() -> ClientConfig {
     ClientConfig { name: PROBE.to_owned(), timeout: SimDuration::from_millis(200), retry, ..ClientConfig::default() }
 }
 
-/// The claim that the probe client's write is acknowledged between `from` and `until`.
+/// The liveness assertion of a test run: the `probe` client's write, issued after healing, is acknowledged between
+/// `from` and `until`.
 fn progress_claim(config: &LeaderlessConfig, probe: ClientId, from: SimTime, until: SimTime) -> Claim {
     let fact = Fact::LastOutcome { client: probe, is: ClaimedOutcome::Ok };
     let by = if config.w == config.n { " by all its copies" } else { "" };

@@ -68,18 +68,20 @@ impl Fuzzable for RaftConfig {
     }
 }
 
+/// Whether any client acquires locks, in which case the scenario tests Raft as a lock service.
 fn has_lock_clients(scenario: &Scenario) -> bool {
     scenario.world.clients.iter().any(|client| client.holder.is_some())
 }
 
-/// Draws the scenario of a seed, runs it and judges the run.
+/// Generates a seed's Raft test scenario with the protocol rules in `breaks` switched off, runs it and checks it for
+/// failures.
 #[must_use]
 pub fn run_seed(class: FaultClass, seed: u32, breaks: Breaks) -> Trial {
     judge(&draw(class, seed, breaks))
 }
 
-/// Runs and judges a scenario. Progress nearly always comes early, so the run stops after a sixth of the time allowed for it, and
-/// is repeated in full only if a claim does not hold by then.
+/// Runs a Raft test scenario and checks it for failures. Progress after healing nearly always comes early, so the run
+/// stops after a sixth of the time allowed for it, and is repeated in full only if there is none by then.
 fn judge(scenario: &Scenario) -> Trial {
     let run = |until| run_scenario(scenario, scenario.seed, until, |_| true);
     let mut report = run(short_run_end(scenario));
@@ -89,12 +91,14 @@ fn judge(scenario: &Scenario) -> Trial {
     build_trial(scenario, &report)
 }
 
-/// The end of the shortened run, by which most runs satisfy their progress claim.
+/// When to stop a test run early: a sixth of the way through the time allowed for progress after healing, by which most
+/// runs have made it.
 fn short_run_end(scenario: &Scenario) -> SimTime {
     let claimed = scenario.claims.first().and_then(|claim| Some((claim.from, claim.until?)));
     claimed.map_or(scenario.until, |(from, until)| SimTime(from.0 + until.since(from).0 / 6).min(scenario.until))
 }
 
+/// Checks a finished Raft run, and collects its failures, trace hash and coverage counts.
 fn build_trial(scenario: &Scenario, report: &RunReport) -> Trial {
     let mut coverage = Coverage::default();
     let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
@@ -116,6 +120,7 @@ fn build_trial(scenario: &Scenario, report: &RunReport) -> Trial {
 /// How long after healing a new write must be acknowledged, in maximum election timeouts.
 pub const PATIENCE: u64 = 30;
 
+/// How long after all faults are healed the cluster has to acknowledge a new write.
 fn recovery_time(raft: &RaftConfig) -> SimDuration {
     SimDuration(PATIENCE * raft.election_timeout.max.0)
 }
@@ -123,12 +128,14 @@ fn recovery_time(raft: &RaftConfig) -> SimDuration {
 /// The most events in one run. A run that exceeds this is a runaway, and is halted.
 const EVENTS_MAX: u64 = 3_000_000;
 
-/// The scenario of a class and a seed, with some rules of the protocol switched off.
+/// Generates the random Raft test scenario for a fault class and seed, with the protocol rules in `breaks` switched
+/// off.
 #[must_use]
 pub fn draw(class: FaultClass, seed: u32, breaks: Breaks) -> Scenario {
     draw_with(class, seed, ConfigTemplate::BrokenRules(&RaftConfig { break_it: breaks, ..RaftConfig::default() }))
 }
 
+/// Generates the random Raft test scenario for a fault class and seed, keeping the settings that `template` fixes.
 fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, RaftConfig>) -> Scenario {
     let mut draws = Draws::new(class, seed, DrawTopic::Settings);
     let least = if class == FaultClass::Wipe { 3 } else { 1 };
@@ -182,12 +189,14 @@ fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, RaftConf
     scenario
 }
 
+/// The command that makes `client` write the key `probe`, to test that the cluster makes progress after healing.
 fn probe_write(client: ClientId) -> Command {
     let operation = Operation { key: "probe".into(), update: Update::Write(Value::Int(1)) };
     Command::Invoke { client, operation, contact: None }
 }
 
-/// The operator repeats the last order about each node after healing, in case it was rejected before.
+/// Commands that repeat the operator's last membership change for each node after healing, in case it was rejected
+/// before.
 fn repeat_orders(members: &MembershipPlan, raft: &RaftConfig, heal_at: SimTime) -> Vec<(SimTime, Command)> {
     let gap = raft.election_timeout.max.0;
     let mut all = Vec::new();
@@ -200,6 +209,8 @@ fn repeat_orders(members: &MembershipPlan, raft: &RaftConfig, heal_at: SimTime) 
     all
 }
 
+/// Assembles a test scenario from its drawn parts. If `class` demands progress, it asserts that the `probe` client's
+/// write succeeds in time after `heal_at`.
 fn build_scenario(
     class: FaultClass,
     seed: u32,

@@ -5,7 +5,7 @@ use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::Command;
 
-/// Drops the commands that refer to something that no longer exists.
+/// Drops the scheduled commands that refer to a node or client that no longer exists.
 pub(super) fn without_dangling(mut scenario: Scenario) -> Scenario {
     let (mut nodes, clients) = (scenario.world.nodes, scenario.world.clients.len() as u8);
     scenario.world.schedule.retain(|(_, command)| {
@@ -30,17 +30,20 @@ struct NodeRenumberer {
 }
 
 impl NodeRenumberer {
+    /// Decrements a node id above the removed one, and notes if it is the removed node itself.
     fn renumber_node(&mut self, node: &mut NodeId) {
         self.refers_to_removed |= *node == self.removed;
         node.0 -= u8::from(*node > self.removed);
     }
 
+    /// Adjusts an endpoint's id for the removed node, if the endpoint is a node.
     fn renumber_endpoint(&mut self, endpoint: &mut Endpoint) {
         if let Endpoint::Node(node) = endpoint {
             self.renumber_node(node);
         }
     }
 
+    /// Adjusts all node ids in a command for the removed node, and drops that node from the command's lists.
     fn renumber_command(&mut self, command: &mut Command) {
         match command {
             Command::Cut(wire) | Command::Heal(wire) | Command::SetLink { wire, .. } | Command::Flap { wire, .. } => {
@@ -94,6 +97,7 @@ impl NodeRenumberer {
         }
     }
 
+    /// Adjusts the node id in an operator's admin command for the removed node.
     fn renumber_order(&mut self, order: &mut netsplit_sim::protocol::AdminCommand) {
         use netsplit_sim::protocol::AdminCommand;
         match order {

@@ -11,7 +11,7 @@ use crate::describe::{Names, round_to_ms};
 use crate::stage::SeenBy;
 use crate::trace_index::{OperationSpan, TraceIndex};
 
-/// A user action in an app.
+/// A user's action in a client's demo app (a cart, wiki page, like counter or feed).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AppAction {
     /// Reads the key again.
@@ -26,7 +26,7 @@ pub enum AppAction {
     Post(String),
 }
 
-/// The result of the client's last successful read.
+/// What a client's demo app displays: the result of the client's last successful read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AppContent {
     /// No successful read yet.
@@ -52,7 +52,7 @@ pub enum AppStatus {
     Unknown(String),
 }
 
-/// One client's app for one key.
+/// A small demo app (a cart, wiki page, like counter or feed) that shows one key as one client sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientApp {
     pub client: ClientId,
@@ -94,8 +94,8 @@ impl ClientApp {
 /// The products that can be added to a cart.
 const PRODUCTS: [&str; 6] = ["lamp", "cup", "book", "pen", "chair", "clock"];
 
-/// The client apps visible to `seen_by`, as of the first `seen` trace records. Which client uses which key is derived
-/// from the scenario's scheduled operations and those already invoked.
+/// The demo apps (cart, wiki page, likes, feed) visible from the viewpoint `seen_by`, as of the first `seen` trace
+/// records. Which client uses which key is derived from the scenario's scheduled operations and those already invoked.
 #[must_use]
 pub fn client_apps(scenario: &Scenario, trace_index: &TraceIndex, seen: u64, seen_by: SeenBy) -> Vec<ClientApp> {
     if !has_apps(scenario) {
@@ -130,7 +130,8 @@ pub fn client_apps(scenario: &Scenario, trace_index: &TraceIndex, seen: u64, see
     uses.into_iter().filter_map(app).collect()
 }
 
-/// Whether the scenario names any key that has an app. Most name none, which saves a pass over the operations.
+/// Whether the scenario names any key that is shown as a demo app, such as a cart. Most name none, which saves a pass
+/// over the operations.
 fn has_apps(scenario: &Scenario) -> bool {
     let given = scenario.world.data.iter().map(|(key, _)| key);
     let asked = scenario.world.schedule.iter().filter_map(|(_, command)| match command {
@@ -140,12 +141,12 @@ fn has_apps(scenario: &Scenario) -> bool {
     given.chain(asked).any(|key| is_app(scenario, key))
 }
 
-/// Whether a key is shown as an app. A collaborative text has text boxes instead.
+/// Whether a key is shown as a demo app, such as a cart or a feed. A collaborative text has text boxes instead.
 fn is_app(scenario: &Scenario, key: &Key) -> bool {
     AppKind::of(key).is_some() && !scenario.system.has_text_at(key)
 }
 
-/// The result of the last read that succeeded before record `seen`.
+/// The result of the last read among a client's operations that succeeded within the first `seen` trace records.
 fn last_read_content(own_ops: &[&OperationSpan], seen: u64) -> AppContent {
     let answer = |op_span: &&&OperationSpan| {
         let is_read = op_span.operation.update.is_read();
@@ -180,7 +181,7 @@ fn plain_text(value: &Value) -> String {
     if words.is_empty() { "nothing".to_owned() } else { words.join(", ") }
 }
 
-/// The status of the last operation before record `seen`.
+/// The status of the last of a client's operations, as of the first `seen` trace records.
 fn last_status(own_ops: &[&OperationSpan], seen: u64) -> AppStatus {
     let Some(last) = own_ops.last() else { return AppStatus::Idle };
     let what = describe_update(&last.operation.update);

@@ -47,7 +47,8 @@ impl LostText {
         (!changes.is_empty()).then_some(Self { node, key, changes })
     }
 
-    /// The notice to show. `None` if the text was stored after all, by a leader that had already received it.
+    /// The notice that quotes the text lost with the disk. `None` if the text was stored after all, by a leader that
+    /// had already received it.
     #[must_use]
     pub fn notice(&self, cluster: &Cluster) -> Option<String> {
         let nodes: Vec<&Raft> = cluster.as_raft()?.nodes().filter_map(|(_, slot)| slot.process()).collect();

@@ -27,7 +27,8 @@ impl Splice {
         Self::with_max_suffix(old, new, usize::MAX)
     }
 
-    /// Like `between`, but treats at most `tail` trailing characters as unchanged.
+    /// The smallest splice that turns `old` into `new` and treats at most `tail` trailing characters as unchanged.
+    /// `None` if the texts are equal.
     fn with_max_suffix(old: &str, new: &str, tail: usize) -> Option<Self> {
         if old == new {
             return None;

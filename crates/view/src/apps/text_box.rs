@@ -47,6 +47,7 @@ pub struct TextBox {
 }
 
 impl TextBox {
+    /// The text as a plain string, without deleted characters. Empty if nothing has been typed.
     #[must_use]
     pub fn visible_text(&self) -> String {
         self.text.as_ref().map(|text| text.text()).unwrap_or_default()
@@ -57,7 +58,7 @@ impl TextBox {
         self.text.as_ref().map_or(0, |text| text.letters().len())
     }
 
-    /// Whether the text is too long to be shown with authors.
+    /// Whether the text is too long to show who typed each character.
     #[must_use]
     pub fn is_long(&self) -> bool {
         self.char_count() > MAX_AUTHORED_CHARS
@@ -72,7 +73,7 @@ impl TextBox {
     }
 }
 
-/// Longer texts are shown without authors.
+/// The most characters for which a text box shows who typed each one. Longer texts are shown without authors.
 const MAX_AUTHORED_CHARS: u64 = 3_000;
 
 /// The run's collaborative text, if it has one.
@@ -125,7 +126,8 @@ fn group_by_author(text: &Text, stored: Option<&Text>) -> Vec<AuthoredRun> {
     all
 }
 
-/// The runs with a local edit applied that the replica hasn't received yet.
+/// Applies a local edit that the replica hasn't received yet to `ink`, a text grouped by author. The inserted text is
+/// attributed to `by`, and marked as pending if `is_open`.
 #[must_use]
 pub fn apply_splice(ink: &[AuthoredRun], splice: &Splice, by: NodeId, is_open: bool) -> Vec<AuthoredRun> {
     let (mut all, mut place) = (Vec::new(), 0);

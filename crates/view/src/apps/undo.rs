@@ -30,7 +30,8 @@ struct UndoEntry {
 }
 
 impl UndoHistory {
-    /// Records the user's own edit, with the caret where it ended. Continuous typing is undone as one step.
+    /// Records the user's own edit, given the text as it is `now` and the caret after the edit. Continuous typing is
+    /// undone as one step.
     pub fn record_local_edit(&mut self, now: &str, caret: u64) {
         let Some(change) = Splice::from_typing(&self.text, now, caret) else { return };
         let gone = self.text.chars().skip(change.at as usize).take(change.remove as usize).collect();
@@ -43,8 +44,8 @@ impl UndoHistory {
         now.clone_into(&mut self.text);
     }
 
-    /// Records a change by others, or a different text altogether. The user's edits that it overlaps can no longer be
-    /// undone, nor can older ones.
+    /// Records that the text is `now` different because of others' edits, or was replaced altogether. The user's edits
+    /// that the change overlaps can no longer be undone, nor can older ones.
     pub fn record_remote_edit(&mut self, now: &str) {
         let Some(change) = Splice::between(&self.text, now) else { return };
         for stack in [&mut self.undo_stack, &mut self.redo_stack] {

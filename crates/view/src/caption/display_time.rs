@@ -10,13 +10,15 @@ use crate::pace::ScreenTime;
 
 /// The minimum display time of a caption, in microseconds of screen time like all durations here.
 const MIN_DISPLAY_US: u64 = 2_000_000;
-/// The reading time per word.
+/// How long a caption stays on screen per word, in microseconds.
 const US_PER_WORD: u64 = 300_000;
-/// How long a progress caption is deferred, in case its operation's outcome supersedes it.
+/// How long a caption about a pending operation is held back, in microseconds, in case the operation's outcome
+/// supersedes it.
 const DEFER_US: u64 = 3_500_000;
-/// The shorter deferral for a progress caption that reports a problem.
+/// How long a caption about a pending operation is held back if it reports a problem, in microseconds.
 const DEFER_PROBLEM_US: u64 = 2_200_000;
-/// The delay of a routine caption, so that it does not flash up right before an important one.
+/// How long a caption about background activity is held back, in microseconds, so that it does not flash up right
+/// before an important one.
 const ROUTINE_DELAY_US: u64 = 700_000;
 /// A recurring caption that no intervention caused is not repeated within this time.
 const REPEAT_INTERVAL_US: u64 = 15_000_000;
@@ -45,7 +47,7 @@ pub struct TimedCaption {
 }
 
 impl CaptionScheduler {
-    /// Offers a caption when playback reaches its moment.
+    /// Submits a caption when playback reaches its moment. It is shown, queued, deferred, or dropped as a repetition.
     pub fn offer(&mut self, caption: Caption, now: ScreenTime) {
         self.tick(now);
         self.routines.on_offered(&caption);
@@ -65,7 +67,8 @@ impl CaptionScheduler {
         }
     }
 
-    /// Advances screen time.
+    /// Advances to the screen (real playback) time `now`, showing the deferred and queued captions that have become
+    /// due.
     pub fn tick(&mut self, now: ScreenTime) {
         while let Some(due) = self.next_change_at().filter(|due| *due <= now) {
             let held = self.deferred.iter().position(|line| line.released_at() <= due);
@@ -106,11 +109,13 @@ impl CaptionScheduler {
         released.into_iter().chain(read).min()
     }
 
+    /// The caption currently on screen.
     #[must_use]
     pub fn shown(&self) -> Option<&Caption> {
         self.shown_with_time().map(|line| &line.caption)
     }
 
+    /// The caption currently on screen, with the time at which it appeared.
     pub(super) fn shown_with_time(&self) -> Option<&TimedCaption> {
         self.shown.as_ref()
     }
@@ -125,6 +130,7 @@ impl CaptionScheduler {
             || goes_on && self.recent.iter().any(|(_, text)| *text == caption.text)
     }
 
+    /// Shows a caption now, or queues it if the current one is still being read and is at least as important.
     fn show_or_queue(&mut self, line: TimedCaption, now: ScreenTime) {
         match &self.shown {
             // The partition that the shown caption describes may have changed.
@@ -134,6 +140,7 @@ impl CaptionScheduler {
         }
     }
 
+    /// Puts a caption on screen. The one it replaces is queued again if there was too little time to read it.
     fn show(&mut self, line: TimedCaption, now: ScreenTime) {
         self.recent.push((now, line.caption.text.clone()));
         self.routines.on_shown(&line.caption, now);

@@ -11,6 +11,8 @@ use super::wording::CaptionWriter;
 use crate::trace_index::{KeyEventKind, LockEvent, TracePoint};
 
 impl CaptionWriter<'_> {
+    /// The priority and text of the caption for a lease expiry, or for a stale lock holder's write. `None` if it gets
+    /// none.
     pub(super) fn lock_caption(&self, event: LockEvent, when: TracePoint) -> Option<(Rank, String)> {
         let name = |client| self.names.client(client);
         Some(match event {
@@ -35,8 +37,8 @@ impl CaptionWriter<'_> {
         })
     }
 
-    /// Whether a stale holder overwrote newer data within the last second. If so, its noticing the expiry must not
-    /// displace that caption.
+    /// Whether a stale lock holder overwrote newer data in the second before `when`. If so, its noticing the expiry
+    /// must not displace that caption.
     fn has_just_overwritten(&self, when: TracePoint) -> bool {
         let events = self.trace_index.key_events();
         let before = events[..events.partition_point(|event| event.when.record < when.record)].iter().rev();

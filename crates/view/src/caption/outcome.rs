@@ -15,6 +15,8 @@ use crate::trace_index::{Attempt, KeyEvent, KeyEventKind, OperationSpan, QuorumT
 type OutcomeCaption = Option<(Rank, String)>;
 
 impl CaptionWriter<'_> {
+    /// The caption for how a client's operation ended, at the trace position `when`. `timed_out` says whether the
+    /// client stopped waiting.
     pub(super) fn outcome_caption(
         &self,
         (op, client): (OpId, ClientId),
@@ -95,7 +97,8 @@ impl CaptionWriter<'_> {
         })
     }
 
-    /// The rank and alternative wordings, longest first, for an acknowledged write.
+    /// The caption's priority and alternative wordings, longest first, for a write acknowledged to the client called
+    /// `name`.
     fn success_wordings(&self, op_span: &OperationSpan, name: &str, when: TracePoint) -> (Rank, Vec<String>) {
         let (key, what) = (quote_key(&op_span.operation.key), describe_write(&op_span.operation.key, op_span));
         match self.last_decision(op_span, when) {
@@ -131,6 +134,7 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The caption wordings that explain why the client called `name` does not know the outcome of its operation.
     fn unknown_outcome_wordings(
         &self,
         op_span: &OperationSpan,
@@ -178,7 +182,8 @@ impl CaptionWriter<'_> {
     }
 }
 
-/// Alternative wordings, longest first, for a leaderless write that reached its quorum.
+/// Alternative caption wordings, longest first, for a leaderless write (`what`) by client `name` that reached its
+/// quorum. `acked` are the nodes that acknowledged it, and `home` the key's own replicas.
 fn write_quorum_wordings(name: &str, what: &str, acked: NodeSet, home: NodeSet) -> Vec<String> {
     let who = list(acked.iter());
     let have = if acked.len() == 1 { "has" } else { "have" };
@@ -205,6 +210,7 @@ pub(super) fn reply_count_text(have: usize, need: u8) -> String {
     if need == 1 { "no server answered".to_owned() } else { format!("{have} of the {need} servers needed answered") }
 }
 
+/// A clause that says why a client's operation was rejected: "n2 knows no leader".
 fn rejection_reason(op_span: &OperationSpan, refusal: Refusal) -> String {
     let contact = op_span.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
     match refusal {

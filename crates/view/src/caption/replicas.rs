@@ -16,6 +16,8 @@ use crate::trace_index::{HintEvent, ReplicaEvent};
 type ReplicaCaption = Option<(Rank, String)>;
 
 impl CaptionWriter<'_> {
+    /// The priority and text of the caption for an event in leaderless replication, such as a read repair or a lost
+    /// write.
     pub(super) fn replica_caption(&self, event: &ReplicaEvent) -> ReplicaCaption {
         match event {
             ReplicaEvent::Deleted { node, key } => {
@@ -107,10 +109,13 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The display name of the client that invoked an operation.
     fn client_name(&self, op: OpId) -> Option<String> {
         self.trace_index.operation(op).map(|op_span| self.names.client(op_span.client))
     }
 
+    /// The caption for a write that reached its quorum. `acked` acknowledged it, `home` are the key's own replicas, and
+    /// `rival` is a write of the same key on the other side of a partition.
     fn write_quorum_caption(
         &self,
         request: RequestId,
@@ -155,6 +160,7 @@ impl CaptionWriter<'_> {
         Some((Rank::Commit, first_fitting(&forms)))
     }
 
+    /// The caption for a write that last-writer-wins discarded in favour of one with a later timestamp.
     fn discarded_caption(&self, event: &ReplicaEvent) -> ReplicaCaption {
         let ReplicaEvent::Discarded {
             node,
@@ -188,6 +194,8 @@ impl CaptionWriter<'_> {
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
 
+    /// The caption for a write that is acknowledged although last-writer-wins has already discarded it in favour of
+    /// `kept`.
     fn acked_after_discard_caption(&self, op: OpId, kept: &VersionContent) -> ReplicaCaption {
         let (op_span, who) = (self.trace_index.operation(op)?, self.client_name(op)?);
         let forms = [
@@ -198,6 +206,8 @@ impl CaptionWriter<'_> {
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
 
+    /// The caption for a deleted value that reappears at `node`, received from `from`. `op` is the acknowledged
+    /// deletion, if known.
     fn resurrection_caption(
         &self,
         node: NodeId,
@@ -224,6 +234,7 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The caption for a write that was acknowledged and later lost.
     fn lost_write_caption(&self, op: OpId) -> ReplicaCaption {
         let (op_span, who) = (self.trace_index.operation(op)?, self.client_name(op)?);
         let forms = [
@@ -233,6 +244,7 @@ impl CaptionWriter<'_> {
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
 
+    /// The caption for a coordinator that gives up on a request because fewer than `need` replicas replied.
     fn gave_up_caption(&self, node: NodeId, request: RequestId, need: u8, replied: NodeSet) -> ReplicaCaption {
         let whose = self.describe_request(Some(request))?;
         let have = replied.len();
@@ -248,6 +260,7 @@ impl CaptionWriter<'_> {
         Some((Rank::Quorum, first_fitting(&forms)))
     }
 
+    /// The caption for a coordinator that rejects a request at once because fewer than `need` replicas seem alive.
     fn too_few_alive_caption(&self, node: NodeId, request: RequestId, need: u8, alive: NodeSet) -> ReplicaCaption {
         let who = self.names.client(request.client);
         let replicas = if need == 1 { "1 replica".to_owned() } else { format!("{need} replicas") };
@@ -263,6 +276,8 @@ impl CaptionWriter<'_> {
         Some((Rank::Quorum, first_fitting(&forms)))
     }
 
+    /// The caption for a write that is rejected because `owner`, the only node that takes writes of the key, is
+    /// unavailable.
     fn owner_unavailable_caption(&self, node: NodeId, request: RequestId, key: &Key, owner: NodeId) -> (Rank, String) {
         let who = self.names.client(request.client);
         let why = if node == owner { "is catching up" } else { "seems dead" };
@@ -273,6 +288,7 @@ impl CaptionWriter<'_> {
         (Rank::Quorum, first_fitting(&forms))
     }
 
+    /// The caption for the read `op`, which did not see the previously acknowledged write `missed`.
     fn stale_read_caption(&self, op: OpId, missed: OpId) -> ReplicaCaption {
         let (read, missed) = (self.trace_index.operation(op)?, self.trace_index.operation(missed)?);
         let who = self.names.client(read.client);
@@ -307,6 +323,7 @@ pub(super) fn describe_write(key: &Key, op_span: &crate::trace_index::OperationS
     }
 }
 
+/// Describes a version of a key: "x = 2", or "the deletion of x".
 fn describe_version(key: &Key, value: &VersionContent) -> String {
     match value {
         VersionContent::Value(value) => format!("{key} = {value}"),
@@ -319,14 +336,18 @@ pub(super) fn quote_key(key: &Key) -> String {
     if key.as_bytes().len() > 1 { format!("\"{key}\"") } else { key.to_string() }
 }
 
+/// Formats keys as an English list, with the longer ones quoted.
 fn quote_keys(keys: &[Key]) -> String {
     list(keys.iter().map(quote_key))
 }
 
+/// A version's value, or its deletion, as text for a caption.
 fn value_text(value: &VersionContent) -> String {
     value.to_string()
 }
 
+/// The caption for a replica that holds `held` concurrent versions of a key. `met` are the values just merged, and
+/// `are_confirmed` says whether all were acknowledged.
 fn siblings_text(node: NodeId, key: &Key, held: u8, met: &[VersionContent], are_confirmed: bool) -> String {
     let number = match held {
         2 => "two".to_owned(),
@@ -346,6 +367,7 @@ fn siblings_text(node: NodeId, key: &Key, held: u8, met: &[VersionContent], are_
     first_fitting(&forms)
 }
 
+/// The caption for a replica's merge of a key. `said` describes the result, and is shortened if it is too long.
 fn merge_text(node: NodeId, key: &Key, said: &str) -> String {
     let (key, short) = (quote_key(key), said.split(':').next().unwrap_or_default());
     first_fitting(&[format!("{node} merges {key}: {said}."), format!("{node} merges {key}: {short}.")])
@@ -369,6 +391,7 @@ fn behind_client_text(node: NodeId, who: &str, missing: &[Key]) -> String {
     ])
 }
 
+/// The caption for a replica that has lost its disk and serves no requests until it has caught up.
 fn catch_up_started_text(node: NodeId) -> String {
     first_fitting(&[
         format!("{node} has lost its disk. It answers nobody until it has caught up."),
@@ -376,10 +399,12 @@ fn catch_up_started_text(node: NodeId) -> String {
     ])
 }
 
+/// The caption for a wiped replica that has recovered its data from the nodes in `with`.
 fn caught_up_text(node: NodeId, with: NodeSet) -> String {
     format!("{node} has caught up with {}, and answers again.", list(with.iter()))
 }
 
+/// The caption for a replica that receives a newer version of a key, by the mechanism `way`, such as read repair.
 fn received_text(node: NodeId, from: NodeId, (key, value): (&Key, &VersionContent), way: ArrivalPath) -> String {
     let (what, short) = (describe_version(key, value), format!("the newer version of {}", quote_key(key)));
     let forms = match way {
@@ -413,6 +438,8 @@ fn received_text(node: NodeId, from: NodeId, (key, value): (&Key, &VersionConten
     first_fitting(&forms)
 }
 
+/// The caption for a step of hinted handoff: `node` stores, delivers or drops a write that it keeps for the replica
+/// `home`.
 fn hint_text(node: NodeId, home: NodeId, key: &Key, what: HintEvent) -> String {
     let key = quote_key(key);
     match what {
@@ -423,6 +450,8 @@ fn hint_text(node: NodeId, home: NodeId, key: &Key, what: HintEvent) -> String {
     }
 }
 
+/// The caption for an anti-entropy exchange in which `leaves` Merkle tree leaves differ and `node` sends the keys in
+/// `sent`.
 fn trees_differ_text(node: NodeId, with: NodeId, leaves: u32, sent: &[Key]) -> String {
     let ranges = match leaves {
         1 => "1 range of keys differs".to_owned(),

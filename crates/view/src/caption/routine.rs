@@ -5,7 +5,7 @@
 use super::{Caption, CaptionSubject, Rank};
 use crate::pace::ScreenTime;
 
-/// A kind of background activity.
+/// A kind of recurring background activity in the cluster, whose captions are throttled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Routine {
     /// Nodes start or abandon a candidacy.
@@ -22,7 +22,7 @@ pub enum Routine {
 
 /// After this much screen time without any other caption, background activity may be captioned again.
 const QUIET_PERIOD_US: u64 = 9_000_000;
-/// The same kind of activity is captioned at most this often.
+/// The same kind of background activity is captioned at most this often, in microseconds of playback time.
 const REPEAT_INTERVAL_US: u64 = 10_000_000;
 
 /// Remembers which background activity was captioned and when, to limit repetition.
@@ -35,7 +35,8 @@ pub(super) struct RoutineThrottle {
 }
 
 impl RoutineThrottle {
-    /// Resets the history after an intervention or a leader change, since further activity has a new cause.
+    /// Forgets which activity was captioned if `caption` reports an intervention or a leader change, since further
+    /// activity has a new cause.
     pub(super) fn on_offered(&mut self, caption: &Caption) {
         if caption.subject == CaptionSubject::Intervention || caption.rank == Rank::Leader {
             self.shown.clear();

@@ -39,11 +39,13 @@ pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
     }
 }
 
+/// The caption for a run that was halted at a resource limit.
 fn halted_text(halt: Halt) -> String {
     first_fitting(&[format!("The run has stopped: {halt}."), "The run has stopped at a limit.".into()])
 }
 
-/// The first wording within the word limit. If none fits, the last one, truncated.
+/// The first of several alternative caption wordings that is within the word limit. If none fits, the last one,
+/// truncated.
 pub(super) fn first_fitting(forms: &[String]) -> String {
     let is_short = |form: &&String| form.split_whitespace().count() <= WORDS_MAX;
     let chosen = forms.iter().find(is_short).or(forms.last()).cloned().unwrap_or_default();
@@ -52,6 +54,7 @@ pub(super) fn first_fitting(forms: &[String]) -> String {
 }
 
 impl CaptionWriter<'_> {
+    /// The priority and text of the caption for a notable event in the run. `None` if it gets no caption.
     pub(super) fn event_caption(&self, event: &KeyEvent) -> RankedText {
         let when = event.when;
         match &event.kind {
@@ -131,6 +134,7 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The caption for an intervention, such as a partition or a crash, applied at the trace position `when`.
     fn command_caption(&self, it: &Command, when: TracePoint) -> RankedText {
         if matches!(it, Command::Invoke { .. } | Command::SetWorkload { .. } | Command::Type { .. }) {
             return None;
@@ -220,6 +224,7 @@ impl CaptionWriter<'_> {
         Some(first_fitting(&forms))
     }
 
+    /// The caption for a node that starts an election or a pre-vote. `is_transfer` says that the leader asked it to.
     fn campaign_caption(
         &self,
         node: NodeId,
@@ -254,12 +259,15 @@ impl CaptionWriter<'_> {
         Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))
     }
 
+    /// The caption for a flapping link that goes up or down.
     fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> RankedText {
         let (from, to) = (self.names.endpoint(from), self.names.endpoint(to));
         let way = if is_up { "up" } else { "down" };
         Some((Rank::Minor, format!("The flapping link from {from} to {to} goes {way}.")))
     }
 
+    /// The caption for the commit of log entries `first` to `last`. `request` is the client request behind them, and
+    /// `tally` counts the disks that hold them.
     fn commit_text(
         &self,
         node: NodeId,
@@ -290,6 +298,8 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The caption for a node's rejection of a client's attempt. `None` if the operation ends with it, since the
+    /// outcome has its own caption.
     fn rejection_caption(&self, request: RequestId, node: NodeId, refusal: Refusal, when: TracePoint) -> RankedText {
         if self.ends_at(request.op, when) {
             return None;
@@ -310,6 +320,8 @@ impl CaptionWriter<'_> {
         Some((Rank::Minor, text))
     }
 
+    /// The caption for a client's attempt that got no definite response. `None` if the operation ends with it, since
+    /// the outcome has its own caption.
     fn no_response_caption(&self, request: RequestId, node: NodeId, end: AttemptEnd, when: TracePoint) -> RankedText {
         if self.ends_at(request.op, when) {
             return None;
@@ -343,6 +355,8 @@ impl CaptionWriter<'_> {
         ended.is_some_and(|(end, _)| end.at == when.at)
     }
 
+    /// The caption for log entries that a node replaced with its leader's, which says whether an acknowledged write was
+    /// lost.
     fn lost_entries_caption(&self, loss: &LogLoss) -> (Rank, String) {
         let node = loss.node;
         if let Some(lost) = loss.entries.iter().find(|lost| lost.is_lost_acked_write())
@@ -385,6 +399,8 @@ impl CaptionWriter<'_> {
     }
 }
 
+/// The caption for an election win. `voters` is the number of voting members, and `rival` a node that still believes it
+/// leads, with its term.
 fn new_leader_caption(
     (node, term): (NodeId, u64),
     votes: NodeSet,
@@ -407,7 +423,8 @@ fn new_leader_caption(
     (Rank::Leader, first_fitting(&forms))
 }
 
-/// The caption of a new primary.
+/// The caption for a node that becomes the primary. `rival` is a node that still believes it is the primary, with its
+/// epoch.
 fn new_primary_caption((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeId, u64)>) -> (Rank, String) {
     let others = votes.without(node);
     let text = match rival {
@@ -418,6 +435,7 @@ fn new_primary_caption((node, epoch): (NodeId, u64), votes: NodeSet, rival: Opti
     (Rank::Leader, text)
 }
 
+/// The caption for a leader or candidate that steps down. `era` is the protocol's word for a term: "term" or "epoch".
 fn step_down_caption(era: &str, node: NodeId, was: LeadershipRole, term: u64, why: StepDownCause) -> (Rank, String) {
     let led = was == LeadershipRole::Leader;
     let does = if led { "steps down" } else { "stops standing for election" };
@@ -436,6 +454,8 @@ fn step_down_caption(era: &str, node: NodeId, was: LeadershipRole, term: u64, wh
     (if led { Rank::Leader } else { Rank::Routine }, text)
 }
 
+/// The caption for a candidate that lacks a majority of votes, or of pre-votes if `is_pre`. `era` is the word "term" or
+/// "epoch".
 fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: QuorumTally) -> String {
     let QuorumTally { have, of, need } = tally;
     if is_pre {
@@ -445,6 +465,7 @@ fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: Q
     }
 }
 
+/// The noun for an operation in a caption: "read", "write", "compare-and-set" or "request".
 pub(super) fn operation_noun(op_span: &OperationSpan) -> &'static str {
     match op_span.operation.update {
         Update::Read | Update::ReadAt(_) => "read",
@@ -459,11 +480,12 @@ pub(super) fn operation_noun(op_span: &OperationSpan) -> &'static str {
     }
 }
 
+/// Names a range of log entries: "entry 3", "entries 3 to 5".
 fn entry_range_text(first: u64, last: u64) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
-/// Turns a line of `describe` into a sentence.
+/// Turns a one-line description into a sentence, by capitalizing it and adding a full stop.
 fn to_sentence(line: &str) -> String {
     format!("{}.", capitalize(line))
 }

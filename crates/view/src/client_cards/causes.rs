@@ -10,23 +10,24 @@ use crate::describe::{Names, format_values, unquoted};
 use crate::playback::Playback;
 use crate::trace_index::{MessageOutcome, MessageSpan, OperationSpan, OutageKind, TraceIndex, TracePoint};
 
-/// One step in the explanation of a bad response.
+/// One step in the explanation of why a client got a timeout, rejection, stale read or lost write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExplanationStep {
     pub text: String,
     pub at: SimTime,
     /// The node or client that it happened to.
     pub endpoint: Endpoint,
-    /// Whether this step is the partition itself, which is marked at the tear while there is one.
+    /// Whether this step is the partition itself, which is marked at the line between its sides while there is one.
     pub is_partition: bool,
 }
 
+/// An explanation step about something that happened to the node or client `end`, other than the partition itself.
 fn new_step(text: String, at: SimTime, end: impl Into<Endpoint>) -> ExplanationStep {
     ExplanationStep { text, at, endpoint: end.into(), is_partition: false }
 }
 
-/// The steps that led to the last lost write or, failing that, to the most recent bad response that is some client's
-/// latest. Empty if the run shows no cause.
+/// The steps that led to the last lost write or, failing that, to the most recent timeout, rejection or stale read that
+/// is some client's latest response. Empty if the run shows no cause.
 #[must_use]
 pub fn explain_bad_response(playback: &Playback) -> Vec<ExplanationStep> {
     let (trace_index, config) = (playback.trace_index(), playback.session().cluster().config());

@@ -6,7 +6,7 @@ use super::ResponseStatus;
 use crate::playback::Playback;
 use crate::readings::{LossKind, Readings};
 
-/// A counter next to the title: "7 answers", "1 old".
+/// A count of one kind of client response, shown next to the page title: "7 answers", "1 old".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ResponseCounter {
     pub count: usize,
@@ -14,8 +14,8 @@ pub struct ResponseCounter {
     pub status: ResponseStatus,
 }
 
-/// The counters at the cursor. Each appears only once it is meaningful: stale reads after the first read, and lost
-/// writes after the first acknowledged write.
+/// The counts of successful, rejected, unknown, stale and lost responses at the playback position. Each appears only
+/// once it is meaningful: stale reads after the first read, and lost writes after the first acknowledged write.
 #[must_use]
 pub fn response_counters(playback: &Playback, readings: &Readings) -> Vec<ResponseCounter> {
     let (all, seen) = (playback.trace_index().operations(), playback.records_at_cursor());

@@ -59,12 +59,12 @@ fn value_after(op_span: &OperationSpan) -> Option<Option<&Value>> {
     }
 }
 
-/// The acknowledged writes that have been lost or undone by the cursor.
+/// The acknowledged writes that have been lost or undone as of the playback position.
 pub(crate) fn lost_writes(playback: &Playback) -> Vec<OpId> {
     lost_writes_since(playback, RecordId(0))
 }
 
-/// The acknowledged writes that were lost or undone between a trace record and the cursor.
+/// The acknowledged writes that were lost or undone between the trace record `since` and the playback position.
 pub(crate) fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
     let (trace_index, seen) = (playback.trace_index(), playback.records_at_cursor());
     let events = trace_index.key_events();

@@ -6,7 +6,7 @@ use netsplit_sim::sim::{Command, Direction, LinkPatch, LinkSpec};
 
 use super::names_and_numbers::{Names, format_distribution, format_percent, list};
 
-/// Describes an intervention in one line.
+/// Describes a command to the simulator, such as a crash or a partition, in one line of English.
 #[must_use]
 pub fn describe_command(command: &Command, names: &Names<'_>) -> String {
     match command {
@@ -72,6 +72,7 @@ pub fn describe_command(command: &Command, names: &Names<'_>) -> String {
     }
 }
 
+/// Describes a user's edit of a collaborative text at a node: "3 letters are deleted at n1".
 fn describe_typing(node: NodeId, typing: &Typing) -> String {
     let Typing { remove, insert, .. } = typing;
     match (*remove, insert.is_empty()) {
@@ -83,6 +84,7 @@ fn describe_typing(node: NodeId, typing: &Typing) -> String {
     }
 }
 
+/// Names a link by its ends, and says if only one direction is meant: "the link n1-n2".
 fn describe_link(wire: LinkSpec, names: &Names<'_>) -> String {
     let (from, to) = (names.endpoint(wire.from), names.endpoint(wire.to));
     match wire.direction {
@@ -103,6 +105,7 @@ fn list_links(wires: &[LinkSpec], names: &Names<'_>) -> String {
     list(wires.iter().map(ends))
 }
 
+/// Describes a network partition into these groups: "n1 is cut off from n2 and n3".
 fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
     let side = |group: &Vec<Endpoint>| list(group.iter().map(|&endpoint| names.endpoint(endpoint)));
     let sides: Vec<String> = groups.iter().map(side).collect();
@@ -115,6 +118,7 @@ fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
     }
 }
 
+/// Describes the changed settings of a link: its delay, loss, duplication and reordering.
 fn describe_link_patch(patch: &LinkPatch) -> String {
     let LinkPatch { delay, loss_ppm, duplicate_ppm, reorder } = patch;
     let mut all = Vec::new();
@@ -125,6 +129,7 @@ fn describe_link_patch(patch: &LinkPatch) -> String {
     if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
 }
 
+/// Describes a node's clock drift: "n1's clock runs 5 % fast".
 fn describe_drift(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
     let by = format_percent(u64::from(ppm.unsigned_abs()));
     match ppm {
@@ -134,6 +139,7 @@ fn describe_drift(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
     }
 }
 
+/// Whether a distribution of durations is the constant zero.
 fn is_always_zero(lengths: &Distribution) -> bool {
     lengths.constant().is_some_and(SimDuration::is_zero)
 }

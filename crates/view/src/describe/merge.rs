@@ -7,7 +7,7 @@ use netsplit_sim::data::{Causality, LwwTimestamp, MergeNote, Stamped};
 
 use super::names_and_numbers::{count, list};
 
-/// Describes a merge, with one sentence for each of its notes.
+/// Describes how a replica merged incoming versions with its own, with one sentence for each decision in `notes`.
 #[must_use]
 pub fn describe_merge<V: Display>(notes: &[MergeNote<V>]) -> Vec<String> {
     if notes.is_empty() {
@@ -16,7 +16,7 @@ pub fn describe_merge<V: Display>(notes: &[MergeNote<V>]) -> Vec<String> {
     notes.iter().map(describe_note).collect()
 }
 
-/// Describes one decision of a merge.
+/// Describes one decision that a replica made when merging versions, such as keeping both or dropping the older.
 #[must_use]
 pub fn describe_note<V: Display>(note: &MergeNote<V>) -> String {
     match note {
@@ -61,6 +61,7 @@ fn describe_superseding<V: Display>(by: &[V]) -> String {
     }
 }
 
+/// Says which version won under last-writer-wins, and why. `has_come` is true if the winner is the incoming one.
 fn describe_lww_winner<V: Display>(kept: &Stamped<V>, dropped: &Stamped<V>, has_come: bool) -> String {
     let verb = if has_come { "took" } else { "kept" };
     let (winner, loser) = (format_timestamp(kept.stamp), format_timestamp(dropped.stamp));

@@ -44,6 +44,7 @@ impl<'a> Names<'a> {
     }
 }
 
+/// The name displayed for a client that a scenario calls "Ann", unless another client already has it.
 const ALICE: &str = "Alice";
 
 /// The possessive determiner for a client's name: "her", "his", or "the" if unknown.

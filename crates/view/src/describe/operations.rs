@@ -20,6 +20,7 @@ pub fn describe_payload<M: Describe>(payload: &Payload<M>, names: &Names<'_>) ->
     }
 }
 
+/// Describes a client's request message as a noun phrase, with its attempt number if it is a retry.
 fn describe_request(request: &Request) -> String {
     let Request { id, operation, .. } = request;
     match id.attempt {
@@ -28,6 +29,7 @@ fn describe_request(request: &Request) -> String {
     }
 }
 
+/// Describes a node's reply to a client as a short phrase: "answer: ok".
 fn describe_reply(reply: &Reply) -> String {
     match reply {
         Reply::Done { swapped: false, values, .. } => format!("answer: found {}, not changed", format_values(values)),

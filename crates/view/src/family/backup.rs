@@ -109,6 +109,7 @@ impl ProtocolView for Backup {
     }
 }
 
+/// Whether a node's process believes that it is the primary.
 fn is_primary(slot: &NodeSlot<Backup>) -> bool {
     slot.process().is_some_and(|it| it.leadership().is_some())
 }

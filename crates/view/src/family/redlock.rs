@@ -81,6 +81,7 @@ fn time_to_expiry(world: &World<Redlock>, slot: &NodeSlot<Redlock>, lock: &Key) 
     SimDuration(until.map_or(0, |until| (until - slot.clock(world.now().time).wall.0).max(0).cast_unsigned()))
 }
 
+/// What to draw for one Redlock server or the storage node in the cluster diagram, from the viewpoint `seen_by`.
 fn node_frame(world: &World<Redlock>, id: NodeId, slot: &NodeSlot<Redlock>, seen_by: SeenBy) -> NodeFrame {
     if !seen_by.can_see(id.into()) {
         return NodeFrame {

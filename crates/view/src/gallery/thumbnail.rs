@@ -18,7 +18,7 @@ pub const WIDTH: f32 = 320.0;
 /// The height of a thumbnail.
 pub const HEIGHT: f32 = 196.0;
 
-/// The radius of a node.
+/// The radius of the circle that draws a node in a thumbnail.
 pub const NODE_RADIUS: f32 = 22.0;
 
 /// The width and height of a client's card.
@@ -81,7 +81,7 @@ pub enum ThumbnailStatus {
 }
 
 impl ThumbnailFrame {
-    /// The thumbnail of a run at the playback cursor.
+    /// The thumbnail of a run at the current playback position.
     #[must_use]
     pub fn at_cursor(playback: &Playback) -> Self {
         let cluster = playback.session().cluster();
@@ -141,7 +141,8 @@ fn node_positions(groups: &[Vec<NodeId>]) -> Vec<(NodeId, Point)> {
     places
 }
 
-/// The key of the last request or, before any request, the first key of the initial data.
+/// The key whose values the thumbnail shows: that of the last request or, before any request, the first key of the
+/// initial data.
 fn displayed_key(playback: &Playback, frame: &StageFrame) -> Option<Key> {
     let (all, seen) = (playback.trace_index().operations(), playback.records_at_cursor());
     let last = all[..all.partition_point(|op_span| op_span.record.0 < seen)].last();
@@ -172,7 +173,8 @@ fn reachable_node(cluster: &Cluster, client: &ClientFrame) -> NodeId {
     [client.contact].into_iter().chain(others).find(reaches).unwrap_or(client.contact)
 }
 
-/// Lays out the client cards in the order of the nodes that they can reach.
+/// Lays out the client cards from left to right in the order of their nodes. `over` gives the position of a node that
+/// the client can reach.
 fn client_cards(playback: &Playback, frame: &StageFrame, over: &dyn Fn(&ClientFrame) -> Point) -> Vec<ThumbnailClient> {
     let headline = ReadingsTracker::default().at_cursor(playback).headline;
     let about = headline.moment.and_then(|(_, op)| playback.trace_index().operation(op?)).map(|op_span| op_span.client);

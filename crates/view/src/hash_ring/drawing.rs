@@ -12,10 +12,11 @@ use crate::layout::{Point, Rect};
 const FULL_TURN: u32 = 1_000_000;
 /// The minimum angle between labels: a twelfth of a turn.
 const MIN_LABEL_ANGLE: i64 = 83_000;
-/// The number of rounds in which labels are moved apart.
+/// The number of passes in which overlapping node labels are pushed apart around the ring.
 const SPREAD_ITERATIONS: usize = 200;
 /// The radius of the ring.
 const RING_RADIUS: f32 = 46.0;
+/// How far the tick mark for a node's ring position extends to each side of the ring.
 const TICK_HALF_LENGTH: f32 = 4.0;
 /// The radius of the arc that shows the walk from the key to its replicas.
 const WALK_RADIUS: f32 = 57.0;
@@ -23,8 +24,9 @@ const WALK_RADIUS: f32 = 57.0;
 const LABEL_RADIUS: f32 = 80.0;
 /// The length of the arrowhead, in millionths of a turn.
 const ARROW_LENGTH: u32 = 20_000;
+/// Half the width of the arrowhead on the arc from the key to its replicas.
 const ARROW_HALF_WIDTH: f32 = 4.0;
-/// The size of a label.
+/// The width and height of a node's label.
 const LABEL_SIZE: (f32, f32) = (36.0, 19.0);
 
 /// The tick mark for one of a node's positions on the ring.
@@ -61,7 +63,7 @@ pub fn polar_point(turn: u32, radius: f32) -> Point {
     Point::new(radius * sine, -radius * cosine)
 }
 
-/// An arc of the walk as SVG path data, clockwise.
+/// SVG path data for a clockwise arc just outside the ring, between two angles in millionths of a turn.
 #[must_use]
 pub fn arc(from: u32, to: u32) -> String {
     let (begin, end) = (polar_point(from, WALK_RADIUS), polar_point(to, WALK_RADIUS));
@@ -73,7 +75,7 @@ impl PreferenceList {
     /// The `viewBox` of the diagram: left, top, width, height.
     pub const VIEW_BOX: &'static str = "-100 -92 200 184";
 
-    /// The ticks of all positions.
+    /// The tick marks for all of the nodes' positions (tokens) on the ring.
     pub fn ticks(&self) -> impl Iterator<Item = Tick> + '_ {
         let tick = |&(turn, node): &(u32, NodeId)| Tick {
             node,

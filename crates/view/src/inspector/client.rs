@@ -59,6 +59,7 @@ fn config_section<P: Vocabulary>(context: &InspectContext<'_, P>, view: &ClientV
     section
 }
 
+/// Describes the requests that a client generates by itself: the mix of operations and the time between them.
 fn describe_workload(workload: &Workload) -> String {
     let Mix { read, write, cas, append, add } = workload.mix;
     let all = [(read, "reads"), (write, "writes"), (cas, "swaps"), (append, "appends"), (add, "additions")];

@@ -8,10 +8,10 @@ use super::{CausalStep, Inline, InspectTarget};
 use crate::describe::{Describer, Names, Vocabulary, describe_payload};
 use crate::trace_index::{MessageEnd, MessageSpan, OperationSpan, TraceIndex};
 
-/// The maximum length of a causal chain.
+/// The maximum number of events in the chain of causes that the inspector shows.
 const MAX_CAUSES: usize = 7;
 
-/// The run at the cursor, from which inspector pages are built.
+/// The state of the run at the playback position (the cursor), from which inspector pages are built.
 pub(crate) struct InspectContext<'a, P: Vocabulary> {
     pub(crate) world: &'a World<P>,
     pub(crate) trace_index: &'a TraceIndex,
@@ -30,28 +30,29 @@ impl<'a, P: Vocabulary> InspectContext<'a, P> {
         Self { world, trace_index, describer, now: world.now().time, is_observer, record_count: world.trace().len() }
     }
 
+    /// The lookup for the display names of nodes and clients.
     pub(crate) fn names(&self) -> &Names<'a> {
         self.describer.names()
     }
 
-    /// Whether a trace record is before the cursor.
+    /// Whether a trace record is before the playback position.
     pub(crate) fn has_happened(&self, record: RecordId) -> bool {
         record.0 < self.record_count
     }
 
-    /// The operations invoked before the cursor.
+    /// The client operations invoked before the playback position.
     pub(crate) fn operations(&self) -> &'a [OperationSpan] {
         let all = self.trace_index.operations();
         &all[..all.partition_point(|op_span| self.has_happened(op_span.record))]
     }
 
-    /// The messages sent before the cursor.
+    /// The messages sent before the playback position.
     pub(crate) fn message_spans(&self) -> &'a [MessageSpan] {
         let all = self.trace_index.messages();
         &all[..all.partition_point(|span| self.has_happened(span.message))]
     }
 
-    /// How a message ended, as far as is known at the cursor.
+    /// Whether and when a message was delivered, queued or dropped, as far as is known at the playback position.
     pub(crate) fn message_end(&self, span: &MessageSpan) -> Option<MessageEnd> {
         let known = |end: Option<MessageEnd>| end.filter(|end| self.has_happened(end.record));
         known(span.dequeued).or_else(|| known(span.end))
@@ -115,7 +116,8 @@ impl<'a, P: Vocabulary> InspectContext<'a, P> {
         pieces
     }
 
-    /// The target that a word names, if there is such a target at the cursor.
+    /// The node, operation or client that a word such as "n1", "op3" or "Alice" names, if it exists at the playback
+    /// position.
     fn target_named(&self, word: &str) -> Option<InspectTarget> {
         let number = |prefix: &str| word.strip_prefix(prefix).and_then(|digits| digits.parse::<u32>().ok());
         if let Some(node) = number("n").and_then(|number| u8::try_from(number).ok()).map(NodeId) {

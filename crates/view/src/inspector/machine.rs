@@ -17,7 +17,7 @@ pub(crate) fn describe_status(status: NodeStatus) -> &'static str {
     }
 }
 
-/// The running timers, with the time left on the node's own clock.
+/// The inspector section that lists a node's running timers, with the time left on the node's own clock.
 pub(crate) fn timers_section<P: Vocabulary>(
     context: &InspectContext<'_, P>,
     slot: &NodeSlot<P>,
@@ -62,7 +62,7 @@ pub(crate) fn clocks_section<P: Protocol>(slot: &NodeSlot<P>, now: SimTime) -> I
     section
 }
 
-/// The drift of the wall clock, measured over a time so long that rounding does not show.
+/// Describes how fast or slow a node's wall clock runs, measured over a time so long that rounding does not show.
 fn describe_drift<P: Protocol>(slot: &NodeSlot<P>, now: SimTime) -> String {
     const LONG: u64 = 1_000_000_000;
     let ran = slot.clock(now + SimDuration(LONG)).wall.0.saturating_sub(slot.clock(now).wall.0);

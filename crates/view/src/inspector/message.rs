@@ -69,7 +69,7 @@ pub(crate) fn describe_drop(why: DropReason) -> &'static str {
     }
 }
 
-/// What the receiver did in response: its decisions, and the messages that it sent.
+/// The inspector section on what a message's receiver did in response: its decisions, and the messages that it sent.
 fn effects_section<P: Vocabulary>(context: &InspectContext<'_, P>, span: &MessageSpan) -> InspectorSection {
     let mut section = InspectorSection::new("What it caused");
     let Some(end) = context.message_end(span).filter(|end| end.how == MessageOutcome::Delivered) else {

@@ -38,6 +38,7 @@ pub(super) fn operation_page<P: Vocabulary>(context: &InspectContext<'_, P>, op:
     Some(page)
 }
 
+/// The inspector section with a table of an operation's attempts: the node contacted, the result and the duration.
 fn attempts_section<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> InspectorSection {
     let mut section = InspectorSection::new("Attempts");
     let made = op_span.attempts.iter().enumerate().filter(|(_, attempt)| context.has_happened(attempt.started.record));

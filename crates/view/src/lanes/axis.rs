@@ -12,7 +12,8 @@ const LABEL_GAP: f64 = 18.0;
 /// An unlabelled stretch of at least this many microseconds gets an axis break mark.
 const AXIS_BREAK_US: u64 = 3_000_000;
 
-/// The time labels for the visible part of the axis.
+/// The time labels for the visible part of the axis. `x` maps times to x coordinates, and `measure` returns a text's
+/// width.
 pub(super) fn axis_labels(
     scale: &TimeScale,
     periods: &[ConnectivityPeriod],
@@ -72,6 +73,7 @@ fn decimals_for(micros: u64) -> usize {
     }
 }
 
+/// Formats a time in seconds, truncated to `digits` decimals.
 fn format_seconds(time: SimTime, digits: usize) -> String {
     let fraction = format!("{:06}", time.0 % 1_000_000);
     format!("{}.{} s", time.0 / 1_000_000, &fraction[..digits])

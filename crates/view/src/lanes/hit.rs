@@ -4,7 +4,7 @@ use netsplit_sim::base::{OpId, RecordId};
 
 use super::Lanes;
 
-/// What the pointer hits.
+/// The message line or response label under the pointer in the space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneHit {
     Message(RecordId),
@@ -13,10 +13,11 @@ pub enum LaneHit {
 
 /// How close to a line the pointer must be to hit it, in pixels.
 const HIT_DISTANCE: f64 = 6.0;
+/// Half the height of a response label's clickable area, in pixels.
 const LABEL_HALF_HEIGHT: f64 = 11.0;
 
 impl Lanes {
-    /// The item at a position.
+    /// The response label or, failing that, the nearest message line at a position in the space-time diagram.
     #[must_use]
     pub fn hit_test(&self, x: f64, y: f64) -> Option<LaneHit> {
         let is_on = |answer: &&crate::timeline::ResponseMarker| {

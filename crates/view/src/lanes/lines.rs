@@ -68,7 +68,8 @@ pub(super) fn message_lines(
     lines
 }
 
-/// The line for one message. `None` if it isn't visible from the current viewpoint.
+/// The line for one message, which begins at the x coordinate `start`. `None` if it isn't visible from the current
+/// viewpoint.
 fn message_line(
     input: &TimelineInput<'_>,
     lanes: &[Lane],

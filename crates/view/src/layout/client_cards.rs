@@ -34,7 +34,8 @@ pub fn nearest_node_index(client: usize, clients: usize, nodes: usize) -> Option
 pub(super) struct PlacedCards(Vec<(usize, Rect)>);
 
 impl PlacedCards {
-    /// Stacks cards in a column, each centred in an equal share of the height.
+    /// Stacks the cards of the clients `who` in a column, each centred in an equal share of the height. `most` is a
+    /// card's maximum width and height.
     fn stack(&mut self, column: Rect, who: &[usize], most: (f32, f32)) {
         let share = column.height / who.len().max(1) as f32;
         let (width, height) = (most.0.min(column.width), most.1.min(0.94 * share));
@@ -44,8 +45,8 @@ impl PlacedCards {
         }
     }
 
-    /// Places client cards on a sheet piece: on the left, or below the nodes if the piece is narrow. Returns the area
-    /// left for the nodes.
+    /// Places the cards of the clients `who` on the background of their side of the partition: on the left, or below
+    /// the nodes if it is narrow. `text` is the font size. Returns the area left for the nodes.
     pub(super) fn place_on_piece(&mut self, piece: &SheetPiece, who: &[usize], text: f32) -> Rect {
         let free = piece.node_area(text);
         if who.is_empty() {
@@ -70,8 +71,8 @@ impl PlacedCards {
         Rect { height: (top - free.y).max(0.0), ..free }
     }
 
-    /// Places client cards at the left and right edges of a wide stage, each on the side of its sheet piece. Without a
-    /// partition, half go on each side.
+    /// Places client cards at the left and right edges of a wide diagram, each next to its side of the partition.
+    /// Without a partition, half go on each side.
     pub(super) fn place_at_edges(&mut self, sheet: &SheetMetrics, pieces: &[SheetPiece], cast: &StageContents<'_>) {
         let count = cast.clients.len();
         let middle = sheet.bounds(count).centre().x;
@@ -91,7 +92,7 @@ impl PlacedCards {
         }
     }
 
-    /// Places client cards in a row.
+    /// Places the cards of `count` clients in a row. `text` is the font size.
     pub(super) fn place_in_row(&mut self, row: Rect, count: usize, text: f32) {
         let share = row.width / count.max(1) as f32;
         for at in 0..count {

@@ -13,7 +13,7 @@ impl Layout {
         let crosses = |from: Point, to: Point| {
             stroke.windows(2).any(|piece| segment_intersection(from, to, piece[0], piece[1]).is_some())
         };
-        // Within a shape no wire is seen: a stroke between two middles parts them.
+        // No links are drawn inside a merged shape, so a stroke between two nodes' centres separates them.
         let middles = |link: &LinkLayout| {
             let joined = |node| self.node(node).filter(|place| place.is_merged).map(|place| place.centre);
             joined(link.from).zip(joined(link.to)).unwrap_or((link.start, link.end))

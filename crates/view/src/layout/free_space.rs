@@ -39,7 +39,8 @@ pub(super) fn nearest_free(wish: Point, size: (f32, f32), bounds: Rect, blocked:
     best.map(|(_, at)| at)
 }
 
-/// The candidate coordinates on one axis, sorted by distance from the preferred one.
+/// The coordinates to try on one axis, nearest to `wish` first: `wish` itself, the bounds `low` and `high`, and the
+/// ends of the blocked intervals `closed`.
 fn candidate_coordinates(wish: f32, low: f32, high: f32, closed: impl Iterator<Item = (f32, f32)>) -> Vec<f32> {
     let mut edges = vec![wish, low, high];
     edges.extend(closed.flat_map(|(from, to)| [from, to]).filter(|edge| (low..=high).contains(edge)));

@@ -9,7 +9,7 @@ use super::{Layout, NodeLayout};
 /// How close to a link the pointer must be to hit it, in pixels.
 const LINK_HIT_DISTANCE: f32 = 12.0;
 
-/// The item under the pointer on the stage.
+/// The node, client or link under the pointer in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageHit {
     /// A node: its disc or its name.
@@ -40,7 +40,7 @@ impl Layout {
                 .fold(f32::MAX, f32::min)
         };
         let links = self.links.iter().filter(|link| !link.is_hidden);
-        // The gap of a cut wire belongs to it, unless the sheet is torn there.
+        // The gap in a cut link counts as part of it, unless the link crosses a partition.
         let gap = |link: &LinkLayout| {
             let is_torn = self.pieces.iter().any(|it| it.nodes.contains(link.from) != it.nodes.contains(link.to));
             link.loose_ends()

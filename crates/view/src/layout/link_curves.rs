@@ -169,7 +169,7 @@ impl LinkLayout {
         self.halves[0].end.towards(self.halves[1].end, 0.5)
     }
 
-    /// Its line as SVG path data.
+    /// Both halves of the link as SVG path data.
     #[must_use]
     pub fn path(&self) -> String {
         self.halves.iter().map(CubicBezier::path).collect()
@@ -182,7 +182,7 @@ impl LinkLayout {
         (ends[0].distance(ends[1]) > 2.0).then_some(ends)
     }
 
-    /// Makes the link sag in a single arc.
+    /// Makes the link sag in a single arc, which is how a slow link is drawn.
     fn sag(&mut self) {
         let depth = Point::new(0.0, 0.13 * self.start.distance(self.end));
         let middle = self.start.towards(self.end, 0.5);
@@ -267,7 +267,8 @@ impl Layout {
         }
     }
 
-    /// Makes both halves of a cut link hang loose, at the torn edges or within one sheet piece.
+    /// Makes both halves of a cut link hang loose: at the edges of the partition's gap, or in place if both nodes are
+    /// on one side.
     fn hang_cut_link(&self, link: &mut LinkLayout, from: &NodeLayout, to: &NodeLayout) {
         let piece = |node: &NodeLayout| self.pieces.iter().find(|piece| piece.nodes.contains(node.node));
         let length = link.start.distance(link.end);
@@ -294,7 +295,7 @@ impl Layout {
         }
     }
 
-    /// Spaces out the loose ends of cut links along a torn edge, as far as there is room.
+    /// Spaces out the loose ends of cut links along the edges of the partition's gap, as far as there is room.
     fn spread_loose_ends(&self, links: &mut [LinkLayout]) {
         for piece in self.pieces.iter().filter(|_| self.pieces.len() > 1) {
             let rect = piece.rect();
@@ -338,7 +339,7 @@ impl Layout {
     }
 }
 
-/// The point where a line from inside a sheet piece to outside it crosses the edge.
+/// The point where a line from inside `piece`, the background of one side of a partition, crosses its edge.
 fn exit_point(piece: &SheetPiece, from: Point, to: Point) -> Point {
     let (rect, way) = (piece.rect(), to.minus(from));
     let share = |from: f32, way: f32, low: f32, high: f32| {
@@ -348,7 +349,8 @@ fn exit_point(piece: &SheetPiece, from: Point, to: Point) -> Point {
     from.towards(to, x.min(y).clamp(0.0, 1.0))
 }
 
-/// Where half of a cut link ends, near the torn edge of a sheet piece.
+/// Where half of a cut link ends: just inside `piece`, near the point `edge` where the link would leave it. `text` is
+/// the font size.
 fn loose_end(piece: &SheetPiece, edge: Point, text: f32) -> Point {
     let back = piece.tooth_depth() + 0.5 * text;
     let rect: Rect = piece.rect().grown(-back, -back);

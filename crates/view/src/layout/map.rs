@@ -47,7 +47,7 @@ impl MapLayout {
         point.minus(self.origin).times(1.0 / self.scale.max(0.01))
     }
 
-    /// Scales the map so that the area `frame` just fits into `sheet`.
+    /// Scales the map so that the map area `frame` just fits into the screen rectangle `sheet`.
     fn fit(frame: Rect, sheet: Rect) -> Self {
         let scale = (sheet.width / frame.width).min(sheet.height / frame.height);
         let corner = sheet.centre().minus(frame.centre().times(scale));
@@ -84,7 +84,7 @@ impl Layout {
         for client in &mut self.clients {
             let who = client.client.into();
             let at = held(who).or_else(|| place(who));
-            // Who is where their server is needs no mark of their own.
+            // A client that is at a node's location needs no pin of its own.
             client.map_pin =
                 at.filter(|at| !self.nodes.iter().any(|node| node.centre.distance(*at) < node.halo_radius() + 6.0));
         }
@@ -113,7 +113,7 @@ impl Layout {
             && !ends.into_iter().any(|end| rect.contains(end))
     }
 
-    /// A free rectangle of this size, as close to a node as possible.
+    /// A rectangle of this size on the map that covers no node or client card, as close to `node` as possible.
     #[must_use]
     pub fn free_rect_near(&self, node: NodeId, width: f32, height: f32) -> Option<Rect> {
         let place = self.node(node)?;
@@ -124,7 +124,8 @@ impl Layout {
     }
 }
 
-/// Places nodes on the map, with the largest discs that keep each node near its location.
+/// Places nodes on the map within `room`, drawn as large as possible while each stays near its location. `text` is the
+/// font size, and `place` gives the locations.
 fn place_nodes(nodes: &[NodeId], room: Rect, text: f32, place: &dyn Fn(Endpoint) -> Option<Point>) -> Vec<NodeLayout> {
     let mut best: (f32, Vec<NodeLayout>) = (f32::MAX, Vec::new());
     for radius in [2.6, 2.2, 1.8, 1.5, 1.2, 1.0, 0.8, 0.6, 0.4] {
@@ -133,7 +134,7 @@ fn place_nodes(nodes: &[NodeId], room: Rect, text: f32, place: &dyn Fn(Endpoint)
         let mut found: Vec<NodeLayout> = Vec::with_capacity(nodes.len());
         let mut strain = 0.0_f32;
         for node in nodes {
-            // A server that was added later is nowhere yet, and waits in the south.
+            // A node that was added later has no location yet, so it goes at the bottom of the map.
             let wish = place((*node).into()).unwrap_or(Point::new(room.centre().x, room.bottom()));
             let one = NodeLayout::new(*node, wish, radius, name);
             let lift = one.outline.centre().minus(one.centre);

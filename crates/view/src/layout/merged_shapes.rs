@@ -6,16 +6,17 @@ use netsplit_sim::base::{NodeId, NodeSet};
 use super::geometry::{Point, Rect};
 use super::node_positions::{HALO_SCALE, NodeLayout};
 
-/// The distance between the centres of neighbouring discs in a merged shape, in radii.
+/// The distance between the centres of neighbouring node circles that are merged into one shape, in radii.
 const DISC_SPACING: f32 = 1.62;
 
-/// The maximum radius of a node's disc, in ems.
+/// The maximum radius of the circle that draws a node, in ems.
 const MAX_RADIUS_EM: f32 = 3.2;
 
-/// The maximum width and height of all shapes together, in ems.
+/// The maximum width and height of the area that the merged and single nodes of one side take up, in ems.
 const MAX_EXTENT_EM: f32 = 27.0;
 
-/// Places the nodes of a sheet piece, merging those with the same value. Also returns the merged sets.
+/// Places the nodes `members` within `room`, packing each set in `alike` (nodes with the same value) into one shape.
+/// `text` is the font size. Also returns the merged sets.
 pub(super) fn place_merged(
     members: &[NodeId],
     alike: &[NodeSet],
@@ -28,7 +29,7 @@ pub(super) fn place_merged(
     let mut sets: Vec<NodeSet> = alike.iter().map(|set| set.intersection(all)).filter(|set| set.len() > 1).collect();
     let joined = sets.iter().fold(NodeSet::EMPTY, |joined, set| joined.union(*set));
     sets.extend(all.difference(joined).iter().map(|node| NodeSet::EMPTY.with(node)));
-    // Who has the smallest number is always first, so that shapes keep their places while servers change sides.
+    // Order by lowest node ID, so that shapes keep their places while nodes move between them.
     netsplit_sim::base::sort_by_key(&mut sets, |set| set.iter().next());
     // A name below its disc needs more room than one on it.
     let name = |set: &NodeSet| if set.len() > 1 { 0.0 } else { 1.35 * text };
@@ -44,7 +45,7 @@ pub(super) fn place_merged(
             .collect();
         (rows.iter().fold(MAX_RADIUS_EM * text, |least, (radius, _)| least.min(*radius)), rooms, rows)
     };
-    // In a narrow room, who stands alone needs more than a share.
+    // In a narrow area, a single node needs more than its proportional share.
     let seated = [1.6, 2.4, 3.6, 5.0].map(seat);
     let largest = seated.iter().map(|(radius, ..)| *radius).fold(0.0, f32::max);
     let best = seated.into_iter().find(|(radius, ..)| *radius >= 0.95 * largest);
@@ -84,8 +85,8 @@ fn divide(room: Rect, shares: &[f32]) -> Vec<Rect> {
     [divide(one, left), divide(other, right)].concat()
 }
 
-/// The radius, up to `most`, at which `count` discs fit into a rectangle, and the number of rows that packs them most
-/// compactly.
+/// The radius, up to `most`, at which `count` node circles fit into a rectangle, and the number of rows that packs them
+/// most compactly. `name` is the height reserved for a name.
 fn fit_discs(count: usize, room: Rect, name: f32, most: f32) -> (f32, usize) {
     let radius = |rows: usize| {
         let across = |discs: usize| DISC_SPACING * (discs as f32 - 1.0) + 2.0 * HALO_SCALE;
@@ -98,7 +99,8 @@ fn fit_discs(count: usize, room: Rect, name: f32, most: f32) -> (f32, usize) {
     (radius(rows), rows)
 }
 
-/// The offset of each disc from the centre of its shape, in radii, row by row. Rows of different lengths interlock.
+/// The offset of each of `count` node circles from the centre of their merged shape, in radii, row by row. Rows of
+/// different lengths interlock.
 fn disc_offsets(count: usize, rows: usize) -> Vec<Point> {
     let end = |row: usize| (2 * row * count + rows) / (2 * rows);
     let row = |row: usize| {

@@ -9,7 +9,7 @@ use super::{Layout, LinkLayout};
 /// The distance of a message from the middle of its link, so that requests and replies do not overlap.
 const LANE_OFFSET: f32 = 5.0;
 
-/// The position of a message.
+/// The position and heading of a message in flight in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessagePosition {
     /// The centre of its shape.

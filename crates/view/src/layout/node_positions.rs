@@ -6,15 +6,16 @@ use netsplit_sim::base::NodeId;
 use super::free_space::nearest_free;
 use super::geometry::{Point, Rect};
 
-/// The radius of the glow around a node's disc, relative to the disc's radius. A leader's ring is drawn at its edge.
+/// The radius of the glow around a node's circle, relative to the circle's radius. A leader's ring is drawn at its
+/// edge.
 pub(super) const HALO_SCALE: f32 = 1.15;
 
-/// The maximum disc radius in ems, by the number of nodes on the sheet piece.
+/// The maximum radius of a node's circle in ems, by the number of nodes on its side of the partition.
 const MAX_RADII_EM: [f32; 6] = [4.1, 3.5, 3.1, 2.7, 2.5, 2.3];
 /// The radius in ems of a node that is drawn as a small ring, without its value.
 const RING_RADIUS_EM: f32 = 1.4;
 
-/// The positions of a node's parts.
+/// Where a node's circle (its disc) and name are drawn in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NodeLayout {
     pub node: NodeId,
@@ -31,7 +32,8 @@ pub struct NodeLayout {
 }
 
 impl NodeLayout {
-    /// A node with its name below its disc, or above it if the name's height is negative.
+    /// Lays out a node. `name` is the width and height of its name, which goes below the circle, or above it if the
+    /// height is negative.
     pub(super) fn new(node: NodeId, centre: Point, radius: f32, name: (f32, f32)) -> Self {
         let disc = Rect::around(centre, 2.0 * HALO_SCALE * radius, 2.0 * HALO_SCALE * radius);
         let top = if name.1 < 0.0 { disc.y + name.1 } else { disc.bottom() };
@@ -39,8 +41,9 @@ impl NodeLayout {
         Self { node, centre, radius, name_rect: name, outline: disc.union(name), is_merged: false }
     }
 
-    /// A node in a merged shape. The shared value is drawn at the shape's centre, so the name is moved away from it.
-    /// `spot` is the node's offset from that centre, in radii.
+    /// Lays out a node that is merged into one shape with others of the same value. The value is drawn at the shape's
+    /// centre, so the name is moved away from it. `spot` is the node's offset from that centre in radii, and `text` is
+    /// the font size.
     pub(super) fn merged(node: NodeId, centre: Point, radius: f32, text: f32, spot: Point) -> Self {
         let away = if spot.length() < 0.4 { Point::new(0.0, 0.74) } else { spot.unit().times(0.24) };
         let name = Rect::around(centre.plus(away.times(radius)), 2.0 * text, 1.35 * text);
@@ -48,13 +51,13 @@ impl NodeLayout {
         Self { node, centre, radius, name_rect: name, outline, is_merged: true }
     }
 
-    /// The radius of the glow around the disc, and of a leader's ring.
+    /// The radius of the glow around the node's circle, and of a leader's ring.
     #[must_use]
     pub fn halo_radius(&self) -> f32 {
         self.radius * HALO_SCALE
     }
 
-    /// Whether a click or touch at this point hits the node's disc or name. Tiny discs get a minimum hit radius.
+    /// Whether a click or touch at this point hits the node's circle or name. Tiny circles get a minimum hit radius.
     #[must_use]
     pub fn is_hit(&self, point: Point) -> bool {
         self.centre.distance(point) <= self.halo_radius().max(12.0) || self.name_rect.contains(point)
@@ -66,7 +69,7 @@ impl NodeLayout {
     }
 }
 
-/// The size of a node: its disc radius and the space for its name.
+/// The size of a node as drawn: the radius of its circle and the space for its name.
 #[derive(Clone, Copy, Debug)]
 struct NodeSize {
     radius: f32,
@@ -75,14 +78,14 @@ struct NodeSize {
 }
 
 impl NodeSize {
-    /// The size of a node's outline, and how far its disc's centre is above the middle of that.
+    /// The width and height of a node's bounding box, and how far its circle's centre is above the middle of that box.
     fn outline(self) -> (f32, f32, f32) {
         let disc = 2.0 * HALO_SCALE * self.radius;
         (disc.max(self.name_size.0), disc + self.name_size.1.abs(), self.name_size.1 / 2.0)
     }
 }
 
-/// The options for arranging nodes on a sheet piece.
+/// The options for arranging the nodes of one side of a partition, or of the whole cluster, in a ring or in rows.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct NodePlacer {
     pub(super) font_size: f32,
@@ -98,7 +101,7 @@ pub(super) struct NodePlacer {
 
 impl NodePlacer {
     /// Places nodes in a rectangle. Names get room for a leader's title if that costs little, and are dropped if the
-    /// discs would otherwise be tiny.
+    /// nodes' circles would otherwise be tiny.
     pub(super) fn place(self, nodes: &[NodeId], room: Rect) -> Vec<NodeLayout> {
         if nodes.is_empty() {
             return Vec::new();
@@ -116,7 +119,8 @@ impl NodePlacer {
         nodes.iter().zip(seats).map(|(node, at)| NodeLayout::new(*node, at, sizes.radius, sizes.name_size)).collect()
     }
 
-    /// The node size and positions of the arrangement, ring or rows, that allows the largest discs.
+    /// The node size and positions of the arrangement, ring or rows, that allows the largest node circles. `name` is
+    /// the width and height of a node's name.
     fn best_arrangement(self, count: usize, room: Rect, name: (f32, f32)) -> (NodeSize, Vec<Point>) {
         let most = self.font_size
             * if self.as_small_rings { RING_RADIUS_EM } else { MAX_RADII_EM[(count - 1).min(MAX_RADII_EM.len() - 1)] };
@@ -162,7 +166,8 @@ impl NodePlacer {
     }
 }
 
-/// Arranges nodes in a ring that fills the rectangle.
+/// Fits a ring of nodes into `room`, with the largest radius up to `most` that avoids overlaps. `spots` are positions
+/// as fractions of the ring's size, and `name` is the size of a node's name.
 fn arrange_in_ring(spots: &[Point], room: Rect, most: f32, name: (f32, f32)) -> (NodeSize, Vec<Point>) {
     let place = |sizes: NodeSize| -> Vec<Point> {
         let (width, height, up) = sizes.outline();
@@ -191,7 +196,8 @@ fn arrange_in_ring(spots: &[Point], room: Rect, most: f32, name: (f32, f32)) -> 
     (NodeSize { radius: 0.0, name_size: name }, Vec::new())
 }
 
-/// Arranges nodes in compact, staggered rows. With several rows, the order is still clockwise.
+/// Arranges nodes in compact, staggered rows, with a radius up to `most` and names of size `name`. With several rows,
+/// the order is still clockwise.
 fn arrange_in_rows(count: usize, room: Rect, most: f32, name: (f32, f32)) -> (NodeSize, Vec<Point>) {
     let cell = |columns: usize| {
         let rows = count.div_ceil(columns);
@@ -224,14 +230,14 @@ fn arrange_in_rows(count: usize, room: Rect, most: f32, name: (f32, f32)) -> (No
     }
     let turn = |at: &Point| libm::atan2f(middle.x - at.x, at.y + up - middle.y);
     netsplit_sim::base::sort_by(&mut seats, |one, other| turn(one).total_cmp(&turn(other)));
-    // From the top on.
+    // Start at the top.
     let first = seats.iter().position(|at| turn(at) >= 3.0).unwrap_or_default();
     seats.rotate_left(first);
     (sizes, seats)
 }
 
-/// Moves dragged nodes to where they were dropped, or to the nearest free spot on their sheet piece. Other nodes don't
-/// move.
+/// Moves dragged nodes to where they were dropped (`places`, in fractions of the whole diagram `stage`), or to the
+/// nearest free spot in `room`. Other nodes don't move.
 pub(super) fn apply_drags(seated: &mut [NodeLayout], places: &[(NodeId, f32, f32)], room: Rect, stage: Rect) {
     for (node, x, y) in places {
         let Some(at) = seated.iter().position(|place| place.node == *node) else { continue };

@@ -9,11 +9,11 @@ use super::geometry::{Point, Rect};
 use super::node_positions::NodeLayout;
 use super::{ClientAnchor, StageContents, StageSize};
 
-/// The offset of each tooth of a jagged edge from the straight line. Both edges of a tear use the same offsets, so they
-/// fit together.
+/// The offset of each tooth from the straight line, for the jagged edges that depict a partition as torn paper. Facing
+/// edges use the same offsets, so they fit together.
 const TOOTH_OFFSETS: [f32; 11] = [0.7, -0.6, 0.95, -0.15, 1.0, -0.95, 0.35, -0.7, 0.85, -0.45, 0.6];
 
-/// The dimensions from which the stage's background sheet is laid out.
+/// The dimensions from which the cluster diagram's background, drawn as a sheet of paper, is laid out.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SheetMetrics {
     pub(super) size: StageSize,
@@ -36,7 +36,7 @@ pub struct SheetPiece {
     tooth_length: f32,
 }
 
-/// The background sheet, torn into one piece per side of a partition.
+/// The cluster diagram's background, drawn as a sheet of paper that is torn into one piece per side of a partition.
 pub(super) struct TornSheet {
     pub(super) pieces: Vec<SheetPiece>,
     /// The centre and radius of the handle that heals the partition.
@@ -46,8 +46,8 @@ pub(super) struct TornSheet {
 }
 
 impl SheetMetrics {
-    /// The columns for client cards at the left and right of a wide stage. A column gets its full width as soon as
-    /// there is a client for it, so the sheet doesn't resize when clients change sides.
+    /// The columns for client cards at the left and right of a wide diagram, for `people` clients. A column gets its
+    /// full width as soon as there is a client for it, so the background doesn't resize when clients change sides.
     pub(super) fn client_columns(&self, people: usize) -> [Rect; 2] {
         let StageSize { width, height } = self.size;
         let margin = (0.01 * width).min(8.0);
@@ -57,7 +57,7 @@ impl SheetMetrics {
         [column(margin, people > 0), column(width - margin - wide, people > 1)]
     }
 
-    /// The rectangle of the whole sheet, between the client columns.
+    /// The rectangle of the whole background behind the nodes, between the card columns for `people` clients.
     pub(super) fn bounds(&self, people: usize) -> Rect {
         let [left, right] = self.client_columns(people);
         let StageSize { width, height } = self.size;
@@ -67,7 +67,7 @@ impl SheetMetrics {
         Rect::new(from, 1.0, to - from, height - 2.0)
     }
 
-    /// Tears the sheet into one piece per side of the partition.
+    /// Splits the background behind the nodes into one piece per side of the partition, like torn paper.
     pub(super) fn tear(&self, cast: &StageContents<'_>) -> TornSheet {
         let room = self.bounds(cast.clients.len());
         let all: NodeSet = cast.nodes.iter().copied().collect();
@@ -76,7 +76,7 @@ impl SheetMetrics {
         if groups.len() < 2 {
             groups = vec![all];
         }
-        // People keep their places: the group of the first comes first.
+        // Clients keep their places: the first client's group comes first.
         let rank = |group: &NodeSet| {
             let first = |caller: &ClientAnchor| group.contains(caller.home_node);
             (cast.clients.iter().position(first).unwrap_or(usize::MAX), group.iter().next())
@@ -84,7 +84,7 @@ impl SheetMetrics {
         netsplit_sim::base::sort_by_key(&mut groups, rank);
         let between: Vec<NodeId> =
             cast.nodes.iter().copied().filter(|node| !groups.iter().any(|group| group.contains(*node))).collect();
-        // A gap is as wide as it looks good, but never takes more than a part of what it tears.
+        // The gap has a preferred width, but never takes more than a fraction of the area that it splits.
         let least = (room.width * room.height / groups.len() as f32).sqrt();
         let most = 0.3 * if self.is_tall { room.height } else { room.width };
         let gap = (self.font_size * if self.is_tall { 2.8 } else { 4.0 }).min(0.2 * least);
@@ -97,7 +97,7 @@ impl SheetMetrics {
             openness: 1.0,
             tooth_length: 1.75 * self.font_size,
         };
-        // On a wide stage, each piece has people at its outer side.
+        // On a wide stage, each piece has client cards at its outer side.
         let broad = if self.is_tall { 1.2 } else { 1.9 };
         let line = split_piece(whole, &groups, (!self.is_tall, wide, gap, broad), &mut pieces);
         let Some((from, to)) = line else { return TornSheet { pieces, heal_handle: None, bridge_nodes: Vec::new() } };
@@ -115,8 +115,9 @@ impl SheetMetrics {
     }
 }
 
-/// Recursively halves a piece until each group has its own. A half is split vertically if it is more than `broad` times
-/// as wide as it is high. Returns the line of the first tear.
+/// Recursively halves a piece of the background until each group of nodes has its own, and adds those to `pieces`. The
+/// first split is vertical if `is_upright` and is `gap` wide. Later ones are `next` wide, and vertical if the half is
+/// more than `broad` times as wide as it is high. Returns the line of the first split.
 fn split_piece(
     piece: SheetPiece,
     groups: &[NodeSet],
@@ -131,7 +132,7 @@ fn split_piece(
     let all = count(groups);
     let uneven = |at: usize| (2.0 * count(&groups[..at]) - all).abs();
     let at = (1..groups.len()).min_by(|one, other| uneven(*one).total_cmp(&uneven(*other))).unwrap_or(1);
-    // A lonely server needs more room than its share.
+    // A single node needs more room than its proportional share.
     let (before, after) = groups.split_at(at);
     let share = 0.5
         + 0.4 * (count(before) / all - 0.5)
@@ -159,7 +160,7 @@ fn split_piece(
 }
 
 impl SheetPiece {
-    /// Its current rectangle, without the jagged edges.
+    /// The current rectangle of this piece of the background, without its jagged edges.
     #[must_use]
     pub fn rect(&self) -> Rect {
         let [up, right, down, left] = self.gaps.map(|gap| gap * self.openness);
@@ -167,7 +168,8 @@ impl SheetPiece {
         Rect::new(x + left, y + up, width - left - right, height - up - down)
     }
 
-    /// The area available for nodes. It is inset from the edges, and further at torn ones to leave room for cut links.
+    /// The area of this piece of the background that is available for nodes. It is inset from the edges, and further at
+    /// those that face another piece, to leave room for cut links. `text` is the font size.
     pub(super) fn node_area(&self, text: f32) -> Rect {
         let rect = SheetPiece { openness: 1.0, ..self.clone() }.rect();
         let inset = |gap: f32, length: f32| {
@@ -179,17 +181,18 @@ impl SheetPiece {
         Rect::new(rect.x + left, rect.y + up, rect.width - left - right, rect.height - up - down)
     }
 
-    /// Whether its lower edge is torn, so that cut links hang below its nodes.
+    /// Whether the partition's gap runs along this piece's lower edge, so that cut links hang below its nodes.
     pub(super) fn is_torn_below(&self) -> bool {
         self.gaps[2] > 0.0
     }
 
-    /// How far its jagged edges deviate from a straight line.
+    /// How far the jagged edges along the partition's gap deviate from a straight line, in pixels.
     pub(super) fn tooth_depth(&self) -> f32 {
         self.gaps.into_iter().fold(0.0, f32::max).min(0.9 * self.tooth_length) * 0.65
     }
 
-    /// Its outline as SVG path data: outer corners are round, torn edges jagged.
+    /// The outline of this piece of the background as SVG path data: round outer corners, and jagged edges along the
+    /// partition's gap.
     #[must_use]
     pub fn path(&self) -> String {
         let rect = self.rect();

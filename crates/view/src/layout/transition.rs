@@ -51,7 +51,7 @@ impl Layout {
         between
     }
 
-    /// Whether a stroke separates a client's card from a node.
+    /// Whether a line that the user drew with the pointer separates a client's card from a node.
     #[must_use]
     pub fn separates(&self, stroke: &[Point], client: ClientId, node: NodeId) -> bool {
         let Some((client, node)) = self.client(client).zip(self.node(node)) else { return false };

@@ -8,8 +8,8 @@ use netsplit_sim::base::Endpoint;
 
 use crate::describe::Names;
 
-/// A hint about the first link that doesn't match the goal: "n1 still reaches n3." `None` if the goal isn't about
-/// links.
+/// A hint about the first link that doesn't match a lesson step's goal: "n1 still reaches n3." `None` if the goal isn't
+/// about links.
 #[must_use]
 pub fn unmet_goal_hint(goal: &Predicate, session: &Session) -> Option<String> {
     let cluster = session.cluster();
@@ -20,7 +20,8 @@ pub fn unmet_goal_hint(goal: &Predicate, session: &Session) -> Option<String> {
     Some(if passes { format!("{from} still reaches {to}.") } else { format!("{from} can no longer reach {to}.") })
 }
 
-/// The endpoints of a link whose state contradicts the literal, and whether messages pass over it.
+/// The endpoints of a link whose state contradicts `literal`, one condition of a lesson's goal, and whether messages
+/// pass over it. `facts` gives the cluster's current state.
 fn mismatched_link(literal: &Literal, facts: &dyn Facts) -> Option<(Endpoint, Endpoint, bool)> {
     match &literal.fact {
         Fact::Sides(sides) if literal.holds => {

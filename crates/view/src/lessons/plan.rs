@@ -5,7 +5,7 @@ use netsplit_session::lesson::{Lesson, LessonStep, StepActivity, StepKeyword};
 /// The length of a class, in minutes.
 pub const CLASS_MINUTES: u32 = 45;
 
-/// The minutes reserved before the first step, and again after the last.
+/// The minutes of a class that are reserved before a lesson's first step, and again after its last.
 pub const INTRO_OUTRO_MINUTES: u32 = 3;
 
 /// What the teacher does in a step, and how many minutes it usually takes.
@@ -27,7 +27,7 @@ fn advice_and_minutes(step: &LessonStep) -> (&'static str, u32) {
     }
 }
 
-/// What a teacher does in a step.
+/// Advice for a teacher on how to run a lesson step in class.
 #[must_use]
 pub fn advice(step: &LessonStep) -> &'static str {
     advice_and_minutes(step).0

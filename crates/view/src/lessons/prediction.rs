@@ -50,8 +50,8 @@ pub enum QuestionPhase {
     Decided(usize),
 }
 
-/// The predictions for the clients that a question is about: those for which every choice predicts the response to the
-/// same request.
+/// The responses that the learner's answer (`chosen`) predicts, to show on the clients' cards. It covers the clients
+/// for which every choice predicts the response to the same request.
 #[must_use]
 pub fn card_predictions(
     question: &MultipleChoice,
@@ -104,7 +104,7 @@ fn judge(predicted: &str, actual: &str) -> Option<PredictionStatus> {
     }
 }
 
-/// What certainly holds if a choice is right.
+/// The conditions on the run that certainly hold if this answer to a multiple-choice question is right.
 fn literals(choice: &AnswerChoice) -> &[Literal] {
     match &choice.shows {
         Predicate::Any(any) if any.len() > 1 => &[],
@@ -119,7 +119,7 @@ fn predicted_response(choice: &AnswerChoice, client: ClientId) -> Option<(Option
     own.map(|(_, nth, words)| (nth, words)).min_by_key(|(nth, _)| nth.is_some())
 }
 
-/// The client, request number and response text that a literal asserts, if it is about a response.
+/// The client, request number and response text that one condition of an answer asserts, if it is about a response.
 fn response_in(literal: &Literal) -> Option<(ClientId, Option<u32>, String)> {
     match (&literal.fact, literal.holds) {
         (Fact::LastRead { client, is }, true) => Some((*client, None, unquoted(&format_values(is)))),

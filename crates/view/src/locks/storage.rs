@@ -35,10 +35,11 @@ pub enum StaleSave {
     Overwrote(Saved),
 }
 
-/// How many recent key events are searched for a stale save.
+/// How many recent notable events are searched for a save by a client that no longer held the lock.
 const EVENTS_SEARCHED: usize = 256;
 
 impl StorageFrame {
+    /// The state of the storage server `node` at the playback position.
     pub(super) fn at_cursor<P: ProtocolView>(world: &World<P>, node: NodeId, playback: &Playback) -> Self {
         let storage = world.node(node).and_then(|slot| slot.process()).and_then(ProtocolView::storage);
         let file = active_key(playback, true);
@@ -69,7 +70,7 @@ impl StorageFrame {
     }
 }
 
-/// The storage server as a node on the stage.
+/// The display state of the lock-protected storage server, which the cluster diagram draws as a node.
 pub(crate) fn storage_node_frame(id: NodeId, is_paused: bool) -> NodeFrame {
     NodeFrame { is_paused, ..blank_frame(id, DisplayRole::Storage, "storage".to_owned(), format!("{id}, storage")) }
 }

@@ -16,7 +16,8 @@ pub(crate) fn describe_lock_request(act: LockOp, key: &Key) -> String {
     }
 }
 
-/// Describes a response from the lock service or storage server: "gets 33", "not free".
+/// Describes a response from the lock service or storage server: "gets 33", "not free". `is_yes` says whether the
+/// request succeeded.
 pub(crate) fn describe_lock_response(act: LockOp, token: Option<u64>, is_yes: bool) -> String {
     match (act, token) {
         (LockOp::Acquire, Some(token)) => format!("gets {token}"),

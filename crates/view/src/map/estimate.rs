@@ -69,7 +69,7 @@ impl WriteTiming {
     }
 }
 
-/// Client round-trip times shorter than this are ignored.
+/// Client round-trip times shorter than this are left out of write latency estimates.
 const MIN_CLIENT_RTT: SimDuration = SimDuration::from_millis(5);
 
 /// Describes a write's latency, including the client's round trip if it is given.

@@ -7,7 +7,7 @@ use netsplit_sim::sim::Site;
 use super::projection::{project_site, region_positions};
 use crate::layout::{Layout, NodeLayout, Point, Rect};
 
-/// The height of a line, in pixels.
+/// The height of a place name's label on the map, in pixels.
 const LINE_HEIGHT: f32 = 16.0;
 
 /// The distance between a label and the place that it names, in pixels.
@@ -52,8 +52,8 @@ pub fn place_labels(layout: &Layout, used: &[&Site], width: &dyn Fn(&str) -> f32
     named
 }
 
-/// The candidate positions for a label: around the dot or, if a node covers the dot, around the node and a little
-/// further above or below it.
+/// The candidate positions for a place's label: around its dot `at` or, if a node covers the dot, around the node and a
+/// little further above or below it. `is_used` says whether a node or client is located there.
 fn candidate_rects(layout: &Layout, at: Point, is_used: bool, width: f32, height: f32) -> Vec<Rect> {
     let stands = |node: &&NodeLayout| is_used && node.centre.distance(at) <= node.radius;
     let on_it = layout.nodes.iter().find(stands).map(|node| node.outline);

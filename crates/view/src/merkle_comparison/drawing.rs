@@ -13,7 +13,9 @@ use crate::layout::Point;
 const MAX_COLUMNS: usize = 14;
 /// The width of the diagram.
 const WIDTH: f32 = 200.0;
+/// The vertical distance between two levels of the Merkle tree diagram.
 const LEVEL_HEIGHT: f32 = 26.0;
+/// The space around the tree in the Merkle tree diagram.
 const MARGIN: f32 = 9.0;
 
 /// The diagram of a Merkle tree comparison.
@@ -61,7 +63,7 @@ impl MerkleComparison {
         }
     }
 
-    /// The branches that were compared, down to these leaves.
+    /// The part of the Merkle tree to draw: the branches that were compared, expanded down to these differing leaves.
     fn visible_tree(&self, leaves: &[u32]) -> Subtree {
         Subtree::build(Branch::ROOT, BranchResult::Pending, &self.branches, (self.depth, leaves))
     }
@@ -77,7 +79,8 @@ struct Subtree {
 }
 
 impl Subtree {
-    /// Builds the drawn subtree of a branch, expanding differing branches down to the given leaves.
+    /// Builds the drawn subtree of a branch, expanding differing branches down to `leaves`. `all` holds the comparison
+    /// results, `otherwise` is the result for a branch that has none, and `depth` is the tree's.
     fn build(
         branch: Branch,
         otherwise: BranchResult,
@@ -111,6 +114,7 @@ impl Subtree {
     }
 
     /// Lays out the subtree and centres this branch above it. Its own vertex comes before those of its descendants.
+    /// `column` is the next free column, and `step` is a column's width.
     fn lay_out(&self, column: &mut usize, step: f32, vertices: &mut Vec<TreeVertex>) -> Point {
         let own = vertices.len();
         let y = MARGIN + f32::from(self.branch.level) * LEVEL_HEIGHT;

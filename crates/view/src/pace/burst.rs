@@ -7,20 +7,21 @@ use netsplit_sim::base::SimTime;
 use super::MAX_PIXELS_PER_SECOND;
 use super::curve::{Curve, SCALE};
 
-/// The median time of a foreground message on screen, in microseconds.
+/// The screen time that the median non-routine message takes to cross its link, in microseconds.
 const MEDIAN_FLIGHT_US: u64 = 900_000;
-/// The least time of a foreground message on screen.
+/// The least screen time that a non-routine message takes to cross its link, in microseconds.
 pub(super) const MIN_FLIGHT_US: u64 = 600_000;
-/// A message that takes less time than this on screen is drawn as a streak instead.
+/// A message that takes fewer microseconds than this on screen is drawn as a streak along its link instead of a moving
+/// dot.
 pub(super) const STREAK_THRESHOLD_US: u64 = 120_000;
-/// How long playback pauses at a key event.
+/// How long playback pauses at a notable event, in microseconds of screen time.
 pub(super) const PAUSE_US: u64 = 600_000;
-/// The rate of a plan that has seen no message yet: 20 ms per second.
+/// The playback rate before any message has been seen: 20 ms of simulated time per second, in nanoseconds.
 pub(super) const DEFAULT_RATE: u64 = 20_000_000;
-/// The most iterations for laying out a burst. More do not improve the result.
+/// The most passes for fitting the playback rate to a burst of overlapping messages. More do not improve the result.
 const MAX_LAYOUT_ROUNDS: usize = 64;
 
-/// The flight of one foreground message, in microseconds of simulated time.
+/// The flight of one non-routine (foreground) message, in microseconds of simulated time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Flight {
     pub(super) sent: u64,
@@ -33,7 +34,7 @@ pub(super) struct Flight {
     pub(super) distance: u64,
 }
 
-/// Messages that overlap in time, and the key events among them.
+/// Messages that overlap in time and are paced together in playback, and the pauses for notable events among them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Burst {
     pub(super) from: u64,
@@ -54,8 +55,8 @@ impl Burst {
         Self { from, until, flights, ..Self::default() }
     }
 
-    /// The rate at which the median message takes 0.9 s. Dropped messages count only if none arrives. `None` if no
-    /// message takes any time.
+    /// The playback rate at which the median message takes 0.9 s on screen. Dropped messages count only if none
+    /// arrives. `None` if no message takes any time.
     pub(super) fn base_rate(&self) -> Option<u64> {
         let lengths = |only_arrived: bool| {
             let chosen = self.flights.iter().filter(move |flight| flight.has_arrived || !only_arrived);
@@ -71,7 +72,7 @@ impl Burst {
         Some((median.saturating_mul(1_000_000_000) / MEDIAN_FLIGHT_US).max(1))
     }
 
-    /// Sets the rate of each part of the burst: `rate`, or less where a message would move too fast.
+    /// Sets the playback rate of each part of the burst: `rate`, or less where a message would move too fast.
     pub(super) fn set_pace(&mut self, rate: u64) {
         let mut edges: Vec<u64> = self.pauses.clone();
         edges.extend(self.flights.iter().flat_map(|flight| [flight.sent, flight.end]));
@@ -85,13 +86,14 @@ impl Burst {
         while self.slow_down(|burst, flight| burst.screen_duration(flight)) {}
     }
 
-    /// The rate at which the burst begins; 0 if playback pauses there.
+    /// The playback rate at which the burst begins; 0 if playback pauses there.
     pub(super) fn first_rate(&self) -> u64 {
         let is_held = self.pauses.first() == Some(&self.from);
         self.rates.first().copied().filter(|_| !is_held).unwrap_or(0)
     }
 
-    /// Adds the burst to the plan.
+    /// Appends this burst of messages to the mapping from screen time to simulated time, slowing down where one is too
+    /// fast.
     pub(super) fn append_to(&mut self, curve: &mut Curve) {
         let begin = curve.len();
         for _ in 0..MAX_LAYOUT_ROUNDS {
@@ -120,7 +122,8 @@ impl Burst {
         }
     }
 
-    /// Lowers the rate where a message moves too fast and is on screen too long for a streak. Returns whether it lowered any.
+    /// Lowers the playback rate where a message moves too fast to follow, yet lasts too long to be drawn as a mere
+    /// streak. `on_screen` gives a message's screen time. Returns whether any rate was lowered.
     fn slow_down(&mut self, on_screen: impl Fn(&Self, &Flight) -> u64) -> bool {
         let mut lowered = false;
         for at in 0..self.flights.len() {
@@ -147,7 +150,7 @@ impl Burst {
         parts.sum()
     }
 
-    /// The indices of the intervals between edges during which a message is in flight.
+    /// The indices of the burst's constant-rate intervals during which a message is in flight.
     fn intervals_of(&self, flight: &Flight) -> Range<usize> {
         let place = |time: u64| self.edges.partition_point(|edge| *edge < time).min(self.rates.len());
         place(flight.sent)..place(flight.end)

@@ -7,7 +7,7 @@ use super::{Rate, ScreenTime, Skip};
 
 /// Unit conversion: simulated microseconds = screen microseconds × rate (in nanoseconds per second) / `SCALE`.
 pub(super) const SCALE: u128 = 1_000_000_000;
-/// How long a change of rate takes on screen, in microseconds.
+/// How long a change of playback rate takes on screen, in microseconds.
 pub(super) const RAMP_US: u64 = 200_000;
 
 /// A mapping from screen time to simulated time, built by appending pieces.
@@ -35,6 +35,7 @@ impl Curve {
         Self { from, pieces: Vec::new() }
     }
 
+    /// The simulated time at which the curve begins.
     pub(super) fn start(&self) -> SimTime {
         self.from
     }
@@ -51,11 +52,12 @@ impl Curve {
         self.pieces.last().map_or(0, |last| last.rate_end)
     }
 
-    /// The number of pieces.
+    /// The number of pieces in the curve, each an interval in which the playback rate changes linearly.
     pub(super) fn len(&self) -> usize {
         self.pieces.len()
     }
 
+    /// Keeps only the first `len` pieces of the curve.
     pub(super) fn truncate(&mut self, len: usize) {
         self.pieces.truncate(len);
     }
@@ -76,7 +78,8 @@ impl Curve {
         self.push(length, sim.0, (0, 0), None);
     }
 
-    /// Extends the curve to a simulated time at `rate`, ramping from the previous rate and to `rate_after`.
+    /// Extends the curve to a simulated time at the playback rate `rate`, ramping from the previous rate and to
+    /// `rate_after`. `skip` marks the stretch as fast-forwarded idle time.
     pub(super) fn extend_to(&mut self, to: SimTime, rate: u64, rate_after: u64, skip: Option<Skip>) {
         let (_, from) = self.end();
         let length = u128::from(to.since(from).0) * SCALE;
@@ -111,6 +114,8 @@ impl Curve {
         self.pause(1);
     }
 
+    /// Appends a piece that takes `length` microseconds on screen and reaches the simulated time `sim_end`, with the
+    /// playback rate going from `rate` to `rate_end`. `skip` marks it as fast-forwarded idle time.
     fn push(&mut self, length: u64, sim_end: u64, (rate, rate_end): (u64, u64), skip: Option<Skip>) {
         let (screen, sim) = self.end();
         let sim_end = sim_end.max(sim.0);
@@ -130,6 +135,7 @@ impl Curve {
         });
     }
 
+    /// The simulated time that is shown at a screen time. Beyond the curve, its end.
     pub(super) fn sim_at(&self, screen: ScreenTime) -> SimTime {
         match self.piece_at(screen) {
             Some(piece) => SimTime(piece.sim_at(screen.0)),
@@ -137,6 +143,7 @@ impl Curve {
         }
     }
 
+    /// The first screen time at which a simulated time is shown. Beyond the curve, its end.
     pub(super) fn screen_at(&self, time: SimTime) -> ScreenTime {
         let at = self.pieces.partition_point(|piece| piece.sim_end < time.0);
         let Some(piece) = self.pieces.get(at) else { return self.end().0 };
@@ -148,6 +155,7 @@ impl Curve {
         ScreenTime(low)
     }
 
+    /// The playback rate at a screen time. `None` during a pause or beyond the curve.
     pub(super) fn rate_at(&self, screen: ScreenTime) -> Option<Rate> {
         let piece = self.piece_at(screen)?;
         let (from, to) = (i128::from(piece.rate_start), i128::from(piece.rate_end));
@@ -156,10 +164,12 @@ impl Curve {
         u64::try_from(rate).ok().filter(|rate| *rate > 0).map(Rate::from_nanos)
     }
 
+    /// The idle period that is being fast-forwarded at a screen time, if any.
     pub(super) fn skip_at(&self, screen: ScreenTime) -> Option<Skip> {
         self.piece_at(screen)?.skip
     }
 
+    /// The piece of the curve that contains a screen time. `None` beyond the curve.
     fn piece_at(&self, screen: ScreenTime) -> Option<&CurvePiece> {
         let at = self.pieces.partition_point(|piece| piece.screen_end <= screen.0);
         self.pieces.get(at)
@@ -167,6 +177,7 @@ impl Curve {
 }
 
 impl CurvePiece {
+    /// The simulated time that this piece shows at a screen time, both in microseconds.
     fn sim_at(&self, screen: u64) -> u64 {
         if screen >= self.screen_end {
             return self.sim_end;

@@ -5,7 +5,7 @@ use crate::layout::{Layout, StageSize};
 use crate::layout_input::LayoutInput;
 use crate::trace_index::{MessageSpan, TraceIndex};
 
-/// The size of the stage in a 1440 x 900 window, in CSS pixels. Playback pace is computed for this size.
+/// The size of the cluster diagram in a 1440 x 900 window, in CSS pixels. Playback pace is computed for this size.
 pub const REFERENCE_STAGE: StageSize = StageSize { width: 736.0, height: 560.0 };
 
 /// Measures the distances that messages travel. Caches the layout until the nodes or the partition change.

@@ -10,17 +10,19 @@ use super::distances::MessageDistances;
 use super::{ScreenTime, Skip};
 use crate::trace_index::{ClockEvent, KeyEventKind, MessageKind, MessageOutcome, MessageSpan, TraceIndex};
 
-/// The most messages in a burst. A steady load must not put off the plan forever.
+/// The most overlapping messages that are paced together as one burst, so that a steady load can't delay planning
+/// forever.
 const BURST_MAX: usize = 64;
-/// Longer idle periods are planned in several steps. `skip_duration` reaches its maximum at this length.
+/// The longest idle period whose playback is planned in one step, in simulated microseconds. `skip_duration` reaches
+/// its maximum at this length.
 const MAX_IDLE_STEP_US: u64 = 10_000_000;
-/// Key events that are closer than this on screen share one pause.
+/// Notable events that are closer than this many microseconds on screen share one pause in playback.
 const SHARED_PAUSE_US: u64 = 300_000;
 /// The most screen time for a commit wait. It gets longer than other idle time, because the wait is what there is to
 /// see.
 const COMMIT_WAIT_US: u64 = 4_000_000;
 
-/// Incrementally plans the pace of story mode.
+/// Incrementally plans the adaptive playback speed (story mode): slow for messages, with pauses at notable events.
 #[derive(Clone, Debug)]
 pub(super) struct StoryPlanner {
     skips_idle: bool,
@@ -50,6 +52,7 @@ struct SettledPrefix<'a> {
 }
 
 impl StoryPlanner {
+    /// A planner that starts at the simulated time `from`. With `skips`, idle time is fast-forwarded.
     pub(super) fn new(from: SimTime, skips: bool) -> Self {
         Self {
             skips_idle: skips,
@@ -64,7 +67,8 @@ impl StoryPlanner {
         }
     }
 
-    /// Plans the settled part of the run, until the plan is as long as `screen`.
+    /// Extends `curve`, the mapping from screen time to simulated time, over the part of the run that can no longer
+    /// change, until it reaches the screen time `screen`.
     pub(super) fn plan(
         &mut self,
         curve: &mut Curve,
@@ -106,7 +110,8 @@ impl StoryPlanner {
         self.next_message = Some(first);
     }
 
-    /// Plans an idle period and the burst after it. Returns whether that was possible.
+    /// Plans the playback of the next idle period and the burst of messages after it. Returns whether enough of the run
+    /// was known.
     fn plan_one(&mut self, curve: &mut Curve, known: SettledPrefix<'_>) -> bool {
         let Some(next) = self.next_message else { return false };
         let message = known.next_message(next);
@@ -131,6 +136,8 @@ impl StoryPlanner {
         }
     }
 
+    /// Plans the playback of the burst of messages that starts at the time `begins` and the message index `next`, and
+    /// of the idle time before it. Returns `false` if the burst's end isn't known yet.
     fn plan_burst(&mut self, curve: &mut Curve, known: SettledPrefix<'_>, begins: u64, next: usize) -> bool {
         let mut burst = Burst::new(begins, self.carried.clone());
         let mut at = next;
@@ -182,7 +189,8 @@ impl StoryPlanner {
         }
     }
 
-    /// Adds a pause for each key event in the burst.
+    /// Adds a playback pause for each notable event in a burst of messages. Events that are close together at `rate`
+    /// share one.
     fn add_pauses(&mut self, burst: &mut Burst, rate: u64, known: SettledPrefix<'_>) {
         let near = (u128::from(rate) * u128::from(SHARED_PAUSE_US) / super::curve::SCALE) as u64;
         while let Some((place, moment)) = known.next_pause_event(self.next_event) {
@@ -197,7 +205,8 @@ impl StoryPlanner {
         }
     }
 
-    /// Plans an idle period, fast-forwarding if idle time is skipped.
+    /// Plans the playback of an idle period up to `until`, fast-forwarding if idle time is skipped. `rate_after` is the
+    /// playback rate that follows.
     fn plan_idle(&mut self, curve: &mut Curve, known: SettledPrefix<'_>, until: u64, rate_after: u64) {
         let length = until - self.planned_through;
         let steady = self.rate.unwrap_or(if rate_after > 0 { rate_after } else { DEFAULT_RATE });
@@ -217,13 +226,15 @@ impl StoryPlanner {
 }
 
 impl<'a> SettledPrefix<'a> {
-    /// The first foreground message from an index on, with its index.
+    /// The first non-routine message at or after the index `place`, with its index.
     fn next_message(self, place: usize) -> Option<(usize, Flight)> {
         let rest = self.trace_index.messages().iter().enumerate().skip(place);
         let mut known = rest.take_while(|(_, span)| span.sent_at.0 < self.before);
         known.find(|(_, span)| span.is_foreground()).and_then(|it| Some((it.0, self.flight(it)?)))
     }
 
+    /// The send and end times of the message with index `place`. `None` if it is still in flight, unless the run has
+    /// halted.
     fn flight(self, (place, span): (usize, &'a MessageSpan)) -> Option<Flight> {
         let end = span.end.map(|end| end.at.0).or(self.halted_at)?;
         let has_arrived = span.end.is_some_and(|end| !matches!(end.how, MessageOutcome::Dropped(_)));
@@ -236,7 +247,7 @@ impl<'a> SettledPrefix<'a> {
         })
     }
 
-    /// The first key event from an index on at which playback pauses: its index and time.
+    /// The index and time of the first notable event, at or after the index `place`, at which playback pauses.
     fn next_pause_event(self, place: usize) -> Option<(usize, u64)> {
         let rest = self.trace_index.key_events().iter().enumerate().skip(place);
         let mut known = rest.take_while(|(_, event)| event.when.at.0 < self.before);
@@ -254,6 +265,7 @@ impl<'a> SettledPrefix<'a> {
         })
     }
 
+    /// The number of heartbeats sent between two simulated times, given in microseconds.
     fn count_heartbeats(self, from: u64, until: u64) -> u32 {
         let spans = self.trace_index.messages();
         let first = spans.partition_point(|span| span.sent_at.0 < from);

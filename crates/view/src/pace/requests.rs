@@ -13,7 +13,7 @@ use crate::trace_index::{Attempt, OperationSpan, TraceIndex};
 const REQUEST_FLIGHT_US: u64 = 500_000;
 /// The most screen time from a request to its response.
 const MAX_ROUND_TRIP_US: u64 = 2_400_000;
-/// How long playback pauses at a response.
+/// How long playback pauses when a client gets a response, in microseconds of screen time.
 const PAUSE_US: u64 = 600_000;
 /// Responses share one pause if they are closer in simulated time than the request's latency divided by this.
 const SHARED_PAUSE_DIVISOR: u64 = 2;
@@ -22,7 +22,7 @@ const MAX_GAP_US: u64 = 700_000;
 /// The most simulated time that is planned in one step while no successful request is in progress.
 const IDLE_STEP_US: u64 = 1_000_000;
 
-/// Incrementally plans a pace that follows clients' requests.
+/// Incrementally plans a playback speed that is slow while a client's request is being served, and fast in between.
 #[derive(Clone, Debug)]
 pub(super) struct RequestPlanner {
     /// The simulated time up to which everything is planned.
@@ -44,6 +44,8 @@ impl RequestPlanner {
         Self { planned_through: from.0, last_pause_at: None }
     }
 
+    /// Extends `curve`, the mapping from screen time to simulated time, until it reaches `screen` or a request whose
+    /// result isn't known yet.
     pub(super) fn plan(
         &mut self,
         curve: &mut Curve,
@@ -56,7 +58,8 @@ impl RequestPlanner {
         while curve.end().0 < screen && self.plan_one(curve, &trips, settled) {}
     }
 
-    /// Plans up to the next request or response. Returns whether that was possible.
+    /// Plans playback up to the next request or response. Returns whether that lies before `settled`, the time up to
+    /// which all results are known.
     fn plan_one(&mut self, curve: &mut Curve, trips: &[RoundTrip], settled: u64) -> bool {
         let edges = trips.iter().flat_map(|trip| [trip.from, trip.to]).filter(|edge| *edge > self.planned_through);
         let rate = rate_at(trips, self.planned_through);
@@ -93,7 +96,7 @@ impl RequestPlanner {
     }
 }
 
-/// The slowest rate of the requests under way at a time.
+/// The slowest playback rate among the requests under way at the simulated time `at`.
 fn rate_at(trips: &[RoundTrip], at: u64) -> Option<u64> {
     trips.iter().filter(|trip| (trip.from..trip.to).contains(&at)).map(|trip| trip.rate).min()
 }
@@ -123,7 +126,8 @@ fn round_trips(trace_index: &TraceIndex, from: u64, until: u64) -> Vec<RoundTrip
     answered.filter_map(trip).collect()
 }
 
-/// Builds a round trip and chooses its playback rate.
+/// The round trip from a request at `from` to its response at `to`, with a playback rate chosen for it. `flight` is how
+/// long the request took to reach its node.
 fn round_trip(from: u64, to: u64, flight: SimDuration) -> RoundTrip {
     let rate = |length: u64, screen: u64| (u128::from(length) * SCALE / u128::from(screen)) as u64;
     let rate = rate(flight.0, REQUEST_FLIGHT_US).max(rate(to - from, MAX_ROUND_TRIP_US)).max(1);

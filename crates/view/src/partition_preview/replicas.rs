@@ -58,7 +58,7 @@ pub enum WriteCoordinator {
 }
 
 impl AvailabilityRule {
-    /// The rules of a cluster.
+    /// The rule that decides what each side of a partition can do under this cluster's protocol and settings.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> Self {
         with_world!(cluster, world => ProtocolView::partition_rules(world))
@@ -83,6 +83,7 @@ pub(super) struct SideAvailability {
 }
 
 impl QuorumSetup {
+    /// Collects a leaderless cluster's quorum sizes and the replica sets of all keys in use.
     pub(crate) fn from_world(world: &World<Leaderless>) -> Self {
         let config = world.protocol();
         let given = world.config().data.iter().map(|(key, _)| key.clone());
@@ -184,6 +185,7 @@ impl SideAvailability {
         }
     }
 
+    /// Describes a number of keys relative to the total: "no key", "every key", "2 of 5 keys".
     fn describe_key_count(&self, keys: u64) -> String {
         match keys {
             0 => "no key".to_owned(),

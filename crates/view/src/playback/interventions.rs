@@ -53,6 +53,7 @@ impl Playback {
         Ok(())
     }
 
+    /// Renames the active branch of the run's history.
     pub fn rename_branch(&mut self, name: &str) {
         self.session.rename_branch(name);
     }
@@ -63,6 +64,7 @@ impl Playback {
         self.rebuild_lookahead();
     }
 
+    /// Recreates the copy of the run that is simulated ahead, after the session or its branch has changed.
     fn rebuild_lookahead(&mut self) {
         self.lookahead = if self.lookahead.checks_invariants() {
             Lookahead::new(&self.session)

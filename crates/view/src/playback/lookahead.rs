@@ -9,8 +9,8 @@ use netsplit_sim::base::{Moment, SimDuration, SimTime};
 
 use crate::trace_index::TraceIndex;
 
-/// A copy of the run that is simulated ahead of the cursor. It is a full session, since commands may be scheduled in
-/// the future.
+/// A copy of the run that is simulated ahead of the playback position. It is a full session, since commands may be
+/// scheduled in the future.
 #[derive(Debug)]
 pub(super) struct Lookahead {
     session: Session,
@@ -28,10 +28,10 @@ struct RewindableMonitor {
     snapshot_interval: u64,
 }
 
-/// How far the lookahead advances in one step.
+/// How much simulated time the run is simulated ahead of playback in one step.
 const STRIDE: SimDuration = SimDuration::from_millis(50);
 
-/// The most snapshots that are kept. Beyond that, every other one is dropped.
+/// The most snapshots of the invariant monitors that are kept for rewinding. Beyond that, every other one is dropped.
 const MAX_SNAPSHOTS: usize = 64;
 
 impl Lookahead {
@@ -56,6 +56,7 @@ impl Lookahead {
         Self { monitor: Some(RewindableMonitor::new(&start)), ..Self::at_start_without_invariants(session) }
     }
 
+    /// A lookahead positioned before the session's first event, which doesn't check invariants.
     fn at_start_without_invariants(session: &Session) -> Self {
         let mut lookahead = Self { session: session.clone(), trace_index: TraceIndex::default(), monitor: None };
         lookahead.session.seek_moment(Moment::default());
@@ -67,7 +68,8 @@ impl Lookahead {
         self.monitor.is_some()
     }
 
-    /// Restarts at the cursor after an intervention. Only the first `common` records are still valid.
+    /// Restarts simulating ahead from the session's position after a user's intervention. Only the first `common` trace
+    /// records are still valid.
     pub(super) fn fork(&mut self, session: &Session, common: u64) {
         self.trace_index.truncate(common);
         let from = self.monitor.as_mut().map_or_else(|| session.now(), |monitor| monitor.rewind(session.now()));
@@ -76,12 +78,12 @@ impl Lookahead {
         self.replay_to(session.now(), u64::MAX);
     }
 
-    /// Advances until it is not behind the cursor.
+    /// Simulates ahead until this copy of the run is no longer behind the session on display.
     pub(super) fn catch_up_with(&mut self, session: &Session) {
         while self.session.now() < session.now() && self.advance() {}
     }
 
-    /// Advances by one stride. Returns whether that was possible.
+    /// Simulates another `STRIDE` ahead. Returns `false` if the run has halted or reached its time limit.
     pub(super) fn advance(&mut self) -> bool {
         let until = self.session.now().time + STRIDE;
         if self.session.cluster().halted().is_some() || self.session.now().time >= Scenario::UNTIL_MAX {
@@ -97,7 +99,7 @@ impl Lookahead {
         true
     }
 
-    /// The time up to which everything is known.
+    /// The time up to which the run has been simulated ahead.
     pub(super) fn known_through(&self) -> SimTime {
         self.session.now().time
     }
@@ -106,6 +108,7 @@ impl Lookahead {
         &self.trace_index
     }
 
+    /// The invariant violations found so far, including those beyond the playback position.
     pub(super) fn violations(&self) -> &[InvariantBroken] {
         self.monitor.as_ref().map_or(&[], |monitor| monitor.invariants.broken())
     }

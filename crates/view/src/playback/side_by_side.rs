@@ -27,8 +27,8 @@ impl Playback {
         TickResult { has_moved: true, has_events, has_ended }
     }
 
-    /// Moves the screen cursor to a simulated time that both runs have reached. While the other run is slower, this
-    /// run's pace stalls but its captions' clock keeps running.
+    /// Moves this playback's screen position towards `target`, but only as far as the simulated `time` that both runs
+    /// have reached. While the other run is slower, this run's pace stalls but its captions' clock keeps running.
     fn sync_screen_to(&mut self, target: ScreenTime, time: SimTime, passed_us: u64) {
         let before = self.screen;
         let is_slower = self.pace.sim_at(target) <= time;

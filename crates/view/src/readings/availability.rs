@@ -55,6 +55,7 @@ impl OutcomeCounts {
         (self.ok * 100).checked_div(self.total())
     }
 
+    /// Counts one more operation with this outcome.
     fn record(&mut self, end: TimelyOutcome) {
         match end {
             TimelyOutcome::Ok => self.ok += 1,
@@ -74,6 +75,7 @@ enum TimelyOutcome {
     Pending,
 }
 
+/// Counts the operations that succeeded within a second: in the latest window, by side of the partition, and in total.
 pub(super) fn measure_availability(run: &RunPrefix<'_>) -> AvailabilityReport {
     let to = SimTime(run.now.0.saturating_sub(MEASUREMENT_WINDOW.0));
     let from = SimTime(to.0.saturating_sub(MEASUREMENT_WINDOW.0));
@@ -180,6 +182,7 @@ impl UnresolvedOperations {
     }
 }
 
+/// Collects the operations that are still pending or ended with an unknown outcome.
 pub(super) fn unresolved_operations(run: &RunPrefix<'_>) -> UnresolvedOperations {
     let mut unresolved = UnresolvedOperations::default();
     let mut by_client = vec![0_u32; run.cluster.config().clients.len()];

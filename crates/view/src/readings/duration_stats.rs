@@ -24,6 +24,7 @@ const MIN_SAMPLES_FOR_P99: usize = 100;
 /// eye.
 const BUCKET_BOUNDS_MS: [u64; BUCKET_COUNT - 1] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000];
 
+/// The number of buckets in a duration histogram, including the unbounded last one.
 const BUCKET_COUNT: usize = 13;
 
 impl DurationStats {

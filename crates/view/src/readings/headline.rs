@@ -50,7 +50,7 @@ impl Headline {
     }
 }
 
-/// The other readings, from which the headline is made.
+/// The measurements and verdicts from which the run's one-sentence summary is chosen.
 pub(super) struct HeadlineInput<'a> {
     pub(super) consistency: &'a LinearizabilityReport,
     pub(super) violations: &'a Violations,
@@ -73,6 +73,7 @@ pub(super) fn choose_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) ->
         .unwrap_or_else(|| default_headline(run, parts.consistency))
 }
 
+/// The headline for the most recently lost acknowledged write, if there is one.
 fn lost_write_headline(parts: &HeadlineInput<'_>) -> Option<Headline> {
     let by_rule = parts.convergence.map_or(&[][..], |replicas| &replicas.lost_writes);
     let all = || parts.violations.lost_writes.iter().chain(by_rule);
@@ -131,6 +132,7 @@ fn siblings_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Opt
     )
 }
 
+/// The operation whose response made the history non-linearizable, if any.
 fn non_linearizable_operation<'a>(run: &RunPrefix<'a>, report: &LinearizabilityReport) -> Option<&'a OperationSpan> {
     let LinearizabilityResult::NotLinearizable(offender) = &report.verdict else { return None };
     run.trace_index.operation(offender.op)
@@ -144,6 +146,7 @@ fn version_count(op_span: &OperationSpan) -> usize {
     }
 }
 
+/// When an operation ended, or when it was invoked if it hasn't ended.
 fn ended_at(op_span: &OperationSpan) -> SimTime {
     op_span.ended.as_ref().map_or(op_span.invoked_at, |(point, _)| point.at)
 }

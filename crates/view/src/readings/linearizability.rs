@@ -66,7 +66,8 @@ pub struct OffendingOperation {
     pub at: SimTime,
 }
 
-/// Checks a run's history as the cursor advances, and keeps the state between calls.
+/// Checks a run's client history for linearizability and stale reads as playback advances, keeping its state between
+/// calls.
 #[derive(Clone, Debug, Default)]
 pub(super) struct IncrementalChecker {
     /// The run that has been checked.
@@ -117,11 +118,11 @@ struct FirstViolation {
     op: OpId,
 }
 
-/// The number of events from one checkpoint to the next.
+/// The number of invocations and completions between two saved copies of the checker's state.
 const CHECKPOINT_INTERVAL: usize = 128;
 
 impl IncrementalChecker {
-    /// Checks the history up to the cursor, discarding any state from another branch.
+    /// Checks the history up to the playback position, discarding any state from another branch.
     pub(super) fn advance(&mut self, playback: &Playback) {
         let session = playback.session();
         let commands = session.active_branch().commands();
@@ -161,7 +162,7 @@ impl IncrementalChecker {
         self.run = Some(run);
     }
 
-    /// The register checker's state at the cursor, with what each read observed.
+    /// The register checker's state at the end of the run prefix `seen`, with what each read observed.
     pub(super) fn registers_at(&self, seen: &RunPrefix<'_>) -> LiveRegisters {
         let is_before = |state: &&CheckerState| state.last_record.is_none_or(|last| seen.contains(last));
         let near = self.current.iter().chain(self.checkpoints.iter().rev()).find(is_before);
@@ -170,7 +171,7 @@ impl IncrementalChecker {
         state.registers
     }
 
-    /// The verdict at the cursor.
+    /// The linearizability verdict on the run prefix `seen`.
     pub(super) fn report_at(&self, seen: &RunPrefix<'_>) -> LinearizabilityReport {
         let checked = seen.operations().len();
         let state = self.current.as_ref();
@@ -218,7 +219,8 @@ impl CheckerState {
         }
     }
 
-    /// Reads the next invocation or end of an operation before the cursor. Returns whether there was one.
+    /// Feeds the checkers the next invocation or completion within the first `seen` trace records. Returns whether
+    /// there was one.
     fn step(&mut self, scenario: &Scenario, trace_index: &TraceIndex, seen: u64) -> bool {
         let begun = trace_index.operations().get(self.operations_read).filter(|op_span| op_span.record.0 < seen);
         // After going back, the same run may be known less far than it was read. Then it has nothing new.
@@ -248,6 +250,7 @@ impl CheckerState {
         true
     }
 
+    /// Feeds an operation's invocation to the linearizability and register checkers.
     fn record_invocation(&mut self, op_span: &OperationSpan) {
         self.operations_read += 1;
         self.at = op_span.invoked_at;
@@ -257,6 +260,7 @@ impl CheckerState {
         self.linearizability.invoke(session, key, ask);
     }
 
+    /// Feeds an operation's completion to both checkers, and notes the first violation or undecided verdict.
     fn record_completion(&mut self, op_span: &OperationSpan, end: Completion, (record, at): (RecordId, SimTime)) {
         (self.at, self.last_record, self.last_completed) = (at, Some(record), Some(op_span.op));
         // Operations are numbered from 1 as they are invoked.
@@ -297,7 +301,8 @@ fn checker_outcome(scenario: &Scenario, op_span: &OperationSpan, outcome: Option
     }
 }
 
-/// The history of some operations up to the cursor, as checkers see it. The operations are in the order of their invocation.
+/// The history of the operations `bars` within the run prefix `seen`, in the form that the checkers take. The
+/// operations are in the order of their invocation.
 pub(super) fn checker_history(seen: &RunPrefix<'_>, bars: &[&OperationSpan]) -> Observed {
     let mut events: Vec<(RecordId, usize, Option<SimTime>)> = Vec::with_capacity(2 * bars.len());
     for (at, op_span) in bars.iter().enumerate() {

@@ -67,7 +67,7 @@ fn describe_as_noun(Operation { key, update }: &Operation) -> String {
     }
 }
 
-/// Whether any read could have revealed a problem.
+/// Whether clients have made any read that could have revealed a wrong value or a lost write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadCoverage {
     /// No client has read a value yet.
@@ -78,6 +78,7 @@ pub enum ReadCoverage {
     Covered,
 }
 
+/// Determines whether any client has read a value and, if writes were lost, has read the last affected key since.
 pub(super) fn find_read_coverage<'a>(run: &RunPrefix<'_>, losses: impl Iterator<Item = &'a LostWrite>) -> ReadCoverage {
     let last = losses.max_by_key(|loss| loss.at).and_then(|loss| Some((run.trace_index.operation(loss.op)?, loss.at)));
     // A read of another key, or one that began before the loss, couldn't have revealed it.

@@ -67,7 +67,7 @@ impl ObservedReads {
         self.generation += 1;
     }
 
-    /// How often the list has been truncated.
+    /// How often the list of reads has been truncated. Totals derived from it must be recomputed when this changes.
     pub(super) fn generation(&self) -> usize {
         self.generation
     }

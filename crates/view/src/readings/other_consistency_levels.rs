@@ -49,15 +49,16 @@ pub struct Grade {
     pub offender: Option<OffendingOperation>,
 }
 
-/// The last history that was graded, with its grades, so that it is not checked again.
+/// The last history that was checked against the weaker consistency models, with its verdicts, so that it is not
+/// checked again.
 #[derive(Clone, Debug, Default)]
 pub(super) struct GradeCache {
     last: Option<(Observed, Vec<Grade>)>,
 }
 
 impl GradeCache {
-    /// Grades the history before the cursor. `report` comes from the incremental checker, so linearizability isn't
-    /// checked again here.
+    /// The verdicts on the history so far under each consistency model that applies. `report` comes from the
+    /// incremental checker, so linearizability isn't checked again here.
     pub(super) fn grades(
         &mut self,
         run: &RunPrefix<'_>,
@@ -99,16 +100,17 @@ fn grade_atomic(report: &LinearizabilityReport) -> Grade {
     Grade { name, is_satisfied: is_good, sentence: sentence.to_owned(), offender }
 }
 
-/// Whether any operation before the cursor matches the predicate.
+/// Whether any operation so far has an update that matches the predicate `is`.
 fn has_update(run: &RunPrefix<'_>, is: fn(&Update) -> bool) -> bool {
     run.operations().iter().any(|op_span| is(&op_span.operation.update))
 }
 
+/// Whether an update replaces a key's whole value: a write, a compare-and-set or a delete.
 fn is_register_write(update: &Update) -> bool {
     matches!(update, Update::Write(_) | Update::CompareAndSet { .. } | Update::Delete)
 }
 
-/// Runs the checks that have to reread the history each time.
+/// Runs the non-incremental consistency checks (sequential, causal, set, counter, convergence) on the recent history.
 fn grade_window(run: &RunPrefix<'_>, window: &HistoryWindow<'_>) -> Vec<Grade> {
     let setup = Setup { budget: STEP_BUDGET, ..checker_setup(run.scenario) };
     let grader = WindowGrader { run, window, setup };
@@ -142,7 +144,8 @@ impl WindowGrader<'_> {
         self.window.operations.get(operation).map(|op_span| offending_operation(self.run, op_span))
     }
 
-    /// The grade for a verdict, from one sentence for a good verdict and one for a bad one.
+    /// The displayed result for the consistency model `name`, with the sentence `good` if it is satisfied and `bad` if
+    /// it is violated.
     fn grade(&self, name: &'static str, verdict: &Verdict, good: &str, bad: &str) -> Grade {
         let (is_good, sentence) = match verdict {
             _ if !self.window.is_complete => (None, TOO_MANY_DEPENDENCIES.to_owned()),
@@ -157,6 +160,7 @@ impl WindowGrader<'_> {
         Grade { name, is_satisfied: is_good, sentence, offender }
     }
 
+    /// Checks the recent history for sequential consistency.
     fn grade_sequential(&self) -> Grade {
         let verdict = sequential(&self.window.history, &self.setup).without_witness();
         let good = "One order explains every answer and keeps each person's own, whatever the clock says.";
@@ -165,6 +169,7 @@ impl WindowGrader<'_> {
         Grade { offender: None, ..self.grade("Sequential", &verdict, good, bad) }
     }
 
+    /// Checks the recent history for causal consistency.
     fn grade_causal(&self) -> Grade {
         let found = causality(&self.window.history, CausalLevel::Causal, &self.setup);
         let bad = found.broken.as_ref().map_or("", |(pattern, _)| pattern.meaning());
@@ -205,6 +210,7 @@ impl WindowGrader<'_> {
         self.grade("Counter bounds", &verdict, good, &bad)
     }
 
+    /// Checks that all reads agree once a settling time has passed since the last write.
     fn grade_convergence(&self) -> Grade {
         let verdict = convergence(&self.window.history, &self.setup);
         let after = self.setup.settle;

@@ -13,7 +13,7 @@ use super::RunPrefix;
 use super::lost::{LossKind, LostWrite};
 use crate::trace_index::{KeyEventKind, ReplicaEvent};
 
-/// The maximum number of keys to compare.
+/// The maximum number of keys for which the replicas are compared to see whether they have converged.
 const MAX_KEYS: usize = 200;
 
 /// How far the replicas of a leaderless cluster agree, and which writes they lost.
@@ -44,7 +44,8 @@ pub struct KeyConvergence {
     pub version_count: usize,
 }
 
-/// The readings, if the cluster is leaderless.
+/// Measures how far the replicas agree and which acknowledged writes they lost. `None` unless the cluster is
+/// leaderless.
 pub(super) fn measure_convergence(run: &RunPrefix<'_>) -> Option<ReplicaConvergence> {
     let Cluster::Leaderless(world) = run.cluster else { return None };
     let mut out = ReplicaConvergence { lost_writes: find_lost_writes(run), ..ReplicaConvergence::default() };
@@ -103,7 +104,8 @@ pub(crate) fn reported_loss(event: &ReplicaEvent) -> Option<(OpId, LossKind)> {
     }
 }
 
-/// Compares what nodes hold: in memory if they run, else on disk.
+/// Counts into `out` the keys on which all replicas agree, and finds the least converged one. It compares what nodes
+/// hold in memory if they run, else on disk.
 fn compare_replicas(world: &World<Leaderless>, out: &mut ReplicaConvergence) {
     let Some(any) = world.nodes().find_map(|(_, slot)| slot.process()) else { return };
     let mut held: BTreeMap<Key, Vec<(NodeId, Versions)>> = BTreeMap::new();
@@ -128,7 +130,7 @@ fn compare_replicas(world: &World<Leaderless>, out: &mut ReplicaConvergence) {
     }
 }
 
-/// Counts the replicas of a key that hold the merge of all nodes' versions.
+/// Counts the replicas of a key (`home`) that hold the merge of all nodes' versions (`copies`).
 fn key_convergence(key: Key, home: NodeSet, copies: &[(NodeId, Versions)]) -> KeyConvergence {
     let mut all = copies[0].1.clone();
     for (_, versions) in &copies[1..] {

@@ -19,6 +19,7 @@ pub struct Leaders {
     pub failover_candidate: Option<NodeId>,
 }
 
+/// Finds the nodes that currently believe they lead, and counts the leader changes so far.
 pub(super) fn current_leaders(run: &RunPrefix<'_>) -> Leaders {
     let all = run.trace_index.leadership_spans();
     let begun = &all[..all.partition_point(|role_span| run.contains(role_span.from.record))];
@@ -34,7 +35,7 @@ pub(super) fn current_leaders(run: &RunPrefix<'_>) -> Leaders {
     }
 }
 
-/// What was sent in the last second of simulated time.
+/// The messages and bytes sent over all links in the last second of simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TrafficRate {
     /// The number of messages, including the duplicates that a link made.
@@ -43,6 +44,7 @@ pub struct TrafficRate {
     pub bytes: u64,
 }
 
+/// Counts the messages and bytes sent in the last second of simulated time.
 pub(super) fn measure_traffic(run: &RunPrefix<'_>) -> TrafficRate {
     let all = run.trace_index.messages();
     let sent = &all[..all.partition_point(|span| run.contains(span.message))];

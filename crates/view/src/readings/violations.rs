@@ -48,6 +48,7 @@ pub struct ViolatedInvariant {
     pub at: SimTime,
 }
 
+/// Collects the lost acknowledged writes, violated invariants and any broken linearizability guarantee so far.
 pub(super) fn collect_violations(
     run: &RunPrefix<'_>,
     playback: &Playback,

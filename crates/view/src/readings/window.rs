@@ -11,13 +11,13 @@ use super::RunPrefix;
 use super::linearizability::checker_history;
 use crate::trace_index::OperationSpan;
 
-/// How many of the latest operations before the cursor are checked.
+/// How many of the latest operations the non-incremental consistency checks cover.
 const RECENT_OPERATIONS: usize = 400;
 
 /// The maximum number of earlier operations to include, since every check reads them all.
 const MAX_EARLIER_OPERATIONS: usize = 3_000;
 
-/// The part of the history that is checked.
+/// The part of a long client history that the non-incremental consistency checks cover.
 pub(super) struct HistoryWindow<'a> {
     /// The history as checkers see it.
     pub(super) history: Observed,
@@ -52,6 +52,7 @@ struct ValuesRead<'a> {
 }
 
 impl<'a> ValuesRead<'a> {
+    /// Collects the values that these operations' successful reads returned and their compare-and-sets expected.
     fn from_operations(run: &RunPrefix<'_>, operations: &'a [OperationSpan]) -> Self {
         let mut read = Self { values: BTreeSet::new(), saw_absent: false };
         for op_span in operations {

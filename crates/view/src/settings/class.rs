@@ -22,7 +22,7 @@ const MAX_FULLY_REPLICATED_NODES: u8 = 5;
 /// The read and write quorum size that guarantees overlap among three replicas.
 const OVERLAPPING_QUORUM: u8 = 2;
 
-/// Why a scenario cannot run with this class, if it cannot.
+/// Why a scenario cannot run with this PACELC class, if it cannot.
 #[must_use]
 pub fn class_obstacle(class: Class, scenario: &Scenario) -> Option<&'static str> {
     match (class.when_cut, class.otherwise) {
@@ -37,7 +37,8 @@ pub fn class_obstacle(class: Class, scenario: &Scenario) -> Option<&'static str>
     }
 }
 
-/// The class for a comparison run: the opposite one if the scenario supports it, or else one that differs in one half.
+/// The PACELC class for a side-by-side comparison run: the opposite one if the scenario supports it, or else one that
+/// differs in one half.
 #[must_use]
 pub fn comparison_class(class: Class, scenario: &Scenario) -> Class {
     let half = Class { when_cut: class.when_cut.other(), ..class };
@@ -45,8 +46,8 @@ pub fn comparison_class(class: Class, scenario: &Scenario) -> Class {
     others.into_iter().find(|other| class_obstacle(*other, scenario).is_none()).unwrap_or(half)
 }
 
-/// The scenario, changed so that the cluster has this class. `known` holds earlier versions of the scenario. If one of
-/// them has the class, its settings are restored, since the user may have chosen them.
+/// The scenario, changed so that the cluster has this PACELC class. `known` holds earlier versions of the scenario. If
+/// one of them has the class, its settings are restored, since the user may have chosen them.
 #[must_use]
 pub fn with_class(class: Class, scenario: &Scenario, known: &[Arc<Scenario>]) -> Scenario {
     let mut changed = scenario.clone();
@@ -92,6 +93,7 @@ pub(super) fn assign_contacts(class: Class, scenario: &mut Scenario) {
     }
 }
 
+/// The protocol and settings that implement a PACELC class: Raft, primary/backup or leaderless replication.
 fn system_of_class(class: Class, scenario: &Scenario) -> System {
     match (class.when_cut, class.otherwise) {
         (OnPartition::Refuse, Otherwise::Wait) => raft_system_for(scenario),

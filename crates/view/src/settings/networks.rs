@@ -5,9 +5,10 @@ use netsplit_session::lesson::Scenario;
 
 use super::{SettingField, on_map};
 
+/// The table of network presets: one row of delay and timeout settings for each kind of network.
 const PRESETS_TSV: &str = include_str!("../../../../assets/networks.tsv");
 
-/// A network with matching timeouts.
+/// A kind of network that the user can select, with message delays and the timeouts that suit them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NetworkPreset {
     pub name: &'static str,
@@ -17,16 +18,17 @@ pub struct NetworkPreset {
     is_map: bool,
 }
 
-/// The rows of the table: the first cell, and the rest.
+/// The rows of the network preset table, each split into its first cell and the rest.
 fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     PRESETS_TSV.lines().filter_map(|row| row.split_once('\t'))
 }
 
-/// The keys of the settings in the columns.
+/// The keys of the settings in the columns of the network preset table.
 pub(super) fn column_keys() -> impl Iterator<Item = &'static str> {
     rows().next().into_iter().flat_map(|(_, keys)| keys.split('\t'))
 }
 
+/// All network presets: one for each row of the table, plus one that places the nodes on the world map.
 pub fn presets() -> impl Iterator<Item = NetworkPreset> {
     let networks = || rows().skip(1).map(|(name, values)| NetworkPreset { name, values, is_map: false });
     // Across oceans, the timeouts of the slowest network fit.

@@ -78,8 +78,8 @@ fn adds_node(command: &Command) -> bool {
     matches!(command, Command::AddNode)
 }
 
-/// Removes whatever refers to nodes that don't exist, as well as the claims and the prediction, which assume the
-/// author's settings. Also returns descriptions of the removed commands.
+/// Removes whatever refers to nodes that don't exist, as well as the scenario's claims (assertions about the run) and
+/// its prediction question, which assume the author's settings. Also returns descriptions of the removed commands.
 fn drop_inapplicable(mut scenario: Scenario) -> (Scenario, Vec<String>) {
     scenario.claims.clear();
     scenario.story.bet = None;

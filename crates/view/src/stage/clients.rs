@@ -53,6 +53,7 @@ impl ClientOutcome {
     }
 }
 
+/// The display state of every client, as `seen_by` sees it.
 pub(crate) fn client_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy) -> Vec<ClientFrame> {
     let frame = |(id, view): (ClientId, netsplit_sim::sim::ClientView<'_>)| {
         let mine = || world.open_operations().filter(|open| open.client == id);

@@ -33,7 +33,8 @@ impl Hue {
     }
 }
 
-/// What is drawn on a node's disc: its value, or up to three set elements, each in the same position on every node.
+/// What is drawn in a node's circle (its disc): its value, or up to three set elements, each in the same position on
+/// every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiscContent {
     pub items: Vec<DiscItem>,
@@ -44,7 +45,7 @@ pub struct DiscContent {
     pub is_committed: bool,
 }
 
-/// One value or set element on a node's disc.
+/// One value or set element shown in the circle that draws a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiscItem {
     pub text: String,

@@ -33,6 +33,7 @@ pub fn last_response(trace_index: &TraceIndex, client: ClientId, seen: u64) -> O
     response_summary(last, seen)
 }
 
+/// Whether an operation ended within the first `seen` trace records.
 fn has_ended(op_span: &OperationSpan, seen: u64) -> bool {
     op_span.ended.as_ref().is_some_and(|(point, _)| point.record.0 < seen)
 }
@@ -76,8 +77,8 @@ impl Conflict {
     }
 }
 
-/// The unresolved conflicts in the clients' latest operations before a record. Any later operation of a client
-/// withdraws its conflict.
+/// The concurrent versions (siblings) that each of the `clients` clients read in its latest operation within the first
+/// `seen` trace records. Any later operation of a client withdraws its conflict.
 #[must_use]
 pub fn conflicts(trace_index: &TraceIndex, clients: usize, seen: u64) -> Vec<Conflict> {
     let before = trace_index.operations().partition_point(|op_span| op_span.record.0 < seen);
@@ -87,13 +88,16 @@ pub fn conflicts(trace_index: &TraceIndex, clients: usize, seen: u64) -> Vec<Con
     (0..clients).filter_map(last).filter_map(|op_span| conflict(op_span, seen)).collect()
 }
 
+/// The concurrent versions (siblings) that an operation returned, if it is a read that got several within the first
+/// `seen` trace records.
 fn conflict(op_span: &OperationSpan, seen: u64) -> Option<Conflict> {
     let (point, Outcome::Ok { values, .. }) = op_span.ended.as_ref()? else { return None };
     let has_read = op_span.operation.update.is_read() && point.record.0 < seen && values.len() > 1;
     has_read.then(|| Conflict { client: op_span.client, key: op_span.operation.key.clone(), values: values.clone() })
 }
 
-/// A conflict that was read more than this many operations ago is no longer offered.
+/// Concurrent versions that were read more than this many operations ago are no longer offered to the user for
+/// resolving.
 const OPERATIONS_SEARCHED: usize = 64;
 
 /// How many of a client's operations are searched for its last response. With more concurrent operations than this, an

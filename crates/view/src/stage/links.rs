@@ -78,7 +78,7 @@ impl LinkState {
     }
 }
 
-/// All links between nodes.
+/// The display state of every link between two nodes, as `seen_by` sees it.
 pub(super) fn link_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: Option<&MapFrame>) -> Vec<LinkFrame> {
     let usual = &world.config().network.between_nodes;
     let all: Vec<(Endpoint, Endpoint, &Link)> = world.links().collect();
@@ -101,7 +101,7 @@ pub(super) fn link_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: O
     both.collect()
 }
 
-/// The frame for a link, given its two directions and the settings that count as normal.
+/// The display state of a link, given its two directions and the settings that count as normal.
 fn link_frame(
     (from, to): (Endpoint, Endpoint),
     there: &Link,

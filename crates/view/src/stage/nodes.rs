@@ -9,7 +9,7 @@ use super::clocks::ClockSkew;
 use super::disc_content::DiscContent;
 use super::versions::{ReplicaKeyState, element_text};
 
-/// One node on the stage.
+/// The display state of one node in the cluster diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFrame {
     pub id: NodeId,
@@ -37,7 +37,7 @@ pub struct NodeFrame {
     pub accessible_name: String,
 }
 
-/// The roles that the stage tells apart by colour, shape and sign.
+/// The node roles that the cluster diagram tells apart by colour, shape and sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DisplayRole {
     /// Leads, or takes all writes.
@@ -156,13 +156,13 @@ impl QuorumProgress {
     }
 }
 
-/// The frame of a node that is down.
+/// The display state of a node that is down.
 pub(crate) fn down_frame<P: Protocol>(world: &World<P>, id: NodeId, seen_by: SeenBy) -> NodeFrame {
     let name = format!("{id}, down{}", cut_links_suffix(world, id, seen_by));
     blank_frame(id, DisplayRole::Down, "down".to_owned(), name)
 }
 
-/// The frame of a node without any further state.
+/// The display state of a node with only a role, a role label (`says`) and an accessible name.
 pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: String) -> NodeFrame {
     let (oddities, value) = (Vec::new(), String::new());
     let (is_paused, is_hidden) = (false, false);
@@ -187,7 +187,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
 /// A node that needs this long for each input, or longer, counts as slow.
 const SLOW_SERVICE_TIME: SimDuration = SimDuration::from_millis(10);
 
-/// What is unusual about a node's machine.
+/// Short labels for what is unusual about a node's machine: clock skew, slow processing or queued messages.
 pub(crate) fn machine_anomalies<P: Protocol>(slot: &NodeSlot<P>, clock: Option<ClockSkew>) -> Vec<String> {
     let mut words: Vec<String> = clock.and_then(ClockSkew::label).into_iter().collect();
     if slot.service().median() >= SLOW_SERVICE_TIME {

@@ -28,8 +28,8 @@ pub fn side_name(nodes: NodeSet) -> String {
     if nodes.len() == 1 { format!("{all} alone") } else { all }
 }
 
-/// The colour index of a side, ranked by size with the largest first. A side keeps its colour when its availability
-/// changes.
+/// The colour index of the partition side with index `at`, ranked by size with the largest first. A side keeps its
+/// colour when its availability changes.
 #[must_use]
 pub fn side_colour(sides: &[Side], at: usize) -> usize {
     let rank = |side: &Side| (Reverse(side.nodes.len()), side.nodes.iter().next());

@@ -11,9 +11,9 @@ use netsplit_sim::protocol::Key;
 use super::{DisplayRole, Hue, SeenBy, StageFrame};
 use crate::apps::{TextBox, text_box};
 
-/// The maximum number of characters in an excerpt.
+/// The maximum number of characters in the excerpt of a collaborative text that the cluster diagram shows.
 const MAX_LINE_CHARS: usize = 32;
-/// How many characters are shown before the first difference.
+/// How many characters an excerpt of the collaborative text shows before the first difference between replicas.
 const CONTEXT_CHARS: usize = 12;
 
 /// An excerpt of one version of the collaborative text.
@@ -34,7 +34,8 @@ impl TextVersion {
         letters.zip(&self.ids).map(|((letter, hue), id)| (letter, hue, *id))
     }
 
-    /// Whether this version contains characters from at least two of the merged versions.
+    /// Whether this version of the text contains characters from at least two divergent versions, told apart by their
+    /// colours in `merged`.
     #[must_use]
     pub fn contains_both_sides(&self, merged: &[(LetterId, Hue)]) -> bool {
         let mut hues = merged.iter().filter(|(id, _)| self.ids.contains(&Some(*id))).map(|(_, hue)| hue);

@@ -9,13 +9,14 @@ use netsplit_sim::sim::{Command, Outcome};
 use super::disc_content::Hue;
 use crate::trace_index::{KeyEventKind, MessageOutcome, OperationSpan, TraceIndex, TracePoint};
 
-/// How many recent writes are compared.
+/// How many recent writes are compared to find the concurrent ones, which get distinct colours.
 const MAX_WRITES: usize = 64;
 
-/// How many recent network changes are considered. A flapping link causes them constantly.
+/// How many recent link or node failures and recoveries are considered when colouring concurrent writes. A flapping
+/// link causes them constantly.
 const MAX_NETWORK_CHANGES: usize = 64;
 
-/// How many recent key events are searched for typed text.
+/// How many recent notable events are searched for edits to the collaborative text.
 const EVENTS_SEARCHED: usize = 512;
 
 /// After this long, a write is assumed to have reached every node that it can. Until then, its messages are traced.
@@ -75,7 +76,8 @@ struct Connectivity<'a> {
 }
 
 impl WriteColours {
-    /// The colours as of the first `record_count` trace records. `data` is the initial data.
+    /// Finds and colours the concurrent writes within the first `record_count` trace records. `data` is the initial
+    /// data.
     #[must_use]
     pub fn compute(trace_index: &TraceIndex, data: &[(Key, Value)], record_count: u64) -> Self {
         let mut conflicting = Self::default();
@@ -97,7 +99,7 @@ impl WriteColours {
         conflicting
     }
 
-    /// The colour of an operation's write, as used on discs, cards, messages and the timeline.
+    /// The colour of an operation's write, as used on nodes, client cards, messages and the timeline.
     #[must_use]
     pub fn hue_of(&self, op: OpId) -> Hue {
         self.writes.iter().rev().find(|write| write.op == Some(op)).map_or(Hue::Neutral, |write| write.hue)

@@ -9,17 +9,17 @@ use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteCo
 use crate::apps::{shared_text, text_box};
 use crate::playback::Playback;
 
-/// The maximum number of items on a disc.
+/// The maximum number of values or set elements shown in a node's circle.
 const MAX_ITEMS: usize = 3;
 
-/// The maximum length of a text on a disc.
+/// The maximum number of characters of a text value shown in a node's circle.
 const EXCERPT_CHARS: usize = 12;
 
 /// How many recent operations are searched for a key that has a display name.
 const OPERATIONS_SEARCHED: usize = 64;
 
-/// Fills each disc with the node's value for the key on display. Only the observer knows about conflicts, so other
-/// viewpoints get neutral colours.
+/// Fills each node's circle with its value for the key on display. Only the omniscient observer knows about conflicting
+/// writes, so other viewpoints get neutral colours.
 pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: SeenBy) {
     let Some(key) = displayed_key(playback) else { return };
     let (cluster, data) = (playback.session().cluster(), &playback.session().scenario().world.data);
@@ -63,8 +63,8 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     }
 }
 
-/// The key to show on the discs: that of the last request. If the story gives keys display names, only those keys
-/// count.
+/// The key whose value is shown on the nodes: that of the last request. If the scenario's story gives keys display
+/// names, only those keys count.
 pub fn displayed_key(playback: &Playback) -> Option<Key> {
     let (scenario, seen) = (playback.session().scenario(), playback.records_at_cursor());
     let named = &scenario.story.things;
@@ -79,7 +79,7 @@ pub fn displayed_key(playback: &Playback) -> Option<Key> {
     asked.map(|op_span| &op_span.operation.key).find(is_named).cloned().or_else(text).or_else(|| given().cloned())
 }
 
-/// A layout shared by all discs, so that each set element has the same position on every node.
+/// How values are arranged in all nodes' circles, so that each set element has the same position on every node.
 struct DiscLayout {
     /// The set elements that are shown, each with its colour, which is neutral if every node has it.
     elements: Vec<(Element, Hue)>,
@@ -90,6 +90,8 @@ struct DiscLayout {
 }
 
 impl DiscLayout {
+    /// Chooses which set elements and which part of a text to show, given each replica's values for `key` and the
+    /// initial `data`.
     fn new(replicas: &[&Vec<Value>], colours: &WriteColours, (key, data): (&Key, &[(Key, Value)])) -> Self {
         let list = |values: &[Value]| match values {
             [Value::List(list)] => Some(list.clone()),
@@ -121,7 +123,7 @@ impl DiscLayout {
         }
     }
 
-    /// What a disc shows of these values; `hue` is the colour of each version.
+    /// What a node's circle shows of these values; `hue` is the colour of each version.
     fn content(&self, values: &[Value], hue: &dyn Fn(&Value) -> Hue) -> DiscContent {
         let calm = DiscContent { is_committed: true, ..DiscContent::default() };
         match values {
@@ -145,7 +147,8 @@ impl DiscLayout {
         }
     }
 
-    /// A value as shown on a disc. A long text is cut to the words around the first difference.
+    /// A value as shown in a node's circle. A long text is cut to the words around the first difference between
+    /// replicas.
     fn abbreviate(&self, value: &Value) -> String {
         let Value::Text(text) = value else { return value.to_string() };
         let letters: Vec<char> = text.chars().collect();

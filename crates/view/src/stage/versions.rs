@@ -102,7 +102,8 @@ pub enum ParticipationStatus {
 /// The maximum length of a text shown under its replica.
 const EXCERPT_CHARS: usize = 60;
 
-/// The key of the latest operation or typing. Before there is one, the collaborative text, or the only key that has a value.
+/// The key to display for a leaderless cluster: that of the latest operation or typing. Before there is one, the
+/// collaborative text, or the only key that has a value.
 pub(crate) fn key_in_view(world: &World<Leaderless>) -> Option<Key> {
     match world.trace().last_user_action().map(|record| record.kind) {
         Some(Kind::Invoked { operation, .. }) => Some(operation.key),
@@ -114,7 +115,7 @@ pub(crate) fn key_in_view(world: &World<Leaderless>) -> Option<Key> {
     }
 }
 
-/// The first key that is a collaborative text by its conflict rule.
+/// The first key whose conflict resolution rule makes it a collaboratively edited text.
 #[must_use]
 pub fn text_key(world: &World<Leaderless>) -> Option<Key> {
     let given = world.config().data.iter().map(|(key, _)| key);
@@ -136,7 +137,7 @@ pub fn text_key_among<'a>(config: &'a LeaderlessConfig, keys: impl Iterator<Item
     first.or_else(|| has_texts.then(|| Key::from("page")))
 }
 
-/// A replica's state for one key.
+/// A leaderless replica's display state for one key. `part` is its part in the pending request, if any.
 pub(crate) fn replica_key_state(replica: &Leaderless, key: &Key, part: Option<Participation>) -> ReplicaKeyState {
     let home = replica.preference_list(key).iter().position(|node| *node == replica.id());
     ReplicaKeyState {
@@ -220,13 +221,14 @@ fn display_versions(versions: &Versions) -> Vec<DisplayedVersion> {
         }
         Versions::LwwSet(_) => vec![display_version(&versions.contents()[0], Vec::new(), None)],
         Versions::Text(text) => {
-            // No strip is wider than this.
+            // The display has no room for more than this.
             let shown = Value::Text(text.letters().prefix(EXCERPT_CHARS).into());
             vec![display_version(&VersionContent::Value(shown), vector_entries(text.seen(), None), None)]
         }
     }
 }
 
+/// Formats one version of a key, with its causal context `past` and the node that took the write.
 fn display_version(content: &VersionContent, past: Vec<VersionEntry>, writer: Option<NodeId>) -> DisplayedVersion {
     let is_deleted = *content == VersionContent::Deleted;
     DisplayedVersion { text: content_text(content), causal_context: past, writer, is_deleted }

@@ -17,7 +17,7 @@ use crate::playback::Playback;
 use crate::settings::is_changed;
 use crate::stage::{Hue, NodeFrame, StageFrame};
 
-/// The narration and choices shown under the stage.
+/// The narration and buttons shown under the cluster diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryPanel {
     pub headline: String,
@@ -29,7 +29,7 @@ pub struct StoryPanel {
     pub is_finished: bool,
 }
 
-/// A button offered under the stage.
+/// A button offered with the narration under the cluster diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum StoryChoice {
     /// An action of the landing screen.
@@ -46,7 +46,7 @@ pub enum StoryChoice {
     Open { label: String, address: String },
 }
 
-/// The user's progress through a story.
+/// The user's progress through a story: a narrated run that may pause to ask them to predict the outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryProgress {
     pub schedule: StorySchedule,
@@ -57,6 +57,7 @@ pub struct StoryProgress {
 }
 
 impl StoryProgress {
+    /// The progress at the start of a narrated run with the key times `course`, before the user has predicted anything.
     #[must_use]
     pub fn new(course: StorySchedule, playback: &Playback) -> Self {
         Self { schedule: course, answer: None, command_count: count_commands(playback) }
@@ -68,13 +69,13 @@ impl StoryProgress {
         self.schedule.prediction_at.filter(|_| self.answer.is_none())
     }
 
-    /// Whether the run is still the one that the story is about.
+    /// Whether the user has left the narrated run as it is, without adding commands of their own.
     #[must_use]
     pub fn is_on_script(&self, playback: &Playback) -> bool {
         self.command_count == count_commands(playback)
     }
 
-    /// The story's prediction, while it is still unanswered.
+    /// The question that asks the user to predict the run's outcome, while it is still unanswered.
     #[must_use]
     pub fn open_prediction<'a>(&self, playback: &'a Playback) -> Option<&'a StoryPrediction> {
         let bet = playback.session().scenario().story.bet.as_ref();
@@ -82,6 +83,7 @@ impl StoryProgress {
     }
 }
 
+/// The number of commands on the run's active branch.
 fn count_commands(playback: &Playback) -> usize {
     playback.session().active_branch().commands().len()
 }
@@ -107,7 +109,8 @@ impl From<first_screen::IntroStory> for StoryPanel {
 }
 
 impl StoryPanel {
-    /// The narration at the cursor. `right` is the index of the correct answer to the prediction, once that is decided.
+    /// The narration at the playback position. `reader` is the user's progress if the run is a story, and `right` is
+    /// the index of the correct answer to its prediction, once that is decided.
     #[must_use]
     pub fn at_cursor(
         playback: &Playback,
@@ -125,12 +128,12 @@ impl StoryPanel {
         if let Some(bet) = reader.open_prediction(playback).filter(|bet| now >= bet.at) {
             return question_panel(playback, frame, bet);
         }
-        // A bet's words are for its author's seed and settings. It has summed up what came before it.
+        // A prediction's text assumes its author's seed and settings, and sums up what came before it.
         let story = &playback.session().scenario().story;
         let bet = story.bet.as_ref().filter(|_| reader.schedule.prediction_at.is_some());
         let told = bet.map(|bet| bet.at).filter(|at| now >= *at).unwrap_or_default();
         let mut telling = running_panel(playback, frame, reader.schedule.main_event, told);
-        // What each side can still do is what the bet on a database asks.
+        // A database story's prediction asks what each side can still do, so don't give that away.
         if reader.spoiler_cutoff().is_some() && reader.schedule.database_milestones.is_some() {
             telling.detail.clear();
         }
@@ -154,7 +157,8 @@ impl StoryPanel {
     }
 }
 
-/// The closing narration of a story without a prediction, which replaces `running`.
+/// The closing narration of a story that asks for no prediction. It replaces `running`, the narration of current
+/// events.
 fn final_panel(playback: &Playback, frame: &StageFrame, course: &StorySchedule, running: StoryPanel) -> StoryPanel {
     let undecided = match (conflicting_values(frame), partition_groups(frame).is_empty()) {
         (Some((one, other)), false) => Some(format!("The cable is still cut: {one} has yet to meet {other}.")),
@@ -167,7 +171,7 @@ fn final_panel(playback: &Playback, frame: &StageFrame, course: &StorySchedule, 
     else {
         return running;
     };
-    // A loss that is being told says who has lost what.
+    // Keep a headline that already reports a loss, since it says who lost what.
     if running.shows_violation {
         StoryPanel { detail: more, ..running }
     } else {
@@ -200,7 +204,7 @@ pub fn url_for(open: &LinkTarget) -> String {
     }
 }
 
-/// The panel before the story's main event, with a button to skip ahead.
+/// The narration before the fault or anomaly that a story is about, with a button to skip ahead.
 fn lead_in_panel(playback: &Playback, reader: &StoryProgress) -> StoryPanel {
     let event = reader.schedule.main_event;
     let schedule = &playback.session().scenario().world.schedule;
@@ -243,7 +247,8 @@ fn last_acknowledged_value(playback: &Playback, client: ClientId) -> Option<Stri
     })
 }
 
-/// The narration of what is happening now, and of what a partition means for clients.
+/// The narration of what is happening now, and of what a partition means for clients. Requests are counted from
+/// `since`, and captions from before `told` have already been shown.
 fn running_panel(playback: &Playback, frame: &StageFrame, since: SimTime, told: SimTime) -> StoryPanel {
     let (mut line, is_broken) = current_sentence(playback, since, told).unwrap_or_default();
     if line == ALL_HEALED_CAPTION
@@ -260,7 +265,7 @@ fn running_panel(playback: &Playback, frame: &StageFrame, since: SimTime, told: 
     let more = match frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
         Some(rivalry) if line.is_empty() => return StoryPanel { headline: rivalry, ..StoryPanel::default() },
         Some(rivalry) => Some(rivalry),
-        // Redlock's servers do not go on, or stop: it is their clients that count.
+        // Redlock's nodes are independent, so what matters is which of them a client reaches, not what a side can do.
         None => more.filter(|_| frame.lock.as_ref().is_none_or(|lock| !lock.terms.are_independent)),
     };
     StoryPanel { headline: line, detail: more.unwrap_or_default(), shows_violation: is_broken, ..StoryPanel::default() }

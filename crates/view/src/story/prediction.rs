@@ -6,13 +6,15 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::sim::Command;
 
-/// The commands to apply once the user has answered the prediction, whichever answer they chose.
+/// The commands to apply once the user has answered the prediction, whichever answer they chose. `people` is the number
+/// of clients.
 #[must_use]
 pub fn commands_after_answer(bet: &StoryPrediction, people: usize) -> Vec<Command> {
     if bet.mends { heal_commands(people) } else { Vec::new() }
 }
 
-/// The commands that stop every client's workload and heal the network, so that the user can see which values survive.
+/// The commands that stop the workloads of all `people` clients and heal the network, so that the user can see which
+/// values survive.
 #[must_use]
 pub fn heal_commands(people: usize) -> Vec<Command> {
     let waits = |person| Command::SetWorkload { client: ClientId(person as u8), on: false };

@@ -10,7 +10,7 @@ use crate::pace::{ScreenTime, TimedSegment};
 use crate::readings::reported_loss;
 use crate::trace_index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
 
-/// The key times of a story, in order.
+/// The key times of a story (a narrated run), in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StorySchedule {
     /// Where the page opens the run: one request before the main event.
@@ -25,24 +25,26 @@ pub struct StorySchedule {
     pub database_milestones: Option<[SimTime; 3]>,
 }
 
-/// The maximum screen time for the part before the main event, not counting 1.5 s in which the rest is skipped.
-const LEAD_IN_SCREEN_TIME: ScreenTime = ScreenTime(6_000_000);
-/// The maximum screen time for the part up to the prediction, and for the part after it, not counting 1.5 s in which
+/// The maximum screen time for the part of a narrated run before its main fault or anomaly, not counting 1.5 s in which
 /// the rest is skipped.
+const LEAD_IN_SCREEN_TIME: ScreenTime = ScreenTime(6_000_000);
+/// The maximum screen time for the part of a narrated run up to the user's prediction, and for the part after it, not
+/// counting 1.5 s in which the rest is skipped.
 const PART_SCREEN_TIME: ScreenTime = ScreenTime(9_000_000);
 
-/// How much of a run is searched for an anomaly if neither its faults nor its claims say where to look.
+/// How much of a run is searched for an anomaly if neither its scheduled faults nor its scenario's assertions say where
+/// to look.
 const SEARCH_LIMIT: SimTime = SimTime::from_secs(30);
 
-/// How long before the main event a request may be for the story to open with it.
+/// How long before its main fault or anomaly a request may be for a narrated run to open with that request.
 const MAX_LEAD_IN: SimDuration = SimDuration::from_secs(2);
-/// How long before the main event the story opens if there is no recent request.
+/// How long before its main fault or anomaly a narrated run opens if there is no recent request.
 const DEFAULT_LEAD_IN: SimDuration = SimDuration::from_millis(200);
 
 /// A run without a prediction that lasts longer than this isn't paced as a story, and none of it is skipped.
 const MAX_STORY_LENGTH: SimDuration = SimDuration::from_secs(30);
 
-/// How long the story continues after the last scheduled event.
+/// How long a narrated run continues after the last scheduled event.
 const TAIL_TIME: SimDuration = SimDuration::from_secs(1);
 
 impl StorySchedule {
@@ -50,7 +52,8 @@ impl StorySchedule {
     #[must_use]
     pub fn paced_parts(&self) -> Vec<TimedSegment> {
         if let Some([again, bob, mended]) = self.database_milestones {
-            // Message by message, her writes would take all the time, and the failover and the loss none. One write is followed.
+            // Played message by message, Alice's writes would leave no time for the failover and the loss, so only one
+            // write is followed.
             let part = |until, ms: u64, is_even| TimedSegment {
                 until,
                 budget: ScreenTime(ms * 1_000),
@@ -89,7 +92,7 @@ impl StorySchedule {
     }
 }
 
-/// Searches for a story's main event while the run is simulated.
+/// Searches a run, while it is simulated, for the fault or anomaly that its narration should centre on.
 #[derive(Debug)]
 pub struct MainEventSearch {
     /// The time of the main event, if it is known before the run.
@@ -102,6 +105,7 @@ pub struct MainEventSearch {
 }
 
 impl MainEventSearch {
+    /// Starts a search. The main event is already known if the scenario names one or schedules a fault.
     #[must_use]
     pub fn new(scenario: &Scenario, seed: u32) -> Self {
         let schedule = scenario.world_config(seed).schedule;
@@ -118,7 +122,8 @@ impl MainEventSearch {
         self.deadline
     }
 
-    /// Whether an unplanned main event has been found in the run so far.
+    /// Whether a failed request, stale read or lost write has occurred so far. Always `false` if the scenario already
+    /// determines the main event.
     pub fn is_found(&mut self, session: &Session) -> bool {
         self.planned_event.is_none() && self.first_anomaly(session).is_some()
     }
@@ -135,12 +140,12 @@ impl MainEventSearch {
         self.trace_index.key_events().iter().find(is_wrong).map(|beat| beat.when.at)
     }
 
-    /// Rewinds the session to the start of the story and forgets everything after it. `None` if the run has no main
-    /// event.
+    /// Rewinds the session to shortly before the main fault or anomaly, forgets everything after that, and returns the
+    /// story's key times. `None` if the run has no main event.
     pub fn open_story(mut self, session: &mut Session) -> Option<StorySchedule> {
         let found = self.planned_event.or_else(|| self.first_anomaly(session)).or(self.claims_end);
         let Some(event) = found.filter(|event| *event > SimTime::ZERO) else {
-            // Nothing but what its reader does will happen: it begins at its beginning.
+            // Nothing happens unless the user acts, so start at the beginning.
             session.seek(SimTime::ZERO);
             session.forget_ahead();
             return None;

@@ -32,7 +32,7 @@ pub(super) fn current_sentence(playback: &Playback, since: SimTime, told: SimTim
     }
 }
 
-/// Words the events between the start of a story and the cursor.
+/// Puts into words the events between the start of a narrated run and the playback position.
 struct StoryNarrator<'a> {
     playback: &'a Playback,
     story_start: SimTime,
@@ -126,6 +126,7 @@ impl<'a> StoryNarrator<'a> {
         Some((last, reads(last.client).filter(is_old).count()))
     }
 
+    /// A sentence about a client's stale read. `count` is how many of that client's reads were stale.
     fn describe_stale_read(&self, read: &OperationSpan, count: usize) -> String {
         let (who, thing) = (self.client_name(read.client), self.key_display_name(&read.operation.key));
         match &read.ended {

@@ -13,7 +13,7 @@ use crate::locks::wording::is_background;
 use crate::playback::Playback;
 use crate::trace_index::{OperationSpan, Outage, OutageKind};
 
-/// The closing summary of a story.
+/// The closing summary of a narrated run: what was lost, and how each client fared.
 pub(super) struct StoryConclusion {
     pub(super) headline: String,
     pub(super) detail: String,
@@ -21,7 +21,8 @@ pub(super) struct StoryConclusion {
     pub(super) shows_violation: bool,
 }
 
-/// The conclusion at the cursor. `None` if there were no requests. `undecided` says why the result may still change.
+/// Sums up a narrated run at the playback position: what was lost, and how each client fared. `None` if there were no
+/// requests. `undecided` says why the result may still change.
 pub(super) fn conclude(
     playback: &Playback,
     course: &StorySchedule,
@@ -44,7 +45,7 @@ pub(super) fn conclude(
     // The tally beside the title counts these too.
     let earlier = lost_writes(playback).into_iter().collect::<BTreeSet<_>>().difference(&lost).count() as u64;
     let before = (earlier > 0).then(|| format!("Earlier, {} lost.", count(earlier, "change was", "changes were")));
-    // Of replicas that merge, the trace does not always tell what a crash has taken.
+    // With leaderless replicas, the trace doesn't always show what a crash has lost.
     let is_crash =
         |it: &Outage| matches!(it.fault, OutageKind::Down(_)) && it.from.record.0 < playback.records_at_cursor();
     let is_unsure = cluster.as_leaderless().is_some() && chronicle.outages().iter().any(is_crash);
@@ -71,7 +72,7 @@ fn describe_client_outcomes<'a>(
     let [loses, old, refused, unanswered, waited] = BAD;
     let came_to = |bar: &OperationSpan| {
         let end = bar.ended.as_ref().filter(|(end, _)| end.record.0 < playback.records_at_cursor());
-        // By then a person's card has said "no answer".
+        // By then the client's card has shown "no answer".
         let is_late =
             end.map_or(playback.session().now().time, |(end, _)| end.at).since(bar.invoked_at) > OVERDUE_AFTER;
         match end.map(|(_, outcome)| outcome) {

@@ -9,7 +9,7 @@ use netsplit_sim::base::{NodeId, SimTime};
 use super::{ConnectivityPeriod, StrandColours, TimelineSize};
 use crate::stage::Hue;
 
-/// All stretches of the nodes' timeline strands that have one colour, as an SVG path.
+/// All stretches of the nodes' lines (strands) on the timeline that have one colour, as an SVG path.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StrandPath {
     pub hue: Hue,
@@ -21,7 +21,7 @@ pub struct StrandPath {
 /// The number of straight lines used to approximate a curve.
 const CURVE_SEGMENTS: usize = 12;
 
-/// The vertical positions of all strands from one x coordinate onwards.
+/// The vertical positions of all nodes' lines on the timeline, from one x coordinate onwards.
 struct BundleSegment {
     x: f64,
     /// The width of the curve from the previous segment's positions to these.
@@ -29,7 +29,7 @@ struct BundleSegment {
     strand_ys: Vec<f64>,
 }
 
-/// The geometry of the nodes' strands along the timeline.
+/// The geometry of the nodes' lines (strands) along the timeline, which run together and split during a partition.
 pub(super) struct StrandBundle {
     segments: Vec<BundleSegment>,
     /// Where the coloured strands end.
@@ -39,6 +39,8 @@ pub(super) struct StrandBundle {
 }
 
 impl StrandBundle {
+    /// Lays out one line per node. `x` maps times to x coordinates, and `question` is the x coordinate of the question
+    /// mark that stands for a still unresolved write conflict.
     pub(super) fn new(
         periods: &[ConnectivityPeriod],
         x: &dyn Fn(SimTime) -> f64,
@@ -87,7 +89,7 @@ impl StrandBundle {
         Self { segments, coloured_end_x: question.unwrap_or(size.width), width: size.width, thickness: pitch * 0.86 }
     }
 
-    /// The y coordinate of a strand at `x`.
+    /// The y coordinate at `x` of the line for the node with index `strand`.
     pub(super) fn strand_y(&self, strand: usize, x: f64) -> f64 {
         let at = self.segments.partition_point(|segment| segment.x <= x).max(1) - 1;
         let (here, before) = (&self.segments[at], &self.segments[at.max(1) - 1]);
@@ -96,14 +98,14 @@ impl StrandBundle {
         before.strand_ys[strand] + (here.strand_ys[strand] - before.strand_ys[strand]) * smooth
     }
 
-    /// The top and bottom edge of the whole bundle at `x`.
+    /// The top and bottom edge of all nodes' lines together at `x`.
     pub(super) fn edges(&self, x: f64) -> [f64; 2] {
         let heights = (0..self.segments[0].strand_ys.len()).map(|strand| self.strand_y(strand, x));
         let (top, bottom) = heights.fold((f64::MAX, f64::MIN), |(top, bottom), y| (top.min(y), bottom.max(y)));
         [top - self.thickness / 2.0, bottom + self.thickness / 2.0]
     }
 
-    /// Adds a piece of a strand to a path.
+    /// Appends to an SVG path the line of the node with index `strand`, between two x coordinates.
     fn append_strand(&self, path: &mut String, strand: usize, from: f64, until: f64) {
         let _ = write!(path, "M{:.1} {:.1}", from, self.strand_y(strand, from));
         for segment in self
@@ -122,7 +124,7 @@ impl StrandBundle {
         let _ = write!(path, "L{:.1} {:.1}", until, self.strand_y(strand, until));
     }
 
-    /// The strands, as one path per colour.
+    /// The nodes' lines on the timeline, as one SVG path per value colour. `x` maps times to x coordinates.
     pub(super) fn coloured_paths(&self, colours: &StrandColours, x: &dyn Fn(SimTime) -> f64) -> Vec<StrandPath> {
         let mut paths: BTreeMap<(Hue, bool), String> = BTreeMap::new();
         for strand in 0..self.segments[0].strand_ys.len() {
@@ -139,7 +141,8 @@ impl StrandBundle {
         paths.into_iter().map(|((hue, is_firm), path)| StrandPath { hue, is_acknowledged: is_firm, path }).collect()
     }
 
-    /// The SVG path of the strands after the question mark, where their values aren't known yet.
+    /// The SVG path of the nodes' lines after the question mark that stands for an unresolved write conflict, where
+    /// their values aren't known yet.
     pub(super) fn tail_path(&self) -> String {
         let mut path = String::new();
         if self.coloured_end_x < self.width {

@@ -19,7 +19,7 @@ pub struct LessonStepMarker {
     pub at: Option<SimTime>,
 }
 
-/// A label below the timeline or the lanes.
+/// A label on the time axis below the timeline or the space-time diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AxisLabel {
     pub x: f64,
@@ -34,7 +34,7 @@ pub struct AxisLabel {
 /// The minimum space between two labels, in pixels.
 const LABEL_GAP: f64 = 14.0;
 
-/// The width of a step's number.
+/// The width of a lesson step's number below the timeline, in pixels.
 const STEP_NUMBER_WIDTH: f64 = 26.0;
 
 /// Lays out the labels that fit below the timeline: the lesson steps if there are any, and otherwise partitions and
@@ -131,7 +131,8 @@ fn step_labels(
     labels
 }
 
-/// Describes a moment for screen reader users of the slider: "7.412 s, n4 leads term 7, n1 still claims term 6".
+/// Describes a moment, after `seen` trace records, for screen reader users of the timeline's slider: "7.412 s, n4 leads
+/// term 7, n1 still claims term 6".
 #[must_use]
 pub fn slider_value_text(trace_index: &TraceIndex, time: SimTime, seen: u64) -> String {
     let lasts = |role_span: &&LeadershipSpan| {

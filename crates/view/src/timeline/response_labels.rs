@@ -13,7 +13,7 @@ use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy};
 use crate::trace_index::OperationSpan;
 
-/// A client's response, as a label on the timeline or the lanes.
+/// A client's response, as a label on the timeline or the space-time diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ResponseMarker {
     pub op: OpId,
@@ -80,7 +80,8 @@ pub fn client_rows(periods: &[ConnectivityPeriod]) -> Vec<usize> {
     }
 }
 
-/// Lays out the response labels that fit. `rows` gives each client's row.
+/// Lays out the response labels that fit. `rows` gives each client's row, `x` maps times to x coordinates, and
+/// `measure` returns a text's width.
 pub(crate) fn place_labels(
     input: &TimelineInput<'_>,
     colours: &StrandColours,
@@ -211,6 +212,7 @@ fn label_text(input: &TimelineInput<'_>, op_span: &OperationSpan, status: Respon
     format!("{name} {}", words.trim_start()).trim_start().to_owned()
 }
 
+/// Shortens a value to `MAX_VALUE_CHARS` characters, adding an ellipsis if it was longer.
 fn truncate_value(text: &str) -> String {
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", &text[..end]),

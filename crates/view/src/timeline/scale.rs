@@ -5,13 +5,13 @@ use netsplit_sim::base::{SimDuration, SimTime};
 
 use super::{ConnectivityPeriod, TimelineInput};
 
-/// The unit of the scale, in microseconds. Longer gaps between scale points grow logarithmically.
+/// The time unit of the timeline's scale, in microseconds: an interval `t` is `ln(1 + t / unit)` scale units long.
 const TIME_UNIT_US: f64 = 100.0;
 
-/// The length, in scale units, at which the first connectivity period starts being compressed. One request, its
-/// response and the idle time after it take about nine.
+/// The timeline length, in scale units, above which the time before the network's first change is compressed. One
+/// request, its response and the idle time after it take about nine.
 const FIRST_PERIOD_LENGTH: f64 = 50.0;
-/// The length, in scale units, at which a later connectivity period starts being compressed.
+/// The timeline length, in scale units, above which any later period of unchanged connectivity is compressed.
 const PERIOD_LENGTH: f64 = 75.0;
 
 /// The initial length of the whole timeline, in scale units.
@@ -65,6 +65,7 @@ fn grow_to_fit(length: f64, room: f64) -> f64 {
 }
 
 impl TimeScale {
+    /// Builds the scale for the run in `input`, compressing each of the `periods` of unchanged connectivity separately.
     #[must_use]
     pub fn new(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Self {
         let times = point_times(input, periods);
@@ -119,7 +120,7 @@ impl TimeScale {
         (moment.at + SimDuration(libm::round(passed) as u64)).min(end)
     }
 
-    /// Like `time_at`, but snaps to a scale point that is within the fraction `near`.
+    /// The time at the fraction `share` of the timeline's width, snapped to an event within the fraction `near` of it.
     #[must_use]
     pub fn snapped_time_at(&self, share: f64, near: f64) -> SimTime {
         let place = share.max(0.0) * self.total_length;
@@ -131,7 +132,7 @@ impl TimeScale {
         nearest.filter(is_near).map_or_else(|| self.time_at(share), |moment| moment.at)
     }
 
-    /// The time of the next or previous scale point. With `is_key`, only key events count.
+    /// The time of the next or previous event on the timeline. With `is_key`, client requests are skipped.
     #[must_use]
     pub fn adjacent_point(&self, time: SimTime, is_forward: bool, is_key: bool) -> Option<SimTime> {
         let mut wanted = self.points.iter().filter(|moment| moment.is_key_event || !is_key).map(|moment| moment.at);
@@ -139,7 +140,8 @@ impl TimeScale {
     }
 }
 
-/// The times of the scale points in order, and whether each is a key event.
+/// The times that anchor the scale, in order: client requests (`false`), and key events and connectivity changes
+/// (`true`).
 fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec<(SimTime, bool)> {
     let asked = input.trace_index.operations().iter().take_while(|op_span| op_span.record.0 < input.record_count);
     let events = input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when));

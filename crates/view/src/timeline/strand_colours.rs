@@ -8,7 +8,7 @@ use netsplit_sim::sim::Outcome;
 use super::{ConnectivityPeriod, TimelineInput};
 use crate::stage::{Hue, WriteColours};
 
-/// The colour of a node's timeline strand from one time onwards.
+/// The colour of a node's strand (its line along the timeline) from one time onwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ColourStop {
     pub from: SimTime,
@@ -17,7 +17,7 @@ pub struct ColourStop {
     pub is_acknowledged: bool,
 }
 
-/// The colours of all nodes' timeline strands, and of the writes that caused them.
+/// The colours of the nodes' strands (their lines along the timeline), and of the writes that caused them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StrandColours {
     nodes: Vec<Vec<ColourStop>>,
@@ -28,6 +28,7 @@ pub struct StrandColours {
 const MAX_PARTITIONS: usize = 8;
 
 impl StrandColours {
+    /// Colours each node's timeline line by the writes that its side accepted in the partitioned `periods`.
     #[must_use]
     pub fn compute(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Self {
         let (nodes, _) = input.trace_index.participants();
@@ -46,7 +47,8 @@ impl StrandColours {
         colours
     }
 
-    /// Colours the writes that each side accepts during a partition, using the stage colour of that side's last write.
+    /// Colours the writes that each side accepts during the partition `period`, which lasts until `next`, in the colour
+    /// that the cluster diagram gives that side's last write.
     fn colour_partition(
         &mut self,
         input: &TimelineInput<'_>,
@@ -93,7 +95,7 @@ impl StrandColours {
         }
     }
 
-    /// The colour stops of a node's strand, in order.
+    /// The colour changes along a node's timeline line, in order.
     #[must_use]
     pub fn stops_of(&self, node: NodeId) -> &[ColourStop] {
         self.nodes.get(node.slot()).map_or(&[], |strand| strand)

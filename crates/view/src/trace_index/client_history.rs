@@ -32,7 +32,7 @@ pub(super) fn began_after_ack(tables: &Tables, later: OpId, earlier: OpId) -> bo
     matches!((end, tables.operation(later)), (Some(end), Some(later)) if end < later.record)
 }
 
-/// Whether the client of a write knew of an earlier write: its own, or one that it had read.
+/// Whether the client of the write `writer` knew of the write `earlier`: it was its own, or it had read its `content`.
 pub(super) fn writer_had_seen(tables: &Tables, writer: OpId, earlier: OpId, content: &VersionContent) -> bool {
     let (Some(op_span), Some(other)) = (tables.operation(writer), tables.operation(earlier)) else { return false };
     let has_read = |read: &&OperationSpan| {
@@ -75,11 +75,12 @@ pub(super) fn last_deletion(tables: &Tables, key: &Key) -> Option<(OpId, bool)> 
     of_key().all(is_settled).then(|| (last.op, last.is_acknowledged()))
 }
 
+/// Whether a version's value is a list that contains `element`.
 pub(super) fn contains_element(content: &VersionContent, element: &Element) -> bool {
     matches!(content, VersionContent::Value(Value::List(list)) if list.contains(element))
 }
 
-/// Whether an operation may add this element.
+/// Whether an update may add `element` to a list value.
 pub(super) fn may_add_element(update: &Update, element: &Element) -> bool {
     match update {
         Update::Include(added) | Update::Append(added) => added == element,

@@ -28,7 +28,7 @@ impl ClockEvent {
         }
     }
 
-    /// Its caption, if it has one.
+    /// The sentence shown to the user for this event at `node`; `None` for a commit wait that is too short to mention.
     pub(crate) fn caption(self, node: NodeId, names: &Names<'_>) -> Option<String> {
         match self {
             Self::CommitWait { request, left } => (left >= MIN_CAPTIONED_WAIT)

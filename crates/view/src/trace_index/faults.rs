@@ -49,6 +49,7 @@ impl FaultTracker {
         NodeSet::first(self.node_count).difference(self.down).difference(self.paused)
     }
 
+    /// Applies a command's cuts, heals, pauses and resumes, opening or closing the matching outages in `tables`.
     pub(super) fn apply_command(&mut self, command: &Command, when: TracePoint, tables: &mut Tables) {
         match command {
             Command::Cut(wire) => self.set_cut(*wire, true, when, tables),
@@ -95,6 +96,7 @@ impl FaultTracker {
         self.end_partition_if_healed(when, tables);
     }
 
+    /// Records that a node's process started, which ends its crash outage, if any.
     pub(super) fn on_started(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         self.node_count = self.node_count.max(node.0);
         if self.down.remove(node) {
@@ -102,6 +104,7 @@ impl FaultTracker {
         }
     }
 
+    /// Records that a node's process stopped: ends its pause, if any, and opens a crash outage.
     pub(super) fn on_stopped(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         self.resume(node, when, tables);
         if self.down.insert(node) {
@@ -109,6 +112,7 @@ impl FaultTracker {
         }
     }
 
+    /// Records that a flapping link went up or down, and closes or opens its outage.
     pub(super) fn on_flapped(&mut self, link: DirectedLink, is_up: bool, when: TracePoint, tables: &mut Tables) {
         if is_up {
             self.flapped_down.remove(&link);
@@ -138,12 +142,14 @@ impl FaultTracker {
         self.has_quorum = has_quorum;
     }
 
+    /// Marks a paused node as running again, and closes its outage.
     fn resume(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         if self.paused.remove(node) {
             close_outage(self.pause_outages.remove(&node), when, tables);
         }
     }
 
+    /// Marks each direction of the link `wire` as cut or not cut, and updates its outage.
     fn set_cut(&mut self, wire: LinkSpec, is_cut: bool, when: TracePoint, tables: &mut Tables) {
         for link in wire.directed() {
             if is_cut {
@@ -155,6 +161,7 @@ impl FaultTracker {
         }
     }
 
+    /// Marks a link as neither cut nor flapping, and closes its outages.
     fn heal(&mut self, wire: LinkSpec, when: TracePoint, tables: &mut Tables) {
         for link in wire.directed() {
             self.flapping.remove(&link);
@@ -163,6 +170,7 @@ impl FaultTracker {
         self.set_cut(wire, false, when, tables);
     }
 
+    /// Heals every link that is cut or flapping.
     fn heal_all(&mut self, when: TracePoint, tables: &mut Tables) {
         let all: BTreeSet<DirectedLink> = self.cut.iter().chain(&self.flapping).copied().collect();
         for (from, to) in all {
@@ -170,6 +178,7 @@ impl FaultTracker {
         }
     }
 
+    /// Cuts the links between `groups`, heals those within each, and replaces the previous partition's outage.
     fn apply_partition(&mut self, groups: &[Vec<Endpoint>], when: TracePoint, tables: &mut Tables) {
         for (at, group) in groups.iter().enumerate() {
             for (other_at, other) in groups.iter().enumerate() {
@@ -189,6 +198,7 @@ impl FaultTracker {
         }
     }
 
+    /// Closes the current partition's outage once no link between its groups is cut any more.
     fn end_partition_if_healed(&mut self, when: TracePoint, tables: &mut Tables) {
         let Some(at) = self.partition_outage else { return };
         let OutageKind::Partition(groups) = tables.outages[at].fault.clone() else { return };
@@ -222,11 +232,13 @@ impl FaultTracker {
     }
 }
 
+/// Appends an outage (a fault's period) that begins at `when`, and returns its index in the outage table.
 fn open_outage(what: OutageKind, when: TracePoint, tables: &mut Tables) -> usize {
     tables.outages.push(Outage { fault: what, from: when, until: None });
     tables.outages.len() - 1
 }
 
+/// Ends the outage at index `at` of the outage table, if any, at the trace point `when`.
 fn close_outage(at: Option<usize>, when: TracePoint, tables: &mut Tables) {
     if let Some(at) = at {
         tables.outages[at].until = Some(when);
@@ -234,7 +246,7 @@ fn close_outage(at: Option<usize>, when: TracePoint, tables: &mut Tables) {
 }
 
 /// Whether two nodes have been partitioned since `since`: no message could have passed in either direction, even
-/// through other nodes.
+/// through other nodes of `all`.
 pub(super) fn partitioned_since(
     outages: &[Outage],
     all: NodeSet,

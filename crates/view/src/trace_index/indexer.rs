@@ -71,6 +71,7 @@ pub(super) struct CurrentInput {
 }
 
 impl Indexer {
+    /// Creates the state for the start of a trace, and adds the initial membership and map locations to `tables`.
     pub(super) fn new<P: Indexable>(world: &World<P>, tables: &mut Tables) -> Self {
         let config = world.config();
         let members = if P::needs_majority(world.protocol()) { world.initial_members() } else { NodeSet::EMPTY };
@@ -93,6 +94,7 @@ impl Indexer {
         }
     }
 
+    /// Processes the next trace record: updates the tracked state and adds the resulting rows to the index's `tables`.
     pub(super) fn index_record<P: Indexable>(&mut self, record: TraceRecord<P>, tables: &mut Tables) {
         let when = TracePoint { record: record.id, at: record.moment.time };
         let cause = record.cause;
@@ -187,6 +189,7 @@ impl Indexer {
         self.faults.check_quorum(self.voters, when, tables);
     }
 
+    /// Indexes a command from the user or the scenario: applies its faults, disk wipe or move, and adds a key event.
     fn on_command(&mut self, command: Command, when: TracePoint, tables: &mut Tables) {
         self.current_input = CurrentInput { message: None, is_timer: false };
         self.faults.apply_command(&command, when, tables);
@@ -216,6 +219,7 @@ impl Indexer {
         self.check_quorum(when, tables);
     }
 
+    /// Indexes the start of a node's process: its outage ends, and its term is unknown until the trace reveals it.
     fn on_started(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         self.current_input = CurrentInput { message: None, is_timer: false };
         self.faults.on_started(node, when, tables);
@@ -226,6 +230,8 @@ impl Indexer {
         self.check_quorum(when, tables);
     }
 
+    /// Indexes the stop of a node's process, which loses its role, its quorum waits and its last `lost_writes` disk
+    /// writes.
     fn on_stopped(&mut self, node: NodeId, lost_writes: u32, when: TracePoint, tables: &mut Tables) {
         self.faults.on_stopped(node, when, tables);
         self.waits.forget(node);
@@ -240,17 +246,19 @@ impl Indexer {
         self.check_quorum(when, tables);
     }
 
+    /// Records that a node started the disk write `token`, to work out later what survives a crash.
     fn on_persist_started(&mut self, node: NodeId, token: PersistToken, when: TracePoint) {
         self.node(node).log.on_persist_started(token);
         self.replicas.on_persist_started(node, when);
     }
 
+    /// Records that a node's disk reported the write `token` as durable.
     fn on_persisted(&mut self, node: NodeId, token: PersistToken) {
         self.current_input = CurrentInput { message: None, is_timer: false };
         self.node(node).log.on_persisted(token);
     }
 
-    /// Closes the node's open leadership span, if any, and returns its role and term.
+    /// Ends the node's current period as leader, candidate or pre-candidate, if any, and returns its role and term.
     pub(super) fn end_leadership_span(
         &mut self,
         node: NodeId,
@@ -263,7 +271,7 @@ impl Indexer {
         Some((role_span.role, role_span.term))
     }
 
-    /// Adds a key event for each wait that failed to reach its quorum.
+    /// Adds a key event for each election or log entry in `all` for which `node` got too few votes or acknowledgements.
     pub(super) fn report_missed_quorums(
         &self,
         node: NodeId,
@@ -284,6 +292,7 @@ impl Indexer {
     }
 }
 
+/// Records how a client's attempt at an operation ended, and adds a key event if it was rejected or unanswered.
 fn on_attempt_ended(request: netsplit_sim::base::RequestId, end: AttemptEnd, when: TracePoint, tables: &mut Tables) {
     let Some(op_span) = tables.operation_mut(request.op) else { return };
     let Some(attempt) = op_span.attempts.get_mut(usize::from(request.attempt).saturating_sub(1)) else { return };
@@ -300,6 +309,7 @@ fn on_attempt_ended(request: netsplit_sim::base::RequestId, end: AttemptEnd, whe
     }
 }
 
+/// Records a client operation's outcome in the index, and adds a key event for it.
 fn on_operation_ended(op: OpId, outcome: Outcome, when: TracePoint, tables: &mut Tables) {
     let Some(op_span) = tables.operation_mut(op) else { return };
     op_span.ended = Some((when, outcome.clone()));

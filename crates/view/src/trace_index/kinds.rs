@@ -101,6 +101,7 @@ impl MessageKind {
         Self::Gossip,
     ];
 
+    /// The symbol that messages of this kind are drawn as: its outline, filled for requests and open for replies.
     #[must_use]
     pub fn shape(self) -> MessageShape {
         let outline = match self {

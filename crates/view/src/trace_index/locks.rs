@@ -23,7 +23,8 @@ pub enum LockEvent {
     Overwritten { save: Saved, lost: Saved },
 }
 
-/// Adds a key event if the storage fenced off a write, or let a stale lock holder overwrite a newer one.
+/// Adds a key event if the lock-protected storage reports that it fenced off a write, or that it let a stale lock
+/// holder overwrite a newer one.
 pub(super) fn index_storage_note(note: StorageNote, when: TracePoint, tables: &mut Tables) {
     let event = match note {
         StorageNote::Refused { save, seen } => LockEvent::Fenced { save, seen },

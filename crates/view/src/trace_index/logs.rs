@@ -28,7 +28,7 @@ struct LogImage {
     entries: SharedVec<Arc<TracedEntry>>,
 }
 
-/// The most journal states kept for a disk that reports writes as durable before they are.
+/// The most past states of a node's log that are kept for a disk that reports writes as durable before they are.
 const MAX_JOURNAL_LEN: usize = 4_096;
 
 impl LogModel {
@@ -126,6 +126,7 @@ impl LogModel {
         }
     }
 
+    /// Sets whether the node's disk lies, that is, reports writes as durable before they are.
     pub(super) fn set_lying(&mut self, is_lying: bool) {
         self.is_lying = is_lying;
     }

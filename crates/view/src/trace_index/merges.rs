@@ -11,8 +11,8 @@ use super::spans::{Merge, TracePoint};
 use super::tables::Tables;
 
 impl Indexer {
-    /// Records a merge. The operations that it undoes are those named by the key events from index `first_event` on,
-    /// which came from the same note.
+    /// Adds a row to the merge table if `note` reports that a leaderless replica merged versions. The operations that
+    /// the merge undoes are those named by the key events from index `first_event` on, which came from the same note.
     pub(super) fn record_merge(
         &self,
         node: NodeId,

@@ -16,6 +16,7 @@ use super::summary::{Indexable, MessageContent, MessageSummary, WaitFor};
 use super::tables::Tables;
 
 impl Indexer {
+    /// Adds a sent message to the index, with its kind and the write it carries. `cause` is the record that led to it.
     pub(super) fn on_sent<P: Indexable>(
         &mut self,
         (from, to): (Endpoint, Endpoint),
@@ -69,7 +70,8 @@ impl Indexer {
         });
     }
 
-    /// Updates the indexer's state for a message between nodes. Returns its kind, and whether it is foreground traffic.
+    /// Updates the indexer's state for a message between nodes. Returns its kind, and whether it is foreground traffic
+    /// (as opposed to routine heartbeats, retransmissions or gossip).
     fn track_node_message(
         &mut self,
         (from, to): (Endpoint, Endpoint),
@@ -114,8 +116,8 @@ impl Indexer {
         }
     }
 
-    /// Removes and returns the oldest message from `asker` that `node` has handled but not replied to. Replies are sent
-    /// in request order.
+    /// Removes the oldest message from `asker` that `node` has handled but not replied to, and returns its index in the
+    /// message table. Replies are sent in request order.
     fn take_unanswered(&mut self, node: NodeId, asker: NodeId) -> Option<usize> {
         let owed = &mut self.node(node).unanswered;
         let at = owed.iter().position(|(from, _)| *from == asker.into())?;
@@ -128,6 +130,7 @@ impl Indexer {
         own.map_or_else(|| Arc::new(entry.clone()), Arc::clone)
     }
 
+    /// Adds the network's duplicate of the message sent at record `original` to the index, as a message of its own.
     pub(super) fn on_duplicated(&mut self, original: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
         let Some(at) = original.and_then(|message| tables.message_index(message)) else { return };
         let first = &tables.messages[at];
@@ -148,6 +151,7 @@ impl Indexer {
         tables.messages[at].end = Some(message_end(when, MessageOutcome::Queued));
     }
 
+    /// Marks the message sent at record `message` as delivered and, if it is a reply, counts it toward its quorum.
     pub(super) fn on_delivered(&mut self, message: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
         let at = message.and_then(|message| tables.message_index(message));
         self.current_input = CurrentInput { message: at, is_timer: false };
@@ -167,6 +171,7 @@ impl Indexer {
         }
     }
 
+    /// Marks the message sent at record `message` as dropped, and reports any quorum that is missed as a result.
     pub(super) fn on_dropped(
         &mut self,
         message: Option<RecordId>,
@@ -200,7 +205,8 @@ impl Indexer {
         self.report_missed_quorums(asker, short, tables);
     }
 
-    /// The quorum waits that a reply counts toward. A rejected vote does not say which candidacy it rejects.
+    /// The quorums that `asker` is waiting for and that `reply` counts toward. A rejected vote does not say which
+    /// candidacy it rejects.
     fn waits_affected_by(&self, asker: NodeId, reply: InFlightReply) -> Vec<WaitFor> {
         match reply {
             InFlightReply::Matched(index) => self.waits.ack_waits(asker, 0, index),
@@ -209,12 +215,14 @@ impl Indexer {
         }
     }
 
+    /// Remembers that an append reply in flight acknowledges the log up to `matched`. Ignores a rejection (`None`).
     fn track_append_reply(&mut self, message: RecordId, matched: Option<u64>) {
         if let Some(index) = matched {
             self.replies_in_flight.insert(message, InFlightReply::Matched(index));
         }
     }
 
+    /// Remembers whether a vote reply in flight grants its vote in the election `wait`, to count it on arrival.
     fn track_vote_reply(&mut self, message: RecordId, wait: WaitFor, is_granted: bool) {
         self.replies_in_flight
             .insert(message, if is_granted { InFlightReply::VoteGranted(wait) } else { InFlightReply::VoteRejected });
@@ -237,7 +245,7 @@ fn report_dropped_client_message(message: RecordId, when: TracePoint, tables: &m
     }
 }
 
-/// A reply in flight.
+/// What a vote reply or append reply in flight says, kept so that it can be counted toward a quorum on arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum InFlightReply {
     /// The logs match up to this index.
@@ -269,6 +277,7 @@ impl MessageSpan {
     }
 }
 
+/// Describes how a message stopped being in flight (delivered, queued or dropped) at the trace point `when`.
 fn message_end(when: TracePoint, how: MessageOutcome) -> MessageEnd {
     MessageEnd { record: when.record, at: when.at, how }
 }

@@ -17,6 +17,7 @@ use super::summary::{NoteSummary, WaitFor};
 use super::tables::Tables;
 
 impl Indexer {
+    /// Indexes a decision that a node reported in the trace (a note), such as an election, an append or a commit.
     pub(super) fn on_note(&mut self, node: NodeId, summary: NoteSummary, when: TracePoint, tables: &mut Tables) {
         match summary {
             NoteSummary::Other => {}
@@ -87,7 +88,7 @@ impl Indexer {
         }
     }
 
-    /// Records the term that a node's message or note reveals.
+    /// Records that a node was seen to be in `term`, and adds a term change to the index if that is new.
     pub(super) fn observe_term(&mut self, node: NodeId, term: u64, when: TracePoint, tables: &mut Tables) {
         let state = self.node(node);
         let is_new = if state.is_term_known { term > state.term } else { term != state.term };
@@ -98,8 +99,8 @@ impl Indexer {
         }
     }
 
-    /// Marks the routine message being handled as foreground traffic, because it had an effect. Skips messages that
-    /// were queued, since they arrived long before.
+    /// Marks the routine message being handled, such as a heartbeat, as foreground (prominently drawn) traffic, because
+    /// it had an effect. Skips messages that were queued, since they arrived long before.
     fn promote_to_foreground(&self, when: TracePoint, tables: &mut Tables) {
         let Some(span) = self.current_input.message.and_then(|at| tables.messages.get_mut(at)) else { return };
         let is_direct = span.end.is_some_and(|end| end.how == MessageOutcome::Delivered);
@@ -113,6 +114,7 @@ impl Indexer {
         tables.messages.get(self.current_input.message?)?.from.node()
     }
 
+    /// Records that a node became a candidate or pre-candidate for `term`, and adds a key event.
     fn on_campaign(&mut self, node: NodeId, term: u64, role: LeadershipRole, when: TracePoint, tables: &mut Tables) {
         // A pre-candidate campaigns for the term after its own.
         let own = if role == LeadershipRole::PreCandidate { term.saturating_sub(1) } else { term };
@@ -123,6 +125,7 @@ impl Indexer {
         tables.push_event(when, KeyEventKind::Campaigns { node, term, role, is_transfer });
     }
 
+    /// Starts a node's period as leader, candidate or pre-candidate in the index, ending its previous one.
     fn begin_leadership_span(
         &mut self,
         node: NodeId,
@@ -136,6 +139,8 @@ impl Indexer {
         self.node(node).leadership_span = Some(tables.leadership_spans.len() - 1);
     }
 
+    /// Records an election win as a key event. If it is for the latest term, the leader's membership becomes the
+    /// cluster's.
     fn on_elected(&mut self, node: NodeId, term: u64, votes: NodeSet, when: TracePoint, tables: &mut Tables) {
         self.begin_leadership_span(node, term, LeadershipRole::Leader, when, tables);
         let role_spans = self.nodes.iter().filter_map(|state| Some(tables.leadership_spans[state.leadership_span?]));
@@ -150,6 +155,7 @@ impl Indexer {
         }
     }
 
+    /// Makes these the cluster's current voters and learners, and rechecks whether a majority is reachable.
     fn adopt_membership(&mut self, (voters, learners): (NodeSet, NodeSet), when: TracePoint, tables: &mut Tables) {
         if (self.voters, self.learners) != (voters, learners) {
             (self.voters, self.learners) = (voters, learners);
@@ -158,6 +164,7 @@ impl Indexer {
         self.check_quorum(when, tables);
     }
 
+    /// Appends an entry to the leader's reconstructed log: the operation of the client's `request`, or else a no-op.
     fn on_leader_append(
         &mut self,
         node: NodeId,
@@ -171,6 +178,7 @@ impl Indexer {
         self.node(node).log.push(Arc::new(TracedEntry { index, term, content, request }));
     }
 
+    /// Copies the entries `first..=last` from the message being handled into the follower's reconstructed log.
     fn on_follower_append(&mut self, node: NodeId, first: u64, last: u64, tables: &Tables) {
         let message = self.current_input.message.and_then(|at| tables.messages.get(at)).map(|span| span.message);
         let Some(carried) = message.and_then(|message| self.entries_in_flight.remove(&message)) else { return };
@@ -180,6 +188,7 @@ impl Indexer {
         }
     }
 
+    /// Drops the entries from index `first` on from a node's reconstructed log, and records them as lost.
     fn on_truncated(&mut self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
         let dropped = self.node(node).log.truncate(first);
         if dropped.is_empty() {
@@ -190,7 +199,8 @@ impl Indexer {
         tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));
     }
 
-    /// Losing entries in a crash is normal, so they are recorded only if an acknowledged write is among them.
+    /// Records the log entries `taken` from a node by a crash or disk wipe. Such losses are normal, so they are
+    /// recorded only if an acknowledged write is among them.
     pub(super) fn record_crash_loss(
         &mut self,
         node: NodeId,
@@ -223,6 +233,7 @@ impl Indexer {
         }
     }
 
+    /// Records the entries up to `index` that are committed for the first time in the run, and adds a key event.
     fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
         if index <= self.committed {
             return;
@@ -249,6 +260,7 @@ impl Indexer {
         tables.push_event(when, KeyEventKind::Committed { node, first, last: index, request: last_request, tally });
     }
 
+    /// Records that a node switched to the membership in log entry `index`. The latest leader's becomes the cluster's.
     fn on_configured(
         &mut self,
         node: NodeId,

@@ -55,7 +55,7 @@ pub(super) struct ReplicaTracker {
     suspected: SharedMap<NodeId, NodeSet>,
 }
 
-/// A write under last-writer-wins.
+/// A client's write under last-writer-wins, with the version that it overwrote.
 #[derive(Clone, Debug)]
 struct LwwWrite {
     op: OpId,
@@ -74,6 +74,7 @@ impl ReplicaTracker {
         Self { nodes, config: Some(Arc::new(config.clone())), registers, ..Self::default() }
     }
 
+    /// Adds a node whose process started to the set of known replicas.
     pub(super) fn on_started(&mut self, node: NodeId) {
         self.nodes.insert(node);
     }
@@ -83,6 +84,7 @@ impl ReplicaTracker {
         self.config.as_ref().is_some_and(|config| config.breaks(rule))
     }
 
+    /// Passes an operation's invocation to the checker that detects stale reads. `session` is the client's number.
     pub(super) fn on_invoked(&mut self, op: OpId, operation: &Operation, session: u64) {
         if let Some(registers) = self.registers.as_mut() {
             let number = registers.invoke(session, Some(operation.key.name().clone()), request_of(&operation.update));
@@ -90,7 +92,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// The extra key event that an outcome implies, if any: the write was already discarded, or the read is stale.
+    /// Passes an operation's outcome to the stale-read checker, and returns the event that it implies, if any: the
+    /// write was already discarded, or the read is stale.
     pub(super) fn on_operation_ended(&mut self, op_span: &OperationSpan, outcome: &Outcome) -> Option<ReplicaEvent> {
         let update = &op_span.operation.update;
         self.registers.as_mut()?.complete(op_span.op.0 as usize - 1, completion_of(update, Some(outcome)));
@@ -114,7 +117,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// The write that produced a message's only version. `None` for a sum, which includes more than the last addition.
+    /// The client's write behind the only version that a message carries. `None` if it carries several, or a counter's
+    /// sum, which includes more than the last addition.
     pub(super) fn carried_write(&self, carried: &[(Key, data::LwwTimestamp)], tables: &Tables) -> Option<OpId> {
         let [version] = carried else { return None };
         let op = self.lww_writes.get(version)?.op;
@@ -128,27 +132,31 @@ impl ReplicaTracker {
         }
     }
 
+    /// Records that the network's duplicate `copy` carries the same versions as the message `original`.
     pub(super) fn on_duplicated(&mut self, original: RecordId, copy: RecordId) {
         if let Some(carried) = self.versions_in_flight.get(&original).cloned() {
             self.versions_in_flight.insert(copy, carried);
         }
     }
 
+    /// Records that `node` may now hold the versions that the delivered message carried.
     pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, when: TracePoint) {
         for (key, stamp) in self.versions_in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
             self.versions.on_received(node, key, *stamp, when.at);
         }
     }
 
+    /// Forgets the versions that a dropped message carried.
     pub(super) fn on_dropped(&mut self, message: RecordId) {
         self.versions_in_flight.remove(&message);
     }
 
+    /// Counts a disk write that a replica starts, to work out later which versions survive a crash.
     pub(super) fn on_persist_started(&mut self, node: NodeId, when: TracePoint) {
         self.versions.on_persist_started(node, when.at);
     }
 
-    /// A disk is erased.
+    /// Handles the erasure of a replica's disk: reports its lost hints, and acknowledged writes that only it held.
     pub(super) fn on_wiped(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         self.drop_hints(node, true, when, tables);
         for (key, stamp) in self.versions.on_wiped(node) {
@@ -171,7 +179,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// Reports an acknowledged write as lost if this was its last copy.
+    /// Reports the acknowledged write with this key and timestamp as lost, unless a replica or a message in flight may
+    /// still hold it or a later version.
     fn report_if_last_copy(&mut self, key: Key, stamp: data::LwwTimestamp, when: TracePoint, tables: &mut Tables) {
         let is_elsewhere = self.versions.may_exist(&key, stamp)
             || self
@@ -185,7 +194,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// Forgets all hints that a node stored, and reports their loss.
+    /// Forgets all hints (for hinted handoff) that a node stored, and reports their loss. `by_wipe` says that its disk
+    /// was erased.
     fn drop_hints(&mut self, node: NodeId, by_wipe: bool, when: TracePoint, tables: &mut Tables) {
         let own: Vec<_> = self.hints.keys().filter(|(keeper, ..)| *keeper == node).cloned().collect();
         for hint in &own {
@@ -196,7 +206,7 @@ impl ReplicaTracker {
         }
     }
 
-    /// A replica reports a decision.
+    /// Turns a decision that a leaderless replica reported in the trace into key events, and updates the tracked state.
     pub(super) fn on_note(&mut self, node: NodeId, note: &LeaderlessNote, when: TracePoint, tables: &mut Tables) {
         match note {
             LeaderlessNote::TooFewAlive { request, need, alive, .. } => {
@@ -274,8 +284,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// Reports only the first node to suspect another, and the last to trust it again, since the rest would be
-    /// repetitive.
+    /// Records that `node` suspects `whom` of being down. Only the first node to do so gets a key event, since the rest
+    /// would be repetitive.
     fn on_suspected(&mut self, node: NodeId, whom: NodeId, when: TracePoint, tables: &mut Tables) {
         let by = self.suspected.get(&whom).copied().unwrap_or_default();
         if by.is_empty() {
@@ -284,6 +294,7 @@ impl ReplicaTracker {
         self.suspected.insert(whom, by.with(node));
     }
 
+    /// Records that `node` considers `whom` alive again. Only the last node to do so gets a key event.
     fn on_trusted(&mut self, node: NodeId, whom: NodeId, when: TracePoint, tables: &mut Tables) {
         let by = self.suspected.get(&whom).copied().unwrap_or_default();
         if by == NodeSet::EMPTY.with(node) {
@@ -292,6 +303,7 @@ impl ReplicaTracker {
         self.suspected.insert(whom, by.without(node));
     }
 
+    /// Tracks and reports that `node` stored, delivered or dropped a hinted write of `key` for the replica `home`.
     fn on_hint(
         &mut self,
         (node, home, key): (NodeId, NodeId, &Key),
@@ -308,6 +320,8 @@ impl ReplicaTracker {
         push_event(tables, when, ReplicaEvent::Hint { node, home, key: key.clone(), kind });
     }
 
+    /// Records that the coordinator `node` accepted a write. `stamps` are its last-writer-wins timestamp and the one it
+    /// overwrites; `has_copy` says whether the coordinator is a replica of the key.
     #[expect(clippy::too_many_arguments, reason = "the parts of one note")]
     fn on_write_accepted(
         &mut self,
@@ -339,6 +353,7 @@ impl ReplicaTracker {
         }
     }
 
+    /// Records and reports that a write reached its quorum: `acked` acknowledged it, and `home` are the key's replicas.
     fn on_write_quorum(
         &mut self,
         node: NodeId,
@@ -384,6 +399,7 @@ struct MergeContext {
     when: TracePoint,
 }
 
+/// Adds an event at a leaderless replica to the trace index's key events.
 fn push_event(tables: &mut Tables, when: TracePoint, kind: ReplicaEvent) {
     tables.push_event(when, KeyEventKind::Replica(kind));
 }

@@ -129,7 +129,7 @@ pub struct QuorumWrite {
     pub acked: NodeSet,
 }
 
-/// One attempt at an operation.
+/// One attempt by a client at an operation: the node that it contacted, when, and how it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt {
     /// The contacted node.
@@ -243,7 +243,7 @@ pub struct LogLoss {
     pub entries: Vec<LostEntry>,
 }
 
-/// One dropped entry.
+/// A log entry that a node dropped, with whether it was acknowledged and whether it survives elsewhere.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostEntry {
     pub entry: Arc<TracedEntry>,

@@ -19,7 +19,7 @@ pub(crate) trait Indexable: Protocol {
     /// Summarizes a message in protocol-independent terms.
     fn summarize_message(message: &Self::Message) -> MessageSummary;
 
-    /// Summarizes a node's note in protocol-independent terms.
+    /// Summarizes a note (a decision that a node reports in the trace) in protocol-independent terms.
     fn summarize_note(note: &Self::Note) -> NoteSummary;
 
     /// Whether this is the election timer, which expires when no leader was heard.
@@ -30,7 +30,7 @@ pub(crate) trait Indexable: Protocol {
     /// Whether decisions need a majority of the nodes, so that losing one is worth reporting.
     fn needs_majority(config: &Self::Config) -> bool;
 
-    /// Whether the waiting node counts toward its own quorum even when it is not a voter.
+    /// Whether a node that waits for this quorum counts toward it even when it is not a voter.
     fn counts_itself(_: WaitId) -> bool {
         false
     }
@@ -40,7 +40,8 @@ pub(crate) trait Indexable: Protocol {
         None
     }
 
-    /// The note, if it is one of a leaderless replica.
+    /// Downcasts a note (a decision that a node reports in the trace) to a leaderless replica's; `None` in other
+    /// protocols.
     fn as_leaderless_note(_: &Self::Note) -> Option<&LeaderlessNote> {
         None
     }
@@ -88,7 +89,7 @@ pub(crate) enum MessageContent {
     Vote(WaitFor, bool),
 }
 
-/// What a node waits for.
+/// The quorum that a node is waiting for: acknowledgements of an entry, votes, pre-votes or replicas' replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum WaitFor {
     /// Acknowledgements of the log entry at this index.
@@ -201,7 +202,7 @@ pub(crate) enum StepDownSummary {
 }
 
 impl StepDownSummary {
-    /// Adds the sender of the message that is being handled.
+    /// Completes the reason for stepping down with the `sender` of the message that revealed a newer term.
     pub(crate) fn with_sender(self, sender: Option<NodeId>) -> StepDownCause {
         match self {
             Self::NewerTerm => StepDownCause::NewerTerm(sender),

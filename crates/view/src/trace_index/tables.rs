@@ -28,6 +28,7 @@ pub(super) struct Tables {
 }
 
 impl Tables {
+    /// Appends a key event (a notable event such as an election or a fault) at the trace point `when`.
     pub(super) fn push_event(&mut self, when: TracePoint, kind: KeyEventKind) {
         self.key_events.push(KeyEvent { when, kind });
     }

@@ -39,6 +39,8 @@ pub(super) struct MissedQuorum {
 }
 
 impl QuorumWaits {
+    /// Starts tracking that `node` waits for `need` of `members` to agree. With `counts_self`, its own vote or disk
+    /// counts too.
     pub(super) fn begin(
         &mut self,
         node: NodeId,
@@ -51,11 +53,12 @@ impl QuorumWaits {
         self.pending.insert((node, wait), QuorumWait { request, members, need, counts_self, agreed: have, failed });
     }
 
+    /// Stops tracking a node's wait for a quorum, because the wait is over.
     pub(super) fn end(&mut self, node: NodeId, wait: WaitFor) {
         self.pending.remove(&(node, wait));
     }
 
-    /// Drops the waits of a process that has stopped.
+    /// Drops all quorum waits of a node whose process has stopped.
     pub(super) fn forget(&mut self, node: NodeId) {
         let of_node: Vec<_> = self.pending.keys().filter(|(waits, _)| *waits == node).copied().collect();
         for key in of_node {
@@ -63,12 +66,12 @@ impl QuorumWaits {
         }
     }
 
-    /// The current count of votes or acknowledgements for a wait.
+    /// The current count of votes or acknowledgements for a wait. `holds_itself` says whether the node's own is in yet.
     pub(super) fn tally(&self, node: NodeId, wait: WaitFor, holds_itself: bool) -> Option<QuorumTally> {
         self.pending.get(&(node, wait)).map(|wait| wait.tally(holds_itself))
     }
 
-    /// A request was sent to `member` again, so its reply may still arrive.
+    /// Records that `node` sent `member` a request (again), so that its reply may still count toward these `waits`.
     pub(super) fn on_request_sent(&mut self, node: NodeId, waits: impl IntoIterator<Item = WaitFor>, member: NodeId) {
         for wait in waits {
             if let Some(open) = self.pending.get_mut(&(node, wait)) {
@@ -77,7 +80,8 @@ impl QuorumWaits {
         }
     }
 
-    /// A reply arrived, or no longer can. Removes and returns the waits that miss their quorum as a result.
+    /// Counts `member` as agreeing or, if it refused or a message was lost, as failed in each of `node`'s `waits`.
+    /// Removes and returns the waits that miss their quorum as a result.
     pub(super) fn on_reply(
         &mut self,
         node: NodeId,
@@ -115,6 +119,7 @@ impl QuorumWaits {
         self.waits_in_range(node, WaitFor::Votes(0), WaitFor::PreVotes(u64::MAX))
     }
 
+    /// The node's pending quorum waits from `first` to `last` inclusive, in the sort order of `WaitFor`.
     fn waits_in_range(&self, node: NodeId, first: WaitFor, last: WaitFor) -> Vec<WaitFor> {
         let is_wanted = |(waits, wait): &&(NodeId, WaitFor)| *waits == node && (first..=last).contains(wait);
         self.pending.keys().filter(is_wanted).map(|(_, wait)| *wait).collect()
@@ -122,11 +127,14 @@ impl QuorumWaits {
 }
 
 impl QuorumWait {
+    /// Whether every member has replied or no longer can, and too few agreed.
     fn has_missed_quorum(&self) -> bool {
         let answered = self.agreed.union(self.failed);
         self.members.difference(answered).is_empty() && self.agreed.len() < usize::from(self.need)
     }
 
+    /// The votes or acknowledgements received, possible and needed. `holds_itself` says whether the node's own is in
+    /// yet.
     fn tally(&self, holds_itself: bool) -> QuorumTally {
         let own = u8::from(self.counts_self);
         QuorumTally {

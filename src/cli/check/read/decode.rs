@@ -3,6 +3,7 @@
 use super::LineError;
 use crate::encoding::{EncodingError, to_utf8};
 
+/// Decodes a history file from UTF-8 or UTF-16, or explains why it is not text.
 pub(super) fn decode_text(bytes: Vec<u8>) -> Result<String, LineError> {
     let bytes = to_utf8(bytes).map_err(|EncodingError { line, what }| LineError::at(line, what))?;
     String::from_utf8(bytes).map_err(|error| non_utf8_error(error.as_bytes(), error.utf8_error().valid_up_to()))
@@ -17,6 +18,7 @@ const COMPRESSION_MAGIC: [(&[u8], &str); 5] = [
     (&[0x28, 0xb5, 0x2f, 0xfd], "unzstd -c"),
 ];
 
+/// Explains why a file is not UTF-8 after its first `valid` bytes: it is compressed, binary or in another encoding.
 fn non_utf8_error(bytes: &[u8], valid: usize) -> LineError {
     let before = String::from_utf8_lossy(&bytes[..valid]);
     if bytes.starts_with(b"JEPSEN") {

@@ -12,10 +12,10 @@ use super::format::is_blank;
 use super::non_event::{NonEvent, WHOLE_OPERATION_ERROR};
 use super::records::{EventParseError, ParseErrorKind};
 
-/// More deeply nested values are rejected, as in JSON.
+/// The maximum nesting depth of EDN values. Deeper ones are rejected, as in JSON.
 const DEPTH_MAX: u8 = 32;
 
-/// Parses the map at the start of a text. Also returns its length in bytes.
+/// Parses the EDN map at the start of a text as a history event. Also returns its length in bytes.
 pub(super) fn parse_object(text: &str) -> Result<(ParsedRecord, usize), EventParseError> {
     let mut reader = EdnParser::new(text);
     reader.skip_tags()?;
@@ -68,6 +68,7 @@ pub(super) fn parse_value(text: &str) -> Result<(Datum, &str), String> {
     Ok((value, &text[reader.offset..]))
 }
 
+/// A recursive-descent parser for the subset of Clojure's EDN that Jepsen histories use.
 struct EdnParser<'t> {
     text: &'t str,
     offset: usize,
@@ -88,6 +89,7 @@ impl<'t> EdnParser<'t> {
         &self.text[self.offset..]
     }
 
+    /// A parse error at the current offset: truncation at the end of the text, otherwise a syntax error.
     fn error(&self, what: impl Into<String>) -> EventParseError {
         let kind = if self.offset >= self.text.len() { ParseErrorKind::Truncated } else { ParseErrorKind::Syntax };
         EventParseError { at: self.offset, kind, what: what.into() }
@@ -158,6 +160,7 @@ impl<'t> EdnParser<'t> {
         }
     }
 
+    /// Parses one EDN value of any type, enforcing the nesting limit.
     fn parse_form(&mut self) -> Result<Datum, EventParseError> {
         if self.depth > DEPTH_MAX {
             return Err(self.error(format!("a value is nested more than {DEPTH_MAX} deep")));
@@ -168,6 +171,7 @@ impl<'t> EdnParser<'t> {
         Ok(form)
     }
 
+    /// Parses one EDN value by dispatching on its first character, without checking the nesting limit.
     fn parse_form_inner(&mut self) -> Result<Datum, EventParseError> {
         match self.peek() {
             None => Err(self.error("a value is missing")),
@@ -189,6 +193,7 @@ impl<'t> EdnParser<'t> {
         }
     }
 
+    /// Parses the values between the opening bracket at the current offset and the `closing` one.
     fn parse_elements(&mut self, closing: u8) -> Result<Vec<Datum>, EventParseError> {
         self.offset += 1;
         let mut members = Vec::new();

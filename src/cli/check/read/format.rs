@@ -38,6 +38,7 @@ impl HistoryFormat {
         other.unwrap_or(Self::Text)
     }
 
+    /// The offset of the first JSON object or, failing that, EDN map in a line.
     fn find_object_start(line: &str) -> Option<usize> {
         [Self::Json, Self::Edn].iter().find_map(|format| format.object_start(line))
     }

@@ -12,7 +12,7 @@ use super::ParsedRecord;
 use super::non_event::{NonEvent, WHOLE_OPERATION_ERROR};
 use super::records::{EventParseError, ParseErrorKind};
 
-/// Parses the object at the start of a text. Also returns its length in bytes.
+/// Parses the JSON object at the start of a text as a history event. Also returns its length in bytes.
 pub(super) fn parse_object(text: &str) -> Result<(ParsedRecord, usize), EventParseError> {
     let mut values = Deserializer::from_str(text).into_iter::<EventLine>();
     match values.next() {
@@ -34,7 +34,8 @@ struct LogRecord {
     log: Option<String>,
 }
 
-/// Handles an object that is not an event. Returns `None` if it looks like a malformed event.
+/// Handles a JSON object that is not a history event: skips it, or extracts an event that a logger wrapped in it.
+/// Returns `None` if it looks like a malformed event.
 fn parse_non_event(text: &str) -> Option<Result<(ParsedRecord, usize), EventParseError>> {
     let mut values = Deserializer::from_str(text).into_iter::<BTreeMap<String, IgnoredAny>>();
     let fields = values.next()?.ok()?;
@@ -54,6 +55,7 @@ fn parse_non_event(text: &str) -> Option<Result<(ParsedRecord, usize), EventPars
     }
 }
 
+/// Converts a `serde_json` error to a parse error with a byte offset in `text`, detecting truncated lines.
 fn to_parse_error(error: &serde_json::Error, text: &str) -> EventParseError {
     let said = error.to_string();
     let what = said.rsplit_once(" at line ").map_or(&*said, |(what, _)| what).to_owned();
@@ -70,7 +72,7 @@ fn to_parse_error(error: &serde_json::Error, text: &str) -> EventParseError {
     EventParseError { at, kind, what }
 }
 
-/// Whether the line ends here, or a new line begins another object.
+/// Whether a line ends at byte offset `at`, or a new line begins another JSON object there.
 fn is_at_record_boundary(text: &str, at: usize) -> bool {
     let (before, rest) = text.as_bytes().split_at(at.min(text.len()));
     rest.starts_with(b"\n")

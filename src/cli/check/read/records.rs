@@ -5,7 +5,7 @@ use super::format::{is_blank, is_tagged, looks_like_event};
 use super::{LineError, ParsedRecord, edn, json};
 use crate::args::HistoryFormat;
 
-/// An error in an event.
+/// An error from parsing one JSON or EDN event of a history file.
 pub(super) struct EventParseError {
     /// Its position in bytes, from the start of the event.
     pub(super) at: usize,
@@ -13,7 +13,7 @@ pub(super) struct EventParseError {
     pub(super) what: String,
 }
 
-/// The kind of an error.
+/// Why an event in a history file could not be parsed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ParseErrorKind {
     /// The event is cut off.
@@ -26,7 +26,7 @@ pub(super) enum ParseErrorKind {
     UnsupportedLayout,
 }
 
-/// Parses the object at the start of a text. Also returns its length in bytes.
+/// A function that parses the JSON object or EDN map at the start of a text, and also returns its length in bytes.
 type ReadObject = fn(&str) -> Result<(ParsedRecord, usize), EventParseError>;
 
 /// An iterator over the JSON or EDN events in a text.
@@ -131,6 +131,8 @@ impl<'t> RecordParser<'t> {
         }
     }
 
+    /// Parses the object at the current offset, with its line number. If it wraps the list of events, descends into
+    /// that.
     fn parse_object(&mut self) -> Result<Option<(usize, ParsedRecord)>, LineError> {
         let (found, length) = (self.read)(&self.text[self.offset..]).map_err(|wrong| self.locate_error(&wrong))?;
         if found.is_none()
@@ -204,7 +206,7 @@ impl<'t> RecordParser<'t> {
     }
 }
 
-/// How many lists in the first object are searched for events.
+/// How many lists in a history file's first object are searched for events, in case it wraps the whole history.
 const LISTS_MAX: usize = 64;
 
 /// Whether what begins with a bracket is a list of objects, and not a word in brackets.

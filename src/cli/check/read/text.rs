@@ -5,6 +5,7 @@ use netsplit::check::{Datum, EventLine};
 
 use super::{LineError, ParsedRecord, edn};
 
+/// The event types of a Jepsen history: an operation's invocation and its three kinds of completion.
 const EVENT_TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 
 /// The events of a text, line by line.
@@ -84,6 +85,7 @@ fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|ch| ch.is_ascii_digit())
 }
 
+/// Whether a word could name a process: only letters, digits, `-`, `_` and `.`, after any leading colons.
 fn is_name(word: &str) -> bool {
     word.trim_start_matches(':').chars().all(|ch| ch.is_alphanumeric() || matches!(ch, '-' | '_' | '.'))
 }
@@ -98,6 +100,7 @@ fn process_start(word: &str) -> Option<usize> {
     is_number(&word[begin..]).then_some(begin)
 }
 
+/// Parses an event in Jepsen's text format, such as `0 :invoke :write 1`.
 fn parse(event: &str) -> Result<EventLine, String> {
     let (process, rest) = split_first_word(event);
     let (kind, rest) = split_first_word(rest);
@@ -123,7 +126,7 @@ fn split_first_word(text: &str) -> (&str, &str) {
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
 
-/// The reason for a failure, as the history has it.
+/// Parses the error column that follows an event's value, without a leading colon; `Nil` if it is empty.
 fn reason(text: &str) -> Datum {
     match text.trim() {
         "" => Datum::Nil,

@@ -6,14 +6,14 @@ use netsplit_view::readings::{CostMetric, CostReport, DurationStats, RequestCost
 
 use crate::ui::time_labels::format_duration;
 
-/// A row of the cost table, with a cell for each run.
+/// A row of the table of request latency, staleness and failures, with a cell for each run.
 pub(super) struct CostRow {
     pub(super) heading: String,
     pub(super) level: RowLevel,
     pub(super) cells: Vec<CostCell>,
 }
 
-/// A row's place in the table's hierarchy.
+/// Whether a row of the request cost table stands alone, heads a breakdown, or is part of one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowLevel {
     Standalone,
@@ -23,6 +23,7 @@ pub(super) enum RowLevel {
     GroupMember,
 }
 
+/// One run's cell in the request cost table: a main figure, such as median latency, and a detail in small print.
 #[derive(Default)]
 pub(super) struct CostCell {
     pub(super) figure: String,
@@ -33,6 +34,7 @@ pub(super) struct CostCell {
     pub(super) is_better: bool,
 }
 
+/// The measures in the request cost table, each with its row heading, in display order.
 const MEASURES: [(&str, CostMetric); 6] = [
     ("Write", CostMetric::WriteLatency),
     ("Read", CostMetric::ReadLatency),
@@ -42,8 +44,8 @@ const MEASURES: [(&str, CostMetric); 6] = [
     ("No answer", CostMetric::TimeoutRate),
 ];
 
-/// The rows for one or two runs. Measures without data are left out, and so is everything but staleness unless
-/// `is_whole` is set.
+/// The rows of the request cost table for one or two runs. Measures without data are left out, and so is everything but
+/// staleness unless `is_whole` is set.
 pub(super) fn cost_rows(runs: &[&CostReport], is_whole: bool) -> Vec<CostRow> {
     let mut lines = Vec::new();
     for (name, measure) in MEASURES {
@@ -68,6 +70,8 @@ pub(super) fn cost_rows(runs: &[&CostReport], is_whole: bool) -> Vec<CostRow> {
     lines
 }
 
+/// The cells of one table row, one per run, with the better of two runs marked. `place` is the row's level in a
+/// breakdown.
 fn cells(measure: CostMetric, place: RowLevel, costs: &[&RequestCosts]) -> Vec<CostCell> {
     let weight = |at: usize| costs.get(at).and_then(|cost| cost.metric_value(measure));
     let better = weight(0).zip(weight(1)).and_then(|(first, second)| match compare_with_tolerance(first, second) {
@@ -89,6 +93,7 @@ fn cells(measure: CostMetric, place: RowLevel, costs: &[&RequestCosts]) -> Vec<C
     costs.iter().enumerate().map(cell).collect()
 }
 
+/// The table cell for one measure of a set of requests, such as their write latency or rejection rate.
 fn cell(measure: CostMetric, cost: &RequestCosts) -> CostCell {
     match measure {
         CostMetric::WriteLatency => latency_cell(&cost.write_latency),
@@ -114,6 +119,7 @@ fn cell(measure: CostMetric, cost: &RequestCosts) -> CostCell {
     }
 }
 
+/// A table cell with the median latency, the 99th percentile or maximum, and the distribution for a histogram.
 fn latency_cell(spread: &DurationStats) -> CostCell {
     let Some(median) = spread.median else { return percentage_cell(0, 0) };
     let detail = match (spread.p99, spread.max) {
@@ -124,7 +130,7 @@ fn latency_cell(spread: &DurationStats) -> CostCell {
     CostCell { figure: format_duration(median), detail, spread: Some(*spread), ..CostCell::default() }
 }
 
-/// A part of some requests in per cent, with the count.
+/// A table cell that shows `part` out of `all` requests as a percentage, with the counts.
 fn percentage_cell(part: usize, all: usize) -> CostCell {
     let (figure, detail) = match (part, (part * 100 + all / 2).checked_div(all)) {
         (_, None) => ("–".to_owned(), String::new()),

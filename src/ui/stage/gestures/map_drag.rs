@@ -12,12 +12,12 @@ use crate::ui::interventions;
 use crate::ui::stage::layout_state::MapDrag;
 
 impl Gestures {
-    /// Whether the stage is a map on which the user may move nodes and clients.
+    /// Whether the cluster is drawn on a world map on which the user may move nodes and clients.
     pub(crate) fn can_move_on_map(self) -> bool {
         self.layout_state.current().map.is_some() && untrack(|| self.run_state.allows(Tool::LinkSettings))
     }
 
-    /// The node or client that a drag from here would move on the map.
+    /// The node or client that a drag starting on the element `on` would move on the world map, if that is allowed.
     pub(super) fn draggable_on_map(self, on: Option<StageHit>) -> Option<Endpoint> {
         let who = match on? {
             StageHit::Node(node) => node.into(),
@@ -35,6 +35,7 @@ impl Gestures {
         }
     }
 
+    /// Shows a node or client at its dragged position on the world map, without animating the move.
     fn show_map_drag(self, held: MapDrag) {
         self.layout_state.is_dragging.set_value(true);
         self.resume_animation_soon();
@@ -60,8 +61,8 @@ impl Gestures {
         }
     }
 
-    /// Drags an endpoint with an arrow key, to the next region in that direction or by `by` pixels. Returns the site
-    /// where it would land.
+    /// Drags an endpoint on the world map with an arrow key: by `by` pixels if given, else to the next region in the
+    /// direction `way`. Returns the site where it would land.
     pub(crate) fn drag_by_key(self, who: Endpoint, way: Direction, by: Option<Point>) -> Option<DropTarget> {
         let layout = self.layout_state.current();
         let map = layout.map.as_ref()?;

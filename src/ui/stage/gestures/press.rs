@@ -70,6 +70,7 @@ impl Gestures {
         }
     }
 
+    /// Opens the context menu of the pressed element `on`, if the press lasts `LONG_PRESS_MS` without becoming a drag.
     pub(super) fn start_long_press_timer(self, on: Option<StageHit>) {
         let Some(hit) = on else { return };
         let press = self.press_generation.get_value();
@@ -86,6 +87,7 @@ impl Gestures {
         );
     }
 
+    /// Selects a node, link or client and opens its context menu, except in the home page's simplified intro.
     pub(crate) fn open_menu(self, on: Selected) {
         // On the first screen there is one thing to do.
         if self.run_state.is_simplified.get_untracked() {
@@ -96,11 +98,12 @@ impl Gestures {
         self.menu.set(Some(OpenMenu { target: on, has_regions: false }));
     }
 
+    /// Whether the context menu is open for this element. Tracked.
     pub(crate) fn has_menu(self, on: Selected) -> bool {
         self.menu.get().is_some_and(|menu| menu.target == on)
     }
 
-    /// An element has received the focus.
+    /// Records that a node, link or client received the keyboard focus, and pans it into view.
     pub(crate) fn focus(self, on: Selected) {
         self.focus.set(Some(on));
         self.pan_to(on);

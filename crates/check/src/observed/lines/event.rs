@@ -7,7 +7,7 @@ use thiserror::Error;
 
 use crate::Datum;
 
-/// One line of a file. Unknown fields are ignored.
+/// One event of a Jepsen-style history file: an operation's invocation or completion. Unknown fields are ignored.
 #[derive(Clone, Debug)]
 pub struct EventLine {
     /// A number or a name. The events of the process `nemesis` are not operations.
@@ -33,6 +33,7 @@ pub struct EventLine {
     pub index: Datum,
 }
 
+/// The `type` of an event in a Jepsen-style history file: an invocation, or one of three ways to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventType {
@@ -40,13 +41,13 @@ pub enum EventType {
     Invoke,
     /// It succeeded.
     Ok,
-    /// It failed. What that means depends on the dialect: see [`super::Reading`].
+    /// It failed. What that means depends on the `HistoryDialect`.
     Fail,
     /// Its outcome is unknown.
     Info,
 }
 
-/// Why fields do not form an event.
+/// Why the fields on a line of a history file do not form a valid event.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadEvent {
     /// A required field is missing.
@@ -65,7 +66,8 @@ pub enum BadEvent {
     },
 }
 
-/// The fields that events have, and at the end the other names of `time`: an event may have several of these.
+/// The field names of an event in a history file, and at the end the aliases of `time`: an event may have several of
+/// those.
 const NAMES: [&str; 15] = [
     "process",
     "type",
@@ -84,7 +86,7 @@ const NAMES: [&str; 15] = [
     "ts",
 ];
 
-/// A field as its index in [`NAMES`]; `None` for an unknown one.
+/// A field of a history event, as its index in the list of known names, `NAMES`; `None` for an unknown one.
 struct FieldIndex(Option<usize>);
 
 /// Strips what Clojure puts before a name: the colon of a keyword, and its namespace.
@@ -94,17 +96,19 @@ fn strip_keyword(name: &str) -> &str {
 }
 
 impl FieldIndex {
+    /// Looks up a field by name, ignoring case and any Clojure keyword prefix.
     fn from_name(name: &str) -> Self {
         let name = strip_keyword(name);
         Self(NAMES.iter().position(|known| known.eq_ignore_ascii_case(name)))
     }
 }
 
-/// The fields read so far.
+/// The fields of a history event that have been read so far, indexed like `NAMES`.
 #[derive(Default)]
 struct EventBuilder([Option<Datum>; NAMES.len()]);
 
 impl EventBuilder {
+    /// Stores the value of the field with this index in `NAMES`. Fails if the field was already set.
     fn set(&mut self, field: usize, value: Datum) -> Result<(), BadEvent> {
         match self.0[field].replace(value) {
             None => Ok(()),
@@ -112,6 +116,7 @@ impl EventBuilder {
         }
     }
 
+    /// Builds the event. Fails if `process` or `type` is missing, or a field has an invalid value.
     fn finish(self) -> Result<EventLine, BadEvent> {
         let [process, kind, f, key, value, client, absent, swapped, error, index, times @ ..] = self.0;
         Ok(EventLine {
@@ -130,6 +135,7 @@ impl EventBuilder {
     }
 }
 
+/// Parses an event's `type` field: `invoke`, `ok`, `fail` or `info`, in any case.
 fn event_type(value: Datum) -> Result<EventType, BadEvent> {
     let word = if let Datum::Text(word) = &value { strip_keyword(word) } else { "" };
     let types =
@@ -139,7 +145,8 @@ fn event_type(value: Datum) -> Result<EventType, BadEvent> {
     found.map(|(_, kind)| *kind).ok_or_else(bad)
 }
 
-/// The operation's name. Anything but a text is no error here: the nemesis needs no operation, and the reader checks the others.
+/// The operation's name from the `f` field, in lower case. A non-text gives `None`, not an error: Jepsen's fault
+/// injector (the nemesis) needs no operation, and the reader checks the other processes.
 fn operation(value: Option<Datum>) -> Option<String> {
     match value {
         Some(Datum::Text(word)) => Some(strip_keyword(&word).to_ascii_lowercase()),
@@ -147,6 +154,7 @@ fn operation(value: Option<Datum>) -> Option<String> {
     }
 }
 
+/// Parses an optional boolean field; `None` if it is absent or `null`. `field` is its name, for the error.
 fn parse_flag(field: &'static str, value: Option<Datum>) -> Result<Option<bool>, BadEvent> {
     match value {
         None | Some(Datum::Nil) => Ok(None),
@@ -177,6 +185,7 @@ impl<'de> Deserialize<'de> for EventLine {
     }
 }
 
+/// The serde visitor that deserializes an `EventLine` from a map.
 struct EventVisitor;
 
 impl<'de> Visitor<'de> for EventVisitor {
@@ -204,6 +213,7 @@ impl<'de> Deserialize<'de> for FieldIndex {
     }
 }
 
+/// The serde visitor that turns the name of an event's field into a `FieldIndex`.
 struct FieldNameVisitor;
 
 impl Visitor<'_> for FieldNameVisitor {

@@ -35,6 +35,7 @@ pub(super) fn model_hint(f: &str) -> &'static str {
     }
 }
 
+/// Parses an invocation's operation name `f` and its value into a request, if the model supports that operation.
 pub(super) fn parse_request(model: Model, f: &str, value: &Datum) -> Result<OpRequest, BadLine> {
     if f == "txn" && appends_to_lists(value) {
         return Err(BadLine::ListAppend);
@@ -121,10 +122,12 @@ fn appends_to_lists(value: &Datum) -> bool {
     steps.iter().any(is_append)
 }
 
+/// The error for a value of operation `f` that doesn't have the shape described by `needed`.
 fn bad_value(f: &str, value: &Datum, needed: &'static str) -> BadLine {
     BadLine::Value { f: f.to_owned(), value: value.clone(), needed }
 }
 
+/// Parses the value of a compare-and-set, `[expected, new]`. `f` is the operation's name, for the error.
 fn parse_cas(f: &str, value: &Datum) -> Result<OpRequest, BadLine> {
     match value {
         Datum::List(pair) if pair.len() == 2 => {
@@ -134,6 +137,8 @@ fn parse_cas(f: &str, value: &Datum) -> Result<OpRequest, BadLine> {
     }
 }
 
+/// Parses a transaction's reads and writes, such as `[["r", "x", null], ["w", "y", 1]]`. `f` is the operation's name,
+/// for the error.
 fn parse_accesses(f: &str, value: &Datum) -> Result<Arc<[Access]>, BadLine> {
     let shape = || bad_value(f, value, "a list such as [[\"read\", \"x\", null], [\"write\", \"y\", 1]]");
     let Datum::List(list) = value else { return Err(shape()) };

@@ -10,6 +10,7 @@ use super::MonitorInput;
 use super::leases::LeaseMonitor;
 use crate::backup::node::{Backup, LogPosition};
 
+/// Checks that acknowledged writes are on enough disks, come from no fenced primary, and survive failover.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AckMonitor {
     /// The position of the latest acknowledged write. A log that contains it also contains all earlier ones.
@@ -19,6 +20,7 @@ pub(super) struct AckMonitor {
 }
 
 impl AckMonitor {
+    /// Checks any new primary, and every write that was acknowledged to a client since the last check.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, leases: &LeaseMonitor, report: &mut ViolationLog) {
         self.check_new_primary(input, leases.newest_epoch, report);
         for record in input.records {
@@ -72,7 +74,7 @@ impl AckMonitor {
         report.require(have >= need, Invariant::ConfirmedIsCopied, detail);
     }
 
-    /// Checks that a new primary's log contains the latest acknowledged write.
+    /// Checks that the primary of epoch `newest` has the latest acknowledged write, if the settings guarantee that.
     fn check_new_primary(&mut self, input: &MonitorInput<'_>, newest: u64, report: &mut ViolationLog) {
         if newest <= self.checked_epoch {
             return;
@@ -108,6 +110,7 @@ fn has_durable_entry(world: &World<Backup>, node: NodeId, position: LogPosition)
     log.and_then(|log| epoch_at(log, position.index)) == Some(position.epoch)
 }
 
+/// The epoch of the entry at a 1-based log index, if there is one.
 fn epoch_at(log: &netsplit_sim::base::SharedVec<crate::backup::node::Entry>, index: u64) -> Option<u64> {
     log.get(index.checked_sub(1)? as usize).map(|entry| entry.epoch)
 }

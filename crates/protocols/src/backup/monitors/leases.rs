@@ -8,6 +8,7 @@ use netsplit_sim::sim::{Command, Kind};
 use super::MonitorInput;
 use crate::backup::node::Lease;
 
+/// Checks that each epoch has at most one primary, and that at most one node holds a lease at a time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaseMonitor {
     /// The primary of each epoch that has begun.
@@ -19,6 +20,7 @@ pub(super) struct LeaseMonitor {
 }
 
 impl LeaseMonitor {
+    /// Reports two primaries in one epoch, or two nodes that hold a lease at once. Does nothing without failover.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         if !input.config.has_failover() {
             return;

@@ -6,6 +6,7 @@ use netsplit_sim::base::{NodeId, SharedMap, SharedVec};
 use super::MonitorInput;
 use crate::backup::node::{BackupRole, Entry, Following, LogPosition};
 
+/// Checks that each durable log is a prefix of a primary's log, and that no backup follows a stale epoch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMonitor {
     /// The logs as they were at the last check.
@@ -15,6 +16,7 @@ pub(super) struct LogMonitor {
 }
 
 impl LogMonitor {
+    /// Reports durable logs that diverge from the primary's, and backups that follow the primary of a stale epoch.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         self.last_checked.resize(input.world.nodes().count(), SharedVec::default());
         if input.config.has_failover() || !input.config.keeps_data {

@@ -15,6 +15,7 @@ impl Backup {
         self.config.data_nodes(self.members)
     }
 
+    /// Whether this node is an arbiter: a member that votes in failovers but holds no data.
     #[must_use]
     pub fn is_arbiter(&self) -> bool {
         self.members.contains(self.id) && !self.data_nodes().contains(self.id)
@@ -26,7 +27,7 @@ impl Backup {
         if self.is_arbiter() { self.reported_commit } else { self.last_position() }
     }
 
-    /// Sends the arbiters a heartbeat that carries the commit position.
+    /// Sends the arbiters (voters that hold no data) a heartbeat that carries the commit position.
     pub(super) fn heartbeat_arbiters(&self, out: &mut Effects<Self>) {
         let BackupRole::Primary(leadership) = &self.role else { return };
         let end = self.position_at(self.commit_index);

@@ -123,7 +123,7 @@ impl Backup {
     }
 }
 
-/// Identifies the wait for the entry at `index` to be replicated.
+/// The id under which the trace records the primary's wait for the entry at `index` to be replicated.
 pub(super) fn replication_wait(index: u64) -> WaitId {
     WaitId { kind: REPLICATION_WAIT, number: index }
 }

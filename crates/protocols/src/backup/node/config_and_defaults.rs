@@ -107,7 +107,7 @@ impl Default for BackupConfig {
 }
 
 impl BackupConfig {
-    /// Whether a rule is switched off.
+    /// Whether this safety rule is deliberately switched off, to show what goes wrong without it.
     #[must_use]
     pub fn breaks(&self, rule: Break) -> bool {
         self.break_it.contains(rule)

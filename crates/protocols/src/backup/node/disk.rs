@@ -8,7 +8,7 @@ use netsplit_sim::protocol::Effects;
 use super::note::BackupNote;
 use super::{Backup, Entry, InSyncSet, LogPosition};
 
-/// What survives a crash.
+/// The state on a primary/backup node's disk, which survives a crash.
 #[derive(Clone, Debug, Default)]
 pub struct BackupDurable {
     pub log: SharedVec<Entry>,
@@ -44,6 +44,7 @@ pub enum BackupChange {
 }
 
 impl BackupDurable {
+    /// Applies one completed disk write to the durable state.
     pub(super) fn write(&mut self, change: BackupChange) {
         match change {
             BackupChange::Append(entries) => entries.into_iter().for_each(|entry| self.log.push(entry)),
@@ -80,7 +81,7 @@ impl DiskWrites {
         self.durable
     }
 
-    /// The latest pending write.
+    /// The token of the latest disk write that is not durable yet, if any.
     pub(super) fn latest(&self) -> Option<PersistToken> {
         self.pending.back().map(|(token, _)| *token)
     }
@@ -90,13 +91,14 @@ impl DiskWrites {
         self.pending.iter().any(|(token, _)| *token == self.last_promise).then_some(self.last_promise)
     }
 
-    /// Registers a write after which the disk will hold this many entries.
+    /// Registers a pending disk write after which the disk will hold `entries` log entries, and returns its token.
     fn begin(&mut self, entries: u64) -> PersistToken {
         self.last_token.0 += 1;
         self.pending.push_back((self.last_token, entries));
         self.last_token
     }
 
+    /// Accounts for a log truncation: at most `keep` entries count as durable, now or after any pending write.
     fn truncate(&mut self, keep: u64) {
         self.durable = self.durable.min(keep);
         for (_, entries) in &mut self.pending {
@@ -104,6 +106,7 @@ impl DiskWrites {
         }
     }
 
+    /// Records that the disk write `token` and all earlier ones have completed.
     pub(super) fn mark_durable(&mut self, token: PersistToken) {
         while let Some((_, entries)) = self.pending.pop_front_if(|(written, _)| *written <= token) {
             self.durable = entries;
@@ -144,13 +147,14 @@ impl Backup {
         out.persist(token, BackupChange::Cut { keep: 0 });
     }
 
-    /// Writes the latest epoch and its holder to the disk.
+    /// Adopts `epoch` with `holder` as the node it is granted to, and writes both to disk. Returns the write's token.
     pub(super) fn enter_epoch(&mut self, epoch: u64, holder: NodeId, out: &mut Effects<Self>) -> PersistToken {
         (self.epoch, self.epoch_holder, self.is_initialized) = (epoch, Some(holder), true);
         self.persist_promise(BackupChange::Epoch { epoch, holder }, out)
     }
 
-    /// Persists voting state that later messages must wait for.
+    /// Writes voting state (an epoch, an in-sync set or an arbiter's commit position) to disk. Later messages must wait
+    /// for that write.
     pub(super) fn persist_promise(&mut self, change: BackupChange, out: &mut Effects<Self>) -> PersistToken {
         let token = self.disk_writes.begin(self.last_index());
         self.disk_writes.last_promise = token;

@@ -46,7 +46,7 @@ impl Entry {
         }
     }
 
-    /// Applies it to a store.
+    /// Applies this entry's changes to a key-value map.
     pub(super) fn apply(&self, values: &mut SharedMap<Key, Value>) {
         match &self.content {
             EntryContent::Opening => {}
@@ -62,7 +62,7 @@ impl Entry {
         }
     }
 
-    /// The entry of preloaded data.
+    /// The log entry that holds the key-value pairs a scenario puts on the disks before the run starts.
     pub(super) fn data(data: &[(Key, Value)]) -> Self {
         Self { epoch: 0, content: EntryContent::Data(data.to_vec()), request: None }
     }

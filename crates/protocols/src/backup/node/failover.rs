@@ -17,7 +17,7 @@ use super::{
 };
 use crate::raft::node::quorum::{Quorum, majority};
 
-/// The state of a backup.
+/// The state of a node in the backup role: which primary it follows, and how far their logs match.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Following {
     /// The primary it follows or is waiting to hear from.
@@ -126,7 +126,8 @@ impl Backup {
         }
     }
 
-    /// Stops leading or campaigning. Clients with uncommitted writes get an unknown outcome.
+    /// Stops leading or campaigning because of `epoch`, whose primary is `primary` if known. Clients with uncommitted
+    /// writes get an unknown outcome.
     pub(super) fn step_down(&mut self, epoch: u64, primary: Option<NodeId>, out: &mut Effects<Self>) {
         if matches!(self.role, BackupRole::Backup(_)) {
             return;
@@ -157,7 +158,8 @@ impl Backup {
 
 /// At a candidate.
 impl Backup {
-    /// Campaigns for the next epoch. The request is sent only once the log it describes is durable.
+    /// Campaigns for the next epoch. The request is sent only once the log it describes is durable. In a switchover,
+    /// `released` is the epoch whose primary has given up its lease for this node.
     pub(super) fn campaign(&mut self, released: Option<u64>, out: &mut Effects<Self>) {
         if let BackupRole::Candidate(before) = &self.role {
             out.end_wait(grant_wait(before.epoch));
@@ -190,6 +192,8 @@ impl Backup {
         self.count_grants(out);
     }
 
+    /// Counts a voter's response to this candidate's request for `epoch`. `end` echoes the log position in the request,
+    /// and `known` is the latest epoch that the voter knows.
     pub(super) fn on_grant(
         &mut self,
         from: NodeId,
@@ -233,6 +237,7 @@ impl Backup {
         }
     }
 
+    /// Writes the epoch that this candidate has won to disk. It becomes primary once that write completes.
     fn persist_won_epoch(&mut self, out: &mut Effects<Self>) {
         let BackupRole::Candidate(Candidacy { epoch, .. }) = self.role else { return };
         let token = self.enter_epoch(epoch, self.id, out);
@@ -241,7 +246,8 @@ impl Backup {
         }
     }
 
-    /// Becomes the primary once its epoch is on disk, and appends a no-op to open the epoch.
+    /// Becomes the primary if the completed disk write `done` covers the epoch it won, and appends a no-op to open the
+    /// epoch.
     pub(super) fn maybe_become_primary(&mut self, done: PersistToken, out: &mut Effects<Self>) {
         let BackupRole::Candidate(Candidacy { epoch, by, epoch_write: Some(token), .. }) = self.role else { return };
         if token > done {
@@ -264,6 +270,7 @@ impl Backup {
 
 /// At a voter.
 impl Backup {
+    /// Grants or refuses a candidate's request to become primary of an epoch, and responds once the vote is on disk.
     pub(super) fn on_epoch_request(&mut self, candidate: NodeId, epoch_request: EpochRequest, out: &mut Effects<Self>) {
         if !self.config.has_failover() || !self.members.contains(candidate) {
             return;
@@ -311,7 +318,7 @@ impl Backup {
     }
 }
 
-/// Identifies the wait for grants of an epoch.
+/// The id under which the trace records a candidate's wait for votes in `epoch`.
 fn grant_wait(epoch: u64) -> WaitId {
     WaitId { kind: GRANT_WAIT, number: epoch }
 }

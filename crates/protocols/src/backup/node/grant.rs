@@ -18,7 +18,7 @@ pub struct Granter {
     pub bound: Option<(NodeId, SimDuration)>,
 }
 
-/// Why an epoch is not granted.
+/// Why a voter refuses a candidate's request to become the primary of an epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum GrantRefusal {
     /// The requested epoch is stale or already granted.
@@ -33,8 +33,8 @@ pub enum GrantRefusal {
     NotInSync,
 }
 
-/// The first rule that rejects the request, if any. A lease does not block its own holder, since a node that campaigns
-/// has stopped leading its earlier epoch.
+/// Why the voter `granter` refuses `candidate` the epoch it asks for, if it does. A lease does not block its own
+/// holder, since a node that campaigns has stopped leading its earlier epoch.
 #[must_use]
 pub fn refusal(granter: &Granter, candidate: NodeId, ask: &EpochRequest) -> Option<GrantRefusal> {
     let is_released = ask.released.is_some_and(|epoch| granter.epoch <= epoch);

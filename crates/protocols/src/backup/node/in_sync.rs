@@ -40,7 +40,8 @@ impl Backup {
         }
     }
 
-    /// Handles the in-sync set attached to `message`.
+    /// Handles the in-sync replica set attached to `message`: adopts a newer one or, on the primary, records that the
+    /// sender has stored it.
     pub(super) fn on_in_sync_set(
         &mut self,
         from: NodeId,
@@ -75,13 +76,16 @@ impl Backup {
 
 /// At the primary.
 impl Backup {
-    /// Chooses a new primary's first set: itself and the in-sync replicas that voted for it.
+    /// Chooses a new primary's first in-sync set: itself and the in-sync replicas among `by`, the nodes that voted for
+    /// it.
     pub(super) fn init_in_sync_set(&mut self, by: NodeSet, out: &mut Effects<Self>) {
         if self.config.has_in_sync_set() {
             self.propose_in_sync_set(self.in_sync().intersection(by).with(self.id), out);
         }
     }
 
+    /// Makes `nodes` the next version of the in-sync replica set and persists it. A quorum of voters has yet to store
+    /// it.
     fn propose_in_sync_set(&mut self, nodes: NodeSet, out: &mut Effects<Self>) {
         let number = if self.in_sync.epoch == self.epoch { self.in_sync.number + 1 } else { 1 };
         out.note(BackupNote::InSync { nodes });

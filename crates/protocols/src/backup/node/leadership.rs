@@ -78,7 +78,8 @@ pub(super) enum OnCommit {
 
 impl Leadership {
     /// The state of a new primary whose log has `entries` entries, all applied to `committed_values`. Those `others`
-    /// that are not `data_nodes` are arbiters.
+    /// that are not `data_nodes` are arbiters. `opening` is the index of the no-op that opens its epoch; 0 without
+    /// failover.
     pub(super) fn new(
         (others, data_nodes): (NodeSet, NodeSet),
         (entries, opening): (u64, u64),

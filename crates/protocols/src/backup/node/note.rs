@@ -8,6 +8,7 @@ use super::LogPosition;
 use super::grant::GrantRefusal;
 use crate::raft::node::OrderRefusal;
 
+/// A decision or state change of a primary/backup node, recorded in the trace so that it can be explained and checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BackupNote {
     /// The primary has appended a write to its log.

@@ -10,7 +10,7 @@ use super::leadership::BackupProgress;
 use super::note::BackupNote;
 use super::{Backup, BackupMessage, BackupRole, EntryBatch, REPLICATION_TIMER};
 
-/// The most entries in one message.
+/// The most log entries that the primary sends in one message.
 const ENTRIES_MAX: usize = 100;
 
 /// At the primary.
@@ -66,7 +66,8 @@ impl Backup {
         }
     }
 
-    /// Handles a backup's acknowledgement that it has the log durably up to `through`.
+    /// Handles a backup's acknowledgement that it has the log durably up to `through`. `at` is when the primary sent
+    /// the acknowledged batch.
     pub(super) fn on_ack(
         &mut self,
         from: NodeId,
@@ -89,7 +90,8 @@ impl Backup {
         self.maybe_hand_over(false, out);
     }
 
-    /// Handles a backup's report that its log does not match, by resending from index `after`.
+    /// Handles a backup's report that its log does not match, by resending from index `after`. `at` is when the primary
+    /// sent the rejected batch.
     pub(super) fn on_log_mismatch(
         &mut self,
         from: NodeId,

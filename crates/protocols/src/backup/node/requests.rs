@@ -11,6 +11,8 @@ use super::note::BackupNote;
 use super::{Backup, BackupRole, Entry};
 
 impl Backup {
+    /// Handles a client's request: rejects it, redirects it, or treats it as a local, strong or session read or as a
+    /// write.
     pub(super) fn on_request(&mut self, request: &Request, out: &mut Effects<Self>) {
         if self.is_erased() {
             return reject(request.id, Refusal::Unavailable, out);
@@ -49,6 +51,7 @@ impl Backup {
         }
     }
 
+    /// Accepts a client's write if this node is the primary and may take writes now; otherwise redirects or rejects it.
     fn on_write(&mut self, request: &Request, out: &mut Effects<Self>) {
         match &self.role {
             BackupRole::Backup(_) | BackupRole::Candidate(_) => self.redirect(request.id, out),
@@ -117,6 +120,7 @@ fn reject(request: RequestId, why: Refusal, out: &mut Effects<Backup>) {
     out.reply(request, Reply::Refused(why), None);
 }
 
+/// Rejects a client's request as unavailable because the primary has no lease, and records that in the trace.
 fn reject_without_lease(request: RequestId, out: &mut Effects<Backup>) {
     out.note(BackupNote::NoLease { request });
     reject(request, Refusal::Unavailable, out);

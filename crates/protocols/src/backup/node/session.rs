@@ -79,7 +79,8 @@ impl Backup {
         }
     }
 
-    /// Attaches a session token to a reply: the later of the client's own token and `here`.
+    /// Attaches a session token to a reply: the later of the client's own token and `here`, the log position just read
+    /// or written.
     pub(super) fn with_token(&self, reply: Reply, request: &Request, here: LogPosition) -> Reply {
         match reply {
             Reply::Done { values, swapped, .. } if self.config.reads == ReadRouting::SessionToken => {
@@ -92,12 +93,14 @@ impl Backup {
     }
 }
 
-/// The highest position in the contexts that a client carries. Contexts that cannot be decoded are ignored.
+/// A client's session token: the highest log position in the opaque contexts that it sends with a request. Contexts
+/// that cannot be decoded are ignored.
 fn session_token(context: &Context) -> LogPosition {
     let all: Vec<Context> = decode(context).unwrap_or_default();
     all.iter().filter_map(decode::<LogPosition>).max().unwrap_or_default()
 }
 
+/// Deserializes the opaque bytes that a client carries between requests; `None` if they are absent or malformed.
 fn decode<T: for<'de> Deserialize<'de>>(context: &Context) -> Option<T> {
     postcard::from_bytes(context.0.as_ref()?).ok()
 }

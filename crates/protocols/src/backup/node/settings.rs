@@ -81,6 +81,7 @@ impl Settings for BackupConfig {
     }
 }
 
+/// Describes the user-editable settings for how writes are replicated to backups and when they are acknowledged.
 const REPLICATION: [Setting<BackupConfig>; 7] = [
     Setting {
         key: "copy_interval",
@@ -142,6 +143,7 @@ const REPLICATION: [Setting<BackupConfig>; 7] = [
     },
 ];
 
+/// Describes the user-editable settings for which nodes serve reads, and what those reads may see.
 const READS: [Setting<BackupConfig>; 3] = [
     Setting {
         key: "reads",
@@ -188,10 +190,11 @@ const READS: [Setting<BackupConfig>; 3] = [
     },
 ];
 
-/// The range of a wait time that may be zero.
+/// The allowed range of the `session_wait` setting, which unlike a timer may be zero.
 const WAIT_RANGE: NumberLimits =
     NumberLimits { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(3_600).0 };
 
+/// Describes the user-editable settings for failover: when it happens, who votes, leases and fencing.
 const FAILOVER: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "failover",

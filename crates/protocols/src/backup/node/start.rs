@@ -9,6 +9,7 @@ use super::note::BackupNote;
 use super::{Backup, BackupDurable, BackupRole, Entry, EntryContent, FIRST_PRIMARY, Following};
 
 impl Backup {
+    /// Restores the node's state from its disk when its process starts, and takes up its first role.
     pub(super) fn on_start(&mut self, disk: BackupDurable, out: &mut Effects<Self>) {
         BackupDurable {
             log: self.log,

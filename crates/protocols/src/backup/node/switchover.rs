@@ -19,6 +19,7 @@ impl Backup {
         }
     }
 
+    /// Starts making `to` the primary on an operator's order, or returns why this node cannot.
     fn try_promote(&mut self, to: NodeId, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
         if !self.config.has_failover() {
             return Err(OrderRefusal::NoFailover);
@@ -55,6 +56,7 @@ impl Backup {
         }
     }
 
+    /// On the primary: stops accepting writes and starts a planned handover to `to`, with a timeout.
     fn begin_switchover(&mut self, to: NodeId, out: &mut Effects<Self>) {
         let BackupRole::Primary(leadership) = &mut self.role else { return };
         leadership.successor = Some(to);
@@ -63,8 +65,8 @@ impl Backup {
         self.maybe_hand_over(false, out);
     }
 
-    /// Tells the successor to campaign once it has the whole log. Unless `is_late`, the primary first waits for all
-    /// writes to commit, since it cannot acknowledge them afterwards.
+    /// Tells the successor in a switchover to campaign once it has the whole log. Unless `is_late` (the switchover has
+    /// timed out), the primary first waits for all writes to commit, since it cannot acknowledge them afterwards.
     pub(super) fn maybe_hand_over(&mut self, is_late: bool, out: &mut Effects<Self>) {
         let (last, epoch) = (self.last_index(), self.epoch);
         let is_done = is_late || self.commit_index >= last;

@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 use super::breaks::{Break, Breaks};
 use crate::raft::node::{self as raft, RaftConfig};
 
-/// How many groups a cluster has at most.
+/// The most Raft groups that a cluster's keys can be sharded over.
 pub const MAX_GROUPS: u8 = 3;
 
-/// The settings of a clocked cluster, shared by all its nodes.
+/// The settings of a Spanner- or CockroachDB-style cluster of Raft groups with timestamps, shared by all its nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ClockedConfig {
@@ -83,12 +83,13 @@ impl Default for ClockedConfig {
 }
 
 impl ClockedConfig {
-    /// Whether a rule is switched off.
+    /// Whether this safety rule is deliberately switched off, to show what goes wrong without it.
     #[must_use]
     pub fn breaks(&self, rule: Break) -> bool {
         self.break_it.contains(rule)
     }
 
+    /// Whether nodes use hybrid logical clocks rather than TrueTime-style intervals.
     #[must_use]
     pub fn is_hybrid(&self) -> bool {
         self.clocks == ClockKind::Hybrid

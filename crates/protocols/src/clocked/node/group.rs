@@ -158,6 +158,8 @@ impl Clocked {
         }
     }
 
+    /// Turns an effect of one group's Raft instance (a message, timer, disk write or trace record) into an effect of
+    /// this node. Raft's own replies to clients are dropped.
     fn forward_effect(&mut self, group_index: usize, effect: Effect<Raft>, out: &mut Effects<Self>) {
         let group = &mut self.groups[group_index];
         let (id, timer) = (group.id, |id: TimerId| TimerId(group_index as u8 * TIMERS_PER_GROUP + id.0));
@@ -193,6 +195,7 @@ impl Clocked {
         }
     }
 
+    /// Applies a group's newly committed writes and leases, and advances the timestamp up to which it has every write.
     fn apply_committed(&mut self, group_index: usize, out: &mut Effects<Self>) {
         while self.groups[group_index].applied < self.groups[group_index].raft.commit_index() {
             let group = &mut self.groups[group_index];

@@ -29,7 +29,7 @@ impl GroupCommand {
         postcard::from_bytes(bytes).ok()
     }
 
-    /// The request that makes Raft append it.
+    /// Encodes this command as a client request, so that the group's Raft instance appends it to its log.
     pub(super) fn to_request(&self) -> Request {
         let bytes = postcard::to_allocvec(self).expect("an item has no part without bytes");
         let id = if let Self::Write { request, .. } = self { *request } else { NO_REQUEST };

@@ -34,7 +34,7 @@ impl GroupReplica {
         self.held_lease.as_ref().map(|held| held.previous_lease_end)
     }
 
-    /// The end of the committed lease that it may use.
+    /// The timestamp at which this leader's own committed lease ends; `None` if it has no lease that it may use.
     pub(super) fn own_lease(&self) -> Option<Timestamp> {
         let (until, index) = self.lease;
         self.held_lease.as_ref().filter(|held| index > held.void_through).map(|_| until)
@@ -121,6 +121,7 @@ impl Clocked {
         self.step_raft(group_index, Input::Order(AdminCommand::Transfer { to }), out);
     }
 
+    /// Proposes a log entry that makes this leader's lease end at `until`. Returns whether Raft appended it.
     fn append_lease(&mut self, group_index: usize, until: Timestamp, out: &mut Effects<Self>) -> bool {
         let is_appended = self.propose(group_index, &GroupCommand::Lease { until }, out);
         let group = &mut self.groups[group_index];

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::time::Timestamp;
 use crate::raft::node::{Index, RaftMessage};
 
-/// The number of a group, from 1; 0 if it is the only one.
+/// The number of a Raft group (a shard of the keys), from 1; 0 if it is the only one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct GroupId(pub u8);
@@ -26,6 +26,7 @@ impl GroupId {
     }
 }
 
+/// A message between two nodes: its payload and, with hybrid logical clocks, the sender's clock reading.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClockedMessage {
     /// The sender's hybrid clock, if clocks are hybrid.

@@ -8,6 +8,8 @@ use super::message::{GroupId, SnapshotRead};
 use super::time::Timestamp;
 use crate::raft::node::{RaftNote, Term};
 
+/// A node's decision about timestamps, leases, reads or Raft, recorded in the trace so that it can be explained and
+/// checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ClockedNote {
     /// A decision of one group's Raft.

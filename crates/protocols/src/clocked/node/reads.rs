@@ -25,6 +25,8 @@ pub(super) struct WaitingRead {
 }
 
 impl Clocked {
+    /// Chooses the timestamp of a client's read. Serves a stale read here if possible, and otherwise forwards it to the
+    /// leader.
     pub(super) fn on_read(&mut self, request: Request, out: &mut Effects<Self>) {
         let is_now = match request.operation.update {
             Update::ReadAt(level) => level == Level::Strong,
@@ -59,8 +61,9 @@ impl Clocked {
         }
     }
 
-    /// Queues a read at the leader. Anything written here from now on is definitely later than the read, so the
-    /// uncertainty window is cut off at the leader's own clock.
+    /// Queues a read at the leader, or rejects it if no lease covers it; `gateway` is the node that the client
+    /// contacted. Anything written here from now on is definitely later than the read, so the uncertainty window is cut
+    /// off at the leader's own clock.
     pub(super) fn accept_read(&mut self, mut read: SnapshotRead, gateway: NodeId, out: &mut Effects<Self>) {
         let group_index = self.config.group_of(&read.key);
         if read.limit > read.stamp
@@ -115,10 +118,13 @@ impl Clocked {
         }
     }
 
+    /// Rejects a request as unavailable, by way of `gateway`, the node that the client contacted.
     pub(super) fn reject(&mut self, request: RequestId, gateway: NodeId, out: &mut Effects<Self>) {
         self.reply_via_gateway(request, Reply::Refused(Refusal::Unavailable), gateway, out);
     }
 
+    /// Replies with the key's value at the read's timestamp, by way of `gateway`, the node that the client contacted.
+    /// `term` is set if this node serves the read as leader.
     fn serve_read(&mut self, read: SnapshotRead, gateway: NodeId, term: Option<Term>, out: &mut Effects<Self>) {
         let (version, value) = self.groups[self.config.group_of(&read.key)].version(&read.key, read.stamp);
         let (request, value) = (read.request, value.cloned());
@@ -129,6 +135,8 @@ impl Clocked {
         self.reply_via_gateway(request, Reply::read(value), gateway, out);
     }
 
+    /// Replies to the client directly if it contacted this node; otherwise sends the reply to `gateway`, the node it
+    /// contacted.
     fn reply_via_gateway(&mut self, request: RequestId, reply: Reply, gateway: NodeId, out: &mut Effects<Self>) {
         if gateway == self.id {
             out.reply(request, reply, None);

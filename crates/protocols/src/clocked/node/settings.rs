@@ -59,10 +59,13 @@ impl Settings for ClockedConfig {
     }
 }
 
+/// The allowed range of the `bound` setting, the assumed clock error: up to a minute.
 const CLOCK_BOUND_RANGE: NumberLimits =
     NumberLimits { unit: Unit::Milliseconds, min: 0, max: SimDuration::from_secs(60).0 };
+/// The allowed range of the `drift_bound` setting, the assumed clock drift: up to 10%.
 const DRIFT_RANGE: NumberLimits = NumberLimits::fraction(100_000);
 
+/// Describes the user-editable settings for clocks: their kind, error bound, drift and synchronisation.
 const CLOCKS: [Setting<ClockedConfig>; 5] = [
     Setting {
         key: "clocks",
@@ -120,6 +123,7 @@ const CLOCKS: [Setting<ClockedConfig>; 5] = [
     },
 ];
 
+/// Describes the user-editable settings for whether reads see the present or the past, and how far back.
 const READS: [Setting<ClockedConfig>; 2] = [
     Setting {
         key: "reads",
@@ -151,6 +155,8 @@ const READS: [Setting<ClockedConfig>; 2] = [
     },
 ];
 
+/// Describes the user-editable settings for the Raft groups: their number, lease length, election timeout and
+/// heartbeat.
 const GROUPS: [Setting<ClockedConfig>; 4] = [
     Setting {
         key: "groups",

@@ -39,6 +39,7 @@ pub(super) fn add_micros(time: Wall, by_us: i64) -> Wall {
     Wall(time.0.saturating_add(by_us))
 }
 
+/// A duration in microseconds as an `i64`, saturating, for arithmetic on wall-clock times.
 pub(super) fn signed_micros(length: SimDuration) -> i64 {
     i64::try_from(length.0).unwrap_or(i64::MAX)
 }
@@ -96,6 +97,7 @@ struct SyncSample {
 }
 
 impl ClockState {
+    /// An unsynchronised clock state whose hybrid clock rejects timestamps more than `bound` ahead.
     pub(super) fn new(bound: SimDuration) -> Self {
         Self {
             hybrid: HybridClock::new(Some(bound)),
@@ -181,10 +183,13 @@ impl Clocked {
         out.set_timer_exactly(CLOCK_TIMER, period);
     }
 
+    /// Answers a clock query with this node's wall clock, echoing `asked_at`, the sender's time of asking.
     pub(super) fn on_time_request(&mut self, to: NodeId, asked_at: Monotonic, out: &mut Effects<Self>) {
         self.send(None, to, ClockedBody::Time { asked_at, wall: self.now.wall }, out);
     }
 
+    /// Handles the wall clock reading that `from` returned for the query sent at `asked_at`: synchronises with it if
+    /// `from` is the time master, and otherwise checks the skew.
     pub(super) fn on_time_response(
         &mut self,
         from: NodeId,

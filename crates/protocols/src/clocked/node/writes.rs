@@ -29,6 +29,8 @@ impl PendingWrite {
 }
 
 impl Clocked {
+    /// Assigns a client's write a timestamp within the leader's lease and proposes it to the key's Raft group, or
+    /// rejects it.
     pub(super) fn on_write(&mut self, request: Request, out: &mut Effects<Self>) {
         let Request { id: request, operation, .. } = request;
         let (group_index, key) = (self.config.group_of(&operation.key), operation.key.clone());

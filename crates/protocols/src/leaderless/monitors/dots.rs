@@ -11,7 +11,8 @@ use netsplit_sim::protocol::Key;
 use super::input::MonitorInput;
 use crate::leaderless::node::{SiblingValue, Versions};
 
-/// Detects dot reuse by remembering the write that each dot was first seen on.
+/// Detects reuse of a dot (a write's id: a node and a counter) by remembering the write that each dot was first seen
+/// on.
 ///
 /// Only disks are checked: a dot that is neither durable nor sent to another node may be lost in a crash and assigned
 /// again. A dot that was once on a disk is never free again, even if no disk still has it: a client may have read its
@@ -23,6 +24,7 @@ pub(super) struct DotMonitor {
 }
 
 impl DotMonitor {
+    /// Checks that no version newly written to a disk reuses the dot (node and counter) of a different write.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for (node, slot) in input.touched() {
             let disk = &slot.disk().durable().cells;
@@ -38,6 +40,7 @@ impl DotMonitor {
         }
     }
 
+    /// Reports a lost update if `dot`, a write's unique id, was seen before on a different write of `key`.
     fn check_dot_unique(&mut self, key: &Key, dot: Dot, written: &SiblingValue, report: &mut ViolationLog) {
         let first = self.writes.entry((key.clone(), dot)).or_insert_with(|| written.clone());
         report.require(first == written, Invariant::NoLostUpdate, || {

@@ -14,13 +14,13 @@ use crate::leaderless::node::{Leaderless, LeaderlessMessage, LeaderlessNote};
 /// A node's hints, each as its target replica and key.
 type HintSet = BTreeSet<(NodeId, Key)>;
 
-/// The hints of each node at the last check.
+/// Checks hinted handoff by comparing each node's hints with those it had at the last check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct HintMonitor {
     memory: BTreeMap<NodeId, ProcessHints>,
 }
 
-/// The hints of one process.
+/// The hinted-handoff hints that one node's process holds, and all it has held since it started.
 #[derive(Clone, Debug, Default)]
 struct ProcessHints {
     incarnation: u32,
@@ -31,6 +31,8 @@ struct ProcessHints {
 }
 
 impl HintMonitor {
+    /// Checks that hints are durable, are sent only to their own replica, and are dropped only when acknowledged or
+    /// expired.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for (node, slot) in input.touched() {
             let Some(replica) = slot.process() else {
@@ -74,7 +76,8 @@ fn sent_handoffs(input: &MonitorInput<'_>, node: NodeId) -> impl Iterator<Item =
     })
 }
 
-/// Whether a hint may be removed: its replica has just acknowledged it, or it has expired.
+/// Whether `node` may remove its hint of `key` for the replica `home`: `home` has just acknowledged it, or it has
+/// expired.
 fn may_remove_hint(input: &MonitorInput<'_>, node: NodeId, home: NodeId, key: &Key) -> bool {
     let is_expired = input.world.protocol().hint_expiry.is_some()
         && input.notes().any(|(by, note)| {
@@ -85,6 +88,8 @@ fn may_remove_hint(input: &MonitorInput<'_>, node: NodeId, home: NodeId, key: &K
         || input.records.iter().any(|record| is_acknowledgement(input, record.cause, &record.kind, (node, home), key))
 }
 
+/// Whether the trace record with this `cause` and `kind` delivers to `node` the replica `home`'s acknowledgement of a
+/// handoff or text edits of `key`.
 fn is_acknowledgement<B, N>(
     input: &MonitorInput<'_>,
     cause: Option<netsplit_sim::base::RecordId>,
@@ -106,7 +111,7 @@ fn is_acknowledgement<B, N>(
         if about == *key)
 }
 
-/// Whether all hints in memory are on disk, as they must be unless disk writes are pending.
+/// Whether all hints in memory (`now`) are on the node's disk, as they must be unless disk writes are pending.
 fn are_hints_durable(slot: &NodeSlot<Leaderless>, now: &HintSet) -> bool {
     let durable = &slot.disk().durable().hints;
     slot.disk().unsynced() > 0 || now.iter().all(|name| durable.contains_key(name))

@@ -54,11 +54,12 @@ impl<'a> MonitorInput<'a> {
         Self { world, records, touched, wiped }
     }
 
-    /// The nodes whose memory or disk may have changed, with their slots.
+    /// The nodes whose memory or disk may have changed since the last check, each with its process and disk.
     pub(super) fn touched(&self) -> impl Iterator<Item = (NodeId, &'a NodeSlot<Leaderless>)> + '_ {
         self.touched.iter().filter_map(|node| Some((node, self.world.node(node)?)))
     }
 
+    /// The decisions that nodes have recorded in the trace since the last check, each with its node.
     pub(super) fn notes(&self) -> impl Iterator<Item = (NodeId, &'a LeaderlessNote)> + '_ {
         self.records.iter().filter_map(|record| match &record.kind {
             Kind::Note { node, note } => Some((*node, note)),

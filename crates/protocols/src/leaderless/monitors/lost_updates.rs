@@ -27,6 +27,7 @@ pub(super) struct LostUpdateMonitor {
 }
 
 impl LostUpdateMonitor {
+    /// Tracks the new client operations, and checks that every acknowledged write is still on a disk or was superseded.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         let mut needs_check = !input.wiped.is_empty();
         for record in input.records {
@@ -45,6 +46,8 @@ impl LostUpdateMonitor {
         }
     }
 
+    /// Records a client's new operation, and excludes its key from checking unless it keeps siblings and has only reads
+    /// and unique writes.
     fn on_invoked(&mut self, input: &MonitorInput<'_>, op: OpId, client: ClientId, operation: &Operation) {
         let key = &operation.key;
         let config = input.world.protocol();
@@ -65,7 +68,8 @@ impl LostUpdateMonitor {
         self.open.insert(op, (client, operation.clone()));
     }
 
-    /// Handles an attempt being sent. If it carries a context, its write supersedes what its client had read.
+    /// Handles a client sending a request. If it carries a causal context, its write supersedes what the client had
+    /// read.
     fn on_request_sent(&mut self, op: OpId, has_context: bool) {
         let Some((client, operation)) = self.open.get(&op).filter(|_| has_context) else { return };
         let Update::Write(value) = &operation.update else { return };

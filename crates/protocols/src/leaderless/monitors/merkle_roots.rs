@@ -8,6 +8,8 @@ use netsplit_sim::protocol::Key;
 use super::input::MonitorInput;
 use crate::leaderless::node::{Leaderless, Versions};
 
+/// Checks that each `changed` replica and its peers have equal Merkle roots exactly when they hold the same versions of
+/// their shared keys.
 pub(super) fn check(input: &MonitorInput<'_>, changed: NodeSet, report: &mut ViolationLog) {
     for node in changed.iter() {
         let Some(replica) = input.world.node(node).and_then(|slot| slot.process()) else { continue };

@@ -9,7 +9,7 @@ use netsplit_sim::protocol::Key;
 use super::input::MonitorInput;
 use crate::leaderless::node::{Leaderless, LeaderlessNote, StoredKey, Versions};
 
-/// What each replica held at the last check.
+/// Checks that a replica's versions of a key never regress, by comparing them with what it held at the last check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MonotonicityMonitor {
     memory: BTreeMap<NodeId, (u32, SharedMap<Key, StoredKey>)>,
@@ -25,7 +25,7 @@ impl MonotonicityMonitor {
         self.memory.get(&node)?.1.get(key).map(|held| &held.versions)
     }
 
-    /// Checks the nodes that may have changed. Returns those whose memory has changed.
+    /// Checks that no version has regressed on the nodes that may have changed. Returns those whose memory has changed.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) -> NodeSet {
         let mut changed = NodeSet::EMPTY;
         for (node, note) in input.notes() {
@@ -49,6 +49,8 @@ impl MonotonicityMonitor {
         changed
     }
 
+    /// Checks that no key on a node's disk has regressed since the last check, unless it was purged or the disk was
+    /// erased.
     fn check_disk(
         &mut self,
         input: &MonitorInput<'_>,
@@ -69,7 +71,8 @@ impl MonotonicityMonitor {
         }
     }
 
-    /// Checks a replica's in-memory versions. Returns whether they have changed.
+    /// Checks that a replica's in-memory versions have not regressed within one process `incarnation`. Returns whether
+    /// they have changed.
     fn check_memory(
         &mut self,
         node: NodeId,

@@ -12,7 +12,8 @@ use netsplit_sim::protocol::Key;
 use super::input::MonitorInput;
 use crate::leaderless::node::{LeaderlessNote, Versions};
 
-/// Tracks the order of the owners' writes, and how far each disk has got in it.
+/// Checks that each disk applies a key's writes in the order in which its owner, the only node that takes them,
+/// accepted them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OwnerOrderMonitor {
     /// The sequence number, from 1, of each write in the order its owner accepted it. Preloaded data has none.
@@ -28,6 +29,8 @@ pub(super) struct OwnerOrderMonitor {
 }
 
 impl OwnerOrderMonitor {
+    /// Records the writes that keys' owners (their only writers) have accepted, and checks that disks apply them in
+    /// that order.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         self.is_disabled |= !input.wiped.is_empty();
         if self.is_disabled || !input.world.protocol().one_owner {
@@ -76,7 +79,7 @@ impl OwnerOrderMonitor {
     }
 }
 
-/// The owner of a key, according to any running node.
+/// The only node that accepts writes to a key, if there is one, according to any running node.
 fn owner(input: &MonitorInput<'_>, key: &Key) -> Option<NodeId> {
     input.world.nodes().find_map(|(_, slot)| slot.process()?.owner(key))
 }

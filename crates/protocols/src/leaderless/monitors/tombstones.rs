@@ -25,6 +25,7 @@ pub(super) struct TombstoneMonitor {
 }
 
 impl TombstoneMonitor {
+    /// Checks that no tombstone was purged before its grace period ended, and that no purged value has come back.
     pub(super) fn check(
         &mut self,
         input: &MonitorInput<'_>,
@@ -57,6 +58,7 @@ impl TombstoneMonitor {
         self.check_resurrection(input, report);
     }
 
+    /// Records the value that a new operation writes, if any, so that its appearance does not count as a resurrection.
     fn on_invoked(&mut self, op: OpId, key: &Key, value: Option<&Value>) {
         let Some(value) = value else { return };
         self.open_writes.insert(op, (key.clone(), value.clone()));
@@ -66,6 +68,8 @@ impl TombstoneMonitor {
         }
     }
 
+    /// Checks that the tombstone `node` has just purged was past its grace period. If no older version is left
+    /// anywhere, records the values that must never come back.
     fn check_purge(
         &mut self,
         input: &MonitorInput<'_>,
@@ -92,6 +96,7 @@ impl TombstoneMonitor {
         }
     }
 
+    /// Checks that no replica holds a value again that was deleted everywhere and whose tombstone was purged.
     fn check_resurrection(&self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for (node, slot) in input.touched() {
             let Some(replica) = slot.process() else { continue };
@@ -106,6 +111,7 @@ impl TombstoneMonitor {
     }
 }
 
+/// Whether a message could still put a value on a replica: any client request, or any message between nodes but gossip.
 fn may_carry_data(payload: &Payload<LeaderlessMessage>) -> bool {
     match payload {
         Payload::Node(LeaderlessMessage::Gossip { .. }) => false,

@@ -20,6 +20,7 @@ pub(super) struct RepairBudget {
 }
 
 impl RepairBudget {
+    /// How much of the budget is still used up at `now`, after refilling, in bytes times a million.
     fn spent_at(self, now: Monotonic, settings: &AntiEntropy) -> u128 {
         self.spent.saturating_sub(u128::from(settings.bytes_per_second) * u128::from(now.since(self.updated_at).0))
     }
@@ -33,6 +34,7 @@ impl Leaderless {
         }
     }
 
+    /// Starts a round of anti-entropy: sends the Merkle root to the next live peer in turn, and rearms the timer.
     pub(super) fn on_anti_entropy_due(&mut self, out: &mut Effects<Self>) {
         let Some(settings) = &self.config.anti_entropy else { return };
         out.set_timer_exactly(ANTI_ENTROPY_TIMER, settings.interval);
@@ -48,7 +50,7 @@ impl Leaderless {
         }
     }
 
-    /// Handles a comparison request: replies with the branches that differ here.
+    /// Compares a peer's Merkle tree hashes with the local ones, and replies with the branches that differ.
     pub(super) fn on_compare(&mut self, from: NodeId, hashes: &[(Branch, u64)], out: &mut Effects<Self>) {
         self.store.update_tree_hashes(from);
         if let Some(tree) = self.store.tree(from) {
@@ -56,8 +58,8 @@ impl Leaderless {
         }
     }
 
-    /// Handles the response: compares the children of branches that differ, and sends the versions in leaves that
-    /// differ.
+    /// Handles a peer's list of differing Merkle branches: compares their children next, and sends the versions in
+    /// leaves that differ.
     pub(super) fn on_differ(&mut self, from: NodeId, branches: &[Branch], out: &mut Effects<Self>) {
         self.store.update_tree_hashes(from);
         let Some(tree) = self.store.tree(from) else { return };
@@ -76,8 +78,9 @@ impl Leaderless {
         }
     }
 
-    /// The versions in these leaves that pass the filter, as far as the budget goes. Leaves are sent whole, and the first one
-    /// even if it exceeds the budget. Once the budget is used up nothing is sent; the next exchange finds the difference again.
+    /// The versions in these leaves of the Merkle tree shared with `with` that pass `is_wanted`, as far as the byte
+    /// budget goes, and the leaves covered. Leaves are sent whole, and the first one even if it exceeds the budget.
+    /// Once the budget is used up nothing is sent; the next exchange finds the difference again.
     fn take_leaves_within_budget(
         &mut self,
         with: NodeId,
@@ -126,13 +129,15 @@ impl Leaderless {
         (cells, is_last)
     }
 
+    /// The keys, with their versions, in one leaf of the Merkle tree that this node shares with the node `with`.
     fn versions_in_leaf(&self, with: NodeId, leaf: u32) -> Vec<(Key, Versions)> {
         let Some(tree) = self.store.tree(with) else { return Vec::new() };
         let shared = self.store.shared_with(with).filter(|(key, _)| tree.leaf_of(key.as_bytes()) == leaf);
         shared.map(|(key, versions)| (key.clone(), versions.clone())).collect()
     }
 
-    /// Merges the versions of some leaves. Unless they are themselves a response, sends back what the sender lacks.
+    /// Merges the versions (`cells`) that a peer holds in differing Merkle leaves. Unless they are themselves a
+    /// response (`is_answer`), sends back what the sender lacks.
     pub(super) fn on_sync(
         &mut self,
         from: NodeId,

@@ -49,7 +49,7 @@ pub struct CatchingUp {
     is_noted: bool,
 }
 
-/// The progress of the transfer from one node.
+/// How far a replica whose disk was erased has got in fetching one other node's data.
 #[derive(Clone, Debug)]
 struct CatchUpTransfer {
     /// The last key received.
@@ -77,10 +77,12 @@ impl CatchingUp {
         others.intersection(self.authoritative).len() >= need || self.has_heard_all(others)
     }
 
+    /// Whether every node in `others` has sent all its data to this recovering replica.
     fn has_heard_all(&self, others: NodeSet) -> bool {
         others.difference(self.finished).is_empty()
     }
 
+    /// The last key received in the unfinished transfer from `node`, after which the next page starts.
     fn last_key_from(&self, node: NodeId) -> Option<&Key> {
         self.transfers.get(&node).and_then(|part| part.after.as_ref())
     }
@@ -114,14 +116,14 @@ impl Leaderless {
         self.preference_list(key).iter().copied().collect::<NodeSet>().without(self.id)
     }
 
-    /// Whether it can update a key and assign a dot: it has caught up on the key, and has an actor id for its current
-    /// disk.
+    /// Whether this node can update a key and give the write a unique id (a dot): it has caught up on the key after any
+    /// disk erasure, and has an actor id for its current disk.
     #[must_use]
     pub fn can_change(&self, key: &Key) -> bool {
         self.actor_id.is_some() && self.can_serve_reads(key)
     }
 
-    /// Whether it has caught up far enough to coordinate this update.
+    /// Whether this node has recovered enough data after any disk erasure to coordinate this update.
     fn can_coordinate(&self, key: &Key, update: &Update) -> bool {
         match needs_local_versions(self.config.conflicts_of(key), update) {
             true if self.assigns_dots(key) => self.can_change(key),
@@ -133,6 +135,7 @@ impl Leaderless {
         }
     }
 
+    /// If this node's disk was erased, starts fetching its keys from the other replicas.
     pub(super) fn start_catching_up(&mut self, out: &mut Effects<Self>) {
         if self.disk_state != DiskState::Erased || self.config.breaks(Break::AnswerAfterErasure) {
             return;
@@ -163,8 +166,8 @@ impl Leaderless {
         self.on_catch_up_due(out);
     }
 
-    /// Requests data from every source that has not yet sent everything as an authoritative one. This also retries lost
-    /// requests.
+    /// Requests data to refill an erased disk from every source that has not yet sent everything while being caught up
+    /// itself. This also retries lost requests.
     pub(super) fn on_catch_up_due(&mut self, out: &mut Effects<Self>) {
         let Some(it) = &self.catching_up else { return };
         for node in it.sources.difference(it.authoritative).iter() {
@@ -173,7 +176,8 @@ impl Leaderless {
         out.set_timer_exactly(CATCH_UP_TIMER, self.config.request_timeout);
     }
 
-    /// Handles a request of a replica whose disk was erased.
+    /// Sends a replica whose disk was erased the next page of its keys, after the key `after`. `since` identifies its
+    /// catch-up attempt.
     pub(super) fn on_catch_up(&mut self, from: NodeId, since: Wall, after: Option<Key>, out: &mut Effects<Self>) {
         let (cells, is_last) = self.catch_up_page(from, after.as_ref());
         if cells.is_empty() && !is_last {
@@ -188,7 +192,8 @@ impl Leaderless {
         out.send_after(self.reply_barrier(), from, part);
     }
 
-    /// Handles one page of another node's data.
+    /// Merges one page of another node's data after a disk erasure, and requests the next unless `is_last`. `since` and
+    /// `after` echo the request; `is_whole` means that the sender is not catching up itself.
     pub(super) fn on_catch_up_part(
         &mut self,
         from: NodeId,
@@ -224,6 +229,8 @@ impl Leaderless {
         }
     }
 
+    /// Records in the trace when this replica can serve reads again, and ends its recovery once every source has sent
+    /// all its data.
     fn maybe_finish_catching_up(&mut self, out: &mut Effects<Self>) {
         let declines_reads = self.declines_reads();
         let Some(it) = self.catching_up.as_mut() else { return };

@@ -137,6 +137,7 @@ impl Leaderless {
         }
     }
 
+    /// Sends a peer the versions held here of `keys`, which it is missing as causal dependencies.
     pub(super) fn on_deps_request(&self, from: NodeId, keys: &[Key], out: &mut Effects<Self>) {
         let held = |key: &Key| self.store.get(key).map(|versions| (key.clone(), versions.clone()));
         let cells: Vec<(Key, Versions)> = keys.iter().filter_map(held).collect();
@@ -145,6 +146,7 @@ impl Leaderless {
         }
     }
 
+    /// Takes in the versions that a peer has sent because they were missing here as causal dependencies.
     pub(super) fn on_deps_response(&mut self, from: NodeId, cells: Vec<(Key, Versions)>, out: &mut Effects<Self>) {
         for (key, versions) in cells {
             self.receive(
@@ -167,7 +169,8 @@ impl Leaderless {
         lacks
     }
 
-    /// Returns the request if its dependencies are met. Otherwise it waits for them without having any effect, until its timeout.
+    /// Returns the request if its causal dependencies are met. Otherwise it waits for them without having any effect,
+    /// until its timeout. `forwarder` is the node that relayed it, if any.
     pub(super) fn defer_if_deps_missing(
         &mut self,
         request: Box<Request>,
@@ -191,6 +194,7 @@ impl Leaderless {
         None
     }
 
+    /// Starts coordinating the waiting client requests whose causal dependencies have now arrived.
     fn resume_deferred_requests(&mut self, out: &mut Effects<Self>) {
         let is_ready = |open: &Coordination| match &open.phase {
             RequestPhase::Behind { request } => self.missing_deps_for(request).is_empty(),
@@ -209,7 +213,7 @@ impl Leaderless {
         }
     }
 
-    /// The causal context for a client that has read or written these versions of a key.
+    /// The client's causal context, extended by these versions of a key, which it has read (`has_read`) or written.
     pub(super) fn context_after(&self, context: &Context, key: &Key, versions: &Versions, has_read: bool) -> Context {
         let mut session = CausalSession::from_context(context);
         session.observe(key, versions, has_read);

@@ -27,7 +27,7 @@ pub struct KeyDep {
 }
 
 impl KeyDep {
-    /// Whether this covers all of the other.
+    /// Whether this dependency covers every write that `other` does, by both timestamp and version vector.
     #[must_use]
     pub fn includes(&self, other: &Self) -> bool {
         self.stamp >= other.stamp && self.names.includes(&other.names)
@@ -138,6 +138,7 @@ impl CausalSession {
     }
 }
 
+/// Deserializes the opaque bytes that a client carries between requests; `None` if they are absent or malformed.
 fn decode<T: for<'de> Deserialize<'de>>(context: &Context) -> Option<T> {
     postcard::from_bytes(context.0.as_ref()?).ok()
 }

@@ -65,7 +65,7 @@ pub struct LeaderlessConfig {
     pub one_owner: bool,
 }
 
-/// A key with a conflict rule of its own.
+/// Overrides, for one key, how conflicting versions are resolved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KeyRule {
@@ -121,7 +121,7 @@ pub enum Conflicts {
 }
 
 impl Conflicts {
-    /// All of them, in their order.
+    /// Every way of resolving conflicting versions, in declaration order.
     pub const ALL: [Self; 9] = [
         Self::LastWriterWins,
         Self::Siblings,
@@ -140,7 +140,7 @@ impl Conflicts {
         matches!(self, Self::LastWriterWins | Self::Siblings | Self::Union | Self::Highest)
     }
 
-    /// Whether it is one of the sets.
+    /// Whether the key is a set CRDT: observed-remove, two-phase or last-writer-wins.
     #[must_use]
     pub fn is_set(self) -> bool {
         matches!(self, Self::Set | Self::TwoPhaseSet | Self::LwwSet)
@@ -180,7 +180,7 @@ pub struct AntiEntropy {
 }
 
 impl AntiEntropy {
-    /// The greatest depth: 1,024 leaves for each other node.
+    /// The greatest depth of a Merkle tree: 1,024 leaves for each other node.
     pub const DEPTH_MAX: u8 = 10;
 }
 
@@ -235,7 +235,7 @@ impl Default for LeaderlessConfig {
 }
 
 impl LeaderlessConfig {
-    /// Whether a rule is switched off.
+    /// Whether this safety rule is deliberately switched off, to show what goes wrong without it.
     #[must_use]
     pub fn breaks(&self, rule: Break) -> bool {
         self.break_it.contains(rule)

@@ -79,7 +79,8 @@ impl Leaderless {
         self.coordinate(request, None, out);
     }
 
-    /// Coordinates a request, or forwards it to a replica of the key.
+    /// Coordinates a client's request, or forwards it to a replica of the key. `forwarder` is the node that relayed it
+    /// here, if any.
     pub(super) fn coordinate(&mut self, request: Box<Request>, forwarder: Option<NodeId>, out: &mut Effects<Self>) {
         let Some(request) = self.divert_to_owner(request, forwarder, out) else { return };
         let Some(request) = self.divert_if_catching_up(request, forwarder, out) else { return };
@@ -110,8 +111,8 @@ impl Leaderless {
         }
     }
 
-    /// Whether enough replicas seem alive. If not, rejects the request at once: nothing has been done yet, so it has
-    /// definitely failed.
+    /// Whether at least `need` of the `targets` seem alive. If not, rejects the request at once: nothing has been done
+    /// yet, so it has definitely failed.
     pub(super) fn check_enough_alive(
         &self,
         request: &Request,
@@ -127,6 +128,7 @@ impl Leaderless {
         is_enough
     }
 
+    /// Rejects a request as unavailable because only the replicas in `alive`, fewer than `need`, seem to be up.
     pub(super) fn reject_too_few_alive(
         &self,
         request: &Request,
@@ -159,7 +161,8 @@ impl Leaderless {
         if self.config.breaks(Break::AnswerBeforeQuorum) { (self.config.w - 1).max(1) } else { self.config.w }
     }
 
-    /// Declares a wait for other nodes on behalf of a request.
+    /// Records in the trace that a request waits for `need` of the other `members`, and returns the wait's id. `kind`
+    /// is one of the `*_WAIT` constants.
     pub(super) fn begin_wait(
         &mut self,
         kind: u8,
@@ -195,6 +198,7 @@ impl Leaderless {
         self.open.insert(coordination.request, Box::new(coordination));
     }
 
+    /// Gives up on the coordinated requests that have timed out, and sets the timer for the next deadline.
     pub(super) fn on_deadline(&mut self, out: &mut Effects<Self>) {
         let now = self.now.monotonic;
         while let Some((deadline, request)) = self.deadlines.front().copied() {

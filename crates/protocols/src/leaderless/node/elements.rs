@@ -1,22 +1,24 @@
-//! Converts each data type's merge notes into notes about `Content`, and computes the union of lists.
+//! Converts each data type's merge notes into notes about `VersionContent`, and computes the union of lists.
 
 use netsplit_sim::data::{MergeNote, Slot};
 use netsplit_sim::protocol::{Element, Value};
 
 use super::version::{SiblingValue, VersionContent};
 
+/// Strips the write times from the reports of what a merge of siblings did, leaving each version's value or tombstone.
 pub(super) fn to_content_notes(notes: Vec<MergeNote<SiblingValue>>) -> Vec<MergeNote<VersionContent>> {
     notes.into_iter().map(|note| note.map(|written| written.content)).collect()
 }
 
-/// Converts the merge notes of a text, which count characters rather than list them.
+/// Converts the reports of what a merge of two texts did, which count characters rather than list them, to the form all
+/// data types share.
 pub(super) fn text_to_content_notes(notes: Vec<MergeNote<char>>) -> Vec<MergeNote<VersionContent>> {
     let shown = |letter: char| VersionContent::Value(Value::Text(letter.to_string().into()));
     notes.into_iter().map(|note| note.map(shown)).collect()
 }
 
-/// Converts a merge note of a last-writer-wins set, showing an addition as the element and a removal as "element,
-/// removed". `None` if both sides agree on whether the element is present.
+/// Converts a report of what a merge did to a last-writer-wins set, showing an addition as the element and a removal as
+/// "element, removed". `None` if both sides agree on whether the element is present.
 pub(super) fn lww_set_to_content_note(note: MergeNote<Slot<Element, ()>>) -> Option<MergeNote<VersionContent>> {
     match &note {
         MergeNote::Took { value } => {
@@ -32,6 +34,7 @@ pub(super) fn lww_set_to_content_note(note: MergeNote<Slot<Element, ()>>) -> Opt
     }))
 }
 
+/// A set element as display text, without the quotation marks around a string.
 fn unquoted(element: &Element) -> String {
     element.to_string().trim_matches('"').to_owned()
 }

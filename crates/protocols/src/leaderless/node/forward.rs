@@ -8,6 +8,7 @@ use super::coordinate::{Coordination, RequestPhase};
 use super::{FORWARD_WAIT, Leaderless, LeaderlessMessage};
 
 impl Leaderless {
+    /// Sends a client's request to `replica` to coordinate, and waits for the reply until the request times out.
     pub(super) fn forward(&mut self, replica: NodeId, request: Box<Request>, out: &mut Effects<Self>) {
         let wait = self.begin_wait(FORWARD_WAIT, request.id, (NodeSet::EMPTY.with(replica), 1), out);
         let is_read = request.operation.update.is_read();
@@ -24,6 +25,7 @@ impl Leaderless {
         self.coordinate(request, Some(from), out);
     }
 
+    /// Relays to the client the reply to a request that this node had forwarded to a replica.
     pub(super) fn on_forwarded(&mut self, request: RequestId, reply: Reply, out: &mut Effects<Self>) {
         if let Some(coordination) = self.open.remove(&request) {
             out.end_wait(coordination.wait);

@@ -38,19 +38,20 @@ pub(super) struct Gossip {
 }
 
 impl Gossip {
+    /// Restarts this node's own heartbeat counter under the incarnation number `start`.
     pub(super) fn start_incarnation(&mut self, start: u64) {
         self.own = Heartbeat { start, count: 0 };
     }
 }
 
 impl Leaderless {
-    /// Whether a node is not suspected. No node suspects itself.
+    /// Whether this node's failure detector does not suspect `node`. No node suspects itself.
     #[must_use]
     pub fn is_alive(&self, node: NodeId) -> bool {
         !self.gossip.suspected.contains(node)
     }
 
-    /// The nodes that are not suspected.
+    /// The members that this node's failure detector does not suspect.
     #[must_use]
     pub fn alive(&self) -> NodeSet {
         self.members.difference(self.gossip.suspected)
@@ -76,6 +77,8 @@ impl Leaderless {
         out.set_timer(GOSSIP_TIMER, TimeSpan { min: SimDuration(1), max: interval });
     }
 
+    /// Runs a gossip round: suspects silent nodes, counts a heartbeat, and sends all known heartbeats to the next peer
+    /// in turn.
     pub(super) fn on_gossip_due(&mut self, out: &mut Effects<Self>) {
         out.set_timer_exactly(GOSSIP_TIMER, self.config.gossip_interval);
         self.suspect_silent(out);
@@ -92,6 +95,7 @@ impl Leaderless {
         out.send_after(self.reply_barrier(), others[turn as usize], LeaderlessMessage::Gossip { beats });
     }
 
+    /// Merges gossiped heartbeats. A newer one feeds the failure detector and clears any suspicion of its node.
     pub(super) fn on_gossip(&mut self, beats: Vec<(NodeId, Heartbeat)>, out: &mut Effects<Self>) {
         for (node, heartbeat) in beats {
             if node == self.id {
@@ -122,6 +126,7 @@ impl Leaderless {
         }
     }
 
+    /// Marks as suspected the nodes whose heartbeats have stood still for longer than the failure detector allows.
     fn suspect_silent(&mut self, out: &mut Effects<Self>) {
         let now = self.now.monotonic;
         for (node, suspicion) in &self.gossip.detectors {

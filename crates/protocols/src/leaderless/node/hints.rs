@@ -17,7 +17,7 @@ use super::{ArrivalPath, HANDOFF_TIMER, Leaderless, LeaderlessChange, Leaderless
 /// How many hints are offered to one replica at a time.
 const HANDOFF_BATCH_SIZE: usize = 16;
 
-/// The state of a hint, which is kept under its replica and key.
+/// A hinted-handoff hint: a reminder that a replica has missed a write to a key. Stored under that replica and key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hint {
     /// When it was written, by its holder's wall clock.
@@ -29,7 +29,7 @@ pub struct Hint {
     pub is_told: bool,
 }
 
-/// All hints of a node.
+/// All hinted-handoff hints that a node keeps, by target replica and key.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Hints {
     by_target: BTreeMap<(NodeId, Key), Hint>,
@@ -37,10 +37,12 @@ pub(super) struct Hints {
 }
 
 impl Hints {
+    /// Each hint with the replica that it is meant for and its key.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Key, Hint)> {
         self.by_target.iter().map(|((home, key), hint)| (*home, key, *hint))
     }
 
+    /// Restores the hints that were `kept` on disk, after a restart.
     pub(super) fn recover(&mut self, kept: BTreeMap<(NodeId, Key), Hint>) {
         self.by_target = kept;
     }
@@ -51,7 +53,8 @@ impl Hints {
 }
 
 impl Leaderless {
-    /// Writes a hint for a replica that missed a write.
+    /// Stores a hint that the replica `home` has missed a write to `key`. `is_noted` says whether to record that in the
+    /// trace.
     pub(super) fn store_hint(&mut self, home: NodeId, key: &Key, is_noted: bool, out: &mut Effects<Self>) {
         // A tombstone past its grace period was not stored, so there is nothing to hand over.
         if !self.config.hinted_handoff || home == self.id || self.store.get(key).is_none() {
@@ -71,6 +74,7 @@ impl Leaderless {
         self.start_handoff(out);
     }
 
+    /// Writes the hint of `key` for the replica `home` to disk, or removes it there if `hint` is `None`.
     fn persist_hint(&mut self, home: NodeId, key: &Key, hint: Option<Hint>, out: &mut Effects<Self>) {
         if !self.config.breaks(Break::HintDroppedOnRestart) {
             self.persist(LeaderlessChange::Hint { home, key: key.clone(), hint }, out);
@@ -114,6 +118,7 @@ impl Leaderless {
         }
     }
 
+    /// Sets the timer for the next attempt to deliver hints, unless there are none or it is already set.
     pub(super) fn start_handoff(&mut self, out: &mut Effects<Self>) {
         if !self.hints.by_target.is_empty() && !self.hints.is_timer_set {
             self.hints.is_timer_set = true;
@@ -121,6 +126,7 @@ impl Leaderless {
         }
     }
 
+    /// Drops expired hints, and offers each replica that seems alive a batch of the writes it has missed.
     pub(super) fn on_handoff_due(&mut self, out: &mut Effects<Self>) {
         self.hints.is_timer_set = false;
         self.expire_hints(out);
@@ -152,6 +158,8 @@ impl Leaderless {
         }
     }
 
+    /// Sends the replica `home` the current versions of a key that it has missed a write of. Its acknowledgement echoes
+    /// `generation`, the hint's change counter.
     fn send_handoff(&mut self, home: NodeId, key: Key, generation: u64, out: &mut Effects<Self>) {
         let Some(versions) = self.store.get(&key).cloned() else {
             // The key is gone: its tombstone was purged.
@@ -188,6 +196,7 @@ impl Leaderless {
         }
     }
 
+    /// Merges versions delivered by hinted handoff, and acknowledges them with `generation`, the hint's change counter.
     pub(super) fn on_handoff(
         &mut self,
         from: NodeId,
@@ -208,7 +217,7 @@ impl Leaderless {
         }
     }
 
-    /// Removes a hint whose replica has everything on disk.
+    /// Removes the hint of `key` for the replica `home`, which now has everything on disk.
     pub(super) fn mark_hint_delivered(&mut self, home: NodeId, key: &Key, out: &mut Effects<Self>) {
         let Some(hint) = self.hints.by_target.get(&(home, key.clone())) else { return };
         if hint.is_told {

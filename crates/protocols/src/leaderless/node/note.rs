@@ -29,7 +29,7 @@ pub enum ArrivalPath {
     CatchingUp,
 }
 
-/// A decision of a node.
+/// A decision or state change of a leaderless node, recorded in the trace so that it can be explained and checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LeaderlessNote {
     /// A request was rejected because too few replicas seem alive.

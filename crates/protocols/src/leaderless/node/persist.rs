@@ -14,7 +14,7 @@ use super::replica::LocalResponse;
 use super::version::Versions;
 use super::{Conflicts, Leaderless};
 
-/// What survives a crash.
+/// The state on a leaderless node's disk, which survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderlessDurable {
     /// The incarnation number, which orders heartbeats across restarts: how often the process was started, or more if
@@ -75,11 +75,13 @@ pub enum LeaderlessChange {
 }
 
 impl LeaderlessDurable {
+    /// Puts a scenario's initial data on the disk before the first start, and marks the disk as never erased.
     pub(super) fn preload(&mut self, data: &[(Key, Value)]) {
         self.preloaded.extend_from_slice(data);
         self.memory = DiskState::Whole;
     }
 
+    /// Applies one completed disk write to the durable state.
     pub(super) fn write(&mut self, change: LeaderlessChange) {
         match change {
             LeaderlessChange::Started(starts) => self.starts = starts,
@@ -117,6 +119,7 @@ pub(super) struct DiskWrites {
 }
 
 impl DiskWrites {
+    /// The token of the latest disk write, if it is not durable yet.
     pub(super) fn latest_pending(&self) -> Option<PersistToken> {
         (self.last_token > self.durable).then_some(self.last_token)
     }
@@ -126,10 +129,12 @@ impl DiskWrites {
         self.batch = Some(Vec::new());
     }
 
+    /// Holds back the coordinator's own response to a request until the disk write `token` is durable.
     pub(super) fn defer(&mut self, token: PersistToken, response: LocalResponse) {
         self.deferred.push_back((token, response));
     }
 
+    /// Takes the oldest held-back response of the coordinator itself, if the disk write it waits for is durable.
     fn pop_ready(&mut self) -> Option<LocalResponse> {
         let is_due = self.deferred.front().is_some_and(|(token, _)| *token <= self.durable);
         if is_due { self.deferred.pop_front().map(|(_, response)| response) } else { None }
@@ -137,6 +142,7 @@ impl DiskWrites {
 }
 
 impl Leaderless {
+    /// Writes a change to disk, or adds it to the atomic batch if one is being collected.
     pub(super) fn persist(&mut self, change: LeaderlessChange, out: &mut Effects<Self>) {
         let Some(batch) = &mut self.disk_writes.batch else {
             self.disk_writes.last_token.0 += 1;
@@ -158,6 +164,7 @@ impl Leaderless {
         }
     }
 
+    /// Handles a completed disk write: counts this node's own responses that waited for it towards their quorums.
     pub(super) fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
         self.disk_writes.durable = token;
         while let Some(response) = self.disk_writes.pop_ready() {

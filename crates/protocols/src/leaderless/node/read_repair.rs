@@ -42,6 +42,7 @@ impl Leaderless {
         }
     }
 
+    /// Merges the versions that a read's coordinator has sent because it found this replica stale.
     pub(super) fn on_repair(&mut self, from: NodeId, key: Key, versions: Versions, out: &mut Effects<Self>) {
         self.receive(
             Arrival { from, key, versions, path: ArrivalPath::ReadRepair, after_merge: AfterMerge::Nothing },

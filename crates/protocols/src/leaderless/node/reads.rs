@@ -15,6 +15,8 @@ use super::version::Versions;
 use super::{ArrivalPath, Leaderless, LeaderlessMessage, READ_WAIT, WRITE_BACK_WAIT};
 
 impl Leaderless {
+    /// Starts a quorum read from `targets`, or rejects it if too few seem alive. `forwarder` is the node that relayed
+    /// it, if any.
     pub(super) fn begin_read(
         &mut self,
         request: &Request,
@@ -44,7 +46,8 @@ impl Leaderless {
         }
     }
 
-    /// Requests the replicas' versions of a key, for a read or for a write's timestamp query.
+    /// Requests the versions of a key from `targets` and waits for `need` replies: for a read, or to find the latest
+    /// timestamp before `write` begins.
     fn query_replicas(
         &mut self,
         request: &Request,
@@ -102,7 +105,8 @@ impl Leaderless {
         ranked.into_iter().take(usize::from(need)).collect()
     }
 
-    /// Handles a replica's reply.
+    /// Collects a replica's versions for a read. Ends the read once enough have replied, and read-repairs on later
+    /// replies.
     pub(super) fn on_get_reply(
         &mut self,
         from: NodeId,
@@ -168,6 +172,8 @@ impl Leaderless {
         self.repair_stale_replicas(request, out);
     }
 
+    /// The client's reply to the read `open`: the values that the versions `found` resolve to, and a causal context for
+    /// its next write.
     fn read_reply(&self, open: &Coordination, found: &Versions) -> Reply {
         let values = found.resolved(self.config.conflicts_of(&open.key));
         let context = match self.config.causal {
@@ -177,6 +183,8 @@ impl Leaderless {
         Reply::Done { values, context, swapped: true }
     }
 
+    /// Starts blocking read repair: sends a read's result `found` to the replicas other than `holders`, which have it
+    /// already. The client gets its reply once W replicas hold it.
     fn begin_write_back(
         &mut self,
         request: RequestId,

@@ -74,6 +74,8 @@ impl Leaderless {
         }
     }
 
+    /// Answers a coordinator's read with this replica's versions of the key once they are durable, or declines while
+    /// recovering from an erased disk.
     pub(super) fn on_get(&mut self, from: NodeId, request: RequestId, key: &Key, out: &mut Effects<Self>) {
         if !self.can_serve_reads(key) {
             return out.send(from, LeaderlessMessage::NotYet { request });
@@ -82,7 +84,8 @@ impl Leaderless {
         out.send_after(self.reply_barrier(), from, LeaderlessMessage::GetReply { request, versions });
     }
 
-    /// Merges versions into those held. Returns whether anything has changed.
+    /// Merges versions of a key from the node `from` into those held; `way` is how they arrived. Returns whether
+    /// anything has changed.
     pub(super) fn merge_versions(
         &mut self,
         from: NodeId,
@@ -111,7 +114,8 @@ impl Leaderless {
         has_changed
     }
 
-    /// Stores the new versions of a key: in memory, in the Merkle trees and on disk.
+    /// Stores the new versions of a key (`None` removes it) in memory, in the Merkle trees and on disk. `minted` is the
+    /// dot counter or owner's timestamp that this node has just assigned, if any.
     pub(super) fn store_versions(
         &mut self,
         key: &Key,
@@ -138,6 +142,8 @@ impl Leaderless {
         }
     }
 
+    /// Counts the coordinator's own acknowledgement or read result towards the request's quorum, like any other
+    /// replica's.
     pub(super) fn count_local_response(&mut self, response: LocalResponse, out: &mut Effects<Self>) {
         match response {
             LocalResponse::Ack(request) => self.on_put_ack(self.id, request, out),

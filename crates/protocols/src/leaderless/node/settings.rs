@@ -95,8 +95,10 @@ impl Settings for LeaderlessConfig {
     }
 }
 
+/// The allowed range of the settings N, R and W.
 const REPLICA_COUNT_RANGE: NumberLimits = NumberLimits::count(1, 9, "");
 
+/// Describes the user-editable settings for quorums: N, R, W, sloppy quorums, and how requests are coordinated.
 const QUORUMS: [Setting<LeaderlessConfig>; 7] = [
     Setting {
         key: "n",
@@ -219,13 +221,17 @@ pub const CONFLICTS: [ChoiceOption; 9] = [
     },
 ];
 
+/// The help text of the anti-entropy setting.
 const ANTI_ENTROPY_HELP: &str = "How replicas compare their copies, using hash trees.";
+/// The help text of the setting for how often anti-entropy runs.
 #[doc(hidden)]
 pub const ANTI_ENTROPY_INTERVAL_HELP: &str = "How often a replica compares its copy with another one, in turn.";
+/// The help text of the setting that limits anti-entropy's bytes per second.
 #[doc(hidden)]
 pub const ANTI_ENTROPY_RATE_HELP: &str = "The most bytes of versions per second that a replica sends to all others \
                                        together. A leaf of the tree is always sent whole.";
 
+/// Describes the user-editable settings for conflict resolution, read repair, hinted handoff and anti-entropy.
 const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     Setting {
         key: "conflicts",
@@ -350,13 +356,15 @@ const REPAIR: [Setting<LeaderlessConfig>; 14] = [
     },
 ];
 
-/// Changes a setting of anti-entropy, which turns it on.
+/// Uses `change` to store `number` in one of the anti-entropy settings, which turns anti-entropy on. Does nothing for
+/// `None`.
 fn set_anti_entropy(it: &mut LeaderlessConfig, number: Option<u64>, change: fn(&mut AntiEntropy, u64)) {
     if let Some(number) = number {
         change(it.anti_entropy.get_or_insert_with(AntiEntropy::default), number);
     }
 }
 
+/// Describes the user-editable settings for tombstones: their grace period, and how often they are purged.
 const DELETIONS: [Setting<LeaderlessConfig>; 2] = [
     Setting {
         key: "tombstone_grace",
@@ -374,8 +382,10 @@ const DELETIONS: [Setting<LeaderlessConfig>; 2] = [
     },
 ];
 
+/// The help text of the failure detector setting.
 const DETECTOR_HELP: &str = "When a silent node is considered dead.";
 
+/// Describes the user-editable settings for gossip and the failure detector.
 const LIVENESS: [Setting<LeaderlessConfig>; 4] = [
     Setting {
         key: "gossip_interval",
@@ -440,7 +450,8 @@ fn detector_index(detector: Detector) -> usize {
     }
 }
 
-/// Sets the chosen detector. If it is in use already, its exact threshold stays.
+/// Selects the failure detector at index `at` in the list of choices. If it is in use already, its exact threshold
+/// stays.
 fn set_detector(it: &mut LeaderlessConfig, at: usize) {
     if at != detector_index(it.detector) {
         let silence = Detector::Timeout(SimDuration::from_millis(600));
@@ -448,7 +459,7 @@ fn set_detector(it: &mut LeaderlessConfig, at: usize) {
     }
 }
 
-/// The worst effect of switching a rule off.
+/// The worst that can go wrong when this safety rule is switched off, such as lost writes or stale reads.
 fn cost(rule: Break) -> Consequence {
     match rule {
         Break::AcknowledgeBeforePersisting

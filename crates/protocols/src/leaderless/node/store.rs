@@ -32,6 +32,7 @@ pub(super) struct ReplicaStore {
 }
 
 impl ReplicaStore {
+    /// An empty store for a node whose fellow cluster members are `others`.
     pub(super) fn new(others: NodeSet) -> Self {
         Self { others, ..Self::default() }
     }
@@ -45,6 +46,7 @@ impl ReplicaStore {
         self.by_key.get(key).map(|held| &held.versions)
     }
 
+    /// The whole map from each key to its stored versions.
     pub(super) fn by_key(&self) -> &SharedMap<Key, StoredKey> {
         &self.by_key
     }
@@ -58,10 +60,13 @@ impl ReplicaStore {
         self.by_key.iter().filter(move |(_, held)| held.peers.contains(other)).map(|(key, held)| (key, &held.versions))
     }
 
+    /// The counter of the last dot (write id) that this node assigned for a key, or its last timestamp as the key's
+    /// owner; 0 if none.
     pub(super) fn dot_counter(&self, key: &Key) -> u64 {
         self.dot_counters.get(key).copied().unwrap_or(0)
     }
 
+    /// The Merkle tree over the keys shared with the node `with`; `None` if anti-entropy is off.
     pub(super) fn tree(&self, with: NodeId) -> Option<&MerkleTree> {
         self.trees.get(&with)
     }
@@ -73,7 +78,9 @@ impl ReplicaStore {
         }
     }
 
-    /// Stores the new versions of a key, and updates the Merkle trees.
+    /// Stores the new versions of a key (`None` removes it), and updates the Merkle trees. `minted` raises the key's
+    /// dot counter, `find_peers` gives its other replicas, and `has_tombstones` says whether the trees cover
+    /// tombstones.
     pub(super) fn set(
         &mut self,
         key: &Key,
@@ -117,6 +124,8 @@ impl ReplicaStore {
         self.change_trees(peers, place, (old, new));
     }
 
+    /// Replaces a key's `old` entry with `new` in the Merkle trees shared with `peers`. The key's hash `place` selects
+    /// the leaf.
     fn change_trees(&mut self, peers: NodeSet, place: KeyHash, (old, new): (TreeEntry, TreeEntry)) {
         if old != new {
             let change = LeafUpdate::new(place, old, new);

@@ -8,6 +8,7 @@ use super::version::Versions;
 use super::{COMPACTION_TIMER, Leaderless, LeaderlessNote};
 
 impl Leaderless {
+    /// Sets the timer for the next purge of old tombstones.
     pub(super) fn start_compaction(&self, out: &mut Effects<Self>) {
         out.set_timer_exactly(COMPACTION_TIMER, self.config.compaction_interval);
     }
@@ -18,6 +19,7 @@ impl Leaderless {
         versions.tombstone_age(self.now.wall).is_some_and(|age| age >= grace)
     }
 
+    /// Purges the tombstones whose grace period is over, retries missing causal dependencies, and rearms the timer.
     pub(super) fn on_compaction_due(&mut self, out: &mut Effects<Self>) {
         let has_grace = !self.config.breaks(Break::TombstoneWithoutGrace);
         let is_due = |versions: &Versions| match has_grace {

@@ -13,6 +13,7 @@ use super::elements::text_to_content_notes;
 use super::{ArrivalPath, Conflicts, Leaderless, LeaderlessMessage, LeaderlessNote, Versions};
 
 impl Leaderless {
+    /// Applies a user's edit to this replica of a collaborative text, and sends it to the other replicas.
     pub(super) fn on_typed(&mut self, typing: Typing, out: &mut Effects<Self>) {
         let Typing { key, at, remove, insert } = typing;
         let Some(held) = self.text_of(&key) else { return out.note(LeaderlessNote::NoText { key }) };
@@ -54,6 +55,7 @@ impl Leaderless {
         );
     }
 
+    /// Applies another replica's edits to a collaborative text, and acknowledges them once they are durable.
     pub(super) fn on_text_edits(&mut self, from: NodeId, key: Key, changes: Vec<TextChange>, out: &mut Effects<Self>) {
         let Some(held) = self.text_of(&key) else { return };
         let mut text = Text::clone(&held);

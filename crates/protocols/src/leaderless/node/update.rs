@@ -59,11 +59,13 @@ impl Leaderless {
         self.store.get(key).cloned().unwrap_or_else(|| self.empty_versions(key))
     }
 
-    /// Whether replicas assign dots to the writes of this key: always, except with last-writer-wins.
+    /// Whether replicas give each write of this key a dot (a unique node and counter pair): always, except with
+    /// last-writer-wins.
     pub(super) fn assigns_dots(&self, key: &Key) -> bool {
         self.config.conflicts_of(key) != Conflicts::LastWriterWins
     }
 
+    /// The state of a key that was never written, in the data type that its conflict rule calls for.
     pub(super) fn empty_versions(&self, key: &Key) -> Versions {
         let empty = Versions::empty(self.config.conflicts_of(key), self.config.breaks(Break::ServerVersionVectors));
         if self.config.causal { empty.with_deps(CausalDeps::default()) } else { empty }
@@ -74,7 +76,8 @@ impl Leaderless {
         if self.config.breaks(Break::SharedActor) { NodeId(1) } else { self.actor_id.unwrap_or(self.id) }
     }
 
-    /// A timestamp from the wall clock, later than any other that this node has assigned at the same reading.
+    /// A timestamp from the wall clock, later than `after` (if given) and than any other that this node has assigned at
+    /// the same reading.
     fn next_timestamp(&mut self, after: Option<Wall>) -> LwwTimestamp {
         let reading = after.map_or(self.now.wall.0, |after| self.now.wall.0.max(after.0.saturating_add(1)));
         // After a clock was set back, new writes get earlier timestamps and lose against older ones. That is how last-writer-wins
@@ -188,7 +191,8 @@ impl Leaderless {
         Ok(AppliedWrite { notes: note.into_iter().collect(), ..AppliedWrite::crdt_update(versions) })
     }
 
-    /// Records the outcome of a merge in the trace, if it is noteworthy.
+    /// Records in the trace what a merge did (`notes`) and how many versions it left (`after`), if that is noteworthy.
+    /// `from` and `way` say where the merged versions came from, and how.
     pub(super) fn note_merge(
         &self,
         key: &Key,
@@ -204,7 +208,7 @@ impl Leaderless {
     }
 }
 
-/// Whether a merge note reports a conflict rather than a plain overwrite.
+/// Whether a step of a merge met concurrent or out-of-order writes, rather than being a plain overwrite.
 fn is_conflict(note: &MergeNote<VersionContent>) -> bool {
     match note {
         MergeNote::Newer { has_come, .. } => !has_come,
@@ -264,6 +268,7 @@ fn value_after(current: &[Value], update: &Update) -> Result<Value, Refusal> {
     })
 }
 
+/// The union of a key's current values, or `Refusal::WrongType` unless all of them are lists.
 fn list_of(current: &[Value]) -> Result<Value, Refusal> {
     if current.iter().all(|value| matches!(value, Value::List(_))) {
         Ok(union_of_lists(current))

@@ -110,7 +110,8 @@ impl Versions {
         }
     }
 
-    /// The versions of a key that was never written.
+    /// The versions of a key that was never written. With `has_server_vectors`, siblings use plain per-node version
+    /// vectors instead of dotted ones.
     #[must_use]
     pub fn empty(conflicts: Conflicts, has_server_vectors: bool) -> Self {
         match conflicts {
@@ -127,7 +128,8 @@ impl Versions {
         }
     }
 
-    /// The versions of preloaded data, as if written by `n1` before everything else.
+    /// The versions of a key that starts the run with `value`, as if written by `n1` before everything else.
+    /// `has_server_vectors` selects plain rather than dotted version vectors.
     #[must_use]
     pub fn preloaded(conflicts: Conflicts, has_server_vectors: bool, value: &Value) -> Self {
         let mut versions = Self::empty(conflicts, has_server_vectors);

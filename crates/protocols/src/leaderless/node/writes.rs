@@ -15,8 +15,8 @@ use super::version::Versions;
 use super::{ArrivalPath, Leaderless, LeaderlessMessage, LeaderlessNote, WRITE_WAIT};
 
 impl Leaderless {
-    /// Applies a write to the local versions, merged with the result of its timestamp query if there was one, and sends
-    /// it to the other participants.
+    /// Applies a write to the local versions, merged with `found`, the result of its timestamp query if there was one,
+    /// and sends it to the other `targets`. `forwarder` is the node that relayed the request, if any.
     pub(super) fn begin_write(
         &mut self,
         request: &Request,

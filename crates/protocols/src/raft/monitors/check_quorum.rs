@@ -14,11 +14,12 @@ use crate::raft::node::{Configuration, RaftNote, StepDownReason, Term};
 
 const PRE_VOTE_AND_CHECK_QUORUM: Invariant = Invariant::PreVoteAndCheckQuorum;
 
-/// A tolerance: the most that a drifting clock advances in one true microsecond, plus one microsecond for rounding. Within it,
-/// the timer's event may still be to come.
+/// How far past its check-quorum deadline a leader may be, since its timer may not have fired yet: the most that a
+/// drifting clock advances in one true microsecond, plus one microsecond for rounding.
 const TIMER_TOLERANCE: SimDuration = SimDuration(3);
 
-/// When each leader last heard from its followers.
+/// Checks that a leader steps down when it loses its majority, by tracking when each leader last heard from its
+/// followers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CheckQuorumMonitor {
     leaders: BTreeMap<NodeId, LeaderContacts>,
@@ -36,6 +37,8 @@ struct LeaderContacts {
 }
 
 impl CheckQuorumMonitor {
+    /// Checks that a leader that has not heard from a majority for the minimum election timeout steps down, in the same
+    /// term.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         if !input.config.check_quorum {
             return;
@@ -63,7 +66,8 @@ impl CheckQuorumMonitor {
         }
     }
 
-    /// A leader's contact record, reset if its leadership is new.
+    /// When a leader last heard from each follower, reset if its leadership is new. `was` and `is` are its state before
+    /// and after the event.
     fn contacts_of(
         &mut self,
         node: NodeId,
@@ -93,6 +97,8 @@ impl CheckQuorumMonitor {
 }
 
 impl LeaderContacts {
+    /// Reports a violation if the leader `node` is able to act but has not heard from a majority for the minimum
+    /// election timeout.
     fn check(&self, node: NodeId, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         let can_act =
             input.world.node(node).is_some_and(|slot| slot.status() == NodeStatus::Up && slot.inbox_len() == 0);

@@ -16,7 +16,7 @@ const COMMITTED_NEVER_LOST: Invariant = Invariant::CommittedNeverLost;
 const ELECTION_AND_COMMIT_RULES: Invariant = Invariant::ElectionAndCommitRules;
 const MATCH_INDEX: Invariant = Invariant::MatchIndex;
 
-/// Checks every running process.
+/// Checks every running node's commit and applied indexes, and every leader's commits and match indexes.
 pub(super) fn check(
     input: &MonitorInput<'_>,
     committed: &CommittedLog,
@@ -37,6 +37,8 @@ pub(super) fn check(
     }
 }
 
+/// Checks that applied index <= commit index <= last index, and that neither of the first two decreased from `was` to
+/// `is`.
 fn check_indexes(node: NodeId, was: &NodeSummary, is: &NodeSummary, report: &mut ViolationLog) {
     let (commit, applied, last) = (is.commit, is.applied, is.end.index);
     report.require(commit <= last, COMMITTED_NEVER_LOST, || {
@@ -56,7 +58,7 @@ fn check_indexes(node: NodeId, was: &NodeSummary, is: &NodeSummary, report: &mut
     }
 }
 
-/// A process that started in this event has the state that its disk holds.
+/// Checks that a process that started in this event has the term, vote and log that its disk holds.
 fn check_start(node: NodeId, is: &NodeSummary, input: &MonitorInput<'_>, report: &mut ViolationLog) {
     let now = input.world.now().events;
     let is_new = input.records.iter().any(|record| {
@@ -83,6 +85,8 @@ fn has_committed_as_leader(was: &NodeSummary, is: &NodeSummary) -> bool {
     is.commit > was.commit && (is.is_leader() || (was.is_leader() && was.term == is.term))
 }
 
+/// Checks that a leader advances its commit index only to an entry of its own term. `was` and `is` are its state before
+/// and after the event.
 fn check_commit_rule(
     node: NodeId,
     was: &NodeSummary,
@@ -129,6 +133,8 @@ fn check_is_durable(
     report.require(has_own, MATCH_INDEX, || format!("{node} commits entry {commit}, which is not on its own disk"));
 }
 
+/// Checks that each follower's nextIndex is above its matchIndex, and that its disk holds the leader's log up to
+/// matchIndex.
 fn check_followers(
     leader: NodeId,
     raft: &Raft,
@@ -159,7 +165,8 @@ fn check_followers(
     }
 }
 
-/// Whether a disk holds a leader's log up to an index. While log matching holds, it is enough to compare the entry at that index.
+/// Whether a disk holds a leader's log up to an index. While log matching holds, it is enough to compare the entry at
+/// that index; otherwise `compares_all` compares every entry.
 fn disk_matches_log(log: &Log, disk: &Log, index: Index, committed: &CommittedLog, compares_all: bool) -> bool {
     let covered = disk.base().index;
     let same = |at: Index| match (log.get(at), disk.get(at)) {

@@ -15,7 +15,8 @@ const LOG_MATCHING: Invariant = Invariant::LogMatching;
 const LEADER_COMPLETENESS: Invariant = Invariant::LeaderCompleteness;
 const STATE_MACHINE_SAFETY: Invariant = Invariant::StateMachineSafety;
 
-/// The committed entries of a run.
+/// Every entry that any node has committed so far: the reference for checking leader completeness and state machine
+/// safety.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommittedLog {
     list: Vec<CommittedEntry>,
@@ -46,6 +47,7 @@ pub(super) struct CommittedEntry {
 }
 
 impl CommittedEntry {
+    /// Whether `entry` is this committed entry, as far as that is known: a snapshot reveals at most its term.
     fn matches(&self, entry: &Entry) -> bool {
         match &self.entry {
             Some(known) => known == entry,
@@ -73,6 +75,7 @@ impl CommittedLog {
         self.len_before < self.list.len() || self.has_new_membership
     }
 
+    /// The indexes at which the last event revealed a second, different committed entry.
     pub(super) fn contradicted(&self) -> &[Index] {
         &self.contradicted
     }
@@ -88,6 +91,7 @@ impl CommittedLog {
             || log.get(index).is_some_and(|entry| self.at(index).is_some_and(|committed| committed.matches(entry)))
     }
 
+    /// Adds the newly committed entries, and checks state machine safety and leader completeness.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, logs: &LogMonitor, report: &mut ViolationLog) {
         self.len_before = self.list.len();
         self.has_new_membership = false;
@@ -142,8 +146,8 @@ impl CommittedLog {
         }
     }
 
-    /// All entries that a snapshot covers are committed. Those that are not in the list yet are the ones that lead to the
-    /// snapshot's last entry.
+    /// Checks a node's snapshot against the committed entries and other snapshots. All entries that it covers are
+    /// committed; those not in the list yet are added, and are the ones that lead to the snapshot's last entry.
     fn check_snapshot(
         &mut self,
         node: NodeId,
@@ -180,6 +184,8 @@ impl CommittedLog {
         });
     }
 
+    /// Appends an entry of `term` that the node `by` was first to commit, while in `in_term`. `entry` is `None` if only
+    /// a snapshot showed it.
     fn push(&mut self, entry: Option<Entry>, term: Option<Term>, in_term: Term, by: NodeId) {
         self.is_out_of_order |= self.list.last().is_some_and(|last| last.in_term > in_term);
         if let Some(Entry { command: Command::Configure(next), .. }) = &entry {
@@ -189,6 +195,7 @@ impl CommittedLog {
         self.list.push(CommittedEntry { entry, term, in_term, committed_by: by, is_contradicted: false });
     }
 
+    /// Records that two different entries were committed at `index`.
     fn mark_contradicted(&mut self, index: Index) {
         if let Some(committed) = self.list.get_mut(index.0 as usize - 1) {
             committed.is_contradicted = true;

@@ -13,12 +13,13 @@ use crate::raft::node::{Index, Log, Raft, Term};
 const LOG_MATCHING: Invariant = Invariant::LogMatching;
 const COMMITTED_NEVER_LOST: Invariant = Invariant::CommittedNeverLost;
 
-/// The disks at the last check.
+/// Checks that committed entries are never lost, by tracking how many of them each node's disk holds.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DurabilityMonitor {
     disks: Vec<DiskSummary>,
 }
 
+/// What one node's disk held at the last check: its log's terms, and how many of the committed entries.
 #[derive(Clone, Debug, Default)]
 struct DiskSummary {
     terms: LogTerms,
@@ -36,6 +37,7 @@ pub(super) fn is_erased(slot: &NodeSlot<Raft>) -> bool {
 }
 
 impl DurabilityMonitor {
+    /// Updates how many committed entries each disk holds, and checks that no majority of the voters lacks one.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, committed: &CommittedLog, report: &mut ViolationLog) {
         self.disks.resize_with(input.after.len(), DiskSummary::default);
         let mut is_due = committed.has_changed();
@@ -74,6 +76,7 @@ impl DurabilityMonitor {
 }
 
 impl DiskSummary {
+    /// Recomputes how many of the committed entries the disk's `log` holds; from the first entry on if `rescans_all`.
     fn update(&mut self, log: &Log, committed: &CommittedLog, rescans_all: bool) {
         let kept = self.terms.update(log);
         self.committed_prefix = if rescans_all { Index(0) } else { self.committed_prefix.min(kept) };

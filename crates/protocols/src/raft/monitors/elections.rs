@@ -13,7 +13,7 @@ use crate::raft::node::{Ballot, RaftMessage, Term};
 const ELECTION_SAFETY: Invariant = Invariant::ElectionSafety;
 const TERMS_AND_VOTES: Invariant = Invariant::TermsAndVotes;
 
-/// The leader of each term, and the vote of each node in each term.
+/// Checks election safety and single votes, by remembering each term's leader and each node's vote in each term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ElectionMonitor {
     leaders: BTreeMap<Term, NodeId>,
@@ -38,6 +38,7 @@ pub(super) fn promise(from: NodeId, to: NodeId, message: &RaftMessage) -> Option
 }
 
 impl ElectionMonitor {
+    /// Checks that each term has one leader, that terms never decrease, and that no node votes twice in a term.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for (node, was, is) in input.nodes() {
             if is.became_leader(was) {
@@ -81,6 +82,7 @@ impl ElectionMonitor {
     }
 }
 
+/// Checks that from `was` to `is` a node's term did not decrease, and that it did not change its vote within a term.
 fn check_term(node: NodeId, was: &NodeSummary, is: &NodeSummary, report: &mut ViolationLog) {
     report.require(is.term >= was.term, TERMS_AND_VOTES, || {
         format!("{node} went from term {} back to {}", was.term, is.term)

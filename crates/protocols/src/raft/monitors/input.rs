@@ -35,6 +35,7 @@ pub(super) struct NodeSummary {
 }
 
 impl NodeSummary {
+    /// Summarises a simulated node's Raft state. A node without a running process counts as down.
     pub(super) fn from_slot(slot: &NodeSlot<Raft>) -> Self {
         let incarnation = slot.incarnation();
         let Some(raft) = slot.process() else { return Self { incarnation, ..Self::default() } };
@@ -98,10 +99,12 @@ impl<'a> MonitorInput<'a> {
         pairs.map(|(at, (was, is))| (NodeId::from_slot(at), was, is))
     }
 
+    /// The nodes that currently believe they are leader, with their state.
     pub(super) fn leaders(&self) -> impl Iterator<Item = (NodeId, &'a NodeSummary)> {
         self.nodes().filter(|(_, _, is)| is.is_leader()).map(|(node, _, is)| (node, is))
     }
 
+    /// A node's Raft state, if its process is running.
     pub(super) fn raft(&self, node: NodeId) -> Option<&'a Raft> {
         self.world.node(node)?.process()
     }
@@ -111,7 +114,8 @@ impl<'a> MonitorInput<'a> {
         self.world.node(node).map_or(Monotonic(0), |slot| slot.clock(self.now).monotonic)
     }
 
-    /// The new notes, each with the record that caused it.
+    /// The decisions that nodes have recorded in the trace since the last check, each with its node and the record that
+    /// caused it.
     pub(super) fn notes(&self) -> impl Iterator<Item = (NodeId, &'a RaftNote, Option<RecordId>)> {
         self.records.iter().filter_map(|record| match &record.kind {
             Kind::Note { node, note } => Some((*node, note, record.cause)),

@@ -8,6 +8,7 @@ use netsplit_sim::sim::{Command, Kind};
 use super::input::MonitorInput;
 use crate::raft::node::{Lease, ReadPath};
 
+/// Checks that at most one node believes it holds a leader lease at any true time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaseMonitor {
     /// Whether a clock has exceeded the drift bound that leases depend on. From then on they are not checked.
@@ -15,6 +16,7 @@ pub(super) struct LeaseMonitor {
 }
 
 impl LeaseMonitor {
+    /// Reports two leaders that hold a read lease at once, unless a clock has exceeded the drift bound.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         if input.config.reads != ReadPath::Lease {
             return;

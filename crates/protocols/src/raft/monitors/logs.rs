@@ -13,7 +13,7 @@ const LEADER_APPEND_ONLY: Invariant = Invariant::LeaderAppendOnly;
 const LOG_MATCHING: Invariant = Invariant::LogMatching;
 const ELECTION_AND_COMMIT_RULES: Invariant = Invariant::ElectionAndCommitRules;
 
-/// The logs at the last check, and every entry that was ever in one.
+/// Checks leader append-only and log matching, using the logs at the last check and every entry that was ever in one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMonitor {
     mirrors: Vec<LogMirror>,
@@ -33,7 +33,7 @@ struct LogMirror {
 }
 
 impl LogMirror {
-    /// The last event left the log as it was.
+    /// Records that the last event left the log as it was.
     fn mark_unchanged(&mut self) {
         self.previous_last = self.terms.last_index();
         self.unchanged_through = self.previous_last;
@@ -46,6 +46,7 @@ struct EntryRegistry {
     by_index: Vec<Vec<KnownEntry>>,
 }
 
+/// A log entry as it was first seen on any node, with the term of its predecessor, for checking log matching.
 #[derive(Clone, Debug)]
 struct KnownEntry {
     term: Term,
@@ -56,6 +57,8 @@ struct KnownEntry {
 }
 
 impl LogMonitor {
+    /// Checks changed logs for leader append-only and log matching, and that none is ahead of a leader in that leader's
+    /// term.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         self.mirrors.resize_with(input.after.len(), LogMirror::default);
         for (node, was, is) in input.nodes() {
@@ -87,6 +90,8 @@ impl LogMonitor {
         mirror.unchanged_through < mirror.previous_last
     }
 
+    /// Checks a changed log: its new entries satisfy log matching, and a leader has dropped none. `was` and `is` are
+    /// the node's state before and after the event.
     fn check_log(
         &mut self,
         node: NodeId,
@@ -112,6 +117,8 @@ impl LogMonitor {
         });
     }
 
+    /// Checks that the entry at `index` has the same command and preceding term as any seen before with that index and
+    /// term.
     fn check_log_matching(&mut self, node: NodeId, index: Index, log: &Log, report: &mut ViolationLog) {
         let Some(entry) = log.get(index) else { return };
         let previous = log.term_at(index.previous()).unwrap_or_default();
@@ -194,6 +201,8 @@ impl EntryRegistry {
     }
 }
 
+/// The violation message for `node` holding entries of the leader's term up to `theirs`, beyond the leader's `own` last
+/// one.
 fn describe_ahead_of_leader(leader: NodeId, term: Term, own: Index, node: NodeId, theirs: Index) -> String {
     format!("{leader} leads term {term} and holds its entries up to index {own}, {node} up to index {theirs}")
 }

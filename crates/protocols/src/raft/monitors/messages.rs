@@ -30,14 +30,15 @@ pub(super) struct HandledMessage {
     pub(super) summary: RpcSummary,
 }
 
-/// The messages in flight.
+/// Summaries of the Raft messages that were sent but not yet delivered or dropped, by the trace record of their
+/// sending.
 #[derive(Clone, Debug, Default)]
 pub(super) struct InFlightMessages {
     by_record: BTreeMap<RecordId, RpcSummary>,
 }
 
 impl InFlightMessages {
-    /// Reads one record. If it says that a message was handled, adds that to the list.
+    /// Updates the messages in flight from one trace record. If it reports a delivery, adds that message to `handled`.
     pub(super) fn read(&mut self, record: &TraceRecord<Raft>, handled: &mut Vec<HandledMessage>) {
         match &record.kind {
             Kind::Sent { payload: Payload::Node(message), .. } => {
@@ -64,6 +65,7 @@ impl InFlightMessages {
     }
 }
 
+/// The parts of a message that the invariant checks need; `None` for the kinds they ignore.
 fn summarize(message: &RaftMessage) -> Option<RpcSummary> {
     match message {
         RaftMessage::RequestVote { last, ballot, .. } => Some(RpcSummary::RequestVote { last: *last, ballot: *ballot }),

@@ -58,6 +58,8 @@ struct NodeCapture {
     started_at: Monotonic,
 }
 
+/// A committed entry as first seen, with the term it was committed in and whether a different one was committed at its
+/// index.
 #[derive(Clone, Debug)]
 struct NaiveCommittedEntry {
     entry: Option<Entry>,
@@ -67,12 +69,14 @@ struct NaiveCommittedEntry {
 }
 
 impl NaiveCommittedEntry {
+    /// Whether `entry` is this committed entry, as far as that is known: a snapshot reveals at most its term.
     fn matches(&self, entry: &Entry) -> bool {
         self.entry.as_ref().map_or(self.term.is_none_or(|term| term == entry.term), |known| known == entry)
     }
 }
 
 impl NodeCapture {
+    /// Whether the node is down and its disk has neither a term nor a log.
     fn is_erased(&self) -> bool {
         self.process.is_none() && self.disk.term == Term(0) && self.disk.log.last_index() == Index(0)
     }
@@ -87,7 +91,7 @@ impl NodeCapture {
 }
 
 impl NaiveMonitors {
-    /// Stores the state after an event and checks everything.
+    /// Stores the cluster's state after an event, and rechecks all of Raft's invariants over the whole history.
     pub fn check(&mut self, world: &World<Raft>) {
         let first_record = self.records.len();
         self.records.extend(world.trace().iter_from(RecordId(first_record as u64)));
@@ -112,6 +116,7 @@ impl NaiveMonitors {
         self.report = report;
     }
 
+    /// Copies a node's process, disk and clock. `first` is the index of the first trace record that this event added.
     fn capture_node(&self, node: NodeId, slot: &NodeSlot<Raft>, world: &World<Raft>, first: usize) -> NodeCapture {
         let started = self.records[first..].iter().rev().find_map(|record| match record.kind {
             Kind::Started { node: started, .. } if started == node => Some(slot.clock(record.moment.time).monotonic),
@@ -135,6 +140,7 @@ impl NaiveMonitors {
         self.report.broken().iter().map(|broken| (broken.invariant, broken.at)).collect()
     }
 
+    /// The cluster's state after the latest event.
     fn now(&self) -> &ClusterState {
         self.states.last().expect("a state has just been kept")
     }
@@ -149,6 +155,7 @@ impl NaiveMonitors {
         })
     }
 
+    /// The trace records that the latest event added.
     fn new_records(&self) -> &[TraceRecord<Raft>] {
         &self.records[self.now().first_record..]
     }
@@ -170,6 +177,7 @@ impl NaiveMonitors {
         if matches!(record.kind, Kind::Delivered { .. }) { self.message(record.cause?) } else { None }
     }
 
+    /// Adds the running nodes' logs and snapshots to the lists of all distinct ones seen in the run.
     fn collect_logs_and_snapshots(&mut self) {
         let (logs, snapshots) = (&mut self.logs, &mut self.snapshots);
         let state = self.states.last().expect("a state has just been kept");
@@ -237,6 +245,7 @@ impl NaiveMonitors {
     }
 }
 
+/// Whether `some` contains more than half of the nodes in `of`; true if `of` is empty.
 fn is_majority(some: NodeSet, of: NodeSet) -> bool {
     of.is_empty() || 2 * some.intersection(of).len() > of.len()
 }

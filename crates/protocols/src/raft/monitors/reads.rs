@@ -15,7 +15,7 @@ use crate::raft::node::{FollowerReads, Index, RaftMessage, RaftNote, ReadGuarant
 
 const READ_SAFETY: Invariant = Invariant::ReadSafety;
 
-/// For each operation, the index that it must observe at least.
+/// Checks that linearizable reads are not stale, by tracking the lowest log index that each operation must observe.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadMonitor {
     /// The minimum read index of each operation, indexed by operation number minus one.
@@ -50,6 +50,7 @@ impl ReadMonitor {
         }
     }
 
+    /// Checks that the reads served since the last check are as fresh as the settings promise.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         if input.config.follower_reads == FollowerReads::WithLeader {
             self.check_followers(input, report);
@@ -71,6 +72,8 @@ impl ReadMonitor {
         }
     }
 
+    /// Checks that a follower serves a read locally only if it was caught up with a leader within the minimum election
+    /// timeout.
     fn check_followers(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for handled in input.handled {
             let RpcSummary::FromLeader { term, commit: Some(commit) } = handled.summary else { continue };
@@ -89,10 +92,14 @@ impl ReadMonitor {
         }
     }
 
+    /// The highest log index that was committed or acknowledged before an operation was invoked, which a read must
+    /// observe.
     fn min_read_index(&self, op: OpId) -> Index {
         op.0.checked_sub(1).and_then(|at| self.min_read_indexes.get(at as usize)).copied().unwrap_or_default()
     }
 
+    /// Checks that a read served at applied index `index` sees everything committed or acknowledged before it was
+    /// invoked.
     fn check_read(
         &self,
         node: NodeId,
@@ -111,7 +118,8 @@ impl ReadMonitor {
     }
 }
 
-/// A leader's commit index can be relied on only once an entry of its own term is committed.
+/// Checks that a leader serving a read has committed an entry of its own term; only then can its commit index be relied
+/// on.
 fn check_leader(node: NodeId, request: RequestId, input: &MonitorInput<'_>, report: &mut ViolationLog) {
     let (Some(summary), Some(raft)) = (input.after.get(node.slot()), input.raft(node)) else { return };
     let knows = !summary.is_leader() || raft.log().term_at(summary.commit) == Some(summary.term);

@@ -38,6 +38,8 @@ pub(super) struct ReplyMonitor {
     unverified: Vec<DirtyKeys>,
 }
 
+/// Whether a client's operation needs no log entry, like a read, and whether it belongs to a session that deduplicates
+/// retries.
 #[derive(Clone, Copy, Debug, Default)]
 struct OperationInfo {
     is_read: bool,
@@ -52,6 +54,8 @@ struct DirtyKeys {
 }
 
 impl ReplyMonitor {
+    /// Checks new replies to clients, and the nodes' stores, against a reference state machine that applies the
+    /// committed log.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, committed: &CommittedLog, report: &mut ViolationLog) {
         if !self.is_initialized {
             self.is_initialized = true;
@@ -92,6 +96,7 @@ impl ReplyMonitor {
         self.compare_stores(input, committed, report);
     }
 
+    /// Applies the entries committed since the last check to the reference state machine.
     fn apply_newly_committed(&mut self, input: &MonitorInput<'_>, committed: &CommittedLog, report: &mut ViolationLog) {
         while self.applied < committed.len() {
             self.applied += 1;
@@ -115,6 +120,8 @@ impl ReplyMonitor {
         }
     }
 
+    /// Applies a committed operation to the reference state machine, records its expected reply, and checks that it
+    /// does not take effect twice.
     fn apply(&mut self, index: Index, proposal: &Proposal, report: &mut ViolationLog) {
         let result = self.reference.as_mut().map(|store| store.apply_once(proposal, true));
         let is_repeated = result.as_ref().is_some_and(|(_, is_repeated)| *is_repeated);
@@ -125,6 +132,7 @@ impl ReplyMonitor {
         });
     }
 
+    /// Whether an operation is a read, and whether it has a session; neither if it is unknown.
     fn operation_info(&self, op: OpId) -> OperationInfo {
         op.0.checked_sub(1).and_then(|at| self.operations.get(at as usize)).copied().unwrap_or_default()
     }
@@ -143,7 +151,8 @@ impl ReplyMonitor {
         });
     }
 
-    /// Checks the reply that completed a client's operation.
+    /// Checks that a write acknowledged to a client is committed, and that the values and compare-and-set flag it
+    /// `received` are what the log yields.
     fn check_acknowledged(
         &mut self,
         request: RequestId,
@@ -218,6 +227,8 @@ impl DirtyKeys {
         }
     }
 
+    /// Checks that a node's `store`, after `applied` entries, agrees with the `reference` state machine on the changed
+    /// keys.
     fn check(
         &self,
         node: NodeId,
@@ -245,6 +256,7 @@ impl DirtyKeys {
     }
 }
 
+/// Formats a reply's values for a violation message. `swapped` is false if a compare-and-set found a mismatch.
 fn describe_reply(values: &[Value], swapped: bool) -> String {
     let values: Vec<String> = values.iter().map(Value::to_string).collect();
     let mismatch = if swapped { "" } else { ", a mismatch" };

@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use crate::raft::node::log::LogEnd;
 use crate::raft::node::{Index, Log, Term};
 
+/// The term of each entry of one log at the last check, kept to detect which entries have changed since.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogTerms {
     base: LogEnd,
@@ -17,11 +18,12 @@ impl LogTerms {
         Index(self.base.index.0 + self.terms.len() as u64)
     }
 
+    /// The term and index of the log's last entry.
     fn end(&self) -> LogEnd {
         LogEnd { term: self.terms.back().copied().unwrap_or(self.base.term), index: self.last_index() }
     }
 
-    /// Updates to the present log. Returns the index up to which it is unchanged.
+    /// Replaces the remembered terms with those of `log`. Returns the index up to which they are unchanged.
     pub(super) fn update(&mut self, log: &Log) -> Index {
         if self.base == log.base() && self.end() == log.end() {
             return self.last_index();
@@ -38,6 +40,8 @@ impl LogTerms {
         kept
     }
 
+    /// Moves the start of the remembered log to `base`, the last entry that its snapshot covers, dropping the terms up
+    /// to there.
     fn rebase(&mut self, base: LogEnd) {
         let covered = base.index.0.checked_sub(self.base.index.0);
         match covered.map(|covered| covered as usize) {
@@ -47,12 +51,13 @@ impl LogTerms {
         self.base = base;
     }
 
+    /// The remembered term of the entry at `index`; `None` if it is compacted or beyond the end.
     fn at(&self, index: Index) -> Option<Term> {
         self.terms.get(index.0.checked_sub(self.base.index.0 + 1)? as usize).copied()
     }
 
-    /// The highest index with an entry of a term, or 0. Where terms never decrease along the log, the search stops at the first
-    /// older one.
+    /// The highest index with an entry of a term, or 0. If `is_in_order` (terms never decrease along the log), the
+    /// search stops at the first older one.
     pub(super) fn last_index_of_term(&self, term: Term, is_in_order: bool) -> Index {
         for (at, &found) in self.terms.iter().enumerate().rev() {
             if found == term {

@@ -24,6 +24,8 @@ pub(super) struct VoteMonitor {
 }
 
 impl VoteMonitor {
+    /// Checks the pre-votes and votes since the last check against the up-to-date, pre-vote and leader stickiness
+    /// rules.
     pub(super) fn check(&mut self, input: &MonitorInput<'_>, report: &mut ViolationLog) {
         for (node, note, cause) in input.notes() {
             match *note {
@@ -62,6 +64,8 @@ impl VoteMonitor {
         }
     }
 
+    /// Checks that a granted vote went to a candidate with an up-to-date log and respects leader stickiness. `cause` is
+    /// the trace record of the request's delivery.
     fn check_vote(
         &self,
         voter: NodeId,
@@ -86,6 +90,8 @@ impl VoteMonitor {
         }
     }
 
+    /// Checks that a voter was not leading, and had not heard from a leader within the minimum election timeout. `vote`
+    /// is the candidate and term.
     fn check_leader_stickiness(
         &self,
         voter: NodeId,

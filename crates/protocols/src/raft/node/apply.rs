@@ -55,6 +55,7 @@ impl Raft {
         self.maybe_compact(out);
     }
 
+    /// Applies the next committed entry to the state machine, and replies to the client that waits for it here, if any.
     fn apply_next(&mut self, out: &mut Effects<Self>) {
         let index = self.applied_index.next();
         let command = self.log.get(index).expect("a committed entry is in the log").command.clone();

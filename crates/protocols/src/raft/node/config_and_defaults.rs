@@ -96,6 +96,7 @@ pub enum ReadPath {
     Lease,
 }
 
+/// What a follower does with a client's read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FollowerReads {
@@ -121,6 +122,7 @@ impl FollowerReads {
     }
 }
 
+/// The default clock drift up to which a leader lease is safe, in parts per million (1%).
 const fn drift_bound() -> u32 {
     10_000
 }
@@ -151,13 +153,14 @@ impl Default for RaftConfig {
 }
 
 impl RaftConfig {
-    /// Whether a rule is switched off.
+    /// Whether this safety rule is deliberately switched off, to show what goes wrong without it.
     #[must_use]
     pub fn breaks(&self, rule: Break) -> bool {
         self.break_it.contains(rule)
     }
 
-    /// Whether the state machine supports this operation: sets need apps, and a text is changed only by typing.
+    /// Whether the state machine supports this operation: sets need `apps`, locks need a lock service, and the
+    /// collaborative text is changed only by typing.
     #[must_use]
     pub fn supports(&self, key: &Key, update: &Update) -> bool {
         match (&self.apps, update) {

@@ -69,7 +69,8 @@ impl Raft {
         self.count_vote(self.id, out);
     }
 
-    /// Starts an election: increments the term, votes for itself and requests votes.
+    /// Starts an election: increments the term, votes for itself and requests votes. `ballot` says whether it is part
+    /// of a leadership transfer.
     pub(super) fn campaign(&mut self, ballot: Ballot, out: &mut Effects<Self>) {
         self.end_election_wait(out);
         self.term.0 += 1;
@@ -83,6 +84,8 @@ impl Raft {
         self.maybe_count_own_vote(out);
     }
 
+    /// Asks the other voters for a vote or pre-vote (`ballot`) in `term`, once the disk write `after` (if any) is
+    /// durable.
     fn request_votes(&mut self, ballot: Ballot, term: Term, after: Option<PersistToken>, out: &mut Effects<Self>) {
         self.reset_election_timer(out);
         let voters = self.other_voters();
@@ -124,6 +127,7 @@ impl Raft {
         }
     }
 
+    /// Cleans up after leading: abandons uncommitted requests, rejects pending reads and cancels the leader's timers.
     fn relinquish_leadership(&mut self, out: &mut Effects<Self>) {
         self.abandon_pending(out);
         self.reject_pending_reads(out);
@@ -234,6 +238,8 @@ impl Raft {
         }
     }
 
+    /// Once a majority has voted for this node, moves on from the pre-vote to the election, or from the election to
+    /// leading.
     fn maybe_win(&mut self, out: &mut Effects<Self>) {
         let quorum = self.configuration().quorum();
         match &self.role {
@@ -249,6 +255,7 @@ impl Raft {
         }
     }
 
+    /// Records in the trace that this node no longer waits for votes or pre-votes, if it did.
     fn end_election_wait(&mut self, out: &mut Effects<Self>) {
         match &self.role {
             RaftRole::PreCandidate(candidacy) => out.end_wait(election_wait(Ballot::Pre, candidacy.term)),
@@ -258,7 +265,7 @@ impl Raft {
     }
 }
 
-/// The wait for votes; its number is the term.
+/// The id under which the trace records a candidate's wait for votes or pre-votes in `term`.
 fn election_wait(ballot: Ballot, term: Term) -> WaitId {
     let kind = if ballot == Ballot::Pre { PRE_VOTES_WAIT } else { VOTES_WAIT };
     WaitId { kind, number: term.0 }

@@ -10,7 +10,7 @@ use super::log::Command;
 use super::note::RaftNote;
 use super::{EXPIRY_TIMER, Raft, RaftRole};
 
-/// A lease that a leader counts down.
+/// The leader's countdown to the expiry of one client's lock lease.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LeaseCountdown {
     lease: LeaseRenewal,

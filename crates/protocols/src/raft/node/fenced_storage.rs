@@ -9,7 +9,7 @@ use super::breaks::Break;
 use super::note::RaftNote;
 
 impl Raft {
-    /// Starts the storage, if this is the storage node.
+    /// Starts the storage service that the locks guard from the `files` on disk, if this node hosts it.
     pub(super) fn recover_storage(&mut self, files: Files) {
         let mode = self.config.locks.map(|locks| locks.storage).unwrap_or_default();
         if mode == StorageMode::None || !self.is_storage_node {
@@ -23,7 +23,8 @@ impl Raft {
         self.storage = Some(storage);
     }
 
-    /// Handles a request on the storage node. Returns false on any other node.
+    /// Handles a request on the node that hosts the lock-guarded storage, which accepts only saves with a fencing
+    /// token. Returns false on any other node.
     pub(super) fn handle_storage_request(&mut self, request: &Request, out: &mut Effects<Self>) -> bool {
         let Some(storage) = &mut self.storage else { return false };
         let Update::Lock(LockOp::Save(token)) = request.operation.update else {
@@ -39,7 +40,7 @@ impl Raft {
         true
     }
 
-    /// The fenced storage, if this node hosts it.
+    /// The storage service that the locks guard and that may check fencing tokens, if this node hosts it.
     #[must_use]
     pub fn storage(&self) -> Option<&Storage> {
         self.storage.as_ref()

@@ -37,10 +37,12 @@ pub struct Leadership {
     pub(super) countdowns: Vec<LeaseCountdown>,
 }
 
-/// The most rounds that are kept, for a leader that is partitioned away for long.
+/// The most unacknowledged heartbeat rounds whose start times a leader keeps for its lease. Bounds memory in a long
+/// partition.
 const ROUNDS_MAX: usize = 256;
 
 impl Leadership {
+    /// The state of a new leader, with `next` as every follower's nextIndex.
     pub(super) fn new(followers: NodeSet, next: Index, now: Monotonic) -> Self {
         let followers = followers.iter().map(|peer| (peer, FollowerProgress::unknown(next, now))).collect();
         Self {
@@ -91,6 +93,8 @@ impl Leadership {
         self.followers.retain(|(id, _)| *id != node);
     }
 
+    /// Whether a learner has caught up enough to become a voter: within `timeout`, it reached what was the leader's
+    /// `last` index when its catch-up round began.
     pub(super) fn check_caught_up(
         &mut self,
         learner: NodeId,
@@ -110,8 +114,8 @@ impl Leadership {
         self.transfer.is_some()
     }
 
-    /// Begins a heartbeat round. With leases, its start time is kept: a lease runs from the start of the round that a
-    /// majority acknowledges.
+    /// Begins a heartbeat round and returns its number. With leases, `for_lease` is its start time, which is kept: a
+    /// lease runs from the start of the round that a majority acknowledges.
     pub(super) fn begin_round(&mut self, for_lease: Option<Monotonic>) -> u64 {
         self.round += 1;
         self.round_starts.extend(for_lease.map(|now| (self.round, now)));
@@ -121,7 +125,7 @@ impl Leadership {
         self.round
     }
 
-    /// The highest index that is durable on a quorum.
+    /// The highest index that is durable on a quorum. `own` is the leader's id and its own durable index.
     pub(super) fn quorum_match_index(&self, quorum: Quorum, own: (NodeId, Index)) -> Index {
         let matched = |voter| match self.progress_of(voter) {
             _ if voter == own.0 => own.1,
@@ -151,7 +155,8 @@ impl Leadership {
         quorum.reached(heard_at).unwrap_or(now)
     }
 
-    /// Records that a quorum has acknowledged a round: the lease runs from when the round began, or from `instead`.
+    /// Records that a quorum has acknowledged a heartbeat round: the lease runs from when the round began, or from
+    /// `instead` if given (a deliberately unsafe variant).
     pub(super) fn extend_lease(&mut self, acked_round: u64, instead: Option<Monotonic>) {
         let mut began = None;
         while let Some(&(_, at)) = self.round_starts.front().filter(|(round, _)| *round <= acked_round) {
@@ -163,6 +168,7 @@ impl Leadership {
         }
     }
 
+    /// Ends the leader's read lease for the rest of its term, because it has asked a successor to start an election.
     pub(super) fn give_up_lease(&mut self) {
         self.lease_since = None;
         self.has_handed_over = true;

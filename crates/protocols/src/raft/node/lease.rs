@@ -45,6 +45,8 @@ impl Raft {
         }
     }
 
+    /// Extends the leader's read lease from the latest heartbeat round that a quorum has acknowledged, unless it has
+    /// handed over.
     fn extend_lease(&mut self) {
         let (quorum, own, now) = (self.configuration().quorum(), self.id, self.now);
         let from_receipt = self.config.breaks(Break::LeaseFromReceipt).then_some(now);

@@ -14,7 +14,7 @@ pub use crate::compat::raft_node_locks::*;
 /// ids or terms.
 const FIRST_TOKEN: u64 = 33;
 
-/// All locks and leases.
+/// The lock service's replicated state: the held locks, their holders' leases, and the fencing token counter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LockTable {
     held: Vec<HeldLock>,
@@ -45,11 +45,13 @@ impl LockTable {
         self.held.iter().find(|it| it.lock == *lock)
     }
 
+    /// All locks that are currently held.
     #[must_use]
     pub fn held(&self) -> &[HeldLock] {
         &self.held
     }
 
+    /// The latest renewal of each client's lease.
     #[must_use]
     pub fn leases(&self) -> &[LeaseRenewal] {
         &self.leases
@@ -81,6 +83,7 @@ impl LockTable {
         }
     }
 
+    /// Renews a client's lease under a new sequence number, so that an expiry of the previous renewal has no effect.
     fn renew(&mut self, client: ClientId) {
         self.renewals += 1;
         self.leases.retain(|lease| lease.client != client);

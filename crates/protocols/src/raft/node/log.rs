@@ -136,6 +136,7 @@ impl Log {
         Index(self.base.index.0 + self.entries.len() as u64)
     }
 
+    /// The term and index of the last entry, or of the snapshot's last entry if none follows it.
     #[must_use]
     pub fn end(&self) -> LogEnd {
         LogEnd { term: self.entries.last().map_or(self.base.term, |entry| entry.term), index: self.last_index() }
@@ -210,6 +211,7 @@ impl Log {
         first
     }
 
+    /// The offset in `entries` of a log index; `None` if the snapshot covers it.
     fn position(&self, index: Index) -> Option<usize> {
         usize::try_from(index.0.checked_sub(self.base.index.0)?).ok()?.checked_sub(1)
     }

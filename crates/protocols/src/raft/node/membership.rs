@@ -143,6 +143,7 @@ impl Raft {
         known.fold(NodeSet::EMPTY, |all, (_, known)| all.union(known.members())).without(self.id)
     }
 
+    /// Carries out an operator's leadership transfer or membership change, or records in the trace why it is refused.
     pub(super) fn on_order(&mut self, order: AdminCommand, out: &mut Effects<Self>) {
         let result = match order {
             AdminCommand::Transfer { to } => self.begin_transfer(to, out),
@@ -173,6 +174,8 @@ impl Raft {
         if now.members().contains(node) { now } else { now.with_learner(node, false) }
     }
 
+    /// Proposes `next` as the new configuration, unless no change may start now, it changes nothing, or it leaves no
+    /// voter.
     fn change_membership(&mut self, next: Configuration, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
         self.may_change()?;
         if next == self.configuration() {
@@ -236,6 +239,8 @@ impl Raft {
         }
     }
 
+    /// Adapts to a new configuration: a leader starts replicating to new members, and a follower starts or stops its
+    /// election timer.
     pub(super) fn membership_changed(&mut self, out: &mut Effects<Self>) {
         let (may_campaign, members, now) = (self.may_campaign(), self.configuration().members(), self.now);
         match &mut self.role {

@@ -9,7 +9,7 @@ use super::log::{Index, LogEnd, Term};
 use super::membership::Configuration;
 use super::vote::Ballot;
 
-/// One decision of a Raft node.
+/// A decision or state change of a Raft node, recorded in the trace so that it can be explained and checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RaftNote {
     /// Its election timeout has expired, and it requests pre-votes.

@@ -56,12 +56,14 @@ pub enum RaftChange {
 }
 
 impl RaftDurable {
+    /// Puts a scenario's initial data on the disk before the first start, as a snapshot.
     pub(super) fn preload(&mut self, members: NodeSet, data: &[(Key, Value)]) {
         if !data.is_empty() {
             self.write(RaftChange::Snapshot(Arc::new(Snapshot::preloaded(members, data))));
         }
     }
 
+    /// Applies one completed disk write to the durable state.
     pub(super) fn write(&mut self, change: RaftChange) {
         match change {
             RaftChange::Term { term, voted_for } => {
@@ -95,6 +97,7 @@ pub(super) struct DiskWrites {
 }
 
 impl DiskWrites {
+    /// The state at startup: the log is durable up to `last`, and no write is pending.
     pub(super) fn all_durable(last: Index) -> Self {
         Self { durable_index: last, ..Self::default() }
     }
@@ -113,11 +116,13 @@ impl DiskWrites {
         token <= self.durable
     }
 
+    /// Allocates the token that identifies the next disk write.
     fn next_token(&mut self) -> PersistToken {
         self.last_token.0 += 1;
         self.last_token
     }
 
+    /// Registers a pending disk write that replaces the log from `first` on and ends at `last`. Returns its token.
     fn log_write(&mut self, first: Index, last: Index) -> PersistToken {
         let token = self.next_token();
         let kept = first.previous();
@@ -129,6 +134,7 @@ impl DiskWrites {
         token
     }
 
+    /// Records that the disk write `token` and all earlier ones have completed, and advances the durable log index.
     fn mark_durable(&mut self, token: PersistToken) {
         self.durable = self.durable.max(token);
         while let Some(&(written, end)) = self.log_ends.front() {
@@ -170,19 +176,20 @@ impl Raft {
         out.persist(token, RaftChange::Snapshot(snapshot));
     }
 
-    /// Writes an edit to disk.
+    /// Writes a local edit of the collaborative text to disk. `committed` is how many of this node's edits are
+    /// committed and need not be kept.
     pub(super) fn persist_typed(&mut self, change: TextChange, committed: u64, out: &mut Effects<Self>) {
         let token = self.disk_writes.next_token();
         out.persist(token, RaftChange::Typed { change, committed });
     }
 
-    /// Writes a file to disk.
+    /// Writes to disk a file that the lock-guarded storage service has accepted.
     pub(super) fn persist_saved(&mut self, file: Key, saved: Saved, out: &mut Effects<Self>) {
         let token = self.disk_writes.next_token();
         out.persist(token, RaftChange::Saved(file, saved));
     }
 
-    /// The write that a vote must wait for.
+    /// The latest pending disk write, if any, which a vote must wait for before it is sent.
     pub(super) fn latest_pending_vote(&self) -> Option<PersistToken> {
         self.disk_writes.latest_pending()
     }
@@ -192,6 +199,7 @@ impl Raft {
         self.disk_writes.latest_pending().filter(|_| !self.config.breaks(Break::AcknowledgeBeforePersisting))
     }
 
+    /// Handles a completed disk write: a candidate may count its own vote, and a leader may commit and replicate.
     pub(super) fn on_persisted(&mut self, token: PersistToken, out: &mut Effects<Self>) {
         let before = self.disk_writes.durable_index();
         self.disk_writes.mark_durable(token);

@@ -40,7 +40,8 @@ impl Quorum {
         Self { voters: incoming, outgoing }
     }
 
-    /// The highest value that every member of some quorum has reached. An empty quorum constrains nothing.
+    /// The highest value, such as a match index, that every member of some quorum has reached; `at` gives each node's
+    /// value. An empty quorum constrains nothing.
     pub fn reached<T: Copy + Ord + Default>(self, at: impl Fn(NodeId) -> T) -> Option<T> {
         match (reached_by_majority(self.voters, &at), reached_by_majority(self.outgoing, &at)) {
             (Some(incoming), Some(outgoing)) => Some(incoming.min(outgoing)),
@@ -64,6 +65,8 @@ impl Quorum {
     }
 }
 
+/// The highest value that a majority of `members` has reached, where `at` gives each one's value; `None` without
+/// members.
 fn reached_by_majority<T: Copy + Ord + Default>(members: NodeSet, at: impl Fn(NodeId) -> T) -> Option<T> {
     let mut values = [T::default(); NodeSet::CAPACITY];
     let mut count = 0;
@@ -76,6 +79,8 @@ fn reached_by_majority<T: Copy + Ord + Default>(members: NodeSet, at: impl Fn(No
     count.checked_sub(majority(count)).map(|place| values[place])
 }
 
+/// Whether a vote among `members` is won, lost or still open. `response` gives each one's vote, or `None` if it is
+/// outstanding.
 fn majority_vote(members: NodeSet, response: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
     let count = |wanted| members.iter().filter(|&member| response(member) == Some(wanted)).count();
     let needed = majority(members.len());

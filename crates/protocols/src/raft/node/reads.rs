@@ -105,6 +105,8 @@ impl Raft {
         }
     }
 
+    /// Starts a read-index read for a client or follower: queues it, and begins a heartbeat round to confirm the
+    /// leadership.
     fn begin_read(&mut self, request: RequestId, asker: ReadRequester, out: &mut Effects<Self>) {
         let may_serve = self.has_committed_in_own_term() || self.config.breaks(Break::ReadIndexBeforeOwnTerm);
         let index = may_serve.then_some(self.commit_index);
@@ -140,6 +142,8 @@ impl Raft {
         }
     }
 
+    /// Answers the leader's pending reads whose heartbeat round a majority has acknowledged and whose read index is
+    /// applied.
     fn serve_ready_leader_reads(&mut self, out: &mut Effects<Self>) {
         let (quorum, own, applied, commit) =
             (self.configuration().quorum(), self.id, self.applied_index, self.commit_index);
@@ -172,7 +176,7 @@ impl Raft {
         }
     }
 
-    /// Serves a read from the state machine.
+    /// Serves a read from the state machine. `by` is what guarantees its freshness, for the trace.
     fn serve_read(&mut self, request: RequestId, key: &Key, by: ReadGuarantee, out: &mut Effects<Self>) {
         out.note(RaftNote::ReadServed { request, index: self.applied_index, by });
         out.reply(request, Reply::read(self.store.get(key).cloned()), None);
@@ -187,6 +191,8 @@ impl Raft {
         }
     }
 
+    /// Handles the leader's read index for a read pending at this follower. `index` is `None` if the sender is not the
+    /// leader.
     pub(super) fn on_read_index_reply(
         &mut self,
         term: Term,

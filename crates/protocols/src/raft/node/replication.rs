@@ -88,6 +88,7 @@ impl Raft {
         if self.config.own_disk_first { self.own_match_index() } else { self.log.last_index() }
     }
 
+    /// Sends AppendEntries to every follower whose replication mode satisfies `is_due`.
     fn send_to_followers(&mut self, is_due: impl Fn(ReplicationMode) -> bool, out: &mut Effects<Self>) {
         let mut batch = CachedBatch::default();
         let RaftRole::Leader(leadership) = &self.role else { return };
@@ -104,6 +105,8 @@ impl Raft {
         self.send_batch(to, &mut CachedBatch::default(), out);
     }
 
+    /// Sends a follower its next entries, or a snapshot if they are compacted. `batch` caches the entries for other
+    /// followers that need the same.
     fn send_batch(&mut self, to: NodeId, batch: &mut CachedBatch, out: &mut Effects<Self>) {
         let (base, after_last, now) = (self.log.base(), self.log.last_index().next(), self.now);
         let last_to_send = self.last_to_send();
@@ -163,6 +166,8 @@ impl Raft {
         self.submit_edits(out);
     }
 
+    /// Responds to AppendEntries or InstallSnapshot once pending disk writes are durable, echoing the leader's
+    /// heartbeat `round`.
     pub(super) fn send_append_reply(
         &mut self,
         to: NodeId,
@@ -234,13 +239,15 @@ impl Raft {
         self.persist_entries(first, fresh, out);
     }
 
+    /// Drops the log entries from `first` to `last`, the end of the log, and reverts any configurations among them.
     fn truncate(&mut self, first: Index, last: Index, out: &mut Effects<Self>) {
         out.note(RaftNote::Truncated { first, last });
         self.log.truncate_from(first);
         self.revert_memberships(first, out);
     }
 
-    /// What a leader must never do (figure 3, leader append-only); see [`Break::LeaderDropsUncommitted`].
+    /// Drops a new leader's uncommitted entries, which a leader must never do (figure 3, leader append-only). Only for
+    /// `Break::LeaderDropsUncommitted`.
     fn drop_uncommitted(&mut self, out: &mut Effects<Self>) {
         let (first, last) = (self.commit_index.max(self.log.base().index).next(), self.log.last_index());
         if first <= last {
@@ -289,11 +296,13 @@ impl Raft {
         self.on_round_acknowledged(out);
     }
 
+    /// Records in the trace why this node rejected an AppendEntries from `leader`.
     fn note_refusal(&self, leader: NodeId, why: AppendRefusal, out: &mut Effects<Self>) {
         out.note(RaftNote::AppendRefused { leader, why });
     }
 }
 
+/// The trace record saying that the leader has appended `entry`, proposed by the client's `request` if there is one.
 fn appended_note(index: Index, entry: &Entry, request: Option<RequestId>) -> RaftNote {
     let term = entry.term;
     match &entry.command {
@@ -306,7 +315,7 @@ fn appended_note(index: Index, entry: &Entry, request: Option<RequestId>) -> Raf
     }
 }
 
-/// The wait for an entry's acknowledgements; its number is the entry's index.
+/// The id under which the trace records a leader's wait for acknowledgements of the entry at `index`.
 pub(super) fn entry_wait(index: Index) -> WaitId {
     WaitId { kind: ENTRY_WAIT, number: index.0 }
 }

@@ -10,6 +10,8 @@ use super::log::{Command, Proposal};
 use super::{Raft, RaftRole};
 
 impl Raft {
+    /// Handles a client's request: a leader proposes it or serves the read; other nodes serve a read, forward it, or
+    /// redirect the client.
     pub(super) fn on_request(&mut self, request: Request, out: &mut Effects<Self>) {
         if self.handle_storage_request(&request, out) {
             return;
@@ -45,10 +47,13 @@ impl Raft {
         self.known_leader().filter(|_| self.is_voter() || self.heard_leader_at.is_some_and(is_fresh))
     }
 
+    /// Rejects a request because this node can't act as leader. `hint` is the node that the client should try next.
     fn redirect(&self, request: &Request, hint: Option<NodeId>, out: &mut Effects<Self>) {
         out.reply(request.id, Reply::Refused(Refusal::NotLeader { hint }), None);
     }
 
+    /// Appends a client's request to the leader's log and starts replicating it. The reply follows once it is
+    /// committed.
     fn propose(&mut self, request: Request, out: &mut Effects<Self>) {
         let Request { id, session, operation, .. } = request;
         let proposal = Arc::new(Proposal { request: id, session, operation });
@@ -63,7 +68,7 @@ impl Raft {
         self.maybe_commit_early(out);
     }
 
-    /// With some rules switched off, an entry can be committed before any follower has responded.
+    /// Tries to commit right after an append, if a safety rule is switched off so that no follower's reply is needed.
     fn maybe_commit_early(&mut self, out: &mut Effects<Self>) {
         if self.config.breaks(Break::CountSentAsMatched) || self.config.breaks(Break::AcknowledgeBeforePersisting) {
             self.maybe_commit(out);

@@ -5,13 +5,14 @@ use netsplit_sim::base::{ClientId, SharedMap};
 use netsplit_sim::protocol::{Refusal, Reply, SessionStamp};
 use serde::{Deserialize, Serialize};
 
+/// The sessions of all clients: cached replies, so that a retried request is not applied twice.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "Vec<(ClientId, Session)>", from = "Vec<(ClientId, Session)>")]
 pub(super) struct Sessions {
     by_client: SharedMap<ClientId, Session>,
 }
 
-/// One client's session.
+/// One client's session: the cached replies to its requests, by sequence number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "(u32, Vec<(u32, Reply)>)", from = "(u32, Vec<(u32, Reply)>)")]
 struct Session {

@@ -81,6 +81,7 @@ impl Settings for RaftConfig {
     }
 }
 
+/// Describes the settings in the "Elections" section: timeouts, pre-vote, stickiness, check quorum, the no-op entry.
 const ELECTIONS: [Setting<RaftConfig>; 6] = [
     Setting {
         key: "election_timeout",
@@ -128,6 +129,7 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
     },
 ];
 
+/// Describes the settings in the "Reads" section: how leaders and followers serve reads, and the leader's lease.
 const READS: [Setting<RaftConfig>; 4] = [
     Setting {
         key: "reads",
@@ -198,6 +200,7 @@ const READS: [Setting<RaftConfig>; 4] = [
     },
 ];
 
+/// Describes the settings in the section "The log": batch size, disk order, snapshots, and support for sets and text.
 const LOG: [Setting<RaftConfig>; 5] = [
     Setting {
         key: "max_entries_per_append",
@@ -245,8 +248,10 @@ const LOG: [Setting<RaftConfig>; 5] = [
     },
 ];
 
+/// The storage node's modes, in the order of the options of the `storage` setting.
 const STORAGE_MODES: [StorageMode; 3] = [StorageMode::None, StorageMode::Trusts, StorageMode::Checks];
 
+/// Describes the settings in the "Locks" section: the lease duration, and the storage node that the locks guard.
 const LOCKS: [Setting<RaftConfig>; 2] = [
     Setting {
         key: "lock_lease",
@@ -290,7 +295,7 @@ const LOCKS: [Setting<RaftConfig>; 2] = [
     },
 ];
 
-/// The worst effect of switching a rule off.
+/// The worst consequence of switching off one of Raft's safety rules, such as lost writes or stale reads.
 fn cost(rule: Break) -> Consequence {
     match rule {
         Break::VoteWithoutPersisting

@@ -88,6 +88,7 @@ impl Raft {
         self.send_append_reply(from, AppendOutcome::Matched(last.index), round, out);
     }
 
+    /// Replaces this node's state with a snapshot from the leader. Later log entries stay only if the log matches it.
     fn install(&mut self, snapshot: Arc<Snapshot>, out: &mut Effects<Self>) {
         let last = snapshot.last;
         out.note(RaftNote::SnapshotInstalled { last });

@@ -28,7 +28,7 @@ pub struct StateMachine {
     locks: LockTable,
 }
 
-/// The serialized form of a store: plain lists.
+/// The serialized form of a `StateMachine`: plain lists.
 #[derive(Serialize, Deserialize)]
 struct Stored {
     values: Vec<(Key, StoredValue)>,
@@ -122,7 +122,7 @@ impl StateMachine {
         self.texts.get(key).cloned().unwrap_or_else(given)
     }
 
-    /// Applies an edit of a text. A duplicate has no effect.
+    /// Applies an edit to a collaborative text. A duplicate has no effect.
     pub fn apply_text_edit(&mut self, letters: &TextEditCommand) {
         let mut text = self.text(&letters.key);
         self.texts.remove(&letters.key);
@@ -151,6 +151,7 @@ impl StateMachine {
         (reply, false)
     }
 
+    /// Applies a proposal to the lock table or to the key-value data, without checking for duplicates.
     fn execute(&mut self, Proposal { request, operation, .. }: &Proposal) -> Reply {
         match operation.update.lock() {
             Some(act) => self.locks.apply(request.client, &operation.key, act),
@@ -158,11 +159,13 @@ impl StateMachine {
         }
     }
 
+    /// The replicated table of the locks that clients hold.
     #[must_use]
     pub fn locks(&self) -> &LockTable {
         &self.locks
     }
 
+    /// The replicated table of the locks that clients hold, for changing it.
     pub fn locks_mut(&mut self) -> &mut LockTable {
         &mut self.locks
     }

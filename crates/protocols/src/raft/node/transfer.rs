@@ -19,6 +19,7 @@ pub struct LeadershipTransfer {
 }
 
 impl Raft {
+    /// Starts transferring leadership to `to`, on an operator's command, or returns why that is refused.
     pub(super) fn begin_transfer(&mut self, to: NodeId, out: &mut Effects<Self>) -> Result<(), OrderRefusal> {
         let (is_voter, hint) = (self.configuration().voters.contains(to), self.known_leader());
         let timeout = self.config.election_timeout.max;
@@ -59,6 +60,7 @@ impl Raft {
         out.send(follower, RaftMessage::TimeoutNow { term });
     }
 
+    /// Aborts a leadership transfer that has not finished in time, so that this leader accepts requests again.
     pub(super) fn on_transfer_timeout(&mut self, out: &mut Effects<Self>) {
         let RaftRole::Leader(leadership) = &mut self.role else { return };
         if let Some(LeadershipTransfer { to, .. }) = leadership.transfer.take() {

@@ -14,7 +14,7 @@ use super::log::{Command, Index};
 use super::message::RaftMessage;
 use super::note::RaftNote;
 
-/// An edit of a text, as it goes through the log.
+/// An edit of a collaborative text, as a command in the Raft log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TextEditCommand {
     pub key: Key,
@@ -42,7 +42,7 @@ pub struct UncommittedEdits {
 }
 
 impl UncommittedEdits {
-    /// Adds an edit, and drops those whose dot counter is at most `committed`.
+    /// Adds an edit, and drops this node's first `committed` edits, which are known to be committed.
     pub(super) fn push(&mut self, change: TextChange, committed: u64) {
         self.changes.retain(|change| change.dot.count > committed);
         self.made = change.dot.count;
@@ -61,6 +61,7 @@ pub(super) struct TextDraft {
 }
 
 impl Raft {
+    /// The key that holds the collaborative text, if the settings enable one.
     fn text_key(&self) -> Option<&Key> {
         self.config.apps.as_ref()?.text.as_ref()
     }
@@ -86,6 +87,8 @@ impl Raft {
         self.commit_index > Index(0) && self.local_text().is_some_and(knows_all)
     }
 
+    /// Handles a user's edit of the collaborative text at this node: shows it locally, persists it, sends it to the
+    /// leader.
     pub(super) fn on_typed(&mut self, typing: Typing, out: &mut Effects<Self>) {
         let Typing { key, at, remove, insert } = typing;
         let Some(held) = self.local_text().filter(|_| self.text_key() == Some(&key)) else { return };
@@ -104,13 +107,13 @@ impl Raft {
         self.submit_edits(out);
     }
 
-    /// Restores the uncommitted edits from disk after a restart.
+    /// Restores this node's uncommitted text edits from disk after a restart.
     pub(super) fn recover_draft(&mut self, uncommitted: UncommittedEdits) {
         self.draft = TextDraft { uncommitted, ..TextDraft::default() };
         self.rebuild_draft();
     }
 
-    /// Rebuilds the draft after the committed text was replaced as a whole.
+    /// Reapplies this node's uncommitted edits to the committed text after that was replaced, as by a snapshot.
     pub(super) fn rebuild_draft(&mut self) {
         let Some(key) = self.text_key() else { return };
         let mut text = self.store.text(key);
@@ -154,7 +157,7 @@ impl Raft {
             || open.filter_map(|index| self.log.get(Index(index))).any(|entry| is_same(&entry.command))
     }
 
-    /// Applies a committed edit, which may be one of this node's own.
+    /// Applies a committed text edit, which may be this node's own, to the state machine and to the locally shown text.
     pub(super) fn apply_text_edit(&mut self, letters: &TextEditCommand) {
         self.store.apply_text_edit(letters);
         let Some(text) = &mut self.draft.text else { return };

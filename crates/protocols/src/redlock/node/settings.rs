@@ -29,7 +29,7 @@ impl Default for RedlockConfig {
     }
 }
 
-/// What Redlock's libraries allow for drift: one per cent.
+/// The clock drift that Redlock's client libraries allow for, in parts per million: one per cent.
 const DRIFT_BOUND_PPM: u32 = 10_000;
 
 impl Settings for RedlockConfig {

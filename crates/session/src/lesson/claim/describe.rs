@@ -9,7 +9,7 @@ use netsplit_sim::sim::{NodeStatus, Outcome};
 use super::fact::{Fact, FactContext, highest_term};
 use super::{Literal, Predicate};
 
-/// Describes facts in words, given a run at one moment and the names of its clients.
+/// Puts a run's actual state into words, to show an author why an assertion about it failed.
 #[derive(Clone, Copy)]
 pub struct FactDescriber<'t> {
     /// The state in which facts are evaluated.
@@ -45,10 +45,12 @@ fn join_unique(told: impl Iterator<Item = String>) -> String {
 }
 
 impl FactDescriber<'_> {
+    /// The interface for querying the cluster's current state.
     fn facts(&self) -> &dyn Facts {
         self.sight.facts
     }
 
+    /// Describes the actual state of whatever a statement is about, such as "n2 leads in term 3".
     fn describe(&self, fact: &Fact) -> String {
         let facts = self.facts();
         match fact {
@@ -117,6 +119,7 @@ impl FactDescriber<'_> {
         }
     }
 
+    /// Says which clients believe that they hold a lock.
     fn describe_lock_holders(&self) -> String {
         let names: Vec<String> =
             self.facts().believers().into_iter().map(|it| self.client_name(it).to_string()).collect();
@@ -127,11 +130,12 @@ impl FactDescriber<'_> {
         }
     }
 
-    /// The node that a fact is about, or all of them.
+    /// The given node, or all nodes for `None`.
     fn selected_nodes(&self, node: Option<NodeId>) -> Vec<NodeId> {
         node.map_or_else(|| self.facts().nodes(), |node| vec![node])
     }
 
+    /// Says which nodes have a write of `value` to `key`, committed or not. `node` limits it to one node.
     fn describe_value_holders(&self, node: Option<NodeId>, key: &Key, value: &Value) -> String {
         let holds = |node: &NodeId| self.facts().holds(*node, key, value);
         let holders: Vec<NodeId> = self.selected_nodes(node).into_iter().filter(holds).collect();
@@ -150,6 +154,7 @@ impl FactDescriber<'_> {
         end.client().map_or_else(|| end.to_string(), |client| self.client_name(client))
     }
 
+    /// Says which nodes consider themselves leaders, and in which terms.
     fn describe_leaders(&self) -> String {
         let term = |node: NodeId| self.facts().observation(node).filter(|seen| seen.role == Role::Leader);
         let leaders = self.facts().nodes().into_iter().filter_map(|node| Some((node, term(node)?.epoch)));
@@ -157,6 +162,7 @@ impl FactDescriber<'_> {
         if named.is_empty() { "nobody leads".to_owned() } else { named.join(", ") }
     }
 
+    /// Says which role a node has, or that it is down.
     fn describe_role(&self, node: NodeId) -> String {
         match self.facts().observation(node).map(|seen| seen.role) {
             None => format!("{node} {}", status_phrase(self.facts().status(node))),
@@ -164,6 +170,7 @@ impl FactDescriber<'_> {
         }
     }
 
+    /// Lists a number, such as the term, for one node or all (`None`). `what` names the number, and `of` extracts it.
     fn describe_number(
         &self,
         what: &str,
@@ -175,6 +182,7 @@ impl FactDescriber<'_> {
         if told.is_empty() { "no such process runs".to_owned() } else { format!("{what} is {}", told.join(", ")) }
     }
 
+    /// Says which values a node has for a key, or that it is down.
     fn describe_value(&self, node: NodeId, key: &Key) -> String {
         match self.facts().values(node, key) {
             None => format!("{node} {}", status_phrase(self.facts().status(node))),
@@ -183,6 +191,7 @@ impl FactDescriber<'_> {
         }
     }
 
+    /// Says how many operations succeeded, failed, are unknown or are pending, for one client or all (`None`).
     fn describe_operations(&self, client: Option<ClientId>) -> String {
         let tally = self.facts().tally(client);
         let open = tally.invoked - tally.ok - tally.failed - tally.unknown;
@@ -190,11 +199,13 @@ impl FactDescriber<'_> {
         format!("{whose} operations: {} ok, {} failed, {} unknown, {open} open", tally.ok, tally.failed, tally.unknown)
     }
 
+    /// Says whether messages get from one endpoint to the other.
     fn describe_link(&self, from: Endpoint, to: Endpoint) -> String {
         let way = if self.facts().passes(from, to) { "reaches" } else { "does not reach" };
         format!("{} {way} {}", self.endpoint_name(from), self.endpoint_name(to))
     }
 
+    /// Says which nodes an endpoint has a working link to, in either direction.
     fn describe_reachable(&self, end: Endpoint) -> String {
         let reaches = |node: &NodeId| {
             let other = Endpoint::Node(*node);
@@ -217,6 +228,7 @@ impl FactDescriber<'_> {
     }
 }
 
+/// A node's status as the rest of a sentence, such as "is down". `None` means that the node does not exist.
 fn status_phrase(status: Option<NodeStatus>) -> &'static str {
     match status {
         None => "does not exist",
@@ -226,6 +238,7 @@ fn status_phrase(status: Option<NodeStatus>) -> &'static str {
     }
 }
 
+/// An operation's outcome as the rest of a sentence, such as "has failed".
 fn outcome_phrase(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Ok { .. } => "is ok",
@@ -234,6 +247,7 @@ fn outcome_phrase(outcome: &Outcome) -> &'static str {
     }
 }
 
+/// A key's concurrent values in words: "1 beside 2", or "nothing".
 fn format_values(values: &[Value]) -> String {
     let values: Vec<String> = values.iter().map(Value::to_string).collect();
     if values.is_empty() { "nothing".to_owned() } else { values.join(" beside ") }

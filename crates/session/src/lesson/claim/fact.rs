@@ -8,7 +8,7 @@ use netsplit_sim::sim::{LinkSpec, NodeStatus, Outcome, Tally};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
-/// The state in which facts are evaluated.
+/// What statements about a run are evaluated against: the cluster's state, the invariant monitors and a baseline term.
 #[derive(Clone, Copy)]
 pub struct FactContext<'a> {
     pub facts: &'a dyn Facts,
@@ -19,7 +19,7 @@ pub struct FactContext<'a> {
 }
 
 impl<'a> FactContext<'a> {
-    /// A cluster whose invariants are not monitored, in a period that began with this highest term.
+    /// A context for a cluster whose invariants are not monitored. Elections are counted from the term `epoch`.
     #[must_use]
     pub fn without_invariants(facts: &'a dyn Facts, epoch: u64) -> Self {
         Self { facts, invariants: None, epoch }
@@ -32,7 +32,7 @@ pub fn highest_term(facts: &dyn Facts) -> u64 {
     highest(facts, None, |seen| seen.epoch)
 }
 
-/// A statement about a run at one moment.
+/// A checkable statement about a run at one moment, such as "n1 is the leader". Scenarios and lessons assert these.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fact {
@@ -170,7 +170,7 @@ impl Comparison {
     }
 }
 
-/// The state of a node's process, as claims name it.
+/// The state of a node's process, as an assertion in a scenario or lesson names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ProcessState {
@@ -214,7 +214,7 @@ impl Fact {
         }
     }
 
-    /// Whether it certainly holds now.
+    /// Whether the statement holds in this state of a run. False if a consistency checker can't decide it.
     #[must_use]
     pub fn holds(&self, context: &FactContext<'_>) -> bool {
         let facts = context.facts;
@@ -265,6 +265,7 @@ fn sides(facts: &dyn Facts) -> Option<Vec<Vec<NodeId>>> {
     are_sides(facts, &sides).then_some(sides)
 }
 
+/// The number of nodes on each side of a partition, largest first.
 fn sizes_of(sides: &[Vec<NodeId>]) -> Vec<u8> {
     let mut sizes: Vec<u8> = sides.iter().map(|side| side.len() as u8).collect();
     netsplit_sim::base::sort_by(&mut sizes, |one, other| other.cmp(one));
@@ -281,6 +282,7 @@ fn are_sides(facts: &dyn Facts, sides: &[Vec<NodeId>]) -> bool {
     nodes.iter().all(|&from| side(from).is_some() && nodes.iter().all(|&to| is_right(from, to)))
 }
 
+/// Whether no message passes between this endpoint and any other node, in either direction.
 fn is_isolated(facts: &dyn Facts, endpoint: Endpoint) -> bool {
     let others = facts.nodes().into_iter().map(Endpoint::Node).filter(|other| *other != endpoint);
     others.into_iter().all(|other| !facts.passes(endpoint, other) && !facts.passes(other, endpoint))
@@ -299,21 +301,25 @@ fn has_outcome(facts: &dyn Facts, client: ClientId, nth: u32, is: ClaimedOutcome
     })
 }
 
+/// Whether `node`, or any node for `None`, has a write of `value` to `key`, committed or not.
 fn holds_update(facts: &dyn Facts, node: Option<NodeId>, key: &Key, value: &Value) -> bool {
     let nodes = node.map_or_else(|| facts.nodes(), |node| vec![node]);
     nodes.into_iter().any(|node| facts.holds(node, key, value))
 }
 
+/// How many hinted-handoff writes `node` keeps or, for `None`, the most that any node keeps.
 fn max_hints(facts: &dyn Facts, node: Option<NodeId>) -> u64 {
     let nodes = node.map_or_else(|| facts.nodes(), |node| vec![node]);
     nodes.into_iter().filter_map(|node| facts.hints(node)).max().unwrap_or(0)
 }
 
+/// How many nodes are up: neither paused nor down.
 fn running_count(facts: &dyn Facts) -> u64 {
     let is_up = |node: &NodeId| facts.status(*node) == Some(NodeStatus::Up);
     facts.nodes().iter().filter(|node| is_up(node)).count() as u64
 }
 
+/// The term of each node that considers itself a leader.
 fn leader_terms(facts: &dyn Facts) -> Vec<u64> {
     let seen = facts.nodes().into_iter().filter_map(|node| facts.observation(node));
     seen.filter(|seen| seen.role == Role::Leader).map(|seen| seen.epoch).collect()
@@ -329,11 +335,13 @@ fn has_role(facts: &dyn Facts, node: NodeId, role: Role) -> bool {
     facts.observation(node).is_some_and(|seen| seen.role == role)
 }
 
+/// The highest value of a per-node number, such as the term, at `node` or over all nodes (`None`). 0 if none runs.
 fn highest(facts: &dyn Facts, node: Option<NodeId>, number: impl Fn(Observation) -> u64) -> u64 {
     let nodes = node.map_or_else(|| facts.nodes(), |node| vec![node]);
     nodes.into_iter().filter_map(|node| facts.observation(node)).map(number).max().unwrap_or(0)
 }
 
+/// Whether all nodes that have a process would return the same values for a key.
 fn all_agree(facts: &dyn Facts, key: &Key) -> bool {
     let mut all = facts.nodes().into_iter().filter_map(|node| facts.values(node, key));
     let first = all.next();
@@ -341,6 +349,7 @@ fn all_agree(facts: &dyn Facts, key: &Key) -> bool {
 }
 
 impl ProcessState {
+    /// The simulator's `NodeStatus` that corresponds to this state.
     fn status(self) -> NodeStatus {
         match self {
             Self::Up => NodeStatus::Up,
@@ -351,6 +360,7 @@ impl ProcessState {
 }
 
 impl ClaimedOutcome {
+    /// How many of the operations counted in `tally` have this outcome.
     fn count(self, tally: Tally) -> u32 {
         match self {
             Self::Ok => tally.ok,
@@ -360,6 +370,7 @@ impl ClaimedOutcome {
         }
     }
 
+    /// Whether an operation's actual outcome is of this kind.
     fn matches(self, outcome: &Outcome) -> bool {
         match outcome {
             Outcome::Ok { .. } => self == Self::Ok,

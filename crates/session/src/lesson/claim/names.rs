@@ -5,7 +5,7 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 
 use super::fact::Fact;
 
-/// The nodes and clients that a fact refers to.
+/// The nodes and clients that a statement about a run refers to, for checking that they exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FactSubjects {
     pub nodes: Vec<NodeId>,
@@ -13,14 +13,17 @@ pub struct FactSubjects {
 }
 
 impl FactSubjects {
+    /// The subjects of a statement that refers only to these nodes.
     fn nodes(nodes: impl IntoIterator<Item = NodeId>) -> Self {
         Self { nodes: nodes.into_iter().collect(), clients: Vec::new() }
     }
 
+    /// The subjects of a statement that refers only to these clients.
     fn clients(clients: impl IntoIterator<Item = ClientId>) -> Self {
         Self { nodes: Vec::new(), clients: clients.into_iter().collect() }
     }
 
+    /// The subjects of a statement that refers to these endpoints, split into nodes and clients.
     fn endpoints(ends: &[Endpoint]) -> Self {
         Self {
             nodes: ends.iter().filter_map(|end| end.node()).collect(),
@@ -30,6 +33,7 @@ impl FactSubjects {
 }
 
 impl Fact {
+    /// The nodes and clients that this statement refers to.
     #[must_use]
     pub fn names(&self) -> FactSubjects {
         match self {

@@ -81,11 +81,14 @@ pub struct Remedy {
     pub leaves: Option<String>,
 }
 
+/// The client on the minority side of the partition.
 const ALICE: ClientId = ClientId(0);
+/// The client on the majority side of the partition.
 const BOB: ClientId = ClientId(1);
+/// The key that both clients write in the partition scenario.
 const PRICE: &str = "price";
 
-/// The initial price.
+/// The value of the key `price` before either client writes it.
 const INITIAL_PRICE: i64 = 6;
 
 /// The prices that Alice writes, each with its time after the partition starts.
@@ -95,10 +98,11 @@ const ALICE_WRITES: [(i64, SimDuration); 3] =
 /// The price that Bob writes, with its time after the partition starts.
 const BOB_WRITES: (i64, SimDuration) = (10, SimDuration::from_millis(2_400));
 
-/// When Bob reads the price that he is about to replace, in systems without a leader to wait for.
+/// How long after the partition starts Bob reads the price that he will replace, in systems without a leader to wait
+/// for.
 const BOB_READS: SimDuration = SimDuration::from_millis(2_200);
 
-/// When the learner is asked for a prediction, after the partition starts.
+/// How long after the partition starts the learner is asked to predict what happens to Alice's write.
 const PREDICTION_AFTER: SimDuration = SimDuration::from_millis(200);
 /// How long before the partition heals Alice makes one more request.
 const LAST_REQUEST_LEAD: SimDuration = SimDuration::from_millis(2_500);
@@ -125,8 +129,8 @@ impl KnownSystem {
         it.partition_scenario_with(true, differ_in_reads.then_some(Update::Read))
     }
 
-    /// The partition scenario, with or without Bob's write, and optionally with one more request from Alice before the
-    /// partition heals.
+    /// The scenario that partitions this database, with or without a write by Bob, the majority side's client. `late`
+    /// is one more request from Alice, on the minority side, shortly before the partition heals.
     #[must_use]
     pub fn partition_scenario_with(&self, bob_writes: bool, late: Option<Update>) -> Scenario {
         let PartitionBehaviour { at, lasts, settles, why, .. } = &self.cut;
@@ -183,6 +187,8 @@ impl KnownSystem {
         scenario
     }
 
+    /// The narration of the partition scenario, which asks the user to predict the fate of Alice's write. The partition
+    /// starts at `at`, the answer is known by `decided`, and `why` explains it.
     fn story(&self, at: SimTime, decided: SimTime, why: &str) -> Story {
         let told_ok = |holds| {
             (1..=ALICE_WRITES.len() as u32)

@@ -6,7 +6,8 @@ use netsplit_sim::base::SimDuration;
 use super::{ComparisonStart, MultipleChoice, StepKeyword, StepKind, Variant};
 use crate::lesson::{Predicate, ScriptAction, WaitUntil};
 
-/// The properties of a kind of step.
+/// What all lesson steps of one kind share: their button label and prompt, their duration, and how they use the
+/// simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepProperties {
     /// The label of the button that leads to it. It names the task and not the outcome, which titles would give away.
@@ -18,7 +19,8 @@ pub struct StepProperties {
     pub runs: RunMode,
 }
 
-/// What a step does with the lesson's run.
+/// What a kind of lesson step does with the lesson's simulation: leaves it, plays it, lets the learner steer it, or
+/// compares others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunMode {
     /// Nothing: the run stands still, or the learner experiments with it.
@@ -32,6 +34,7 @@ pub enum RunMode {
 }
 
 impl StepKeyword {
+    /// The labels, expected duration and use of the simulation for this kind of lesson step.
     #[must_use]
     pub const fn properties(self) -> StepProperties {
         let (leads_to, first, seconds, runs) = match self {
@@ -53,13 +56,13 @@ impl StepKeyword {
         matches!(self.properties().runs, RunMode::GoOn | RunMode::AreCompared)
     }
 
-    /// Whether something happens in the lesson's run that can be observed afterwards.
+    /// Whether this kind of step advances the lesson's main run, so that a later step can ask what happened.
     #[must_use]
     pub fn advances_run(self) -> bool {
         matches!(self.properties().runs, RunMode::GoOn | RunMode::AreSteered)
     }
 
-    /// Whether it ends at some moment of a run.
+    /// Whether this kind of step plays a simulation up to an end condition, rather than leaving it standing still.
     #[must_use]
     pub fn has_an_end(self) -> bool {
         self.properties().runs != RunMode::Stand
@@ -84,6 +87,7 @@ pub enum StepActivity<'s> {
 }
 
 impl StepKind {
+    /// What this step does with the simulation: nothing, play a script, let the learner reach a goal, or compare runs.
     #[must_use]
     pub fn activity(&self) -> StepActivity<'_> {
         match self {

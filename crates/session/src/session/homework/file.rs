@@ -12,7 +12,9 @@ use crate::session::base64;
 
 /// The prefix before the format version. A dot follows the version, and another ends the encoded data.
 const KEY: &str = "homework=";
+/// The version of the homework file format.
 const VERSION: &str = "1";
+/// The label before the learner's name in a homework file's readable summary.
 const NAME: &str = "Name:";
 
 /// Why a text is not a valid homework file.
@@ -39,6 +41,7 @@ pub struct Submission {
 }
 
 impl Homework {
+    /// The text of the file that the learner hands in: a readable summary, then the same data encoded with a checksum.
     #[must_use]
     pub fn to_file(&self) -> String {
         let mut bytes = packing::pack(self, Vec::new());
@@ -47,6 +50,7 @@ impl Homework {
         format!("Netsplit homework\n{NAME} {name}\n{lines}\n{KEY}{VERSION}.{code}.\n")
     }
 
+    /// The readable summary in a homework file: the lesson and seed, then one line for each visited step.
     fn summary_lines(&self) -> String {
         let mut lines = format!("Lesson: {}, seed {}\n\n", self.lesson, self.seed);
         for work in &self.steps {
@@ -57,6 +61,8 @@ impl Homework {
 }
 
 impl StepWork {
+    /// The phrases that summarize this step in a homework file: time spent, answers, help used, how the goal was
+    /// reached.
     fn summary_parts(&self) -> Vec<String> {
         let mut told = vec![format!("{} s", self.ms / 1_000)];
         let answer = |it: &Option<u8>| it.map_or("none".to_owned(), |choice| (u32::from(choice) + 1).to_string());
@@ -96,6 +102,7 @@ impl Submission {
     }
 }
 
+/// Decodes the text after `homework=` in a homework file, checking its version and checksum.
 fn decode(code: &str) -> Result<Homework, HomeworkFileError> {
     let mut parts = code.split('.');
     let (version, letters) = parts.next().zip(parts.next()).ok_or(HomeworkFileError::Damaged)?;

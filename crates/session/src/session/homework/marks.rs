@@ -6,7 +6,8 @@ use super::{Homework, StepWork};
 use crate::lesson::{Lesson, StepKeyword};
 use crate::session::walk::Walk;
 
-/// How a goal was reached. The replay proves that it was. The use of hints or of the solution is self-reported.
+/// Whether and how a learner reached a lesson's goal. A replay proves that they did; the use of hints or of the
+/// solution is self-reported.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GoalGrade {
     /// Reached without help.
@@ -19,6 +20,7 @@ pub enum GoalGrade {
     Refuted(String),
 }
 
+/// The grades for one homework submission: how each goal was reached, and how many questions were answered correctly.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HomeworkGrades {
     /// Each goal, by the id of its step.
@@ -61,6 +63,7 @@ impl HomeworkGrades {
     }
 }
 
+/// Grades the goal of the step with index `step`, by replaying the learner's recorded actions.
 fn grade_goal(work: &StepWork, lesson: &Arc<Lesson>, step: usize) -> GoalGrade {
     if work.was_shown {
         return GoalGrade::Shown;

@@ -27,9 +27,10 @@ const REQUEST_DEADLINE: SimDuration = SimDuration::from_secs(30);
 /// The maximum number of read rounds during a write. Eight rounds fit into the delay of one slow message.
 const READ_ROUNDS_MAX: usize = 16;
 
-/// How many events are processed between two calls of `goes_on`.
+/// How many events are simulated between two calls of the callback that lets the page yield or cancel the measurement.
 const EVENTS_PER_YIELD: u32 = 500;
 
+/// A simulated cluster on which read and write experiments are run, to measure its PACELC class.
 pub(super) struct Probe<'p, G> {
     cluster: Cluster,
     nodes: u8,
@@ -52,6 +53,7 @@ pub(super) struct ReadAfterWriteStats {
 }
 
 impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
+    /// Starts a cluster for the scenario. `goes_on` is called every few hundred events, and cancels by returning false.
     pub(super) fn new(scenario: &Scenario, goes_on: &'p mut G) -> Self {
         let cluster = Cluster::new(scenario, scenario.seed);
         Self { cluster, nodes: scenario.world.nodes, make_update: UPDATE_TYPES[0], keys_used: 0, goes_on, events: 0 }
@@ -180,6 +182,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         Ok(self.is_linearizable())
     }
 
+    /// Whether the clients' history so far is linearizable.
     pub(super) fn is_linearizable(&self) -> bool {
         self.cluster.verdict(Consistency::Linearizable).is_satisfied()
     }
@@ -206,15 +209,18 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         Err(PacelcError::NoWrites)
     }
 
+    /// Runs the cluster long enough to elect leaders and detect failures.
     async fn settle(&mut self) -> Result<(), PacelcError> {
         self.run(SETTLE_TIME).await
     }
 
+    /// Runs the cluster for this much simulated time.
     async fn run(&mut self, length: SimDuration) -> Result<(), PacelcError> {
         let until = self.cluster.now().time + length;
         self.run_while(until, |_| true).await
     }
 
+    /// Runs the cluster while `wanted` holds, at most until `until`. Fails if the measurement is cancelled.
     async fn run_while(&mut self, until: SimTime, wanted: impl Fn(&Cluster) -> bool) -> Result<(), PacelcError> {
         while wanted(&self.cluster) && self.cluster.step_until(until) {
             self.events += 1;
@@ -233,6 +239,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         self.wait_for(&(0..=self.nodes).map(ClientId).collect::<Vec<_>>()).await
     }
 
+    /// Runs until these clients have no pending requests, or for `REQUEST_DEADLINE` at most.
     async fn wait_for(&mut self, clients: &[ClientId]) -> Result<(), PacelcError> {
         let until = self.cluster.now().time + REQUEST_DEADLINE;
         self.run_while(until, |cluster| !clients.iter().all(|client| is_idle(cluster, *client))).await
@@ -243,6 +250,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         (1..=self.nodes).map(NodeId)
     }
 
+    /// All nodes except `of`.
     fn others(&self, of: NodeId) -> Vec<NodeId> {
         self.nodes().filter(|node| *node != of).collect()
     }
@@ -257,11 +265,13 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         ClientId(self.nodes)
     }
 
+    /// Reserves the numbers of a batch of unused keys for the next experiment.
     fn next_keys(&mut self) -> Vec<usize> {
         self.keys_used += KEYS_PER_PROBE;
         (self.keys_used - KEYS_PER_PROBE..self.keys_used).collect()
     }
 
+    /// Has a client start an operation on the key with this number, through `contact` or a node of its own choice.
     fn invoke(&mut self, client: ClientId, contact: Option<NodeId>, key: usize, update: Update) {
         let operation = Operation { key: key_name(key), update };
         self.apply(&Command::Invoke { client, operation, contact });
@@ -285,6 +295,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         self.wait_for(&clients).await
     }
 
+    /// Carries out a simulator command, which must be valid.
     fn apply(&mut self, command: &Command) {
         let done = self.cluster.apply(command);
         debug_assert!(done.is_ok(), "it names what exists");
@@ -306,24 +317,28 @@ fn local_client(node: NodeId) -> ClientId {
     ClientId(node.0 - 1)
 }
 
+/// Whether a client has no pending operations.
 fn is_idle(cluster: &Cluster, client: ClientId) -> bool {
     let all = cluster.tally(Some(client));
     all.ok + all.failed + all.unknown == all.invoked
 }
 
+/// The key that experiments refer to by this number.
 fn key_name(key: usize) -> Key {
     format!("place-{key}").as_str().into()
 }
 
-/// The number that updates of a key use, plus a multiple of `VALUE_STRIDE`.
+/// The base of the numbers written to a key. Each update adds a multiple of `VALUE_STRIDE`, so a value identifies its
+/// key.
 fn base_value(key: usize) -> i64 {
     key as i64 + 1
 }
 
-/// Larger than the number of keys, so that every update of a key is distinguishable from the others.
+/// The gap between the numbers written to one key. Larger than the number of keys, so that all updates are
+/// distinguishable.
 const VALUE_STRIDE: i64 = 10_000;
 
-/// Makes an update from a number.
+/// Builds an update that carries a number: a register write, a set insertion or a counter increment.
 type MakeUpdate = fn(i64) -> Update;
 
 /// The types of update to try: for a register, a set and a counter.

@@ -14,6 +14,8 @@ use crate::session::Session;
 use crate::session::walk::{EntryPoint, LessonCursor, StepProgress, Walk, WalkError, play, predicate_holds};
 
 impl Prover {
+    /// Checks a step in which the learner must bring about `reach`: the solution does so within `limit` and with the
+    /// allowed tools, and waiting alone does not.
     pub(super) fn check_goal_step(
         &mut self,
         step: &LessonStep,
@@ -60,9 +62,10 @@ impl Prover {
     }
 }
 
-/// The most tools of a step.
+/// The maximum number of the page's tools that a lesson step may allow.
 const TOOLS_MAX: usize = 3;
 
+/// A lesson step's goal: the condition to bring about, the author's solution, and the time allowed after it.
 struct Goal<'s> {
     step: &'s LessonStep,
     reach: &'s Predicate,
@@ -102,7 +105,7 @@ impl Goal<'_> {
         Err(format!("{why}{}", describe_mismatch(self.reach, &run, since)))
     }
 
-    /// The command that the page sends when a learner does this.
+    /// The command that the page would send if a learner tried this command of the solution, or why they can't.
     fn learner_command(&self, command: &Command, run: &Session) -> Result<Command, String> {
         let (ways, name) = (equivalent_tools(command), command_keyword(command));
         if !ways.iter().any(|tool| self.step.allow.contains(tool)) {
@@ -150,6 +153,7 @@ impl Goal<'_> {
         }
     }
 
+    /// Says which tools the lesson step allows, for an error message.
     fn describe_tools(&self) -> String {
         match self.step.allow.as_slice() {
             [] => "the step has no `allow`".to_owned(),

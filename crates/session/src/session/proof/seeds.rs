@@ -12,7 +12,8 @@ use super::{Proof, Prover};
 use crate::lesson::{Lesson, highest_term};
 use crate::session::Session;
 
-/// A summary of a run when a step begins or one of its runs ends. It must be the same for every seed.
+/// The leaders, term and client results when a lesson step begins or one of its runs ends. They must be the same for
+/// every seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Milestone {
     leaders: Vec<NodeId>,
@@ -22,6 +23,7 @@ pub(super) struct Milestone {
 }
 
 impl Milestone {
+    /// Captures a run's current leaders, highest term and client results.
     pub(super) fn of(run: &Session) -> Self {
         let cluster = run.cluster();
         let leads = |node: &NodeId| cluster.observation(*node).is_some_and(|seen| seen.role == Role::Leader);
@@ -39,7 +41,7 @@ impl Milestone {
     }
 }
 
-/// A lesson's proof with its default seed, and the milestones that other seeds must reproduce.
+/// Checks that a lesson plays out with other seeds as with its default one: same leaders, terms and client results.
 pub struct SeedProver {
     lesson: Arc<Lesson>,
     milestones: Vec<Milestone>,
@@ -47,6 +49,7 @@ pub struct SeedProver {
 }
 
 impl SeedProver {
+    /// Checks the lesson with its default seed, and keeps the outcomes that other seeds must reproduce.
     #[must_use]
     pub fn of(lesson: &Arc<Lesson>) -> Self {
         let mut prover = Prover::new(lesson.clone());

@@ -50,6 +50,7 @@ pub(super) fn describe_match(predicate: &Predicate, session: &Session, since: &E
     describe_with_time(session, since, |describer| predicate.describe_match(describer))
 }
 
+/// Prefixes the description that `tell` gives of a run's state with the simulated time that has passed since `since`.
 fn describe_with_time(session: &Session, since: &EntryPoint, tell: impl Fn(&FactDescriber<'_>) -> String) -> String {
     let clients = &session.scenario().world.clients;
     let clients: Vec<String> = clients.iter().map(|client| client.name.clone()).collect();
@@ -63,6 +64,7 @@ fn describe_with_time(session: &Session, since: &EntryPoint, tell: impl Fn(&Fact
     }
 }
 
+/// Tracks whether one of a lesson's assertions has held or been violated so far in a run.
 #[derive(Clone, Debug, Default)]
 struct ClaimTracker {
     held: bool,
@@ -71,6 +73,7 @@ struct ClaimTracker {
 }
 
 impl ClaimTracker {
+    /// Evaluates the assertion in the run's current state, and remembers whether it held or was violated.
     fn check(&mut self, claim: &Claim, session: &Session, since: &EntryPoint) {
         // `eventually` claims, which may need a search, are only evaluated at the end. A refuted claim stays refuted.
         if claim.quantifier == Quantifier::Eventually || self.refuted.is_some() {

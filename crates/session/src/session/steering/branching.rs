@@ -59,18 +59,19 @@ impl Session {
         self.undone.last().copied()
     }
 
-    /// All branches, oldest first.
+    /// All alternative histories (branches) of this run, oldest first.
     #[must_use]
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// The branch of the cursor.
+    /// The alternative history (branch) that is currently being played.
     #[must_use]
     pub fn active_branch(&self) -> &Branch {
         &self.branches[self.active]
     }
 
+    /// Renames the active branch of the run's history.
     pub fn rename_branch(&mut self, name: &str) {
         self.branches[self.active].name = name.to_owned();
     }
@@ -87,11 +88,13 @@ impl Session {
         Ok(())
     }
 
+    /// Saves the active branch's position and furthest state before switching to another, so that it can be resumed.
     fn leave_branch(&mut self) {
         self.stash_head();
         self.branches[self.active].left_at = self.cursor;
     }
 
+    /// Forks a new branch of the run's history from the active one at `at`, and makes it active.
     fn open_branch(&mut self, at: BranchPosition) {
         let id = BranchId(self.branches.len() as u32);
         let name = format!("branch {}", id.0);

@@ -8,7 +8,7 @@ use crate::session::branch::BranchId;
 use crate::session::checkpoints::BranchPosition;
 
 impl Session {
-    /// How many commands of the active branch have been carried out at the cursor.
+    /// How many commands of the active branch have been carried out up to the current playback position.
     #[must_use]
     pub fn applied(&self) -> usize {
         self.cursor.applied
@@ -34,7 +34,8 @@ impl Session {
         fork
     }
 
-    /// Rewinds as if the run had never got further. The commands after the new position stay scheduled.
+    /// Rewinds to `time`, with at most `applied` commands carried out, as if the run had never got further. Later
+    /// commands stay scheduled.
     pub fn rewind(&mut self, applied: usize, time: SimTime) {
         let applied = applied.min(self.cursor.applied);
         let commands = &self.branches[self.active].commands;
@@ -54,7 +55,8 @@ impl Session {
         self.forget_ahead();
     }
 
-    /// Forgets that the run ever got beyond the cursor. The commands after it stay planned.
+    /// Forgets that the run ever got beyond the current position, dropping later checkpoints. Later commands stay
+    /// scheduled.
     pub fn forget_ahead(&mut self) {
         let at = self.cursor;
         let branch = &mut self.branches[self.active];

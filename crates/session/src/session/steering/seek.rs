@@ -9,11 +9,13 @@ use super::super::cluster::Cluster;
 use super::Session;
 
 impl Session {
+    /// The moment of the next recorded command that has not been carried out, if it is due by `until`.
     pub(super) fn next_command_by(&self, until: SimTime) -> Option<Moment> {
         let next = self.branches[self.active].commands.get(self.cursor.applied);
         next.map(|(moment, _)| *moment).filter(|moment| moment.time <= until)
     }
 
+    /// Carries out the active branch's next recorded command again.
     pub(super) fn apply_next_command(&mut self) {
         let (_, command) = &self.branches[self.active].commands[self.cursor.applied];
         self.cluster.apply(command).expect("the command was carried out at this moment before");
@@ -72,6 +74,7 @@ impl Session {
         self.restore(BranchPosition { moment, applied });
     }
 
+    /// Syncs the playback position with the simulation, and updates the furthest position that the branch has reached.
     pub(super) fn update_cursor(&mut self) {
         self.cursor.moment = self.cluster.now();
         let branch = &mut self.branches[self.active];
@@ -81,7 +84,8 @@ impl Session {
         }
     }
 
-    /// Keeps the world at the end of the branch before the cursor moves away from it.
+    /// Caches the simulation's state if it is at the branch's furthest position, so that returning there needs no
+    /// replay.
     pub(super) fn stash_head(&mut self) {
         let branch = &mut self.branches[self.active];
         if self.cursor == branch.furthest {
@@ -104,6 +108,7 @@ impl Session {
         }
     }
 
+    /// Resets the simulation to the latest checkpoint at or before `position`.
     pub(super) fn restart_before(&mut self, position: BranchPosition) {
         let (at, cluster) = self.branches[self.active].checkpoints.before(position);
         self.cluster = cluster.clone();

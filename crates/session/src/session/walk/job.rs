@@ -10,13 +10,14 @@ use super::{EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, pl
 use crate::lesson::{DecidingRecord, Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
 use crate::session::{Session, Visit};
 
-/// The run to which a job applies.
+/// Which run a job applies to: the lesson's main run, or a comparison run by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RunTarget {
     Main,
     Side(usize),
 }
 
+/// One unit of the simulation work needed to enter, play or solve a lesson step.
 #[derive(Clone, Debug)]
 pub(super) enum Job {
     /// The learner arrives at a step.
@@ -51,7 +52,8 @@ pub(super) enum Job {
 }
 
 impl Walk {
-    /// Does a job, or a slice of it. Returns what is left.
+    /// Executes a job, deducting the simulated events from `budget`. Returns the unfinished rest if the budget runs
+    /// out.
     pub(super) fn execute(&mut self, job: Job, budget: &mut u64) -> Result<Option<Job>, WalkError> {
         match job {
             Job::Arrive { step } => self.place.step = step,
@@ -76,6 +78,7 @@ impl Walk {
         Ok(None)
     }
 
+    /// The lesson's main run or one of its comparison runs, as `who` selects.
     fn session_mut(&mut self, who: RunTarget) -> &mut Session {
         match who {
             RunTarget::Main => &mut self.place.trunk,
@@ -83,6 +86,7 @@ impl Walk {
         }
     }
 
+    /// Replaces the lesson's main run with a fresh one, and forgets where earlier steps were entered.
     fn start_over(&mut self) -> Result<(), WalkError> {
         let LessonCursor { trunk, trail, .. } = &mut self.place;
         *trunk = Session::new(&self.lesson.scenario, self.lesson.scenario.seed)?;
@@ -106,6 +110,8 @@ impl Walk {
         Ok(())
     }
 
+    /// Creates the comparison run in slot `side` for the step's option `variant`, branching off the main run at `from`
+    /// with changed settings. `keeps_commands` repeats the main run's later commands in it.
     fn make_side(
         &mut self,
         (side, variant): (usize, usize),
@@ -133,7 +139,8 @@ impl Walk {
         Ok(())
     }
 
-    /// Plans the replay of the lesson's commands in a side run with other settings, which cannot be forked from the lesson's run.
+    /// Queues a replay of the main run's commands in a comparison run with other settings, which can't be forked from
+    /// it.
     fn plan_replay(&mut self, side: usize, entry: EntryPoint, keeps_commands: bool, starts_over: bool) {
         if starts_over {
             return;
@@ -148,11 +155,14 @@ impl Walk {
         self.jobs.push_front(Job::Replay { who: RunTarget::Side(side), commands, until });
     }
 
+    /// Marks a comparison run's current position as the point from which the learner watches it.
     fn begin(&mut self, side: usize) {
         let side = &mut self.place.sides[side];
         side.since = EntryPoint::of(&side.session);
     }
 
+    /// Repeats commands in a run at their times, then advances to `until`. Returns the rest as a job if the event
+    /// budget runs out.
     fn replay(
         &mut self,
         who: RunTarget,
@@ -205,6 +215,9 @@ impl Walk {
         Ok((!is_done).then_some(began))
     }
 
+    /// Runs scripted actions off screen, then rewinds, so that their commands stay scheduled for playback. `from` and
+    /// `began` resume an unfinished job, and `may_fail` skips commands that fail. Returns the rest if the event budget
+    /// runs out.
     fn rehearse(
         &mut self,
         who: RunTarget,
@@ -232,6 +245,7 @@ impl Walk {
         Ok(None)
     }
 
+    /// Plays a run until its end condition. Returns the rest as a job if the event budget runs out.
     fn play_to_end(&mut self, who: RunTarget, until: WaitUntil, budget: &mut u64) -> Option<Job> {
         let since = match who {
             RunTarget::Main => self.place.trail.entry(self.place.step).unwrap_or_default(),
@@ -243,7 +257,7 @@ impl Walk {
     }
 }
 
-/// Advances a run to a time, as far as the slice allows. Returns whether it got there.
+/// Advances a run to a time by at most `budget` events, and deducts those used. Returns whether it got there.
 fn advance(run: &mut Session, until: SimTime, budget: &mut u64) -> bool {
     let before = run.now().events;
     let is_there = run.advance_some(until, *budget);
@@ -251,6 +265,8 @@ fn advance(run: &mut Session, until: SimTime, budget: &mut u64) -> bool {
     is_there
 }
 
+/// Plays a run towards its end condition by at most `budget` events, and deducts those used. Returns whether it is
+/// over, and how.
 fn play_some(run: &mut Session, until: &WaitUntil, since: &EntryPoint, budget: &mut u64) -> (bool, StepProgress) {
     let before = run.now().events;
     let played = play(run, until, since, SimTime(u64::MAX), *budget);
@@ -258,7 +274,8 @@ fn play_some(run: &mut Session, until: &WaitUntil, since: &EntryPoint, budget: &
     played
 }
 
-/// Finds the deciding record.
+/// A visitor that finds the last trace record of a given kind, which a lesson shows as the event that decided the
+/// outcome.
 pub(super) struct FindDecidingRecord {
     pub(super) what: DecidingRecord,
     pub(super) since: u64,

@@ -5,7 +5,8 @@ use super::job::{Job, RunTarget};
 use crate::lesson::{ComparisonStart, ScriptAction, StepActivity, Variant, WaitUntil};
 
 impl Walk {
-    /// Plans everything up to the moment at which the learner sees the step. Side runs are created only for a step that is shown.
+    /// Queues the jobs that set up a lesson step, up to the moment at which the learner sees it. Comparison runs are
+    /// created only if `is_looked_at`, not for a step that is passed through.
     pub(super) fn plan_entry(&mut self, step: usize, is_looked_at: bool) {
         let lesson = self.lesson.clone();
         let this = &lesson.steps[step];
@@ -29,7 +30,8 @@ impl Walk {
         }
     }
 
-    /// Plans what the author would do in the lesson's own run.
+    /// Queues the jobs that complete a step in the lesson's main run as its author would: play it, or apply its
+    /// solution.
     pub(super) fn plan_solution(&mut self, step: usize) {
         let lesson = self.lesson.clone();
         match lesson.steps[step].kind.activity() {
@@ -42,7 +44,7 @@ impl Walk {
         }
     }
 
-    /// Plans to play all existing side runs to their end.
+    /// Queues jobs that play each existing comparison run of a step to its end.
     pub(super) fn plan_sides_to_their_end(&mut self, step: usize) {
         let lesson = self.lesson.clone();
         let variants: Vec<usize> = self.place.sides.iter().map(|side| side.variant).collect();
@@ -53,7 +55,8 @@ impl Walk {
         }
     }
 
-    /// Plans one of the runs of a vary or twin step.
+    /// Queues the jobs that create and script a comparison run, in slot `side`, for the step's option with index
+    /// `variant`.
     pub(super) fn plan_side(&mut self, side: usize, variant: usize, start: &ComparisonStart, run: &Variant) {
         let keeps_commands = run.script.is_empty() && start.before.is_empty();
         let (from, change) = (start.from, run.change.clone());
@@ -63,14 +66,15 @@ impl Walk {
         self.plan_script(RunTarget::Side(side), &run.script);
     }
 
+    /// Queues one job for each scripted action, to be carried out in the run `who`.
     fn plan_acts(&mut self, who: RunTarget, acts: &[ScriptAction]) {
         for act in acts {
             self.jobs.push_back(Job::Act { who, act: act.clone(), began: None });
         }
     }
 
-    /// Commands at the start of a script are carried out at once. Later ones are rehearsed, and stay planned while the learner
-    /// watches.
+    /// Queues a step's script. Its leading commands are carried out at once; later ones are timed by an off-screen run,
+    /// and stay scheduled while the learner watches.
     fn plan_script(&mut self, who: RunTarget, script: &[ScriptAction]) {
         let now = script.iter().take_while(|act| matches!(act, ScriptAction::Do(_))).count();
         let (now, later) = script.split_at(now);
@@ -81,6 +85,7 @@ impl Walk {
         }
     }
 
+    /// Queues a job that plays the run `who` until an end condition.
     fn plan_until(&mut self, who: RunTarget, until: &WaitUntil) {
         self.jobs.push_back(Job::Play { who, until: until.clone() });
     }

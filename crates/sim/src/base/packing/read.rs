@@ -9,6 +9,7 @@ use serde::de::{
     self, DeserializeSeed, Deserializer, EnumAccess, IntoDeserializer, MapAccess, SeqAccess, VariantAccess, Visitor,
 };
 
+/// Why binary-encoded bytes cannot be deserialized: a newer program wrote them, or they are damaged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnpackError {
     /// The data has a field or an enum variant that this program does not know.
@@ -61,6 +62,7 @@ pub fn unpack_v1<'de, T: Deserialize<'de>>(bytes: &'de [u8]) -> Result<(T, &'de 
     read(bytes, false)
 }
 
+/// Deserializes a value and returns the bytes after it. `has_counts` says whether a field count precedes each struct.
 fn read<'de, T: Deserialize<'de>>(bytes: &'de [u8], has_counts: bool) -> Result<(T, &'de [u8]), UnpackError> {
     let mut reader = Unpacker { plain: postcard::Deserializer::from_bytes(bytes), has_counts };
     let value = T::deserialize(&mut reader)?;
@@ -90,6 +92,7 @@ impl<'de> Unpacker<'de> {
         if count <= known { Ok(count) } else { Err(UnpackError::Newer) }
     }
 
+    /// A serde accessor for the next `left` elements of a sequence, map or struct.
     fn elements(&mut self, left: usize) -> Elements<'_, 'de> {
         Elements { reader: self, remaining: left }
     }
@@ -208,7 +211,7 @@ impl<'de> MapAccess<'de> for Elements<'_, 'de> {
     }
 }
 
-/// An enum, whose variant is encoded as a number.
+/// Serde's `EnumAccess` for an enum whose variant is encoded as a number.
 struct EnumReader<'a, 'de> {
     reader: &'a mut Unpacker<'de>,
     variants: &'static [&'static str],
@@ -226,7 +229,7 @@ impl<'a, 'de> EnumAccess<'de> for EnumReader<'a, 'de> {
     }
 }
 
-/// The content of an enum variant.
+/// Serde's `VariantAccess`, which reads the content of an enum variant.
 struct VariantReader<'a, 'de> {
     reader: &'a mut Unpacker<'de>,
     name: &'static str,

@@ -10,8 +10,8 @@ use serde::ser::{
 };
 use serde::{Serialize, Serializer};
 
-/// Appends to a vector, with a field count before each struct if `COUNTS` is set. Fails only on a sequence or a map of
-/// unknown length.
+/// A serde serializer that appends to a vector, with a field count before each struct if `COUNTS` is set. Fails only on
+/// a sequence or a map of unknown length.
 pub(crate) struct Packer<'a, const COUNTS: bool>(pub(crate) &'a mut Vec<u8>);
 
 impl<const COUNTS: bool> Packer<'_, COUNTS> {
@@ -30,6 +30,7 @@ impl<const COUNTS: bool> Packer<'_, COUNTS> {
         self.number((number << 1 ^ number >> 63) as u64);
     }
 
+    /// Writes the length of a sequence or map as a varint. Fails if it is unknown.
     fn length(&mut self, length: Option<usize>) -> Result<(), fmt::Error> {
         self.number(length.ok_or(fmt::Error)? as u64);
         Ok(())

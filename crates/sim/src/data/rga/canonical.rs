@@ -9,20 +9,21 @@ use super::{LetterId, LetterRange, Rga};
 use crate::base::NodeId;
 use crate::data::MergeNote;
 
-/// A run as it is serialized.
+/// The serialized form of a run: adjacent characters with consecutive ids, all visible or all deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct SerializedRun {
     first: LetterId,
     letters: Letters,
 }
 
+/// The content of a serialized run of characters: its text if it is visible, or its length if it is deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Letters {
     Shown(String),
     Deleted(u32),
 }
 
-/// The runs of the text, joined wherever one continues the other.
+/// The text as the longest possible runs of characters with consecutive ids, however it is stored.
 fn canonical_runs(text: &Rga) -> Vec<SerializedRun> {
     let mut pieces: Vec<SerializedRun> = Vec::new();
     let mut last: Option<&LetterRun> = None;

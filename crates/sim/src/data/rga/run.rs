@@ -2,7 +2,8 @@
 
 use super::LetterId;
 
-/// The maximum length of a visible run, so that splitting one copies little.
+/// The most characters in a visible run (adjacent characters with consecutive ids), so that splitting one copies
+/// little.
 const MAX_RUN_LEN: usize = 128;
 
 /// Characters with consecutive ids, all visible or all deleted.
@@ -16,11 +17,13 @@ pub(super) struct LetterRun {
 }
 
 impl LetterRun {
+    /// Visible characters with consecutive ids, starting at `first`.
     pub(super) fn new_visible(first: LetterId, letters: Vec<char>) -> Self {
         let length = u32::try_from(letters.len()).expect("a text is shorter than four thousand million letters");
         Self { first, length, letters: Some(letters) }
     }
 
+    /// A tombstone for `length` deleted characters with consecutive ids, starting at `first`.
     pub(super) fn new_deleted(first: LetterId, length: u32) -> Self {
         Self { first, length, letters: None }
     }
@@ -78,6 +81,7 @@ pub(super) fn push(runs: &mut Vec<LetterRun>, run: LetterRun) {
     }
 }
 
+/// Appends a run of characters that needs no splitting, joining it with the last run if it continues that and both fit.
 fn push_short(runs: &mut Vec<LetterRun>, run: LetterRun) {
     let fits =
         |last: &&mut LetterRun| last.is_continued_by(&run) && (last.visible() + run.visible()) as usize <= MAX_RUN_LEN;

@@ -7,10 +7,10 @@ use super::LetterId;
 use super::run::{LetterRun, push};
 use crate::base::{NodeId, SharedMap};
 
-/// The most runs in a block; beyond that it is split.
+/// The most runs of characters in one storage block of a text; beyond that the block is split.
 const MAX_BLOCK_RUNS: usize = 64;
 
-/// The id of a block, which it keeps when it moves.
+/// The stable id of one storage block of a text, which it keeps when its index changes.
 type BlockId = u32;
 
 /// The position of a character in the sequence: its block, its run and its offset.
@@ -22,6 +22,7 @@ pub(super) struct Cursor {
     pub(super) offset: u32,
 }
 
+/// A copy-on-write chunk of a text: some adjacent runs of characters, with a count of the visible ones.
 #[derive(Clone, Debug)]
 struct Block {
     id: BlockId,
@@ -30,6 +31,7 @@ struct Block {
     runs: Arc<Vec<LetterRun>>,
 }
 
+/// A text's characters in order, deleted ones included, stored in blocks for lookup by index and by id.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sequence {
     /// No block is empty.
@@ -41,23 +43,28 @@ pub(super) struct Sequence {
     visible: u64,
 }
 
+/// A character's id as a map key that sorts by writer first, so that one writer's consecutive ids are adjacent.
 fn key(id: LetterId) -> (NodeId, u64) {
     (id.actor, id.count)
 }
 
 impl Sequence {
+    /// How many characters are visible, that is, not deleted.
     pub(super) fn visible(&self) -> u64 {
         self.visible
     }
 
+    /// All runs (adjacent characters with consecutive ids) in the order of the text, deleted ones included.
     pub(super) fn runs(&self) -> impl Iterator<Item = &LetterRun> {
         self.blocks.iter().flat_map(|block| block.runs.iter())
     }
 
+    /// The run (adjacent characters with consecutive ids) that contains the character at this position.
     pub(super) fn run(&self, cursor: Cursor) -> &LetterRun {
         &self.blocks[cursor.block].runs[cursor.run]
     }
 
+    /// The id of the character at this position.
     pub(super) fn id(&self, cursor: Cursor) -> LetterId {
         self.run(cursor).first.plus(u64::from(cursor.offset))
     }
@@ -70,7 +77,8 @@ impl Sequence {
         runs.filter_map(|(run, it)| Some(Cursor { block, run, offset: it.offset_of(id)? })).next()
     }
 
-    /// How many ids are missing here from this one on, which must itself be missing.
+    /// How many consecutive ids of one writer are missing here, starting at `id`, which must itself be missing.
+    /// `u64::MAX` if no later one is here.
     pub(super) fn unknown_from(&self, id: LetterId) -> u64 {
         let next = self.block_of.above(&key(id)).filter(|((actor, _), _)| *actor == id.actor);
         next.map_or(u64::MAX, |((_, count), _)| count - id.count)
@@ -116,7 +124,7 @@ impl Sequence {
         (cursor.block + 1 < self.blocks.len()).then_some(Cursor { block: cursor.block + 1, run: 0, offset: 0 })
     }
 
-    /// The next character, visible or not; the first one of all if `place` is `None`.
+    /// The position of the next character, visible or not; that of the first one if `cursor` is `None`.
     pub(super) fn letter_after(&self, cursor: Option<Cursor>) -> Option<Cursor> {
         match cursor {
             None => (!self.blocks.is_empty()).then_some(Cursor { block: 0, run: 0, offset: 0 }),

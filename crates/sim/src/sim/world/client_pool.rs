@@ -9,12 +9,14 @@ use crate::sim::client::Outcome;
 use crate::sim::workload::{ClientPool, ScriptStep, Workload};
 
 impl<P: Protocol> World<P> {
+    /// A client's workload and its pool of virtual users. `None` if the client has no such pool.
     fn pool_workload(&self, client: ClientId) -> Option<(&Workload, ClientPool)> {
         let workload = &self.clients[client.slot()].generator.as_ref()?.workload;
         Some((workload, workload.as_pool()?))
     }
 
-    /// The next virtual user arrives.
+    /// Handles the arrival of the next virtual user in a client's pool: schedules the following arrival, and starts the
+    /// user's script if the concurrency limit allows.
     pub(super) fn on_arrival(&mut self, client: ClientId) {
         let Some((workload, pool)) = self.pool_workload(client) else { return };
         let (start, state) = (workload.start, &mut self.clients[client.slot()]);
@@ -40,8 +42,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Invokes the operation of a virtual user's step. A user's first operation has no cause. Each later one has the
-    /// end of the previous one as its cause, so that users can be told apart in the trace.
+    /// Invokes the operation at one step of a virtual user's script. A user's first operation has no `cause`. Each
+    /// later one has the end of the previous one as its cause, so that users can be told apart in the trace.
     pub(super) fn take_step(&mut self, client: ClientId, step: ScriptStep, cause: Option<RecordId>) {
         let Some(operation) = self.pool_workload(client).and_then(|(workload, _)| workload.operation_of(step)) else {
             return;
@@ -53,6 +55,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Schedules a virtual user's next script step, or admits the next user if this one is finished. `ended` is the
+    /// trace record of the operation's end.
     pub(super) fn on_step_ended(&mut self, client: ClientId, step: ScriptStep, outcome: &Outcome, ended: RecordId) {
         let Some((workload, pool)) = self.pool_workload(client) else { return };
         let Some(next) = workload.step_after(step, outcome) else {

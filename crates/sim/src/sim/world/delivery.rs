@@ -45,13 +45,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Stores a message as in flight, and schedules the event at which it arrives or is dropped.
     fn schedule_flight(&mut self, flight: Flight<P::Message>) {
         let ends_at = flight.ends_at();
         let (slot, ticket) = self.flights.insert(flight);
         self.queue.push(ends_at, Event::Flight { slot, ticket });
     }
 
-    /// A message arrives, or is dropped on the way.
+    /// Delivers or drops the in-flight message stored at index `slot`, now that its time on the link is over.
     pub(super) fn end_flight(&mut self, slot: u32) {
         let flight = self.flights.take(slot);
         match flight.fate {
@@ -67,6 +68,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Records that an in-flight message was dropped, and why.
     fn drop_message(&mut self, flight: &Flight<P::Message>, why: DropReason) {
         self.record_drop(flight.from, flight.to, flight.message, &flight.payload, why);
     }
@@ -85,6 +87,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Counts and records a dropped message, and remembers it to explain later timeouts. `message` is the trace record
+    /// of its sending.
     fn record_drop(
         &mut self,
         from: Endpoint,
@@ -108,12 +112,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Attaches a dropped message's trace record to the request's pending operation, to explain a later timeout.
     fn note_drop_for(&mut self, request: RequestId, drop: RecordId) {
         if let Some(open) = self.open.get_mut(&request.op) {
             open.drops.add(drop);
         }
     }
 
+    /// Hands a message that has crossed its link to the receiving node or client.
     fn arrive(&mut self, flight: Flight<P::Message>) {
         match flight.to {
             Endpoint::Client(client) => self.arrive_at_client(client, flight),
@@ -121,6 +127,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Delivers a message to a node, queues it if the node is paused or busy, or drops it if the node is down or its
+    /// inbox is full.
     fn arrive_at_node(&mut self, node: NodeId, flight: Flight<P::Message>) {
         let slot = &self.nodes[node.slot()];
         if slot.status == NodeStatus::Down {
@@ -138,8 +146,8 @@ impl<P: Protocol> World<P> {
         self.enqueue_input(node, QueuedInput::Message { from, message, payload });
     }
 
-    /// The process is down, and a client is notified: its connection is refused if the process was down before the
-    /// attempt was sent, and reset otherwise.
+    /// Drops a message that reaches a crashed node. If it is a client's request, the connection is refused if the node
+    /// was down before the request was sent, and reset otherwise.
     fn arrive_at_down_node(&mut self, node: NodeId, flight: &Flight<P::Message>) {
         self.drop_message(flight, DropReason::Down);
         if let Payload::Request(request) = &flight.payload {
@@ -152,6 +160,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Counts and records the delivery of an in-flight message, and returns the new trace record's id.
     fn record_delivery(&mut self, flight: &Flight<P::Message>) -> RecordId {
         let &Flight { from, to, message, .. } = flight;
         self.record_handling(from, to, message)
@@ -163,6 +172,8 @@ impl<P: Protocol> World<P> {
         self.record(Some(message), &Kind::Delivered { from, to })
     }
 
+    /// Toggles a flapping link between up and down, and schedules the next toggle. Does nothing if `generation` belongs
+    /// to an earlier period of flapping.
     pub(super) fn on_flap(&mut self, link: u32, generation: u32) {
         let (from, to) = self.network.endpoints(link);
         let Some((is_up, next)) = self.network.link_mut(from, to).flip(self.now.time, generation) else { return };
@@ -175,7 +186,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl<M> Payload<M> {
-    /// The attempt that the message is about, if it is about one.
+    /// The id of the client request that this payload carries or responds to. `None` for messages between nodes.
     #[must_use]
     pub fn request(&self) -> Option<RequestId> {
         match self {

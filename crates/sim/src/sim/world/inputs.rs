@@ -20,7 +20,7 @@ impl<P: Protocol> World<P> {
         self.handle(node, Input::Start(durable), started);
     }
 
-    /// Passes a message to a running process.
+    /// Passes a message to a node's running process. `delivered` is the trace record of the delivery.
     pub(super) fn node_receives(
         &mut self,
         node: NodeId,
@@ -39,7 +39,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Runs the handler, then applies its effects in order.
+    /// Runs a node's protocol handler on an input, then applies the effects that it requests, in order.
     pub(super) fn handle(&mut self, node: NodeId, input: Input<P>, cause: RecordId) {
         let mut effects = std::mem::take(&mut self.buffer.0);
         let slot = &mut self.nodes[node.slot()];
@@ -52,6 +52,8 @@ impl<P: Protocol> World<P> {
         self.buffer.0 = effects;
     }
 
+    /// Carries out one effect that a node's handler requested, such as sending a message, setting a timer or writing to
+    /// disk.
     fn apply_effect(&mut self, node: NodeId, effect: Effect<P>, cause: RecordId) {
         match effect {
             Effect::Send { to, body, after } => {
@@ -96,6 +98,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Starts a disk write of `change`, identified by `token`, and schedules its completion after the disk's sync time.
     fn persist(&mut self, node: NodeId, token: PersistToken, change: P::Change, cause: RecordId) {
         let record = self.record(Some(cause), &Kind::Persisting { node, token });
         let slot = &mut self.nodes[node.slot()];
@@ -111,6 +114,8 @@ impl<P: Protocol> World<P> {
         self.queue.push(done_at, Event::Synced { node, incarnation });
     }
 
+    /// Completes a node's oldest pending disk write and notifies its process, or queues the notification if it is busy
+    /// or paused.
     pub(super) fn on_synced(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.slot()];
         let incarnation = slot.incarnation;
@@ -137,7 +142,8 @@ impl<P: Protocol> World<P> {
         self.handle(node, Input::Persisted(token), cause);
     }
 
-    /// The oldest message whose write is durable. A message that waits for a later write does not block the others.
+    /// Takes the oldest held-back message whose disk write is now durable. A message that waits for a later write does
+    /// not block the others.
     fn next_released(slot: &mut NodeSlot<P>) -> Option<Gated<P>> {
         let at = slot.gated.iter().position(|(token, _)| *token <= slot.durable_through)?;
         slot.gated.remove(at).map(|(_, message)| message)
@@ -161,6 +167,7 @@ impl<P: Protocol> World<P> {
         self.queue.push(self.now.time + service, Event::NodeReady { node, ticket });
     }
 
+    /// Draws the service time: how long the node takes to process its next input.
     fn draw_service(slot: &mut NodeSlot<P>) -> SimDuration {
         let n = slot.service_count;
         slot.service_count += 1;

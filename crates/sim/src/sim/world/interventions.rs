@@ -9,6 +9,7 @@ use crate::sim::node::QueuedInput;
 use crate::sim::site::Site;
 
 impl<P: Protocol> World<P> {
+    /// Executes the command at `index` in the configured schedule, now that it is due.
     pub(super) fn on_scheduled(&mut self, index: u32) {
         let (_, command) = self.config.schedule[index as usize].clone();
         // Scenarios are checked before they run. A command that is invalid even so has no effect.
@@ -17,6 +18,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Records an already validated command, such as a fault or a client operation, in the trace and carries it out.
     pub(super) fn execute_command(&mut self, command: &Command) {
         let cause = self.record(None, &Kind::Command(command.clone()));
         self.counters.commands += 1;
@@ -61,7 +63,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Moves an endpoint and updates the delays of its links. Messages already in flight keep their arrival times.
+    /// Moves a node or client to another geographic location, and sets the `delays` of its links to the listed peers.
+    /// Messages already in flight keep their arrival times.
     fn move_to(&mut self, who: Endpoint, to: &Site, delays: &[(Endpoint, Distribution)]) {
         self.sites.retain(|(other, _)| *other != who);
         self.sites.push((who, to.clone()));
@@ -72,6 +75,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Cuts or restores the given link. Cutting it drops the messages in flight on it.
     fn set_cut(&mut self, link_spec: LinkSpec, is_cut: bool) {
         for (from, to) in link_spec.directed() {
             self.network.link_mut(from, to).set_cut(is_cut);
@@ -81,6 +85,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Restores a link that is cut or flapping.
     fn heal(&mut self, link_spec: LinkSpec) {
         self.set_cut(link_spec, false);
         for (from, to) in link_spec.directed() {
@@ -88,6 +93,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Partitions the network: cuts all links between the groups, and heals all links within each group.
     fn partition(&mut self, groups: &[Vec<Endpoint>]) {
         for (at, group) in groups.iter().enumerate() {
             for (other_at, other) in groups.iter().enumerate() {
@@ -103,6 +109,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Restores every link that is cut or flapping.
     fn heal_all(&mut self) {
         let all: Vec<_> = self.network.iter().map(|(from, to, _)| LinkSpec::one_way(from, to)).collect();
         for link_spec in all {
@@ -110,12 +117,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Cuts all links of a node or client, in both directions.
     fn isolate(&mut self, endpoint: Endpoint) {
         for other in self.network.peers(endpoint) {
             self.set_cut(LinkSpec::both(endpoint, other), true);
         }
     }
 
+    /// Makes a link go up and down repeatedly. `up` and `down` give the random length of each phase.
     fn flap(&mut self, link_spec: LinkSpec, up: Distribution, down: Distribution) {
         for (from, to) in link_spec.directed() {
             let (generation, first) = self.network.link_mut(from, to).start_flapping(self.now.time, up, down);
@@ -124,6 +133,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Crashes a node, which loses its unsynced disk writes. With `keep_some`, a random number of them survive.
     fn crash(&mut self, node: NodeId, keep_some: bool, cause: RecordId) {
         let slot = &mut self.nodes[node.slot()];
         if slot.status == NodeStatus::Down {
@@ -142,6 +152,8 @@ impl<P: Protocol> World<P> {
         range(slot.crash_draws.at(n), 0, unsynced) as usize
     }
 
+    /// Ends a node's process and drops its queued inputs. `lost_writes`, the number of disk writes lost, goes into the
+    /// trace.
     fn stop_process(&mut self, node: NodeId, lost_writes: usize, cause: RecordId) {
         let inbox = self.nodes[node.slot()].lose_process(self.now.time);
         self.record(Some(cause), &Kind::Stopped { node, lost_writes: lost_writes as u32 });
@@ -152,12 +164,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Starts a new process on a node from its disk's content, if the node is down.
     fn restart(&mut self, node: NodeId, cause: RecordId) {
         if self.nodes[node.slot()].status == NodeStatus::Down {
             self.start_process(node, Some(cause));
         }
     }
 
+    /// Erases a node's disk and stops its process.
     fn wipe(&mut self, node: NodeId, cause: RecordId) {
         let slot = &mut self.nodes[node.slot()];
         let (was_up, unsynced) = (slot.status != NodeStatus::Down, slot.disk.unsynced());
@@ -167,6 +181,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Freezes a node's process: it keeps its state, and its inputs queue up until it is resumed.
     fn pause(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.slot()];
         if slot.status == NodeStatus::Up {
@@ -175,6 +190,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Unfreezes a paused node, which then processes its queued inputs.
     fn resume(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.slot()];
         if slot.status == NodeStatus::Paused {
@@ -196,7 +212,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A text box is part of its replica: nothing can be typed while the replica is down.
+    /// Passes a user's edit of a collaborative text to the node where it was typed. It is ignored if the node is down.
     fn type_at(&mut self, node: NodeId, typing: Typing, cause: RecordId) {
         let slot = &self.nodes[node.slot()];
         match slot.status {
@@ -215,6 +231,7 @@ impl<P: Protocol> World<P> {
         self.nodes().filter_map(leads).max().map(|(_, node)| node)
     }
 
+    /// Adds a node with an empty disk and starts it, or halts the run if no node id is left.
     fn add_node(&mut self, cause: RecordId) {
         if self.nodes.len() >= usize::from(NodeId::MAX) {
             return self.halt(Halt::Nodes);

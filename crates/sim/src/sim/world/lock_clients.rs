@@ -10,7 +10,8 @@ use crate::sim::Outcome;
 use crate::sim::holder::{HeldLease, LockTimer};
 
 impl<P: Protocol> World<P> {
-    /// Starts or stops a client's lock holder program, if it has one. Its lease is unaffected.
+    /// Starts or stops a client's automatic cycle of acquiring a lock, working and releasing it, if it has one. Its
+    /// lease is unaffected.
     pub(super) fn set_holder_running(&mut self, client: ClientId, is_running: bool) {
         let state = &mut self.clients[client.slot()];
         let Some(holder) = &state.config.holder else { return };
@@ -22,7 +23,8 @@ impl<P: Protocol> World<P> {
         self.schedule_lock_timer(client);
     }
 
-    /// Fills the client's token into a lock operation. A client that releases a lock stops relying on it at once.
+    /// Fills the client's fencing token into a lock operation. A client that releases a lock stops relying on it at
+    /// once.
     pub(super) fn attach_token(&mut self, client: ClientId, operation: &mut Operation) {
         let Update::Lock(act) = &mut operation.update else { return };
         let state = &mut self.clients[client.slot()];
@@ -33,12 +35,15 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// A lock client's next timed action (acquire, renew, finish work or expire), and when it is due by its own clock.
     fn next_lock_timer(&self, client: ClientId) -> Option<(SimTime, LockTimer)> {
         let saves = |open: &&OpenOperation| open.client == client && open.operation.update.is_save();
         let is_saving = self.open_operations().any(|open| saves(&open));
         self.clients[client.slot()].lock_state.next_timer(is_saving)
     }
 
+    /// Schedules the event for a lock client's next timed action, replacing any earlier one. A sleeping client gets
+    /// none.
     pub(super) fn schedule_lock_timer(&mut self, client: ClientId) {
         let next = self.next_lock_timer(client);
         let state = &mut self.clients[client.slot()];
@@ -49,8 +54,9 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Runs the client's earliest lock timer. After a sleep, timers fire in the order in which they fell due, so a unit
-    /// of work is saved even though the lease expired long ago.
+    /// Runs a lock client's earliest timed action: acquiring, renewing, finishing work or noticing expiry. After a
+    /// sleep, these run in the order in which they fell due, so a unit of work is saved even though the lease expired
+    /// long ago.
     pub(super) fn on_lock_timer(&mut self, client: ClientId) {
         let Some((_, timer)) = self.next_lock_timer(client) else { return };
         let state = &mut self.clients[client.slot()];
@@ -80,17 +86,19 @@ impl<P: Protocol> World<P> {
         self.schedule_lock_timer(client);
     }
 
+    /// Makes a client invoke the lock operation `act` on `key`.
     fn invoke_lock_op(&mut self, client: ClientId, key: &Key, act: LockOp, cause: Option<RecordId>) {
         self.invoke(client, Operation { key: key.clone(), update: Update::Lock(act) }, None, false, cause);
     }
 
+    /// Makes a client give up its lease and, if it acquires locks automatically, try again after its retry interval.
     fn lose_lock(&mut self, client: ClientId) {
         let state = &mut self.clients[client.slot()];
         let again = state.config.holder.as_ref().map(|holder| state.clock.read(self.now.time) + holder.tries_every);
         state.lock_state.drop_lease(again);
     }
 
-    /// A unit of work is done: the next one begins, or the lock is released.
+    /// Counts a unit of work that a client did under its lock, then begins the next one or releases the lock.
     fn finish_work_unit(&mut self, client: ClientId, cause: Option<RecordId>) {
         let state = &mut self.clients[client.slot()];
         let config = state.config.clone();
@@ -103,7 +111,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Updates a client's lease and program when a lock operation ends.
+    /// Updates a client's lease and its next timed action when a lock operation ends. `ended` is the trace record of
+    /// that end.
     pub(super) fn on_lock_outcome(&mut self, open: &OpenOperation, outcome: &Outcome, ended: RecordId) {
         let (client, Update::Lock(act)) = (open.client, &open.operation.update) else { return };
         let state = &mut self.clients[client.slot()];
@@ -128,6 +137,8 @@ impl<P: Protocol> World<P> {
         self.schedule_lock_timer(client);
     }
 
+    /// Handles the outcome of a lock acquisition: starts a lease that lasts `until` by the client's clock, or withdraws
+    /// a grant that is late or partial. `ended` is the trace record of the outcome.
     fn on_acquired(&mut self, open: &OpenOperation, outcome: &Outcome, until: SimTime, ended: RecordId) {
         let (client, lock) = (open.client, open.operation.key.clone());
         let state = &mut self.clients[client.slot()];

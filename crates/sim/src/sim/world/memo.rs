@@ -40,7 +40,8 @@ impl Clone for IncrementalSum {
 }
 
 impl IncrementalSum {
-    /// The sum over the first `records` records. A trace only grows, so only the new ones are added.
+    /// The sum over the first `records` trace records. A trace only grows, so `add_up` is only asked to sum the new
+    /// ones, from the index it is given.
     pub(super) fn get(&self, records: u64, add_up: impl FnOnce(u64) -> u64) -> u64 {
         let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (sum, covered) = *cached;

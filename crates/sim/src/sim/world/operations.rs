@@ -9,6 +9,7 @@ use crate::sim::waits::Drops;
 use crate::sim::workload::Pace;
 
 impl<P: Protocol> World<P> {
+    /// Makes a client start invoking operations by itself: its workload, and its lock cycle if it has one.
     pub(super) fn start_workload(&mut self, client: ClientId) {
         self.set_holder_running(client, true);
         let now = self.now.time;
@@ -29,11 +30,13 @@ impl<P: Protocol> World<P> {
         self.queue.push(first, Event::Invoke { client, generation: run });
     }
 
+    /// Stops a client from invoking further operations by itself. Pending operations continue.
     pub(super) fn stop_workload(&mut self, client: ClientId) {
         self.set_holder_running(client, false);
         self.clients[client.slot()].is_running = false;
     }
 
+    /// Invokes the next operation of a client's workload, or lets its next virtual user arrive, now that it is due.
     pub(super) fn on_invoke_due(&mut self, client: ClientId) {
         let now = self.now.time;
         let state = &mut self.clients[client.slot()];
@@ -56,6 +59,7 @@ impl<P: Protocol> World<P> {
         self.invoke(client, operation, None, true, None);
     }
 
+    /// Schedules the next operation of a client's workload after its pause, if the workload is running.
     fn schedule_next(&mut self, client: ClientId) {
         let state = &mut self.clients[client.slot()];
         let Some(generator) = state.generator.as_mut().filter(|_| state.is_running) else { return };
@@ -64,6 +68,8 @@ impl<P: Protocol> World<P> {
         self.queue.push(due, Event::Invoke { client, generation: run });
     }
 
+    /// Starts a client operation and makes its first attempt, or defers it while the client is asleep. `pinned` is the
+    /// node that all attempts must go to, if any.
     pub(super) fn invoke(
         &mut self,
         client: ClientId,
@@ -126,7 +132,8 @@ impl<P: Protocol> World<P> {
         Some(self.clients[client.slot()].next_stamp(client, oldest_open))
     }
 
-    /// Makes the next attempt.
+    /// Sends the next attempt of a pending client operation to a node, or to all nodes for Redlock, and starts its
+    /// timeout.
     pub(super) fn attempt(&mut self, op: OpId, cause: RecordId) {
         let nodes = self.contact_count();
         let Some(open) = self.open.get_mut(&op) else { return };
@@ -157,7 +164,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A client receives a message. One about an operation that has ended has no effect.
+    /// Handles a response at a client; one for an operation that has ended has no effect. `delivered` is the trace
+    /// record of its delivery.
     pub(super) fn client_receives(&mut self, from: Endpoint, payload: Payload<P::Message>, delivered: RecordId) {
         let Some(payload) = self.tally_response(from, payload) else { return };
         match payload {
@@ -175,6 +183,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Ends an operation on a successful reply, and keeps the reply's causal `context` for later requests. `swapped` is
+    /// false if a condition, as in compare-and-set, failed. `delivered` is the reply's trace record.
     fn on_done(
         &mut self,
         request: RequestId,
@@ -200,6 +210,8 @@ impl<P: Protocol> World<P> {
         self.end_operation(request.op, Outcome::Ok { values, swapped }, cause);
     }
 
+    /// Ends a pending client operation: counts and records its outcome, and continues the client's workload, script or
+    /// lock cycle.
     pub(super) fn end_operation(&mut self, op: OpId, outcome: Outcome, cause: RecordId) {
         let Some(open) = self.open.remove(&op) else { return };
         let client = &mut self.clients[open.client.slot()];
@@ -244,7 +256,8 @@ impl<P: Protocol> World<P> {
     }
 }
 
-/// What a client knows about its key after a reply: what it read or wrote; `None` if it has learned nothing new.
+/// The value that a client knows its key to have after a reply, for its next compare-and-set: what it read or wrote.
+/// `None` if it has learned nothing new, `Some(None)` if the key has no value.
 fn last_seen(update: &Update, values: &[Value], swapped: bool) -> Option<Option<Value>> {
     match update {
         Update::Read | Update::ReadAt(_) => Some(values.first().cloned()),

@@ -37,7 +37,7 @@ impl<P: Protocol> World<P> {
         Some(Payload::Reply { request, reply })
     }
 
-    /// Sends an attempt to every member.
+    /// Sends a client's request to every member of the cluster, as a Redlock client does.
     pub(super) fn send_to_all(&mut self, from: Endpoint, payload: &Payload<P::Message>, cause: RecordId) {
         for node in self.members.iter() {
             self.send(from, node.into(), payload.clone(), cause);

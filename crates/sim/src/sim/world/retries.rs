@@ -7,6 +7,8 @@ use crate::protocol::{Protocol, Refusal};
 use crate::sim::client::{AttemptEnd, Outcome};
 
 impl<P: Protocol> World<P> {
+    /// Handles a node's rejection of a client's attempt: retries, at the hinted leader if there is one, or ends the
+    /// operation. `delivered` is the rejection's trace record.
     pub(super) fn on_rejected(&mut self, request: RequestId, refusal: Refusal, delivered: RecordId) {
         let nodes = self.contact_count();
         let Some(open) = self.open.get_mut(&request.op) else { return };
@@ -33,7 +35,8 @@ impl<P: Protocol> World<P> {
         self.retry_or_end(request.op, may_retry, follows_hint, cause);
     }
 
-    /// An attempt ended, and its outcome is unknown.
+    /// Handles a response that leaves an attempt's outcome unknown, such as a connection reset: retries or ends the
+    /// operation. `delivered` is the response's trace record.
     pub(super) fn on_unknown_outcome(&mut self, request: RequestId, end: AttemptEnd, delivered: RecordId) {
         if self.open.get(&request.op).is_some_and(|open| open.is_waiting && open.attempt == request.attempt) {
             let cause = self.record(Some(delivered), &Kind::AttemptEnded { request, end });
@@ -41,6 +44,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Handles the timeout of an operation's current attempt: records who was waiting for whom, then retries or ends
+    /// it.
     pub(super) fn on_timeout(&mut self, op: OpId) {
         let Some(open) = self.open.get(&op) else { return };
         let (request, contact, client) = (open.request(), open.contact, open.client);
@@ -61,6 +66,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Notes that an attempt may or may not have been applied, fails over to another node, and retries or ends the
+    /// operation.
     fn mark_attempt_unknown(&mut self, request: RequestId, cause: RecordId) {
         let nodes = self.contact_count();
         let Some(open) = self.open.get_mut(&request.op) else { return };
@@ -74,6 +81,8 @@ impl<P: Protocol> World<P> {
         self.retry_or_end(request.op, may_retry, false, cause);
     }
 
+    /// Schedules an operation's next attempt, with no backoff if `at_once`. If no retry is allowed or left, ends it as
+    /// failed or unknown.
     fn retry_or_end(&mut self, op: OpId, may_retry: bool, at_once: bool, cause: RecordId) {
         let Some(open) = self.open.get(&op) else { return };
         let client = &mut self.clients[open.client.slot()];
@@ -89,6 +98,7 @@ impl<P: Protocol> World<P> {
         self.queue.push(self.now.time + wait, Event::Retry { op, attempt: next });
     }
 
+    /// Makes an operation's next attempt, now that its backoff is over.
     pub(super) fn on_retry_due(&mut self, op: OpId) {
         if let Some(open) = self.open.get(&op) {
             let cause = open.record;

@@ -8,6 +8,7 @@ use crate::sim::client::Deferred;
 use crate::sim::flight::Flight;
 
 impl<P: Protocol> World<P> {
+    /// Suspends a client, as in a long garbage collection pause. With `stops_clock`, its clock stands still too.
     pub(super) fn sleep(&mut self, client: ClientId, stops_clock: bool) {
         let state = &mut self.clients[client.slot()];
         state.deferred.get_or_insert_default();
@@ -17,6 +18,7 @@ impl<P: Protocol> World<P> {
         self.schedule_lock_timer(client);
     }
 
+    /// Resumes a suspended client, and processes the messages, events and invocations that it missed.
     pub(super) fn wake(&mut self, client: ClientId) {
         let state = &mut self.clients[client.slot()];
         let Some(deferred) = state.deferred.take() else { return };
@@ -57,6 +59,7 @@ impl<P: Protocol> World<P> {
         self.record(Some(message), &Kind::Held { from, to });
     }
 
+    /// Records the delivery of a message and lets the client handle it. `message` is the trace record of its sending.
     fn deliver_to_client(&mut self, (from, to): (Endpoint, Endpoint), message: RecordId, payload: Payload<P::Message>) {
         let delivered = self.record_handling(from, to, message);
         self.client_receives(from, payload, delivered);

@@ -8,6 +8,7 @@ use crate::protocol::{Input, Protocol};
 use crate::sim::node::{Deadline, NodeSlot, QueuedInput, Timer};
 
 impl<P: Protocol> World<P> {
+    /// Starts or resets a node's timer, to expire after a random duration within `span` on the node's own clock.
     pub(super) fn set_timer(&mut self, node: NodeId, id: TimerId, span: TimeSpan) {
         let (seed, now) = (self.seed, self.now.time);
         let sequence = self.queue.sequence();
@@ -36,7 +37,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Ensures that an event comes up no later than the deadline.
+    /// Ensures that the event queue has an event for this timer no later than the timer's deadline.
     fn queue_timer(&mut self, node: NodeId, id: TimerId) {
         let timer = self.nodes[node.slot()].timer_mut(self.seed, node, id);
         let Some(Deadline { at, sequence, .. }) = timer.deadline else { return };
@@ -49,7 +50,8 @@ impl<P: Protocol> World<P> {
         self.queue.push_with_sequence(at, sequence, Event::Timer { node, timer: id, generation });
     }
 
-    /// Whether the event at the head of the queue is the one at which the timer expires.
+    /// Whether a queued timer event is the timer's actual expiry, rather than stale or early. `generation` is the
+    /// event's, and `place` its due time and sequence number.
     pub(super) fn is_timer_due(&self, node: NodeId, id: TimerId, generation: u32, place: (SimTime, u64)) -> bool {
         let timer = self.nodes[node.slot()].timers.iter().find(|timer| timer.id == id);
         timer.is_some_and(|timer| {
@@ -68,6 +70,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Handles a timer's expiry: fires it, or queues it in the inbox if the node is paused or busy.
     pub(super) fn on_timer_due(&mut self, node: NodeId, id: TimerId) {
         let slot = &mut self.nodes[node.slot()];
         let timer = slot.timer_mut(self.seed, node, id);
@@ -80,12 +83,13 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Records a timer's expiry in the trace and runs the node's handler for it.
     pub(super) fn fire_timer(&mut self, node: NodeId, timer: TimerId) {
         let fired = self.record(None, &Kind::TimerFired { node, timer });
         self.handle(node, Input::Timer(timer), fired);
     }
 
-    /// Moves all deadlines in true time, after the rate of the node's oscillator has changed.
+    /// Recomputes when a node's timers expire in true time, after its clock's drift rate has changed.
     pub(super) fn reschedule_timers(&mut self, node: NodeId) {
         let now = self.now.time;
         let slot = &mut self.nodes[node.slot()];
@@ -107,6 +111,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl Timer {
+    /// Draws the timer's next duration uniformly from `span`.
     fn draw(&mut self, span: TimeSpan) -> SimDuration {
         let n = self.sets;
         self.sets += 1;

@@ -9,7 +9,8 @@ use netsplit_sim::sim::{NodeStatus, World};
 
 use crate::FailureKind;
 
-/// The first convergence condition that does not hold yet, if any.
+/// Why a healed primary/backup cluster has not converged yet: a node out of contact, differing logs, or a missing test
+/// write. `None` if it has.
 pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)> {
     let Cluster::Backup(world) = cluster else { return None };
     find_disconnected(world)
@@ -18,7 +19,7 @@ pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)
         .or_else(|| find_missing_probe(world))
 }
 
-/// The live data nodes, each with its durable log.
+/// The running nodes that store data (not the vote-only arbiters), each with its durable log.
 fn live_data_nodes(world: &World<Backup>) -> impl Iterator<Item = (NodeId, &Backup, &SharedVec<Entry>)> {
     let up = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up);
     let holds = |it: &&Backup| !it.is_arbiter();
@@ -55,8 +56,9 @@ fn find_diverged(world: &World<Backup>) -> Option<(FailureKind, String)> {
     Some((FailureKind::Diverged, what))
 }
 
-/// Reports a live node that lacks the probe write. Skipped if the settings can lose it: without fencing a deposed
-/// primary may have accepted it, and with unclean elections a lagging backup may just have won an epoch.
+/// Reports a live node that lacks the test write issued after healing. Skipped if the settings can lose it: without
+/// fencing a deposed primary may have accepted it, and with unclean elections a lagging backup may just have won an
+/// epoch.
 fn find_missing_probe(world: &World<Backup>) -> Option<(FailureKind, String)> {
     let config = world.protocol();
     if (!config.fencing || config.promotes_any_log) && !config.preserves_acked_writes(world.config().nodes) {

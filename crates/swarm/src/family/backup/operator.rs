@@ -13,12 +13,13 @@ use netsplit_sim::sim::Command;
 
 use crate::healing::healed_at;
 
-/// How many times the operator checks the cluster.
+/// How many times after healing the simulated operator checks whether a backup must be promoted.
 const CHECKS: u64 = 3;
-/// The time between checks, in maximum failover timeouts.
+/// The time between the simulated operator's checks for a missing primary, in maximum failover timeouts.
 const TIMEOUTS_BETWEEN_CHECKS: u64 = 3;
 
-/// Replaces the orders scheduled after healing with the promotions that this run needs.
+/// With manual failover, replaces the operator commands scheduled after healing with the promotions that the run needs
+/// to regain a primary.
 pub(super) fn schedule_promotions(scenario: &mut Scenario) {
     let (System::Backup(config), Some(heal_time)) = (&scenario.system, healed_at(scenario)) else { return };
     if config.failover != Failover::Manual {
@@ -48,6 +49,7 @@ pub(super) fn has_order_after_healing(scenario: &Scenario) -> bool {
     scenario.world.schedule.iter().any(|(time, command)| *time > heal_time && is_order(command))
 }
 
+/// Whether a command is an operator's admin command, such as a leadership transfer.
 fn is_order(command: &Command) -> bool {
     matches!(command, Command::Order { .. })
 }

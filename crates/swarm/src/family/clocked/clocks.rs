@@ -7,9 +7,9 @@ use netsplit_sim::sim::Command;
 
 use crate::draws::Draws;
 
-/// How far a node's wall clock may be from true time, in microseconds. For hybrid clocks the bound is on pairwise skew,
-/// and nodes stop at 80 % of it. A small margin is left for rounding: a drifting clock loses a fraction of a
-/// microsecond at each crash and each start.
+/// How far the wall clock of node `own` may be from true time, in microseconds. For hybrid clocks the bound is on
+/// pairwise skew, and nodes stop at 80 % of it. A small margin is left for rounding: a drifting clock loses a fraction
+/// of a microsecond at each crash in `faults` and each start.
 fn max_offset_us(config: &ClockedConfig, own: NodeId, faults: &[(SimTime, Command)]) -> u64 {
     let stops =
         |command: &Command| matches!(command, Command::Crash { node, .. } | Command::Wipe(node) if *node == own);

@@ -14,11 +14,12 @@ pub(super) fn gossip_spread_time(config: &LeaderlessConfig, nodes: u8) -> SimDur
     SimDuration(1_000_000 + 2 * u64::from(nodes) * config.gossip_interval.0)
 }
 
-/// Since when each node suspects another.
+/// For each pair of nodes, since when the first one's failure detector has suspected the second of being down.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Suspicions(BTreeMap<(NodeId, NodeId), SimTime>);
 
 impl Suspicions {
+    /// Updates the suspicions from a trace record in which a node suspects another, trusts it again, or starts.
     pub(super) fn observe(&mut self, record: &TraceRecord<Leaderless>) {
         match &record.kind {
             Kind::Note { node, note: LeaderlessNote::Suspects { node: other } } => {
@@ -33,7 +34,8 @@ impl Suspicions {
         }
     }
 
-    /// Describes a suspicion of a running node by another that has lasted for too long, if there is one.
+    /// Describes a running node that another still suspects of being down, longer after healing (`mended_at`) than
+    /// gossip takes to spread, if there is one.
     pub(super) fn find_overdue(&self, world: &World<Leaderless>, mended_at: SimTime) -> Option<String> {
         let config = world.protocol();
         let is_up = |node: NodeId| world.node(node).is_some_and(|slot| slot.process().is_some());

@@ -11,7 +11,7 @@ use netsplit_sim::sim::{Outcome, World};
 /// The least and the greatest value that a counter may have. Additions with an unknown outcome may count or not.
 type CounterBounds = (i64, i64);
 
-/// Describes a counter that is outside its bounds, if there is one.
+/// Describes a replica whose counter value cannot be explained by the clients' additions, if there is one.
 pub(super) fn find_miscounted(world: &World<Leaderless>, history: &History) -> Option<String> {
     let bounds = counter_bounds(world, history);
     for (node, slot) in world.nodes() {
@@ -29,6 +29,7 @@ pub(super) fn find_miscounted(world: &World<Leaderless>, history: &History) -> O
     None
 }
 
+/// The least and greatest final value of each counter key, given its initial value and the outcomes of all additions.
 fn counter_bounds(world: &World<Leaderless>, history: &History) -> BTreeMap<Key, CounterBounds> {
     let is_counter = |key: &Key| world.protocol().conflicts_of(key) == Conflicts::Counter;
     let mut all: BTreeMap<Key, CounterBounds> = BTreeMap::new();

@@ -84,12 +84,14 @@ coverage_counters! {
 }
 
 impl ReplicaCoverage {
+    /// Increments the coverage counter for the event in a trace record, if it has one.
     pub(super) fn count_record(&mut self, record: &TraceRecord<Leaderless>) {
         if let Kind::Note { note, .. } = &record.kind {
             self.count_note(note);
         }
     }
 
+    /// Increments the coverage counter for a decision that a node logged, if it has one.
     fn count_note(&mut self, note: &LeaderlessNote) {
         let count = match note {
             LeaderlessNote::TooFewAlive { .. } => &mut self.too_few_alive,
@@ -118,6 +120,8 @@ impl ReplicaCoverage {
         *count += 1;
     }
 
+    /// Counts a merge of versions at a replica: how they arrived (`way`), and any siblings kept or writes lost by
+    /// timestamp.
     fn count_merge(&mut self, way: ArrivalPath, notes: &[MergeNote<VersionContent>]) {
         match way {
             ArrivalPath::AntiEntropy => self.mended_by_comparison += 1,

@@ -18,7 +18,7 @@ use super::recovery_time;
 use crate::healing::has_time_to_recover;
 use crate::{Coverage, Failure, FailureKind, PROBE, Trial};
 
-/// Which safety assumptions a scenario meets.
+/// Which assumptions about disks and clocks, needed by the leaderless guarantees, a test scenario meets.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LeaderlessAssumptions {
     /// No disk lies about syncing.
@@ -31,6 +31,7 @@ pub(super) struct LeaderlessAssumptions {
 }
 
 impl LeaderlessAssumptions {
+    /// The assumptions about disks and clocks that a scenario meets, judging by its scheduled faults.
     pub(super) fn met_by(scenario: &Scenario) -> Self {
         let mut assumed = Self { honest_disks: true, few_wipes: true, exact_clocks: true };
         let mut wiped = 0_u32;
@@ -48,7 +49,7 @@ impl LeaderlessAssumptions {
         assumed
     }
 
-    /// One bit for each assumption.
+    /// The assumptions that are met, as one bit each.
     pub(super) fn bits(self) -> u32 {
         [self.honest_disks, self.few_wipes, self.exact_clocks]
             .into_iter()
@@ -56,6 +57,8 @@ impl LeaderlessAssumptions {
     }
 }
 
+/// Checks a finished leaderless run for invariant violations, divergence, inconsistent histories and failure to
+/// recover.
 pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
     let world = report.cluster.as_leaderless().expect("a swarm of leaderless replicas runs them");
     let config = world.protocol();
@@ -128,7 +131,7 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
 }
 
 /// Checks recovery once all faults are healed: no running node is suspected, and a new write is acknowledged. Skipped
-/// if the scenario has no progress claim.
+/// if the scenario does not require progress.
 fn check_recovery(
     scenario: &Scenario,
     report: &RunReport,

@@ -9,8 +9,8 @@ use netsplit_sim::sim::{DiskSettings, LinkSettings};
 use crate::FaultClass;
 use crate::draws::{DrawTopic, Draws};
 
-/// Draws each setting independently. In the class of wiped disks W is at least 2, so that an acknowledged write outlives a lost
-/// disk.
+/// Draws each leaderless setting independently, with the protocol rules in `breaks` switched off. In the wipe class W
+/// is at least 2, so that an acknowledged write outlives a lost disk.
 pub(super) fn draw_config(draws: &mut Draws, class: FaultClass, nodes: u8, breaks: Breaks) -> LeaderlessConfig {
     let is_wipe = class == FaultClass::Wipe;
     let n = draws.range(if is_wipe { 3 } else { 1 }, u64::from(nodes.min(5))) as u8;
@@ -103,8 +103,8 @@ pub(super) fn maybe_enable_timestamp_query(class: FaultClass, seed: u32, config:
     LeaderlessConfig { ask_first, ..config }
 }
 
-/// Gives each key an owner for half of the seeds where that is possible. Not where the owner may be gone permanently,
-/// since no node takes its place.
+/// Gives each key an owner, the only node that takes its writes, for half of the seeds where that is possible. Not
+/// where the owner may be gone permanently, since no node takes its place.
 pub(super) fn maybe_enable_owners(class: FaultClass, seed: u32, config: LeaderlessConfig) -> LeaderlessConfig {
     let is_possible = config.conflicts == Conflicts::LastWriterWins && !config.causal && !config.ask_first;
     let is_there = class != FaultClass::Wipe || super::draw_restart_after_wipe(class, seed).is_some();
@@ -126,7 +126,7 @@ pub(super) fn maybe_write_to_all(class: FaultClass, seed: u32, config: Leaderles
     LeaderlessConfig { w: config.n, sloppy: false, ..config }
 }
 
-/// The default links, or random delays with or without reordering.
+/// Draws the network links' settings: the default, or random delays with or without reordering.
 pub(super) fn draw_link(draws: &mut Draws) -> LinkSettings {
     if draws.percent(50) {
         return LinkSettings::default();

@@ -11,7 +11,7 @@ use crate::draws::Draws;
 /// The clients' names in the log and on the page.
 const CLIENT_NAMES: [&str; 4] = ["Alice", "Bob", "Carol", "Dave"];
 
-/// The clients with workloads. They stop two maximum election timeouts after healing.
+/// Draws the clients that run random workloads. They stop two maximum election timeouts after healing at `heal_at`.
 pub(super) fn draw_clients(draws: &mut Draws, nodes: u8, raft: &RaftConfig, heal_at: SimTime) -> Vec<ClientConfig> {
     let count = draws.range(1, CLIENT_NAMES.len() as u64);
     let (mix, keys) = (draw_mix(draws), draws.range(1, 3) as u32);
@@ -64,6 +64,8 @@ fn draw_mix(draws: &mut Draws) -> Mix {
     }
 }
 
+/// Draws how fast a client invokes operations, in a closed or open loop. It is slower the more clients (`count`) there
+/// are.
 fn draw_pace(draws: &mut Draws, count: u64) -> Pace {
     if draws.percent(60) {
         let think = draws.log_uniform(5_000 * count, 100_000);

@@ -9,7 +9,8 @@ use netsplit_sim::sim::{NodeSlot, NodeStatus};
 
 use crate::FailureKind;
 
-/// The first convergence condition that does not hold yet, if any. Nodes that are no longer members do not count.
+/// Why a healed Raft cluster has not converged yet: no leader, a member out of contact, or an incomplete log. `None` if
+/// it has. Nodes that are no longer members do not count.
 pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)> {
     let world = cluster.as_raft().expect("a swarm of Raft runs Raft");
     let apart = |what: String| Some((FailureKind::Apart, what));
@@ -38,12 +39,14 @@ pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)
     None
 }
 
+/// Whether the leader's match index for `node` has reached the end of the leader's log.
 fn is_known_to_have_all(leader: &Raft, node: NodeId) -> bool {
     let RaftRole::Leader(leadership) = leader.role() else { return false };
     let mut followers = leadership.followers().iter();
     followers.any(|(follower, progress)| *follower == node && progress.matched == leader.log().last_index())
 }
 
+/// Whether a node's durable log ends with the same entry as the leader's log.
 fn has_all_on_disk(slot: &NodeSlot<Raft>, leader: &Raft) -> bool {
     slot.disk().durable().log.end() == leader.log().end()
 }

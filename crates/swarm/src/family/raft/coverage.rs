@@ -92,7 +92,7 @@ coverage_counters! {
 }
 
 impl Coverage {
-    /// Counts one record.
+    /// Increments the coverage counter for the event in a trace record, if it has one.
     pub(super) fn count_record(&mut self, record: &TraceRecord<Raft>) {
         match &record.kind {
             Kind::Note { note, .. } => self.count_note(note),
@@ -106,6 +106,7 @@ impl Coverage {
         }
     }
 
+    /// Increments the coverage counter for a decision that a Raft node logged, if it has one.
     fn count_note(&mut self, note: &RaftNote) {
         let count = match note {
             RaftNote::BecameCandidate { .. } => &mut self.candidacies,
@@ -131,6 +132,7 @@ impl Coverage {
         *count += 1;
     }
 
+    /// Increments the coverage counter for an injected fault, if it has one.
     fn count_command(&mut self, command: &Command) {
         let count = match command {
             Command::Cut(_) | Command::Isolate(_) => &mut self.cuts,

@@ -11,7 +11,7 @@ use crate::FaultClass;
 use crate::draws::Draws;
 use crate::healing::full_patch;
 
-/// A kind of fault.
+/// A kind of fault that a random Raft test run can inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum RaftFaultKind {
     Cut,
@@ -39,7 +39,7 @@ enum RaftFaultKind {
     ExcessiveDrift,
 }
 
-/// The kinds that any class may have.
+/// The kinds of fault that break none of Raft's assumptions, so any random test run may inject them.
 const SAFE_FAULTS: [RaftFaultKind; 18] = [
     RaftFaultKind::Cut,
     RaftFaultKind::OneWay,
@@ -60,10 +60,10 @@ const SAFE_FAULTS: [RaftFaultKind; 18] = [
     RaftFaultKind::TransferLeadership,
     RaftFaultKind::StrikeLeader,
 ];
-/// The kinds that break an assumption, for the hostile class only.
+/// The kinds of fault that break Raft's assumptions about disks or clocks, injected only in the hostile fault class.
 const HOSTILE_FAULTS: [RaftFaultKind; 3] =
     [RaftFaultKind::LyingDisk, RaftFaultKind::WipeAndReturn, RaftFaultKind::ExcessiveDrift];
-/// The kinds that strike around membership changes, when they are hardest to survive.
+/// The kinds of fault that are injected around membership changes, when they are hardest to survive.
 const MEMBERSHIP_CHANGE_FAULTS: [RaftFaultKind; 8] = [
     RaftFaultKind::Cut,
     RaftFaultKind::Partition,
@@ -74,7 +74,7 @@ const MEMBERSHIP_CHANGE_FAULTS: [RaftFaultKind; 8] = [
     RaftFaultKind::CrashAll,
     RaftFaultKind::Pause,
 ];
-/// The most faults in a seed, apart from those around membership changes.
+/// The most faults in one generated scenario, apart from those around membership changes.
 const FAULTS_MAX: usize = 150;
 
 /// The normal state that ending a fault restores, and the nodes and clients that faults can hit.
@@ -175,9 +175,12 @@ struct FaultWindow<'a> {
     target: &'a FaultTargets<'a>,
 }
 
+/// Simulator commands, each with the time at which it runs.
 type TimedCommands = Vec<(SimTime, Command)>;
 
 impl FaultWindow<'_> {
+    /// Appends to `out` the commands that start and end a fault of this kind. `node` is its target if it hits a single
+    /// node.
     fn inject(&self, kind: RaftFaultKind, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         match kind {
             RaftFaultKind::Cut | RaftFaultKind::OneWay | RaftFaultKind::CutClient | RaftFaultKind::Flap => {
@@ -237,6 +240,7 @@ impl FaultWindow<'_> {
         }
     }
 
+    /// Partitions `node`, with at most one random companion, from the other nodes for the duration of the fault.
     fn partition_off(&self, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         let mut side = vec![Endpoint::from(node)];
         if let Some(companion) = self.pick_node(draws).filter(|companion| *companion != node && self.nodes.len() > 3) {
@@ -248,17 +252,18 @@ impl FaultWindow<'_> {
         self.schedule(Command::Partition { groups: vec![side, others] }, whole, out);
     }
 
+    /// A random one of the nodes that exist when the fault starts.
     fn pick_node(&self, draws: &mut Draws) -> Option<NodeId> {
         (!self.nodes.is_empty()).then(|| draws.pick(&self.nodes))
     }
 
-    /// Schedules `strike` at the start of the window and `heal` at its end.
+    /// Schedules the command `strike` for when the fault starts, and `heal` for when it ends.
     fn schedule(&self, strike: Command, heal: Command, out: &mut TimedCommands) {
         out.push((self.at, strike));
         out.push((self.healed_at, heal));
     }
 
-    /// Picks two different nodes.
+    /// Picks two different nodes at random. `None` if there are fewer than two.
     fn pick_pair(&self, draws: &mut Draws) -> Option<(NodeId, NodeId)> {
         if self.nodes.len() < 2 {
             return None;
@@ -268,6 +273,7 @@ impl FaultWindow<'_> {
         Some((self.nodes[from], self.nodes[(from + step) % self.nodes.len()]))
     }
 
+    /// Cuts a random link for the duration of the fault, or makes it flap, depending on `kind`.
     fn cut_link(&self, kind: RaftFaultKind, draws: &mut Draws, out: &mut TimedCommands) {
         let Some((from, to)) = self.pick_pair(draws) else { return };
         let wire = match kind {
@@ -304,13 +310,14 @@ impl FaultWindow<'_> {
         self.schedule(Command::Partition { groups }, whole, out);
     }
 
-    /// Ends an isolation: a partition with a single group heals all links within it.
+    /// The command that reconnects an isolated node: a partition with a single group heals all links within it.
     fn rejoin(&self, node: NodeId) -> Command {
         let others = self.nodes.iter().filter(|other| **other != node).map(|&other| Endpoint::from(other));
         let clients = (0..self.target.clients).map(|client| Endpoint::from(ClientId(client)));
         Command::Partition { groups: vec![std::iter::once(node.into()).chain(others).chain(clients).collect()] }
     }
 
+    /// Makes a random link lose, duplicate or delay messages, depending on `kind`, for the duration of the fault.
     fn degrade_link(&self, kind: RaftFaultKind, draws: &mut Draws, out: &mut TimedCommands) {
         let Some((from, to)) = self.pick_pair(draws) else { return };
         let wire = if draws.percent(50) { LinkSpec::one_way(from, to) } else { LinkSpec::both(from, to) };
@@ -331,18 +338,22 @@ impl FaultWindow<'_> {
         self.schedule(Command::SetLink { wire, patch }, heal, out);
     }
 
+    /// Schedules a crash of `node` when the fault starts, and its restart at a random time before the fault ends.
     fn crash(&self, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         out.push((self.at, Command::Crash { node, keep_some: draws.percent(50) }));
         let again = SimTime(draws.range(self.at.0 + 1, self.healed_at.0.max(self.at.0 + 1)));
         self.restart(node, again, out);
     }
 
+    /// Schedules a restart of `node` at time `at`, unless it has been wiped for good by then.
     fn restart(&self, node: NodeId, at: SimTime, out: &mut TimedCommands) {
         if self.target.members.may_start(node, at) {
             out.push((at, Command::Restart(node)));
         }
     }
 
+    /// Gives a node slow processing, a slow or lying disk, or a clock error, depending on `kind`, for the duration of
+    /// the fault.
     fn degrade_node(&self, kind: RaftFaultKind, node: NodeId, draws: &mut Draws, out: &mut TimedCommands) {
         let (strike, heal) = match kind {
             RaftFaultKind::Slow => {

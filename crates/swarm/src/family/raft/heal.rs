@@ -7,7 +7,8 @@ use netsplit_sim::sim::{Command, DiskSettings, LinkSettings, LinkSpec};
 use super::members::MembershipPlan;
 use crate::healing::full_patch;
 
-/// The commands that end the remaining faults, in their order. Only what a fault or the drawn settings can have changed is reset.
+/// The commands that undo all `faults` and restore default links and disks, in order. Only what a fault or the drawn
+/// `link` and disk `sync` settings can have changed is reset.
 pub(super) fn heal(
     members: &MembershipPlan,
     clients: u8,
@@ -56,6 +57,7 @@ pub(super) fn heal(
     commands
 }
 
+/// All links between the nodes that ever exist, and between each of them and each client.
 fn every_link(members: &MembershipPlan, clients: u8) -> Vec<LinkSpec> {
     let nodes: Vec<NodeId> = members.lifetimes.iter().map(|life| life.node).collect();
     let mut links = Vec::new();

@@ -14,6 +14,7 @@ pub(super) fn is_lock_swarm(template: &ConfigTemplate<'_, RaftConfig>) -> bool {
     has_locks || template.config().break_it.iter().any(Break::is_about_locks)
 }
 
+/// Generates a random test scenario of Raft as a lock service. `template` supplies the switched-off protocol rules.
 pub(super) fn draw(class: FaultClass, seed: u32, template: ConfigTemplate<'_, RaftConfig>) -> Scenario {
     let mut draws = Draws::new(class, seed, DrawTopic::Settings);
     let nodes = draws.pick(&[1, 3, 3, 3, 5]) + 1;

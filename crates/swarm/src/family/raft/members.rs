@@ -12,10 +12,10 @@ use netsplit_sim::sim::Command;
 use crate::FaultClass;
 use crate::draws::Draws;
 
-/// The most changes in a seed.
+/// The most membership changes in one generated scenario.
 const CHANGES_MAX: u64 = 5;
 
-/// When a node exists and may run.
+/// The period of a test run in which a node exists and may run: from when it is added until its disk is wiped.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct NodeLifetime {
     pub(super) node: NodeId,
@@ -24,7 +24,7 @@ pub(super) struct NodeLifetime {
     pub(super) until: Option<SimTime>,
 }
 
-/// The membership changes of one seed.
+/// The membership changes of one generated Raft scenario: their commands, and when each node exists.
 pub(super) struct MembershipPlan {
     pub(super) commands: Vec<(SimTime, Command)>,
     pub(super) lifetimes: Vec<NodeLifetime>,
@@ -39,6 +39,7 @@ pub(super) struct MembershipPlan {
 }
 
 impl MembershipPlan {
+    /// Draws random membership changes between `start` and `heal_at`, for a cluster that begins with `nodes` nodes.
     pub(super) fn draw(draws: &mut Draws, class: FaultClass, nodes: u8, start: SimTime, heal_at: SimTime) -> Self {
         let lives =
             (1..=nodes).map(|node| NodeLifetime { node: NodeId(node), from: SimTime::ZERO, until: None }).collect();
@@ -98,7 +99,8 @@ impl MembershipPlan {
         (node, at)
     }
 
-    /// Schedules an order several times. Returns when it is given last.
+    /// Schedules an operator's command several times from `at` on, since it may be rejected. Returns the time of the
+    /// last.
     fn schedule_order(&mut self, draws: &mut Draws, order: AdminCommand, at: SimTime) -> SimTime {
         let gap = draws.log_uniform(20_000, 400_000);
         let times = draws.range(2, 6);
@@ -111,18 +113,22 @@ impl MembershipPlan {
         SimTime(at.0 + (times - 1) * gap.0)
     }
 
+    /// Schedules a new node and the operator's commands to add it as a voter. Returns the time of the last command.
     fn add(&mut self, draws: &mut Draws, at: SimTime) -> SimTime {
         let (node, at) = self.new_node(at);
         let wait = draws.log_uniform(1_000, 50_000);
         self.schedule_order(draws, AdminCommand::AddServer(node), at + wait)
     }
 
+    /// Schedules a new node and the operator's commands to add it as a learner. Returns the time of the last command.
     fn add_learner(&mut self, draws: &mut Draws, at: SimTime) -> SimTime {
         let (node, at) = self.new_node(at);
         let wait = draws.log_uniform(1_000, 50_000);
         self.schedule_order(draws, AdminCommand::AddLearner(node), at + wait)
     }
 
+    /// Schedules the removal of a random node, sometimes after making it the leader. Returns the time of the last
+    /// removal command.
     fn remove(&mut self, draws: &mut Draws, at: SimTime) -> SimTime {
         let existing = self.nodes_at(at);
         let node = draws.pick(&existing);
@@ -140,6 +146,8 @@ impl MembershipPlan {
         ordered
     }
 
+    /// Schedules a random node's disk wipe, its removal, and the addition of a replacement. Returns the time of the
+    /// last command.
     fn replace_wiped(&mut self, draws: &mut Draws, at: SimTime) -> SimTime {
         let existing = self.nodes_at(at);
         let node = draws.pick(&existing);
@@ -156,6 +164,7 @@ impl MembershipPlan {
         first.max(second)
     }
 
+    /// Records that a node's disk is wiped at time `at`, so that it is never restarted afterwards.
     fn mark_wiped(&mut self, node: NodeId, at: SimTime) {
         self.removable = self.removable.saturating_sub(1);
         if let Some(life) = self.lifetimes.iter_mut().find(|life| life.node == node) {

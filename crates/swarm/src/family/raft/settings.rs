@@ -13,7 +13,8 @@ pub(super) fn draw_node_count(draws: &mut Draws) -> u8 {
     draws.pick(&[1, 2, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7])
 }
 
-/// Raft's settings, drawn independently, except that a lease needs leader stickiness.
+/// Draws Raft's settings independently, except that a lease needs leader stickiness. `breaks` are the protocol rules to
+/// switch off.
 pub(super) fn draw_config(draws: &mut Draws, breaks: Breaks) -> RaftConfig {
     let shortest = draws.duration(SimDuration::from_millis(60), SimDuration::from_millis(300));
     let spread = SimDuration(shortest.0 * draws.range(20, 200) / 100);
@@ -67,7 +68,7 @@ pub(super) fn maybe_require_leader_for_reads(class: FaultClass, seed: u32, raft:
     }
 }
 
-/// Turns on `own_disk_first` for half of the seeds.
+/// For half of the seeds, makes leaders write entries to their own disks first (`own_disk_first`).
 pub(super) fn draw_own_disk_first(class: FaultClass, seed: u32, raft: &mut RaftConfig) {
     raft.own_disk_first = Draws::new(class, seed, DrawTopic::OwnDisk).percent(50);
 }

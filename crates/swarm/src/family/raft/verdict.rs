@@ -24,7 +24,7 @@ pub struct Assumptions {
     pub clocks: bool,
 }
 
-/// The assumptions that a scenario meets, judging by its commands.
+/// Which of Raft's assumptions about disks and clocks a scenario meets, judging by its scheduled faults.
 #[must_use]
 pub fn assumptions(scenario: &Scenario) -> Assumptions {
     let raft = scenario.system.as_raft().expect("a swarm of Raft runs Raft");
@@ -68,13 +68,14 @@ impl Assumptions {
     }
 }
 
-/// The assumptions that an invariant needs; all of them if the table does not list it.
+/// The assumptions about disks and clocks that the invariant with this id needs; all of them if it is not listed.
 fn required_assumptions(id: &str) -> Assumptions {
     let row = INVARIANT_ASSUMPTIONS.iter().find(|(known, _)| *known == id);
     row.map_or(Assumptions { disks: true, clocks: true }, |(_, required)| *required)
 }
 
-/// Judges a complete run. The worst failure comes first.
+/// Checks a finished Raft run's invariants, agreement, linearizability and progress. Returns the failures, the worst
+/// first.
 pub(super) fn judge(
     scenario: &Scenario,
     report: &RunReport,
@@ -102,8 +103,8 @@ pub(super) fn judge(
     failures
 }
 
-/// After healing, a write must be acknowledged, and all live members must have it and be in contact. Only scenarios of
-/// classes that demand progress have a claim.
+/// Checks that after healing a write is acknowledged, and that all live members have it and are in contact. Skipped if
+/// the scenario does not require progress, or no majority is up.
 fn check_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
     probe_of(&scenario.world.clients).filter(|_| has_majority(report) && !report.claims.is_empty())?;
     if let Some(claim) = report.claims.iter().find(|claim| !claim.holds) {

@@ -10,7 +10,7 @@ use netsplit_session::session::Cluster;
 use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 use netsplit_sim::sim::{Command, World};
 
-/// Turns unsafe wipes into crashes. The node stays down either way.
+/// Turns scheduled disk wipes that could lose a committed entry into crashes. The node stays down either way.
 pub(super) fn downgrade_unsafe_wipes(scenario: &mut Scenario) {
     for at in 0..scenario.world.schedule.len() {
         let (time, Command::Wipe(node)) = scenario.world.schedule[at] else { continue };
@@ -20,7 +20,7 @@ pub(super) fn downgrade_unsafe_wipes(scenario: &mut Scenario) {
     }
 }
 
-/// Whether every wipe in a scenario is safe at its time.
+/// Whether every disk wipe in a scenario leaves all committed entries on a majority of the voters.
 pub(super) fn are_all_safe(scenario: &Scenario) -> bool {
     scenario.world.schedule.iter().all(|(time, command)| match command {
         Command::Wipe(node) => is_safe_to_wipe(scenario, *node, *time),
@@ -28,6 +28,8 @@ pub(super) fn are_all_safe(scenario: &Scenario) -> bool {
     })
 }
 
+/// Whether wiping a node's disk at `time` leaves all possibly committed entries on a majority of the voters, with no
+/// other voter wiped. Runs the scenario up to then.
 fn is_safe_to_wipe(scenario: &Scenario, node: NodeId, time: SimTime) -> bool {
     let mut cluster = Cluster::new(scenario, scenario.seed);
     cluster.advance(SimTime(time.0.saturating_sub(1)));
@@ -63,13 +65,14 @@ fn last_committed(world: &World<Raft>) -> Option<LogEnd> {
     Some(LogEnd { term: term.or_else(on_disk)?, index })
 }
 
+/// Whether a node's durable log or snapshot contains the entry with this index and term.
 fn has_on_disk(world: &World<Raft>, node: NodeId, entry: LogEnd) -> bool {
     let Some(slot) = world.node(node) else { return false };
     let log = &slot.disk().durable().log;
     log.base().index >= entry.index || log.term_at(entry.index) == Some(entry.term)
 }
 
-/// Every configuration that some process uses.
+/// Every distinct membership configuration that some Raft node currently uses.
 fn configurations(world: &World<Raft>) -> Vec<Configuration> {
     let mut all: Vec<Configuration> =
         world.nodes().filter_map(|(_, slot)| slot.process()).map(Raft::configuration).collect();

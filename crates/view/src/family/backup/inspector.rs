@@ -8,6 +8,7 @@ use netsplit_sim::base::{Monotonic, NodeId, SimDuration};
 use crate::describe::count;
 use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
 
+/// Builds the inspector (details panel) page of a primary/backup node: its role, replication progress, data and timers.
 pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> Option<InspectorPage> {
     let slot = scene.world.node(node)?;
     let part = slot.process().map_or("down", |it| match it.role() {
@@ -57,6 +58,8 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
     Some(sheet)
 }
 
+/// The inspector section on a node's epoch, lease, and whom it follows or has promised. `now` is by the node's own
+/// clock.
 fn failover_section(it: &Backup, now: Monotonic) -> InspectorSection {
     let mut group = InspectorSection::new("Failover");
     group.add_text("epoch", it.epoch().to_string());

@@ -10,10 +10,13 @@ use crate::stage::clocks::visible_skew;
 use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
+/// What to draw for each primary/backup node in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Backup>, seen_by: SeenBy) -> Vec<NodeFrame> {
     world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by)).collect()
 }
 
+/// What to draw for one node in the cluster diagram (role, label, value, quorum progress), from the viewpoint
+/// `seen_by`.
 fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_by: SeenBy) -> NodeFrame {
     if !seen_by.can_see(id.into()) {
         let says = viewer_knowledge(world, id, seen_by).unwrap_or_default();
@@ -43,6 +46,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     }
 }
 
+/// The role that a node is drawn with. Only the omniscient observer sees that a primary has been superseded.
 fn appearance(world: &World<Backup>, it: &Backup, seen_by: SeenBy) -> DisplayRole {
     let is_superseded = || newest_primary(world).is_some_and(|newest| newest.epoch() > it.epoch());
     match it.role() {
@@ -54,7 +58,7 @@ fn appearance(world: &World<Backup>, it: &Backup, seen_by: SeenBy) -> DisplayRol
     }
 }
 
-/// The primary of the latest epoch, if it runs.
+/// The primary with the highest epoch, among the nodes that are not down.
 pub(super) fn newest_primary(world: &World<Backup>) -> Option<&Backup> {
     let primaries = world.nodes().filter_map(|(_, slot)| slot.process()).filter(|it| it.leadership().is_some());
     primaries.max_by_key(|it| it.epoch())

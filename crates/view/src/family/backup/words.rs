@@ -40,6 +40,7 @@ impl Describe for BackupMessage {
     }
 }
 
+/// Describes a primary/backup message as a short phrase for the event log.
 fn describe_message(message: &BackupMessage) -> String {
     use BackupMessage as Message;
     match message {
@@ -56,6 +57,7 @@ fn describe_message(message: &BackupMessage) -> String {
     }
 }
 
+/// Describes a batch of log entries that the primary sends to a backup. An empty one asks how much the backup has.
 fn describe_replication(copy: &EntryBatch) -> String {
     match &copy.entries[..] {
         [] => "question: how much do you have?".to_owned(),
@@ -64,6 +66,7 @@ fn describe_replication(copy: &EntryBatch) -> String {
     }
 }
 
+/// Describes a log entry's content: a client operation, the start of an epoch, or the initial data.
 fn describe_entry(entry: &Entry) -> String {
     match &entry.content {
         EntryContent::Opening => format!("the start of epoch {}", entry.epoch),
@@ -72,6 +75,7 @@ fn describe_entry(entry: &Entry) -> String {
     }
 }
 
+/// Says where a candidate's log ends: "its log ends with write 3 of epoch 2".
 fn describe_log_end(end: LogPosition) -> String {
     match end.index {
         0 => "its log is empty".to_owned(),
@@ -148,10 +152,12 @@ fn describe_truncation(first: u64, last: u64, confirmed: u64) -> String {
     }
 }
 
+/// Names a range of log entries: "write 3", "writes 3 to 5".
 fn describe_write_range(first: u64, last: u64) -> String {
     if first == last { format!("write {first}") } else { format!("writes {first} to {last}") }
 }
 
+/// Says why a node refused to grant an epoch to (vote for) a candidate.
 fn describe_grant_refusal(why: GrantRefusal) -> String {
     match why {
         GrantRefusal::OldEpoch { known } => format!("it knows epoch {known}"),

@@ -9,6 +9,7 @@ use crate::clock_board::{ClockBoard, ClockInterval, ClockRow, TimestampKind, Tim
 use crate::describe::format_duration;
 use crate::stage::SeenBy;
 
+/// Builds the chart of the nodes' clock uncertainty intervals and recent timestamps, from the viewpoint `seen_by`.
 pub(super) fn clock_board(world: &World<Clocked>, seen_by: SeenBy) -> ClockBoard {
     let (now, is_hybrid) = (world.now().time, world.protocol().is_hybrid());
     let seen = || world.nodes().filter(|(id, _)| seen_by.can_see((*id).into()));
@@ -32,6 +33,7 @@ pub(super) fn clock_board(world: &World<Clocked>, seen_by: SeenBy) -> ClockBoard
     ClockBoard::new(rows, least, (is_hybrid, knows_truth))
 }
 
+/// Builds one node's row of the clock chart. `middle` is the time at the centre of the axis, in microseconds.
 fn clock_row(world: &World<Clocked>, node: NodeId, slot: &NodeSlot<Clocked>, middle: i64) -> ClockRow {
     let without = |says: &str| ClockRow {
         node,

@@ -8,6 +8,8 @@ use super::words::group_suffix;
 use crate::describe::format_duration;
 use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
 
+/// Builds the inspector (details panel) page of a node: its clock uncertainty, and its role, log and lease in each Raft
+/// group.
 pub(super) fn inspect_node(scene: &InspectContext<'_, Clocked>, node: NodeId) -> Option<InspectorPage> {
     let slot = scene.world.node(node)?;
     let mut sheet = InspectorPage::new(node.to_string());

@@ -12,6 +12,7 @@ use crate::stage::clocks::visible_skew;
 use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
 use crate::stage::{DisplayRole, NodeFrame, SeenBy};
 
+/// What to draw for each node in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Clocked>, seen_by: SeenBy) -> Vec<NodeFrame> {
     world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by)).collect()
 }
@@ -25,6 +26,7 @@ pub(super) fn newest_leader(world: &World<Clocked>, at: usize) -> Option<(Term, 
     world.nodes().filter_map(led).max()
 }
 
+/// What to draw for one node in the cluster diagram (groups led, value, clock skew), from the viewpoint `seen_by`.
 fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen_by: SeenBy) -> NodeFrame {
     if !seen_by.can_see(id.into()) {
         let says = viewer_knowledge(world, id, seen_by).unwrap_or_default();

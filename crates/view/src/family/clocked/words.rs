@@ -27,7 +27,7 @@ impl Vocabulary for Clocked {
     }
 }
 
-/// The suffix " (group 2)", or an empty string if there is only one group.
+/// The suffix that names a Raft group in a description, " (group 2)", or an empty string if there is only one group.
 pub(super) fn group_suffix(group: GroupId) -> String {
     if group.is_only() { String::new() } else { format!(" (group {})", group.0) }
 }

@@ -18,18 +18,19 @@ use crate::inspector::{Inline, InspectTarget, InspectorPage, InspectorSection, I
 use crate::stage::{format_version_vector, notation_legends};
 use crate::trace_index::OperationSpan;
 
-/// The timers of a replica.
+/// The timers of a leaderless replica that its inspector page lists.
 const TIMERS: [TimerId; 6] =
     [DEADLINE_TIMER, CATCH_UP_TIMER, HANDOFF_TIMER, ANTI_ENTROPY_TIMER, COMPACTION_TIMER, GOSSIP_TIMER];
 
-/// The most versions that are listed.
+/// The most versions of keys that a table on a replica's inspector page lists.
 const MAX_VERSION_ROWS: usize = 40;
 
-/// The most merges that are listed.
+/// How many of its latest merges of received versions a replica's inspector page lists.
 const MAX_MERGE_ROWS: usize = 6;
 /// How many of the cluster's most recent merges are searched for those of this replica.
 const MERGE_LOOKBACK: usize = 2_000;
 
+/// Builds the inspector (details panel) page of a leaderless replica: its requests, versions, hints and timers.
 pub(super) fn inspect_node(scene: &InspectContext<'_, Leaderless>, node: NodeId) -> Option<InspectorPage> {
     let slot = scene.world.node(node)?;
     let part = if slot.process().is_some() { "replica" } else { "down" };
@@ -45,7 +46,7 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Leaderless>, node: NodeId)
     Some(sheet)
 }
 
-/// Adds the sections that only apply while the process is running.
+/// Adds to a replica's inspector page (`sheet`) the sections that only apply while its process is running.
 fn add_running_sections(
     scene: &InspectContext<'_, Leaderless>,
     slot: &NodeSlot<Leaderless>,
@@ -96,6 +97,7 @@ fn describe_catch_up(replica: &Leaderless, it: &CatchingUp) -> String {
     )
 }
 
+/// The inspector section that lists the unanswered requests that a replica coordinates, and what each waits for.
 fn requests_section(scene: &InspectContext<'_, Leaderless>, replica: &Leaderless) -> InspectorSection {
     let mut group = InspectorSection::new("Requests it handles");
     for open in replica.coordinations().filter(|open| !open.is_answered) {
@@ -126,7 +128,7 @@ fn requests_section(scene: &InspectContext<'_, Leaderless>, replica: &Leaderless
     group
 }
 
-/// The results of merges at this replica, the latest first.
+/// The inspector section on the versions that a replica recently merged and what became of them, the latest first.
 fn merges_section(scene: &InspectContext<'_, Leaderless>, node: NodeId) -> InspectorSection {
     let mut group = InspectorSection::new("Versions received, and what happened to them");
     let all = scene.trace_index.merges();
@@ -156,6 +158,7 @@ fn merges_section(scene: &InspectContext<'_, Leaderless>, node: NodeId) -> Inspe
     group
 }
 
+/// An inspector section with a table of the given keys' versions: value, clock or timestamp, and size.
 fn versions_section<'a>(
     title: &'static str,
     cells: impl Iterator<Item = (&'a netsplit_sim::protocol::Key, &'a Versions)>,
@@ -179,7 +182,7 @@ fn versions_section<'a>(
     group
 }
 
-/// Each version with its clock or timestamp.
+/// A key's versions as table rows: each value, with its version vector or timestamp.
 fn version_rows(versions: &Versions) -> Vec<(String, String)> {
     match versions {
         Versions::Lww(register) => {
@@ -218,9 +221,10 @@ fn version_rows(versions: &Versions) -> Vec<(String, String)> {
     }
 }
 
-/// The most characters of a text that are shown.
+/// The most characters of a collaborative text that the inspector's table of versions shows.
 const EXCERPT_CHARS: usize = 120;
 
+/// The inspector section that lists the writes that a replica keeps for other nodes, for hinted handoff.
 fn hints_section(replica: &Leaderless) -> InspectorSection {
     let mut group = InspectorSection::new("Keeps for others");
     for (home, key, _) in replica.hints() {
@@ -229,6 +233,7 @@ fn hints_section(replica: &Leaderless) -> InspectorSection {
     group
 }
 
+/// The inspector section that lists the root hash of the Merkle tree that a replica keeps for each peer.
 fn merkle_roots_section(replica: &Leaderless) -> InspectorSection {
     let mut group = InspectorSection::new("Tree roots");
     let all: NodeSet = replica.ring().vnodes().iter().map(|(_, node)| *node).collect();

@@ -13,12 +13,13 @@ use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_fr
 use crate::stage::versions::{self, Participation, ReplicaKeyState};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
-/// The most keys that are spelled out under a node.
+/// The most keys whose values are spelled out in the label under a node in the cluster diagram.
 const MAX_LABEL_KEYS: usize = 2;
 
-/// The most characters that fit under a node.
+/// The most characters that fit in the label under a node in the cluster diagram.
 const MAX_LABEL_CHARS: usize = 20;
 
+/// What to draw for each leaderless replica in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Leaderless>, seen_by: SeenBy) -> Vec<NodeFrame> {
     let key = versions::key_in_view(world);
     let parts = key.as_ref().map(|key| versions::participants(world, key)).unwrap_or_default();
@@ -51,6 +52,8 @@ pub(super) fn write_quorum(world: &World<Leaderless>, contact: NodeId) -> Option
     })
 }
 
+/// What to draw for one replica in the cluster diagram. `key` is the key being displayed, and `part` the node's part in
+/// a pending request for it.
 fn node_frame(
     world: &World<Leaderless>,
     id: NodeId,
@@ -138,7 +141,8 @@ fn data_label(replica: &Leaderless) -> String {
     words
 }
 
-/// The label when no key is selected: the full data label if it fits, otherwise the number of keys.
+/// The label under a node when no key is selected: `all`, the summary of its data, if it fits, otherwise the number of
+/// keys.
 fn short_data_label(replica: &Leaderless, all: &str) -> String {
     let is_short = all.chars().count() <= MAX_LABEL_CHARS;
     if is_short { all.to_owned() } else { count(replica.cells().count() as u64, "key", "keys") }
@@ -156,6 +160,7 @@ fn key_status_label(holding: &ReplicaKeyState) -> String {
     }
 }
 
+/// A value as text of at most 12 characters, with an ellipsis if it was shortened.
 fn truncated_value(value: &Value) -> String {
     let text = match value {
         Value::Text(text) => text.to_string(),

@@ -29,6 +29,7 @@ pub(super) fn text_box(world: &World<Leaderless>, key: &Key, node: NodeId) -> Op
     Some(TextBox { text: local_text(world, node, key), disabled_reason: closed, ..TextBox::default() })
 }
 
+/// A node's local state of the collaborative text at `key`. `None` if the node is down or has none.
 fn local_text(world: &World<Leaderless>, node: NodeId, key: &Key) -> Option<Arc<Text>> {
     let (_, slot) = world.nodes().find(|(id, _)| *id == node)?;
     slot.process()?.versions(key)?.text().cloned()

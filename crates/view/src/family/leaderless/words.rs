@@ -91,6 +91,7 @@ fn format_versions(versions: &Versions) -> String {
     if contents.is_empty() { "nothing".to_owned() } else { list(contents.iter().map(VersionContent::to_string)) }
 }
 
+/// Says that a node rejects client `who` because `owner`, the only node that takes writes of the key, is unavailable.
 fn describe_owner_unavailable(who: &str, key: &Key, owner: NodeId) -> String {
     format!("refuses {who} at once: only {owner} takes writes of {key}, and it cannot now")
 }
@@ -177,6 +178,7 @@ impl Describe for LeaderlessNote {
     }
 }
 
+/// Describes an edit of a collaborative text by how many characters were inserted (`typed`) and deleted (`struck`).
 fn describe_edit(key: &Key, (typed, struck): (u64, u64)) -> String {
     match (typed, struck) {
         (typed, 0) => format!("stores {} typed in {key}", count(typed, "letter", "letters")),
@@ -185,14 +187,17 @@ fn describe_edit(key: &Key, (typed, struck): (u64, u64)) -> String {
     }
 }
 
+/// Joins clauses with semicolons.
 fn join_clauses(all: &[String]) -> String {
     all.join("; ")
 }
 
+/// Lists nodes with the matching verb: "n1 is", "n1 and n2 are".
 fn list_with_is_or_are(nodes: &netsplit_sim::base::NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "is" } else { "are" })
 }
 
+/// Lists nodes with the matching verb: "n1 has", "n1 and n2 have".
 fn list_with_has_or_have(nodes: &netsplit_sim::base::NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "has" } else { "have" })
 }

@@ -9,6 +9,7 @@ use crate::log_board::{LogBoard, LogBoardEntry, LogBoardRow, VISIBLE_ENTRIES};
 use crate::stage::nodes::{QuorumResponse, short_operation};
 use crate::stage::{QuorumProgress, SeenBy};
 
+/// Builds the panel that shows each Raft node's term, vote and latest log entries, from the viewpoint `seen_by`.
 pub(super) fn log_board(world: &World<Raft>, seen_by: SeenBy) -> LogBoard {
     let known = || world.nodes().filter(|(id, _)| seen_by.can_see((*id).into()));
     let longest = known().map(|(_, slot)| current_log(slot).last_index().0).max().unwrap_or(0);
@@ -28,7 +29,8 @@ fn current_log(slot: &NodeSlot<Raft>) -> &Log {
     slot.process().map_or(&slot.disk().durable().log, Raft::log)
 }
 
-/// Builds one node's row. `furthest` is the node with the highest commit index.
+/// Builds one node's row of the Raft log panel, from log index `first` on. `furthest` is the node with the highest
+/// commit index.
 fn node_row(
     world: &World<Raft>,
     (node, slot): (NodeId, &NodeSlot<Raft>),

@@ -116,6 +116,7 @@ impl Indexable for Raft {
     }
 }
 
+/// Converts Raft's reason for stepping down to the protocol-independent form that the views use.
 fn summarize_step_down(why: StepDownReason) -> StepDownSummary {
     match why {
         StepDownReason::NewerTerm => StepDownSummary::NewerTerm,
@@ -125,11 +126,13 @@ fn summarize_step_down(why: StepDownReason) -> StepDownSummary {
     }
 }
 
+/// Converts the entries of an AppendEntries message to the protocol-independent form that the views use.
 fn traced_entries(append: &Append) -> Vec<TracedEntry> {
     let first = append.previous.index.next().0;
     append.entries.iter().enumerate().map(|(at, entry)| traced_entry(first + at as u64, entry)).collect()
 }
 
+/// Converts the Raft log entry at `index` to the protocol-independent form that the views use.
 fn traced_entry(index: u64, entry: &Entry) -> TracedEntry {
     let (content, request) = match &entry.command {
         Command::Noop => (TracedCommand::Noop, None),

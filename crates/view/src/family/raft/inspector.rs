@@ -15,16 +15,17 @@ use crate::inspector::context::{InspectContext, short_duration};
 use crate::inspector::{Inline, InspectorPage, InspectorSection, InspectorTable, machine};
 use crate::trace_index::{KeyEventKind, MessageOutcome};
 
-/// The timers of a node, the most important first.
+/// The timers of a Raft node that its inspector page lists, the most important first.
 const TIMERS: [netsplit_sim::base::TimerId; 4] = [ELECTION_TIMER, HEARTBEAT_TIMER, CHECK_QUORUM_TIMER, TRANSFER_TIMER];
 
-/// The most log entries that are listed.
+/// The most log entries that a Raft node's inspector page lists.
 const MAX_LOG_ROWS: usize = 200;
-/// The most keys of the state machine that are listed.
+/// The most keys of the state machine that a Raft node's inspector page lists.
 const MAX_KEY_ROWS: usize = 20;
-/// The most uncommitted entries that are explained.
+/// The most uncommitted entries for which a leader's inspector page lists the missing acknowledgements.
 const MAX_PENDING_ENTRIES: u64 = 3;
 
+/// Builds the inspector (details panel) page of a Raft node: its role, log, data, timers and recent events.
 pub(super) fn inspect_node(scene: &InspectContext<'_, Raft>, node: NodeId) -> Option<InspectorPage> {
     let slot = scene.world.node(node)?;
     let mut sheet = InspectorPage::new(format!("{node}, {}", title(node, slot)));
@@ -40,6 +41,7 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Raft>, node: NodeId) -> Op
     Some(sheet)
 }
 
+/// A node's role and term for the title of its inspector page: "leader of term 3", or "down".
 fn title(node: NodeId, slot: &NodeSlot<Raft>) -> String {
     let Some(raft) = slot.process() else { return "down".to_owned() };
     let (term, members) = (raft.term(), raft.configuration());
@@ -53,7 +55,7 @@ fn title(node: NodeId, slot: &NodeSlot<Raft>) -> String {
     }
 }
 
-/// Adds the sections that only apply while the process is running.
+/// Adds to a node's inspector page (`sheet`) the sections that only apply while its process is running.
 fn add_running_sections(
     scene: &InspectContext<'_, Raft>,
     node: NodeId,
@@ -114,11 +116,12 @@ fn leadership_section(scene: &InspectContext<'_, Raft>, node: NodeId, raft: &Raf
     group
 }
 
-/// A link to a node, or the text `none` if there is no node.
+/// A clickable reference to a node for the inspector, or the text `none` if there is no node.
 fn node_link_or(scene: &InspectContext<'_, Raft>, node: Option<NodeId>, none: &str) -> Vec<Inline> {
     vec![node.map_or_else(|| Inline::Text(none.to_owned()), |node| scene.endpoint_link(node.into()))]
 }
 
+/// Says how much longer a leader's read lease lasts, or that it has expired or doesn't exist.
 fn describe_lease(lease: Lease, now: Monotonic) -> String {
     match lease {
         Lease::Until(until) => format!("runs for {} more", short_duration(until.since(now))),
@@ -127,7 +130,7 @@ fn describe_lease(lease: Lease, now: Monotonic) -> String {
     }
 }
 
-/// Adds the section for a node that is down, which has only its durable state.
+/// Adds to an inspector page (`sheet`) the durable term, vote and log end of a node that is down.
 fn add_disk_section(slot: &NodeSlot<Raft>, sheet: &mut InspectorPage) {
     let durable = slot.disk().durable();
     let mut group = InspectorSection::new("On its disk");
@@ -138,6 +141,7 @@ fn add_disk_section(slot: &NodeSlot<Raft>, sheet: &mut InspectorPage) {
     sheet.add_section(group);
 }
 
+/// The inspector section on a node's log: its commit, applied and durable indexes, and a table of the latest entries.
 fn log_section(scene: &InspectContext<'_, Raft>, raft: &Raft) -> InspectorSection {
     let mut group = InspectorSection::new("Log");
     let (log, committed, durable) = (raft.log(), raft.commit_index(), raft.durable_index());
@@ -178,6 +182,7 @@ fn log_section(scene: &InspectContext<'_, Raft>, raft: &Raft) -> InspectorSectio
     group
 }
 
+/// The inspector section that lists the keys and values in a node's state machine.
 fn data_section(raft: &Raft) -> InspectorSection {
     let mut group = InspectorSection::new("Data");
     let count = raft.store().iter().count();
@@ -192,6 +197,8 @@ fn data_section(raft: &Raft) -> InspectorSection {
     group
 }
 
+/// The inspector section with a leader's table of followers: match index, next index, last contact and replication
+/// mode.
 fn followers_section(leadership: &Leadership, now: Monotonic) -> InspectorSection {
     let mut group = InspectorSection::new("What it knows about the others");
     let rows = leadership.followers().iter().map(|(node, progress)| {
@@ -238,6 +245,8 @@ fn waits_section(scene: &InspectContext<'_, Raft>, node: NodeId, raft: &Raft) ->
     group
 }
 
+/// Says which votes a candidate has, how many it needs, and which are missing. `what` is the word for votes or
+/// pre-votes.
 fn describe_votes(
     scene: &InspectContext<'_, Raft>,
     what: &str,
@@ -299,6 +308,8 @@ fn appended_at(scene: &InspectContext<'_, Raft>, node: NodeId, log: &Log, index:
         .unwrap_or(RecordId(0))
 }
 
+/// A clause that says how many messages from `from` to the nodes in `to` were lost since the trace record `since`, and
+/// why. Empty if none was.
 fn describe_dropped_messages(scene: &InspectContext<'_, Raft>, from: NodeId, to: NodeSet, since: RecordId) -> String {
     let all = scene.message_spans();
     let sent = &all[all.partition_point(|span| span.message < since)..];

@@ -14,11 +14,12 @@ use crate::stage::clocks::visible_skew;
 use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
+/// What to draw for each Raft node in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Raft>, seen_by: SeenBy) -> Vec<NodeFrame> {
     world.nodes().map(|(id, slot)| node_frame(world, id, slot, seen_by)).collect()
 }
 
-/// The configuration according to the node with the highest commit index.
+/// The cluster's voters and learners, according to the node with the highest commit index.
 pub(super) fn membership(world: &World<Raft>) -> Option<Configuration> {
     let known = world.nodes().filter_map(|(_, slot)| slot.process());
     known.max_by_key(|raft| (raft.commit_index(), raft.term())).map(Raft::configuration)
@@ -55,6 +56,8 @@ pub(super) fn lock_holder(world: &World<Raft>, lock: &Key) -> Option<LockGrant> 
     })
 }
 
+/// What to draw for one node in the cluster diagram (role, label, value, quorum progress), from the viewpoint
+/// `seen_by`.
 fn node_frame(world: &World<Raft>, id: NodeId, slot: &NodeSlot<Raft>, seen_by: SeenBy) -> NodeFrame {
     if !seen_by.can_see(id.into()) {
         return remote_node_frame(world, id, seen_by);
@@ -81,7 +84,7 @@ fn node_frame(world: &World<Raft>, id: NodeId, slot: &NodeSlot<Raft>, seen_by: S
     }
 }
 
-/// The frame of a node whose state the viewer cannot see, labeled with what the viewer believes about it.
+/// What to draw for a node whose state the viewer cannot see, labeled with what the viewer believes about it.
 fn remote_node_frame(world: &World<Raft>, id: NodeId, seen_by: SeenBy) -> NodeFrame {
     let says = viewer_knowledge(world, id, seen_by).unwrap_or_default();
     let name = if says.is_empty() { format!("{id}, nothing known") } else { format!("{id}, {says}") };
@@ -120,6 +123,7 @@ fn known_leader_label(raft: &Raft, now: Monotonic) -> String {
     format!("leads term {}{words}", raft.term())
 }
 
+/// The role that a node is drawn with. Only the omniscient observer sees that a leader is stale.
 fn appearance(world: &World<Raft>, id: NodeId, raft: &Raft, seen_by: SeenBy) -> DisplayRole {
     match raft.role() {
         RaftRole::Leader(_) if seen_by == SeenBy::Observer && is_stale_leader(world, raft) => DisplayRole::StaleLeader,
@@ -140,6 +144,7 @@ fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
     leader.configuration().quorum().is_reached_by(newer)
 }
 
+/// The label under a node in the cluster diagram: "leader, term 3", "frozen follower, term 2".
 fn status_label(raft: &Raft, id: NodeId, look: DisplayRole, status: NodeStatus) -> String {
     let is_member = raft.configuration().members().contains(id);
     let role = match look {
@@ -198,7 +203,7 @@ fn ack_count(raft: &Raft, leadership: &Leadership, own: NodeId) -> Option<u8> {
     })
 }
 
-/// The node's description for screen readers.
+/// The node's description for screen readers: its id, its label (`says`), its data, and the quorum that it `waits` for.
 fn accessible_name(raft: &Raft, id: NodeId, says: &str, waits: Option<QuorumProgress>) -> String {
     let mut name = format!("{id}, {says}");
     let mut held = raft.store().iter();

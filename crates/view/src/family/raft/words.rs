@@ -83,6 +83,7 @@ impl Describe for RaftMessage {
     }
 }
 
+/// Describes an AppendEntries message or heartbeat: its entries, term, previous entry and commit index.
 fn describe_append(append: &Append, names: &Names<'_>) -> String {
     let what = match &append.entries[..] {
         [] => "heartbeat".to_owned(),
@@ -135,6 +136,7 @@ pub fn describe_membership(configuration: &Configuration) -> String {
     if learners.is_empty() { voters } else { format!("{voters}, learning: {}", list(learners.iter())) }
 }
 
+/// Describes a client operation or text edit that a follower forwards to its leader.
 fn describe_forwarded(command: &Command, names: &Names<'_>) -> String {
     match command {
         Command::Operation(proposal) => format!("{}, of {}", proposal.operation, names.client(proposal.request.client)),
@@ -143,6 +145,7 @@ fn describe_forwarded(command: &Command, names: &Names<'_>) -> String {
     }
 }
 
+/// Describes consecutive log entries from index `first` on: their range and, if there are few, each one's content.
 fn describe_entries(first: Index, entries: &[Entry], names: &Names<'_>) -> String {
     let last = Index(first.0 + entries.len() as u64 - 1);
     let label = entry_range(first, last);
@@ -156,6 +159,7 @@ fn describe_entries(first: Index, entries: &[Entry], names: &Names<'_>) -> Strin
 /// The most entries or forwarded commands of a message that are spelled out.
 const MAX_LISTED: usize = 3;
 
+/// Describes the reply to an AppendEntries message: an acknowledgement, a log conflict or a stale term.
 fn describe_append_reply(term: Term, outcome: AppendOutcome) -> String {
     match outcome {
         AppendOutcome::Matched(index) => format!("acknowledgement up to index {index}, term {term}"),
@@ -166,6 +170,7 @@ fn describe_append_reply(term: Term, outcome: AppendOutcome) -> String {
     }
 }
 
+/// Says where a candidate's log ends: "its log ends at index 3 of term 2".
 fn describe_log_end(end: LogEnd) -> String {
     match end.index {
         Index(0) => "its log is empty".to_owned(),
@@ -173,6 +178,7 @@ fn describe_log_end(end: LogEnd) -> String {
     }
 }
 
+/// Names a range of log entries: "entry 3", "entries 3 to 5".
 fn entry_range(first: Index, last: Index) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }

@@ -11,7 +11,7 @@ use crate::readings::MissedWrites;
 use crate::readings::linearizability::checker_setup;
 
 impl CostReport {
-    /// The costs of a run that ended at `end`.
+    /// The latency, staleness and failures of the requests in a complete run that ended at `end`.
     #[must_use]
     pub fn from_history(scenario: &Scenario, history: &History, end: SimTime) -> Self {
         let mut samples = vec![CostSamples::default(); scenario.world.clients.len()];

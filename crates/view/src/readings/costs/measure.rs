@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::{CostReport, DurationStats, RequestCosts};
 
-/// One metric of [`RequestCosts`].
+/// A measure of how well requests were served: latency, staleness, or the rate of rejections or timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CostMetric {
     /// How long a write takes.
@@ -42,6 +42,7 @@ impl RequestCosts {
         }
     }
 
+    /// Whether a latency or lag has enough samples to be meaningful. Rates always do.
     fn has_enough_samples(&self, metric: CostMetric) -> bool {
         let has_enough = |stats: &DurationStats| stats.count >= MIN_SAMPLES;
         match metric {

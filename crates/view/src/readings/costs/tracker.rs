@@ -5,7 +5,7 @@ use super::{CostReport, CostSamples};
 use crate::readings::RunPrefix;
 use crate::readings::observed_reads::ObservedReads;
 
-/// The incrementally updated costs of the requests before the cursor.
+/// Incrementally collects the latency, staleness and failures of the requests before the playback position.
 #[derive(Clone, Debug, Default)]
 pub(in crate::readings) struct CostTracker {
     /// The requests that have ended, by client.
@@ -23,7 +23,7 @@ pub(in crate::readings) struct CostTracker {
 }
 
 impl CostTracker {
-    /// The cost report at the cursor, with pending requests at their current age.
+    /// The latency, staleness and failures of the requests so far, with pending requests at their current age.
     pub(in crate::readings) fn report(&mut self, run: &RunPrefix<'_>, reads: &ObservedReads) -> CostReport {
         self.advance(run, reads);
         let mut samples = self.samples.clone();
@@ -37,7 +37,7 @@ impl CostTracker {
         CostReport::from_samples(run.cluster.config(), &samples)
     }
 
-    /// Brings the samples up to the cursor.
+    /// Adds the requests and reads since the last call to the samples, or starts over if the run was rewound.
     fn advance(&mut self, run: &RunPrefix<'_>, reads: &ObservedReads) {
         let clients = run.cluster.config().clients.len();
         if run.record_count < self.records_counted

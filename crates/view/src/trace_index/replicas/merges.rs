@@ -23,6 +23,7 @@ use super::{LwwWrite, MergeContext, ReplicaTracker, push_event};
 const MAX_CHAIN_LEN: usize = 10_000;
 
 impl ReplicaTracker {
+    /// Turns the decisions (`notes`) of a replica's merge of `key` into key events. `held` is its number of siblings.
     pub(super) fn on_merged(
         &mut self,
         context: MergeContext,
@@ -57,7 +58,7 @@ impl ReplicaTracker {
         self.purged.remove(&(context.node, key.clone()));
     }
 
-    /// Reports a merge decision, except for elements that a plain write adds or removes.
+    /// Adds a key event for a replica's merge decision, except for elements that a plain write adds or removes.
     fn report_other_merge(
         &self,
         context: MergeContext,
@@ -72,7 +73,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// Handles a last-writer-wins decision, and reports the loser unless the winner knowingly overwrote it.
+    /// Handles a last-writer-wins decision, and reports the loser unless the winner knowingly overwrote it. `has_come`
+    /// says whether the winner is the incoming version.
     fn on_lww_conflict(
         &mut self,
         context: MergeContext,
@@ -137,7 +139,8 @@ impl ReplicaTracker {
         }
     }
 
-    /// The earlier writes that were included in a discarded sum and do not survive, latest first.
+    /// The earlier writes that were included in a counter's discarded `sum` and do not survive in `winner`, latest
+    /// first.
     fn writes_lost_with_sum(&self, key: &Key, sum: &LwwWrite, winner: Option<&LwwWrite>, tables: &Tables) -> Vec<OpId> {
         let kept: BTreeSet<OpId> = self.surviving_writes(key, winner).collect();
         let parts = self.overwrite_chain(key, Some(sum)).zip(self.overwrite_chain(key, Some(sum)).skip(1));
@@ -150,8 +153,8 @@ impl ReplicaTracker {
         self.reported_lost.contains_key(&op) || self.discarded_before_ack.contains_key(&op)
     }
 
-    /// The writes in the overwrite chain of the local winner, and of the latest version anywhere, which will eventually
-    /// replace it.
+    /// The writes to `key` that don't count as lost: `winner` and the latest version anywhere (which will eventually
+    /// replace it), each with the chain of versions that it overwrote.
     pub(super) fn surviving_writes<'a>(
         &'a self,
         key: &Key,
@@ -175,7 +178,8 @@ impl ReplicaTracker {
             .take(MAX_CHAIN_LEN)
     }
 
-    /// Reports that a replica received a version it was missing, unless it arrived as a normal write.
+    /// Reports that a replica received a version it was missing, unless it arrived as a normal write. Does nothing
+    /// unless `has_come`, which says that the incoming version was kept.
     fn report_received(
         &self,
         context: MergeContext,
@@ -206,6 +210,8 @@ impl ReplicaTracker {
         }
     }
 
+    /// Reports that a replica merged concurrent versions and now has `held` siblings, and any removed list elements
+    /// that their union brings back.
     fn on_siblings(
         &mut self,
         context: MergeContext,
@@ -238,7 +244,8 @@ impl ReplicaTracker {
         writers.is_some_and(|writers| writers.iter().all(|op| is_acknowledged(tables, *op)))
     }
 
-    /// Elements in these lists whose removal was acknowledged and that no client has added since.
+    /// The elements in the `merged` list values whose removal was acknowledged and that no client has added since, each
+    /// with that removal.
     fn resurrected_elements(&self, tables: &Tables, key: &Key, merged: &[VersionContent]) -> Vec<(OpId, Element)> {
         let held = |element: &Element| merged.iter().any(|content| contains_element(content, element));
         let of_key = || tables.operations.iter().filter(|op_span| op_span.operation.key == *key);

@@ -34,16 +34,19 @@ struct DiskWriteCount {
 }
 
 impl DiskWriteCount {
+    /// The number of disk writes that started strictly before `now`.
     fn started_before(self, now: SimTime) -> u64 {
         if now == self.last_at { self.before_last } else { self.total }
     }
 }
 
 impl VersionTracker {
+    /// The count of disk writes that a replica has started and not lost.
     fn write_count(&self, node: NodeId) -> DiskWriteCount {
         self.disks.get(&node).copied().unwrap_or_default()
     }
 
+    /// Counts a disk write that a replica starts at `now`.
     pub(super) fn on_persist_started(&mut self, node: NodeId, now: SimTime) {
         let writes = self.write_count(node);
         self.disks.insert(
@@ -52,6 +55,7 @@ impl VersionTracker {
         );
     }
 
+    /// Records that a replica received the version of `key` with timestamp `stamp`, if it is the latest it has seen.
     pub(super) fn on_received(&mut self, node: NodeId, key: &Key, stamp: LwwTimestamp, now: SimTime) {
         let name = (node, key.clone());
         let over = self.latest.get(&name).map(|held| held.stamp);
@@ -63,6 +67,7 @@ impl VersionTracker {
         }
     }
 
+    /// Forgets a replica's version of `key`, because it purged the key's tombstone.
     pub(super) fn on_purged(&mut self, node: NodeId, key: &Key) {
         self.latest.remove(&(node, key.clone()));
     }

@@ -12,10 +12,11 @@ use crate::raft::node::{Command, Entry, Index, RaftMessage, RaftNote, ReadGuaran
 const READ_SAFETY: Invariant = Invariant::ReadSafety;
 const ACKNOWLEDGED_IS_COMMITTED: Invariant = Invariant::AcknowledgedIsCommitted;
 
-/// An attempt, the reply that the log yields, and the index of its entry.
+/// A client's request, the reply that replaying the committed log yields for it (if known), and the index of its entry.
 type ExpectedReply = (RequestId, Option<Reply>, Index);
 
 impl NaiveMonitors {
+    /// Checks read safety, and that replies and the nodes' stores agree with a replay of the committed log.
     pub(super) fn check_clients(&self, report: &mut ViolationLog) {
         for record in self.new_records() {
             match &record.kind {
@@ -47,6 +48,7 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks that a node that serves a read as leader has committed an entry of its own term.
     fn check_committed_in_own_term(&self, node: NodeId, report: &mut ViolationLog) {
         let capture = &self.now().nodes[node.slot()];
         let Some(raft) = capture.process.as_ref().filter(|_| capture.is_leader()) else { return };
@@ -73,7 +75,8 @@ impl NaiveMonitors {
         Index(committed.max(acknowledged))
     }
 
-    /// Applies all committed entries to an empty state machine.
+    /// Applies all committed entries to the initial data. Returns the resulting state, unless an entry is unknown, and
+    /// the reply each request should get.
     fn replay(&self, report: &mut ViolationLog) -> (Option<StateMachine>, Vec<ExpectedReply>) {
         let data = &self.now().data;
         let mut store: Option<StateMachine> = Some(data.iter().cloned().collect());
@@ -104,6 +107,7 @@ impl NaiveMonitors {
         (store, expected)
     }
 
+    /// Whether an operation needs no log entry: it is a read, or a save to the storage that a lock guards.
     fn is_read(&self, op: OpId) -> bool {
         self.records.iter().any(|record| {
             matches!(&record.kind, Kind::Invoked { op: invoked, operation, .. }
@@ -111,6 +115,8 @@ impl NaiveMonitors {
         })
     }
 
+    /// Checks that every write acknowledged to a client is committed, and got the reply that the log yields
+    /// (`expected`).
     fn check_acknowledged(&self, expected: &[ExpectedReply], report: &mut ViolationLog) {
         for record in &self.records {
             let Kind::Ended { outcome: Outcome::Ok { values, swapped }, .. } = &record.kind else { continue };

@@ -13,6 +13,7 @@ const PRE_VOTE_AND_CHECK_QUORUM: Invariant = Invariant::PreVoteAndCheckQuorum;
 const LEASE_SAFETY: Invariant = Invariant::LeaseSafety;
 
 impl NaiveMonitors {
+    /// Checks election safety, the rules for terms and votes, pre-vote, check-quorum and lease safety.
     pub(super) fn check_leaders(&self, report: &mut ViolationLog) {
         let all = self.states.iter().flat_map(|state| &state.nodes).filter(|capture| capture.is_leader());
         let leaders: Vec<(Term, NodeId)> = all.map(|capture| (capture.term(), capture.node)).collect();
@@ -40,7 +41,7 @@ impl NaiveMonitors {
         self.check_leases(report);
     }
 
-    /// The promises in these records, each with its sender (see [`promise`]).
+    /// The term, and the vote if any, that each message sent in these records commits its sender to, with that sender.
     fn promises(&self, records: &[TraceRecord<Raft>]) -> Vec<(NodeId, Term, Option<NodeId>)> {
         let of = |record: &TraceRecord<Raft>| match &record.kind {
             Kind::Sent { from: Endpoint::Node(from), to: Endpoint::Node(to), payload: Payload::Node(message) } => {
@@ -51,6 +52,7 @@ impl NaiveMonitors {
         records.iter().filter_map(of).collect()
     }
 
+    /// Checks that no node votes twice in a term, and that no node's term decreases, even across a restart.
     fn check_terms(&self, report: &mut ViolationLog) {
         let promises = self.promises(&self.records);
         for (at, &(node, term, vote)) in promises.iter().enumerate().filter(|(_, (_, _, vote))| vote.is_some()) {
@@ -72,6 +74,8 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks a decision that `node` recorded in the trace against the rules for votes, pre-votes and check-quorum.
+    /// `cause` is the record that triggered it.
     fn check_note(&self, node: NodeId, note: &RaftNote, cause: Option<RecordId>, report: &mut ViolationLog) {
         let Some((was, is)) = self.nodes_with_previous().find(|(_, is)| is.node == node) else { return };
         let before = was.and_then(|was| was.process.as_ref());
@@ -97,6 +101,8 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks a granted vote: the candidate's log is up to date, and leader stickiness was respected. `was` and `is`
+    /// are the voter before and after; `cause` is the request's delivery.
     fn check_vote(
         &self,
         was: Option<&NodeCapture>,
@@ -144,8 +150,8 @@ impl NaiveMonitors {
         heard
     }
 
-    /// Check-quorum: goes back to the start of this leadership, and collects every response that the leader has handled
-    /// since.
+    /// Checks that a leader has recently heard from a majority (check-quorum), using every response that it has handled
+    /// since its leadership began.
     fn check_contact(&self, leader: &NodeCapture, report: &mut ViolationLog) {
         let Some(raft) = &leader.process else { return };
         let is_led = |capture: &&NodeCapture| {
@@ -180,6 +186,7 @@ impl NaiveMonitors {
         report.require(has_contact || is_recent(since), PRE_VOTE_AND_CHECK_QUORUM, String::new);
     }
 
+    /// Checks that at most one node holds a leader lease, unless a clock has exceeded the drift bound.
     fn check_leases(&self, report: &mut ViolationLog) {
         let config = &self.now().config;
         let is_beyond = |record: &TraceRecord<Raft>| match &record.kind {

@@ -9,6 +9,8 @@ use super::{NaiveMonitors, NodeCapture, is_majority};
 use crate::raft::node::{Index, Log, Raft, RaftRole, Term};
 
 impl NaiveMonitors {
+    /// Checks log matching, equal snapshots, the durability of committed entries, and every node's and leader's
+    /// indexes.
     pub(super) fn check_logs(&self, report: &mut ViolationLog) {
         for (at, a) in self.logs.iter().enumerate() {
             report.require(self.logs[..at].iter().all(|b| logs_match(a, b)), Invariant::LogMatching, String::new);
@@ -30,10 +32,12 @@ impl NaiveMonitors {
         }
     }
 
+    /// How many of the committed entries, from the first on, `log` holds or covers by a snapshot.
     fn committed_prefix_len(&self, log: &Log) -> u64 {
         (1..=self.committed.len() as u64).take_while(|at| self.is_held(log, Index(*at))).count() as u64
     }
 
+    /// Checks that no committed entry is missing from the disks of a majority of the voters.
     fn check_durability(&self, report: &mut ViolationLog) {
         let voters = self.committed_configuration().voters;
         let captures = &self.now().nodes;
@@ -48,6 +52,8 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks a node's commit and applied indexes against its log and its previous state `was`, and that a leader
+    /// commits only durable entries of its own term.
     fn check_indexes(&self, was: Option<&NodeCapture>, is: &NodeCapture, raft: &Raft, report: &mut ViolationLog) {
         const COMMITTED_NEVER_LOST: Invariant = Invariant::CommittedNeverLost;
         let (commit, applied) = (raft.commit_index(), raft.applied_index());
@@ -83,6 +89,8 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks leader append-only against the previous state `was`, leader completeness, and that no log is ahead of the
+    /// leader's in its term.
     fn check_leader(&self, was: Option<&NodeCapture>, raft: &Raft, report: &mut ViolationLog) {
         if let Some(before) = was.and_then(|was| was.process.as_ref()) {
             let kept = |index: Index, entry| index <= raft.log().base().index || raft.log().get(index) == Some(entry);
@@ -104,6 +112,8 @@ impl NaiveMonitors {
         }
     }
 
+    /// Checks that each follower's nextIndex is above its matchIndex, and that its disk holds the leader's log up to
+    /// matchIndex.
     fn check_followers(&self, raft: &Raft, report: &mut ViolationLog) {
         let RaftRole::Leader(leadership) = raft.role() else { return };
         for (follower, progress) in leadership.followers() {

@@ -107,6 +107,7 @@ impl<G: AsyncFnMut() -> bool> Probe<'_, G> {
         keys.iter().filter(|key| !shown(&key_name(**key))).count() as u32
     }
 
+    /// Partitions the nodes in `away`, with their co-located clients, from the other nodes and theirs.
     fn partition_off(&mut self, away: &[NodeId]) {
         let (mut minority, mut others) = (Vec::new(), Vec::new());
         for node in self.nodes() {

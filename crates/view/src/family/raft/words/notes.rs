@@ -81,6 +81,7 @@ impl Describe for RaftNote {
     }
 }
 
+/// The word for a kind of vote: "pre-vote" or "vote".
 fn ballot_label(ballot: Ballot) -> &'static str {
     match ballot {
         Ballot::Pre => "pre-vote",
@@ -93,6 +94,7 @@ fn describe_request(request: &RequestId, names: &Names<'_>) -> String {
     format!("{} ({})", names.client(request.client), request.op)
 }
 
+/// Says that a leader appends a log entry, for a client's request or of its own accord.
 fn describe_appended(index: Index, term: Term, request: Option<&RequestId>, names: &Names<'_>) -> String {
     match request {
         Some(request) => format!("appends entry {index} in term {term}, for {}", describe_request(request, names)),
@@ -100,6 +102,7 @@ fn describe_appended(index: Index, term: Term, request: Option<&RequestId>, name
     }
 }
 
+/// Says that a node adopts the membership from the log entry at `index`, or the initial one for index 0.
 fn describe_configured(index: Index, membership: &str) -> String {
     match index {
         Index(0) => format!("uses the first membership: {membership}"),
@@ -107,6 +110,7 @@ fn describe_configured(index: Index, membership: &str) -> String {
     }
 }
 
+/// The clause that says why a node stepped down, with a leading colon. Empty if it just saw a newer term.
 fn step_down_reason(why: StepDownReason) -> String {
     match why {
         StepDownReason::NewerTerm => String::new(),
@@ -126,6 +130,7 @@ fn read_justification(by: ReadGuarantee) -> &'static str {
     }
 }
 
+/// Says why a node refused its vote to a candidate.
 fn vote_rejection_reason(why: VoteRefusal) -> String {
     match why {
         VoteRefusal::OldTerm { current } => format!("that term is over, the current one is {current}"),
@@ -143,6 +148,7 @@ fn vote_rejection_reason(why: VoteRefusal) -> String {
     }
 }
 
+/// Says why a follower rejected an AppendEntries message.
 fn append_rejection_reason(why: AppendRefusal) -> String {
     match why {
         AppendRefusal::OldTerm { current } => format!("its term is over, the current one is {current}"),
