@@ -46,7 +46,17 @@ impl Problems {
         netsplit_sim::base::sort_by_key(&mut problems, |problem| (problem.span.start, problem.span.end));
         problems.dedup();
         let starts = line_starts(source);
-        let locate = |problem: Problem| Diagnostic::locate(source, &starts, problem);
+        let mut line = SourceLine::new(source, &starts, 0);
+        let locate = |problem: Problem| {
+            let start = source.floor_char_boundary(problem.span.start);
+            let index = starts.partition_point(|&line| line <= start) - 1;
+            if index != line.index {
+                line = SourceLine::new(source, &starts, index);
+            }
+            let (column, end) = (line.column(start), line.column(source.floor_char_boundary(problem.span.end)));
+            let excerpt = Excerpt::new(&line.chars, column, end.saturating_sub(column));
+            Diagnostic { line: index + 1, column: column + 1, message: problem.message, help: problem.help, excerpt }
+        };
         Self { file: file.to_owned(), all: problems.into_iter().map(locate).collect() }
     }
 }
@@ -76,34 +86,24 @@ fn line_starts(source: &str) -> Vec<usize> {
     std::iter::once(0).chain(source.match_indices('\n').map(|(at, _)| at + 1)).collect()
 }
 
-impl Diagnostic {
-    /// Finds a problem's line, column and excerpt in `source`, given the byte offsets at which its lines start.
-    fn locate(source: &str, starts: &[usize], problem: Problem) -> Self {
-        let start = on_boundary(source, problem.span.start);
-        let line = starts.partition_point(|&line| line <= start) - 1;
-        let text = source[starts[line]..].lines().next().unwrap_or("");
-        let text_end = starts[line] + text.len();
-        let before = &source[starts[line]..start.min(text_end)];
-        let end = on_boundary(source, problem.span.end).clamp(start.min(text_end), text_end);
-        let marked = source[start.min(text_end)..end].chars().count();
-        let column = before.chars().count();
-        Self {
-            line: line + 1,
-            column: column + 1,
-            message: problem.message,
-            help: problem.help,
-            excerpt: Excerpt::new(text, column, marked),
-        }
-    }
+/// A line of the source, decoded once however many problems it has.
+struct SourceLine {
+    /// Its number, from 0.
+    index: usize,
+    /// Its characters, each with its byte offset in the source.
+    chars: Vec<(usize, char)>,
 }
 
-/// The nearest character boundary at or before a position.
-fn on_boundary(source: &str, at: usize) -> usize {
-    let mut at = at.min(source.len());
-    while !source.is_char_boundary(at) {
-        at -= 1;
+impl SourceLine {
+    fn new(source: &str, starts: &[usize], index: usize) -> Self {
+        let text = source[starts[index]..].lines().next().unwrap_or("");
+        Self { index, chars: text.char_indices().map(|(at, letter)| (starts[index] + at, letter)).collect() }
     }
-    at
+
+    /// How many of its characters come before a byte offset in the source.
+    fn column(&self, offset: usize) -> usize {
+        self.chars.partition_point(|(at, _)| *at < offset)
+    }
 }
 
 /// The part of a source line that is shown, and the marked range in it, in characters.
@@ -116,13 +116,13 @@ struct Excerpt {
 
 impl Excerpt {
     /// An excerpt of `line` with `marked` characters underlined from `column` on. A long line is cut around them.
-    fn new(line: &str, column: usize, marked: usize) -> Self {
-        let length = line.chars().count();
+    fn new(line: &[(usize, char)], column: usize, marked: usize) -> Self {
+        let length = line.len();
         // Cut a long line so that the caret is visible, with some of the text after it if there is room.
         let least = (column + 1).saturating_sub(EXCERPT_CHARS);
         let skipped = column.saturating_sub(EXCERPT_CHARS / 2).min(length.saturating_sub(EXCERPT_CHARS)).max(least);
         let (before, after) = (skipped > 0, length > skipped + EXCERPT_CHARS);
-        let shown: String = line.chars().skip(skipped).take(EXCERPT_CHARS).map(printable).collect();
+        let shown: String = line.iter().skip(skipped).take(EXCERPT_CHARS).map(|(_, letter)| printable(*letter)).collect();
         let carets = marked.clamp(1, EXCERPT_CHARS - (column - skipped));
         let (head, tail) = (if before { "... " } else { "" }, if after { " ..." } else { "" });
         Self { text: format!("{head}{shown}{tail}"), caret_column: column - skipped + head.len(), caret_count: carets }
