@@ -37,6 +37,15 @@ pub struct IntroStory {
     pub next_actions: Vec<IntroAction>,
     /// Whether the story has ended, so playback can stop.
     pub is_finished: bool,
+    /// How far the replicas have got since the heal. `None` before it, and if a write was lost.
+    recovery: Option<Recovery>,
+}
+
+/// The state of the replicas after a partition has healed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Recovery {
+    Syncing,
+    Converged,
 }
 
 /// An action that the landing screen offers the user.
@@ -138,7 +147,7 @@ fn last_moment_at(time: SimTime) -> Moment {
 /// The highest integer value that any node currently displays, or 0 if there is none.
 fn highest_value(session: &Session) -> i64 {
     let frame = StageFrame::from_cluster(session.cluster(), SeenBy::Observer);
-    frame.nodes.iter().filter_map(|node| node.value.parse().ok()).max().unwrap_or_default()
+    frame.nodes.iter().filter_map(|node| node.number).max().unwrap_or_default()
 }
 
 /// How long before the partition the landing screen's replay on an always-available database starts.
@@ -153,7 +162,9 @@ impl IntroStory {
     #[must_use]
     pub fn following(self, before: Option<&Self>) -> Self {
         match before {
-            Some(before) if before.headline == sentences::REPLICAS_CONVERGED && self.headline == sentences::HEALED => {
+            Some(before)
+                if before.recovery == Some(Recovery::Converged) && self.recovery == Some(Recovery::Syncing) =>
+            {
                 before.clone()
             }
             _ => self,
@@ -310,6 +321,7 @@ impl<'a> IntroRun<'a> {
                 shows_violation: true,
                 next_actions: next,
                 is_finished: replicas_agree(frame),
+                recovery: None,
             };
         }
         // A client that sent a request during the partition may still be waiting, or may have given up.
@@ -319,6 +331,7 @@ impl<'a> IntroRun<'a> {
             return IntroStory {
                 headline: sentences::HEALED.to_owned(),
                 detail: sentences::REPLICAS_SYNCING.to_owned(),
+                recovery: Some(Recovery::Syncing),
                 ..IntroStory::default()
             };
         }
@@ -330,14 +343,14 @@ impl<'a> IntroRun<'a> {
             headline: sentences::REPLICAS_CONVERGED.to_owned(),
             detail: more.to_owned(),
             next_actions: next,
+            recovery: Some(Recovery::Converged),
             ..IntroStory::default()
         }
     }
 
     /// A sentence that compares the value the replicas hold with the value they should hold.
     fn explain_final_value(&self, frame: &StageFrame) -> String {
-        let number =
-            frame.nodes.first().filter(|_| replicas_agree(frame)).and_then(|node| node.value.parse::<i64>().ok());
+        let number = frame.nodes.first().filter(|_| replicas_agree(frame)).and_then(|node| node.number);
         let amount = |bar: &OperationSpan| match bar.operation.update {
             Update::Add(amount) => Some(amount),
             _ => None,

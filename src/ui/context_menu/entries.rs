@@ -153,7 +153,7 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<Me
             },
         ));
     }
-    let is_slow = now.anomalies.iter().any(|oddity| oddity == "slow");
+    let is_slow = now.is_slow;
     if !is_down {
         let words = if is_slow { "Full speed" } else { "Slow it down" };
         faults.push(entry(words, move || interventions::set_slow(run_state, node, !is_slow)));

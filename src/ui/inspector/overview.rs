@@ -83,11 +83,10 @@ fn node_row(run_state: RunState, shown: FrameSnapshot, node: NodeId) -> impl Int
         let Some(frame) = shown.node(node) else { return String::new() };
         let held = frame.disc.items.iter().filter(|item| !item.is_missing).map(|item| item.text.as_str());
         let held = held.collect::<Vec<&str>>().join(", ");
-        // A node with several keys starts its description with the key that is shown.
-        let key = frame.key_state.as_ref().map(|holding| holding.key.to_string());
-        match key.and_then(|key| Some((frame.role_label.strip_prefix(&key)?.to_owned(), key))) {
+        // A node with several keys starts its description with the key that is shown, unless it is paused.
+        match frame.key_state.as_ref().filter(|_| !frame.is_paused) {
             _ if held.is_empty() => frame.role_label.clone(),
-            Some((more, key)) => format!("{key} = {held}{more}"),
+            Some(state) => format!("{} = {held}{}", state.key, frame.key_status),
             None => format!("{}, holds {held}", frame.role_label),
         }
     };

@@ -14,7 +14,7 @@ use crate::locks::{LockGrant, storage_node_frame, storage_page};
 use crate::map::WriteQuorum;
 use crate::partition_preview::AvailabilityRule;
 use crate::stage::clocks::visible_skew;
-use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, machine_anomalies};
+use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies};
 use crate::stage::{DisplayRole, NodeFrame, SeenBy};
 use crate::trace_index::summary::{Indexable, MessageSummary, NoteSummary, WaitFor};
 
@@ -100,6 +100,7 @@ fn node_frame(world: &World<Redlock>, id: NodeId, slot: &NodeSlot<Redlock>, seen
         (format!("{id}, {says}{}", cut_links_suffix(world, id, seen_by)), visible_skew(world, id, seen_by));
     NodeFrame {
         is_paused,
+        is_slow: is_slow(slot),
         clock_skew: clock,
         anomalies: machine_anomalies(slot, clock),
         ..blank_frame(id, DisplayRole::Replica, says.to_owned(), name)

@@ -17,14 +17,20 @@ pub struct NodeFrame {
     pub role: DisplayRole,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
+    /// Whether its machine handles inputs slowly.
+    pub is_slow: bool,
     /// The role that the node claims: "leader, term 7", or "says: leader, term 6" if it is stale.
     pub role_label: String,
     /// A short form of its value for the key on display: "5". Empty if it has none or it is unknown.
     pub value: String,
+    /// That value, if it is one integer and is shown in full.
+    pub number: Option<i64>,
     /// The values drawn on the node's disc.
     pub disc: DiscContent,
     /// Its versions of the key on display. `None` in log-based protocols.
     pub key_state: Option<ReplicaKeyState>,
+    /// What its label says after that key: ", owner". Empty if there is nothing to add.
+    pub key_status: String,
     /// Its progress towards the quorum that it is waiting for: "stored on 2 of 5, needs 3".
     pub quorum_progress: Option<QuorumProgress>,
     /// Its wall clock's skew, shown while any clock in the cluster is skewed.
@@ -172,10 +178,13 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         id,
         role,
         is_paused,
+        is_slow: false,
         role_label: says,
         value,
+        number: None,
         disc: shown,
         key_state: holding,
+        key_status: String::new(),
         quorum_progress: waits,
         clock_skew: clock,
         anomalies: oddities,
@@ -187,10 +196,15 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
 /// A node that needs this long for each input, or longer, counts as slow.
 const SLOW_SERVICE_TIME: SimDuration = SimDuration::from_millis(10);
 
+/// Whether a node's machine handles inputs slowly.
+pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {
+    slot.service().median() >= SLOW_SERVICE_TIME
+}
+
 /// Short labels for what is unusual about a node's machine: clock skew, slow processing or queued messages.
 pub(crate) fn machine_anomalies<P: Protocol>(slot: &NodeSlot<P>, clock: Option<ClockSkew>) -> Vec<String> {
     let mut words: Vec<String> = clock.and_then(ClockSkew::label).into_iter().collect();
-    if slot.service().median() >= SLOW_SERVICE_TIME {
+    if is_slow(slot) {
         words.push("slow".to_owned());
     }
     if slot.inbox_len() > 0 {
@@ -230,6 +244,14 @@ pub(crate) fn short_value(value: &Value) -> String {
     match value {
         Value::Text(text) => abbreviate(text),
         Value::Int(_) | Value::Bytes(_) | Value::List(_) => abbreviate(&value.to_string()),
+    }
+}
+
+/// The integer in a value, if [`short_value`] has room for all of it.
+pub(crate) fn short_number(value: &Value) -> Option<i64> {
+    match value {
+        Value::Int(number @ -999..=9_999) => Some(*number),
+        _ => None,
     }
 }
 

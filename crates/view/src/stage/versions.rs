@@ -11,7 +11,7 @@ use netsplit_sim::data::{Dot, Dotted, LwwTimestamp, VersionVector};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{Command, Kind, World};
 
-use super::nodes::short_value;
+use super::nodes::{short_number, short_value};
 
 /// One leaderless node's state for the key on display.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +34,8 @@ pub struct ReplicaKeyState {
 pub struct DisplayedVersion {
     /// The value: "cup · lamp", "deleted".
     pub text: String,
+    /// The value, if it is an integer short enough to be shown in full on a node.
+    pub number: Option<i64>,
     /// Its causal context, with one entry per node. Empty if the data type has none.
     pub causal_context: Vec<VersionEntry>,
     /// The node that took the write, if that is known.
@@ -47,6 +49,11 @@ impl ReplicaKeyState {
     pub(crate) fn short_value(&self) -> String {
         let short = |version: &DisplayedVersion| short_value(&Value::Text(version.text.as_str().into()));
         self.versions.iter().map(short).collect::<Vec<_>>().join(" | ")
+    }
+
+    /// The value, if there is only one version and it is a short integer.
+    pub(crate) fn short_number(&self) -> Option<i64> {
+        if let [only] = &self.versions[..] { only.number } else { None }
     }
 
     /// While the key is being read, a label that says whether this node is in the last write's quorum, the read's
@@ -231,7 +238,8 @@ fn display_versions(versions: &Versions) -> Vec<DisplayedVersion> {
 /// Formats one version of a key, with its causal context `past` and the node that took the write.
 fn display_version(content: &VersionContent, past: Vec<VersionEntry>, writer: Option<NodeId>) -> DisplayedVersion {
     let is_deleted = *content == VersionContent::Deleted;
-    DisplayedVersion { text: content_text(content), causal_context: past, writer, is_deleted }
+    let number = content.value().and_then(short_number);
+    DisplayedVersion { text: content_text(content), number, causal_context: past, writer, is_deleted }
 }
 
 /// The content of a version as text.

@@ -96,6 +96,7 @@ impl From<first_screen::IntroStory> for StoryPanel {
             shows_violation: is_broken,
             next_actions: next,
             is_finished: is_over,
+            ..
         }: first_screen::IntroStory,
     ) -> Self {
         Self {
@@ -250,12 +251,7 @@ fn last_acknowledged_value(playback: &Playback, client: ClientId) -> Option<Stri
 /// The narration of what is happening now, and of what a partition means for clients. Requests are counted from
 /// `since`, and captions from before `told` have already been shown.
 fn running_panel(playback: &Playback, frame: &StageFrame, since: SimTime, told: SimTime) -> StoryPanel {
-    let (mut line, is_broken) = current_sentence(playback, since, told).unwrap_or_default();
-    if line == ALL_HEALED_CAPTION
-        && let Some((one, other)) = conflicting_values(frame)
-    {
-        line = format!("The cable is mended. Now {one} meets {other}.");
-    }
+    let (line, is_broken) = current_sentence(playback, since, told, conflicting_values(frame)).unwrap_or_default();
     let is_turn = playback.last_notable_caption().is_none_or(|news| news.subject == CaptionSubject::Intervention);
     let rules = AvailabilityRule::from_cluster(playback.session().cluster());
     // Before anybody has written, there is nothing that a side could do.
@@ -270,9 +266,6 @@ fn running_panel(playback: &Playback, frame: &StageFrame, since: SimTime, told: 
     };
     StoryPanel { headline: line, detail: more.unwrap_or_default(), shows_violation: is_broken, ..StoryPanel::default() }
 }
-
-/// The caption text for when every link has been healed.
-const ALL_HEALED_CAPTION: &str = "All links are healed.";
 
 /// Two conflicting values that nodes currently hold, if there are any.
 fn conflicting_values(frame: &StageFrame) -> Option<(&str, &str)> {

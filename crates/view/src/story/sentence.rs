@@ -3,7 +3,7 @@
 
 use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::protocol::{Key, Update};
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::sim::{Command, Outcome};
 
 use crate::caption::{Caption, CaptionSubject, Rank};
 use crate::client_cards::{is_stale_read, is_still_served};
@@ -13,12 +13,22 @@ use crate::readings::{LossKind, reported_loss};
 use crate::trace_index::{KeyEventKind, OperationSpan, TracePoint};
 
 /// The narration at the cursor for a story that began at `since`, and whether it reports a violated guarantee. Captions
-/// from before `told` have already been shown.
-pub(super) fn current_sentence(playback: &Playback, since: SimTime, told: SimTime) -> Option<(String, bool)> {
+/// from before `told` have already been shown. `conflict` is two conflicting values that nodes hold.
+pub(super) fn current_sentence(
+    playback: &Playback,
+    since: SimTime,
+    told: SimTime,
+    conflict: Option<(&str, &str)>,
+) -> Option<(String, bool)> {
     let run = StoryNarrator { playback, story_start: since };
     let news = playback.last_notable_caption().filter(|news| news.at >= told && run.is_still_current(news));
     let things = &playback.session().scenario().story.things;
-    let worded = |news: &Caption| run.reword_for_client(news).unwrap_or_else(|| with_key_labels(&news.text, things));
+    let worded = |news: &Caption| match conflict {
+        Some((one, other)) if run.is_heal_without_voters(news) => {
+            format!("The cable is mended. Now {one} meets {other}.")
+        }
+        _ => run.reword_for_client(news).unwrap_or_else(|| with_key_labels(&news.text, things)),
+    };
     let last = run.last_stale_read();
     let newer = last.filter(|(read, _)| {
         let is_newer =
@@ -59,16 +69,28 @@ impl<'a> StoryNarrator<'a> {
         later.is_none_or(|later| !later.is_acknowledged())
     }
 
+    /// Whether a caption reports that all links were healed, in a system that counts no votes.
+    fn is_heal_without_voters(&self, news: &Caption) -> bool {
+        let index = self.playback.trace_index();
+        let Some(record) = news.record.filter(|_| news.subject == CaptionSubject::Intervention) else { return false };
+        self.events_of(news).any(|kind| matches!(kind, KeyEventKind::Command(Command::HealAll)))
+            && index.sides_at(record).first().is_none_or(|side| side.total_voters == 0)
+    }
+
+    /// The key events of the trace record that a caption describes.
+    fn events_of(&self, news: &Caption) -> impl Iterator<Item = &'a KeyEventKind> + use<'a> {
+        let (events, record) = (self.playback.trace_index().key_events(), news.record);
+        let first = events.partition_point(|event| Some(event.when.record) < record);
+        events[first..].iter().take_while(move |event| Some(event.when.record) == record).map(|event| &event.kind)
+    }
+
     /// Rewords a caption from the client's point of view, if it is about a lost write or a repeated failure.
     fn reword_for_client(&self, news: &Caption) -> Option<String> {
         if news.rank != Rank::LostWrite {
             let asked = self.playback.trace_index().operation(news.subject.operation()?)?;
             return self.describe_repeated_failure(asked.client);
         }
-        let beats = self.playback.trace_index().key_events();
-        let first = beats.partition_point(|beat| Some(beat.when.record) < news.record);
-        let mut same = beats[first..].iter().take_while(|beat| Some(beat.when.record) == news.record);
-        same.find_map(|beat| self.describe_lost_write(&beat.kind))
+        self.events_of(news).find_map(|kind| self.describe_lost_write(kind))
     }
 
     /// Describes the acknowledged write that a key event reports as lost.

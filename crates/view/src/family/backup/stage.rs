@@ -7,7 +7,9 @@ use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
-use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
+use crate::stage::nodes::{
+    QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
+};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
 /// What to draw for each primary/backup node in the cluster diagram, from the viewpoint `seen_by`.
@@ -35,10 +37,13 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     }
     name += &cut_links_suffix(world, id, seen_by);
     let oddities = machine_anomalies(slot, clock);
-    let value = it.store().next().map_or_else(String::new, |(_, value)| short_value(value));
+    let first = it.store().next().map(|(_, value)| value);
+    let (value, number) = (first.map_or_else(String::new, short_value), first.and_then(short_number));
     NodeFrame {
         is_paused,
+        is_slow: is_slow(slot),
         value,
+        number,
         quorum_progress: waits,
         clock_skew: clock,
         anomalies: oddities,

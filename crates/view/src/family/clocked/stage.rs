@@ -9,7 +9,9 @@ use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 use crate::describe::list;
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
-use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
+use crate::stage::nodes::{
+    blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
+};
 use crate::stage::{DisplayRole, NodeFrame, SeenBy};
 
 /// What to draw for each node in the cluster diagram, from the viewpoint `seen_by`.
@@ -63,10 +65,12 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
     // A node that syncs with the time master does not use its own wall clock.
     let clock = visible_skew(world, id, seen_by).filter(|_| it.time_master().is_none_or(|master| master == id));
     let first = world.config().data.first().and_then(|(key, _)| it.values(key).pop());
-    let value = first.map_or_else(String::new, |value| short_value(&value));
+    let (value, number) = (first.as_ref().map_or_else(String::new, short_value), first.as_ref().and_then(short_number));
     NodeFrame {
         is_paused,
+        is_slow: is_slow(slot),
         value,
+        number,
         clock_skew: clock,
         anomalies: machine_anomalies(slot, clock),
         ..blank_frame(id, look, says, name)

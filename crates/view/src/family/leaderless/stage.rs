@@ -9,7 +9,7 @@ use crate::describe::{count, list};
 use crate::map::{QuorumKind, WriteQuorum};
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
-use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies};
+use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies};
 use crate::stage::versions::{self, Participation, ReplicaKeyState};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
@@ -72,10 +72,14 @@ fn node_frame(
     let part = part.filter(|_| seen_by == SeenBy::Observer);
     let holding = key.map(|key| versions::replica_key_state(replica, key, part));
     let is_silent = key.map_or_else(|| replica.declines_reads(), |key| !replica.can_serve_reads(key));
+    let key_status = match &holding {
+        Some(_) if is_silent => ", catching up".to_owned(),
+        Some(holding) if replica.owner(&holding.key) == Some(id) => ", owner".to_owned(),
+        Some(holding) => key_status_suffix(holding),
+        None => String::new(),
+    };
     let mut says = match &holding {
-        Some(holding) if is_silent => format!("{}, catching up", holding.key),
-        Some(holding) if replica.owner(&holding.key) == Some(id) => format!("{}, owner", holding.key),
-        Some(holding) => key_status_label(holding),
+        Some(holding) => format!("{}{key_status}", holding.key),
         None if is_silent => "catching up".to_owned(),
         None => short_data_label(replica, &all),
     };
@@ -97,13 +101,17 @@ fn node_frame(
     }
     name += &cut_links_suffix(world, id, seen_by);
     let value = holding.as_ref().map_or_else(String::new, ReplicaKeyState::short_value);
+    let number = holding.as_ref().and_then(ReplicaKeyState::short_number);
     NodeFrame {
         is_paused,
+        is_slow: is_slow(slot),
         value,
+        number,
         quorum_progress: waits,
         clock_skew: clock,
         anomalies: odd,
         key_state: holding,
+        key_status,
         ..blank_frame(id, DisplayRole::Replica, says, name)
     }
 }
@@ -148,15 +156,14 @@ fn short_data_label(replica: &Leaderless, all: &str) -> String {
     if is_short { all.to_owned() } else { count(replica.cells().count() as u64, "key", "keys") }
 }
 
-/// The label under a node: the selected key and this replica's status for it.
-fn key_status_label(holding: &ReplicaKeyState) -> String {
-    let key = &holding.key;
+/// This replica's status for the selected key, which follows the key in the label under the node.
+fn key_status_suffix(holding: &ReplicaKeyState) -> String {
     match (holding.replica_rank, holding.versions.len()) {
-        (None, 0) => format!("{key}, no copy"),
-        (None, _) => format!("{key}, stand-in"),
-        (Some(_), 0) => format!("{key}, nothing yet"),
-        (Some(_), 1) => key.to_string(),
-        (Some(_), count) => format!("{key}, {count} siblings"),
+        (None, 0) => ", no copy".to_owned(),
+        (None, _) => ", stand-in".to_owned(),
+        (Some(_), 0) => ", nothing yet".to_owned(),
+        (Some(_), 1) => String::new(),
+        (Some(_), count) => format!(", {count} siblings"),
     }
 }
 

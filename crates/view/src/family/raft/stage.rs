@@ -11,7 +11,9 @@ use crate::locks::{LockGrant, storage_node_frame};
 use crate::map::{QuorumKind, WriteQuorum};
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
-use crate::stage::nodes::{QuorumResponse, blank_frame, cut_links_suffix, down_frame, machine_anomalies, short_value};
+use crate::stage::nodes::{
+    QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
+};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
 
 /// What to draw for each Raft node in the cluster diagram, from the viewpoint `seen_by`.
@@ -72,11 +74,14 @@ fn node_frame(world: &World<Raft>, id: NodeId, slot: &NodeSlot<Raft>, seen_by: S
     let name = accessible_name(raft, id, &says, waits) + &cut_links_suffix(world, id, seen_by);
     let is_paused = slot.status() == NodeStatus::Paused;
     let clock = visible_skew(world, id, seen_by);
-    let value = raft.store().iter().next().map_or_else(String::new, |(_, value)| short_value(value));
+    let first = raft.store().iter().next().map(|(_, value)| value);
+    let (value, number) = (first.map_or_else(String::new, short_value), first.and_then(short_number));
     let oddities = machine_anomalies(slot, clock);
     NodeFrame {
         is_paused,
+        is_slow: is_slow(slot),
         value,
+        number,
         quorum_progress: waits,
         clock_skew: clock,
         anomalies: oddities,
