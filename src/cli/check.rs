@@ -139,14 +139,14 @@ impl Checker {
             ))
         };
         let other = match self.builder.history(&sources, contradiction.by) {
-            Ok(other) => self.check_history(&other)?.verdict_name(),
+            Ok(other) => self.check_history(&other)?,
             Err(Failure::Input(why)) => {
                 return Err(asked(&format!("and there is no other to compare it with ({why})")));
             }
             Err(failure) => return Err(failure),
         };
-        if other != lines {
-            return Err(asked(&format!("in that of `{by}` {other}")));
+        if !other.agrees_with(&judged) {
+            return Err(asked(&format!("in that of `{by}` {}", other.verdict_name())));
         }
         let note = format!(
             "the lines contradict `{by}`: {why}. In either order the history is {lines}; --order {by} shows the other"

@@ -38,6 +38,11 @@ impl CheckerResult {
         }
     }
 
+    /// Whether both results are satisfied, both violated or both undecided.
+    pub(super) fn agrees_with(&self, other: &Self) -> bool {
+        std::mem::discriminant(&self.verdict) == std::mem::discriminant(&other.verdict)
+    }
+
     /// A result whose verdict, if satisfied, carries an order of the operations that explains the history.
     fn with_witness(verdict: Verdict<Vec<usize>>) -> Self {
         Self { verdict: verdict.map(Some), stats: Vec::new(), pattern: None, violation_text: None }

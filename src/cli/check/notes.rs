@@ -1,6 +1,6 @@
 //! Notes on a verdict: what was assumed, what could not be checked, and which option may help.
 
-use netsplit::check::{Access, Completion, Consistency, Datum, Observed, OpResponse, Setup};
+use netsplit::check::{Access, Completion, Consistency, Datum, Observed, OpResponse, Setup, Verdict};
 
 use super::history::HistoryFile;
 use super::judge::CheckerResult;
@@ -105,10 +105,11 @@ fn unchecked_reads_note(
     let said = format!("{reads} not judged: what was read is null, which says nothing in the dialect jepsen");
     let plain =
         remedies::recheck(model, &reordered(observed, 0..observed.len(), |_, end| unknown_reads_as_nil(end)), setup);
-    Some(match plain.verdict_name() {
-        word if word == judged.verdict_name() => said,
-        "undecided" => format!("{said}; where null means that nothing is there, say --dialect plain"),
-        word => {
+    Some(match plain.verdict {
+        _ if plain.agrees_with(judged) => said,
+        Verdict::Undecided(_) => format!("{said}; where null means that nothing is there, say --dialect plain"),
+        _ => {
+            let word = plain.verdict_name();
             format!("{said}; where null means that nothing is there, say --dialect plain: then the history is {word}")
         }
     })

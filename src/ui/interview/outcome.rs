@@ -48,11 +48,11 @@ pub(super) fn Outcomes() -> impl IntoView {
         <section class="outcomes" aria-label="What came of it" tabindex="0">
             {move || key.get().map(|key| view! { <p class="quiet key-shown">"Each circle is a server, with its copy of " <code>{key.to_string()}</code> ", which was asked for last."</p> })}
             <div class="both">
-                {move || before.get().map(|id| view! { <OutcomeCard id when="Before: " now=Signal::stored(SimTime(u64::MAX)) /> })}
+                {move || before.get().map(|id| view! { <OutcomeCard id when="Before: " is_before=true now=Signal::stored(SimTime(u64::MAX)) /> })}
                 {move || match shown.get() {
                     Some(id) => {
                         let when = if before.get().is_some() { "Now: " } else { "" };
-                        view! { <OutcomeCard id when now=Signal::derive(move || interview.run_state.status.get().time) /> }.into_any()
+                        view! { <OutcomeCard id when is_before=false now=Signal::derive(move || interview.run_state.status.get().time) /> }.into_any()
                     }
                     None => view! { <p class="quiet">"Choose, and run it. What becomes of the people shows here."</p> }.into_any(),
                 }}
@@ -70,9 +70,10 @@ fn focus_choices() {
     }
 }
 
-/// The outcome of one run as of the simulated time `now`. `when` is a prefix for its caption.
+/// The outcome of one run as of the simulated time `now`. `when` is a prefix for its caption, and `is_before` marks
+/// the run of the previous design.
 #[component]
-fn OutcomeCard(id: RunId, when: &'static str, now: Signal<SimTime>) -> impl IntoView {
+fn OutcomeCard(id: RunId, when: &'static str, is_before: bool, now: Signal<SimTime>) -> impl IntoView {
     let interview = use_interview();
     let (question, played) = (StoredValue::new(interview.question()), StoredValue::new(interview.run_results(id)));
     // Nothing changes between one response or arrival and the next.
@@ -100,7 +101,7 @@ fn OutcomeCard(id: RunId, when: &'static str, now: Signal<SimTime>) -> impl Into
         }
     };
     view! {
-        <div class="outcome" class:before=when.starts_with('B') class:over=is_over>
+        <div class="outcome" class:before=is_before class:over=is_over>
             <p class="quiet design"><span>{when} {design_label(&interview.question(), id)}</span> " " <b>{cost}</b></p>
             <h2 class="headline" aria-live="polite">{headline}</h2>
             {picture}

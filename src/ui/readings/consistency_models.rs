@@ -45,15 +45,15 @@ fn models_section(run_state: RunState, grades: Grades) -> impl IntoView {
 
 /// Renders one consistency model's verdict, with a button that jumps to the violating operation, if any.
 fn row(run_state: RunState, grade: Grade) -> impl IntoView {
-    let verdict = match grade.is_satisfied {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None => "not known",
+    let (class, verdict) = match grade.is_satisfied {
+        Some(true) => ("yes", "yes"),
+        Some(false) => ("no", "no"),
+        None => ("not-known", "not known"),
     };
     let offender =
         grade.offender.map(|it| view! { " " {seek_button(run_state, it.description, it.at, Some(it.op))} "." });
     view! {
-        <dt>{grade.name} " " <span class=verdict.replace(' ', "-")>{verdict}</span></dt>
+        <dt>{grade.name} " " <span class=class>{verdict}</span></dt>
         <dd class="detail">{grade.sentence} {offender}</dd>
     }
 }

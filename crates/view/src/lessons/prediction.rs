@@ -68,38 +68,70 @@ pub fn card_predictions(
     netsplit_sim::base::sort(&mut clients);
     clients.dedup();
     let guess = |client: ClientId| {
-        let all: Vec<(Option<u32>, String)> =
+        let all: Vec<(Option<u32>, Response)> =
             question.choices.iter().map(|choice| predicted_response(choice, client)).collect::<Option<_>>()?;
         let mut requests = all.iter().filter_map(|(nth, _)| *nth);
         if requests.next().is_some_and(|first| requests.any(|nth| nth != first)) {
             return None;
         }
-        let words = |at: usize| all.get(at).map(|(_, words)| words.clone());
-        let own = chosen.and_then(words);
+        let response = |at: usize| all.get(at).map(|(_, response)| response);
+        let own = chosen.and_then(response);
+        let text = own.map(|own| own.label().to_owned());
         let fate = match progress {
             QuestionPhase::Asked => {
-                return Some(CardPrediction { client, text: own.unwrap_or_default(), status: PredictionStatus::Asked });
+                return Some(CardPrediction {
+                    client,
+                    text: text.unwrap_or_default(),
+                    status: PredictionStatus::Asked,
+                });
             }
             QuestionPhase::Running => PredictionStatus::Pending,
-            QuestionPhase::Decided(actual) => judge(own.as_deref()?, &words(actual)?)?,
+            QuestionPhase::Decided(actual) => judge(own?, response(actual)?)?,
         };
-        Some(CardPrediction { client, text: own?, status: fate })
+        Some(CardPrediction { client, text: text?, status: fate })
     };
     clients.into_iter().filter_map(guess).collect()
 }
 
-/// The label for a request that was either rejected or got no response.
-const NOT_ACKNOWLEDGED: &str = "no ok";
+/// The response that a choice predicts.
+#[derive(PartialEq, Eq)]
+enum Response {
+    /// The values that a read returns, formatted.
+    Read(String),
+    Acknowledged,
+    Rejected,
+    Unanswered,
+    /// Either rejected or unanswered.
+    NotAcknowledged,
+}
+
+impl Response {
+    fn from_outcome(outcome: ClaimedOutcome) -> Self {
+        match outcome {
+            ClaimedOutcome::Ok => Self::Acknowledged,
+            ClaimedOutcome::Failed => Self::Rejected,
+            ClaimedOutcome::Unknown | ClaimedOutcome::Open => Self::Unanswered,
+        }
+    }
+
+    fn label(&self) -> &str {
+        match self {
+            Self::Read(values) => values,
+            Self::Acknowledged => "ok",
+            Self::Rejected => "refused",
+            Self::Unanswered => "no answer",
+            Self::NotAcknowledged => "no ok",
+        }
+    }
+}
 
 /// Compares a predicted response with the actual one. `None` if the right choice is too vague to decide: "no ok" leaves
 /// open whether the request was rejected.
-fn judge(predicted: &str, actual: &str) -> Option<PredictionStatus> {
-    let is_no_ok =
-        |words: &str| [outcome_label(ClaimedOutcome::Failed), outcome_label(ClaimedOutcome::Unknown)].contains(&words);
+fn judge(predicted: &Response, actual: &Response) -> Option<PredictionStatus> {
     match (predicted, actual) {
         _ if predicted == actual => Some(PredictionStatus::Correct),
-        (NOT_ACKNOWLEDGED, actual) if is_no_ok(actual) => Some(PredictionStatus::Correct),
-        (predicted, NOT_ACKNOWLEDGED) if is_no_ok(predicted) => None,
+        (Response::NotAcknowledged, Response::Rejected | Response::Unanswered) => Some(PredictionStatus::Correct),
+        (Response::Rejected | Response::Unanswered, Response::NotAcknowledged) => None,
         _ => Some(PredictionStatus::Incorrect),
     }
 }
@@ -114,28 +146,20 @@ fn literals(choice: &AnswerChoice) -> &[Literal] {
 
 /// The response that a choice predicts for a client, and the number of the request. A predicted read value takes
 /// precedence over a predicted outcome.
-fn predicted_response(choice: &AnswerChoice, client: ClientId) -> Option<(Option<u32>, String)> {
+fn predicted_response(choice: &AnswerChoice, client: ClientId) -> Option<(Option<u32>, Response)> {
     let own = literals(choice).iter().filter_map(response_in).filter(|(of, ..)| *of == client);
-    own.map(|(_, nth, words)| (nth, words)).min_by_key(|(nth, _)| nth.is_some())
+    own.map(|(_, nth, response)| (nth, response)).min_by_key(|(nth, _)| nth.is_some())
 }
 
-/// The client, request number and response text that one condition of an answer asserts, if it is about a response.
-fn response_in(literal: &Literal) -> Option<(ClientId, Option<u32>, String)> {
+/// The client, request number and response that a literal asserts, if it is about a response.
+fn response_in(literal: &Literal) -> Option<(ClientId, Option<u32>, Response)> {
     match (&literal.fact, literal.holds) {
-        (Fact::LastRead { client, is }, true) => Some((*client, None, unquoted(&format_values(is)))),
-        (Fact::Outcome { client, nth, is }, true) => Some((*client, Some(*nth), outcome_label(*is).to_owned())),
+        (Fact::LastRead { client, is }, true) => Some((*client, None, Response::Read(unquoted(&format_values(is))))),
+        (Fact::Outcome { client, nth, is }, true) => Some((*client, Some(*nth), Response::from_outcome(*is))),
         (Fact::Outcome { client, nth, is: ClaimedOutcome::Ok }, false) => {
-            Some((*client, Some(*nth), NOT_ACKNOWLEDGED.to_owned()))
+            Some((*client, Some(*nth), Response::NotAcknowledged))
         }
         _ => None,
-    }
-}
-
-fn outcome_label(outcome: ClaimedOutcome) -> &'static str {
-    match outcome {
-        ClaimedOutcome::Ok => "ok",
-        ClaimedOutcome::Failed => "refused",
-        ClaimedOutcome::Unknown | ClaimedOutcome::Open => "no answer",
     }
 }
 
@@ -196,8 +220,8 @@ mod tests {
 
     #[test]
     fn not_acknowledged_covers_a_rejection_but_does_not_imply_one() {
-        assert_eq!(judge(NOT_ACKNOWLEDGED, "refused"), Some(PredictionStatus::Correct));
-        assert_eq!(judge("refused", NOT_ACKNOWLEDGED), None);
-        assert_eq!(judge("ok", NOT_ACKNOWLEDGED), Some(PredictionStatus::Incorrect));
+        assert_eq!(judge(&Response::NotAcknowledged, &Response::Rejected), Some(PredictionStatus::Correct));
+        assert_eq!(judge(&Response::Rejected, &Response::NotAcknowledged), None);
+        assert_eq!(judge(&Response::Acknowledged, &Response::NotAcknowledged), Some(PredictionStatus::Incorrect));
     }
 }

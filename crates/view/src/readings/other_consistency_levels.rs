@@ -10,7 +10,7 @@ use netsplit_check::{
 use netsplit_sim::protocol::Update;
 
 use super::linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation, checker_setup};
-use super::register_grades::{REGULAR_GRADE_NAME, RegisterGrader};
+use super::register_grades::RegisterGrader;
 use super::window::HistoryWindow;
 use super::{RunPrefix, describe_with_outcome};
 use crate::describe::round_to_ms;
@@ -74,10 +74,7 @@ impl GradeCache {
         self.last = Some((window.history, rest));
         if has_update(run, is_register_write) {
             let followed = RegisterGrader { run, registers };
-            all.splice(0..0, [followed.grade_regular(), followed.grade_freshness()]);
-        }
-        if let Some(at) = all.iter().position(|grade| grade.name == REGULAR_GRADE_NAME) {
-            all.insert(at, grade_atomic(report));
+            all.splice(0..0, [grade_atomic(report), followed.grade_regular(), followed.grade_freshness()]);
         }
         Grades { all, recent_checked: checked, earlier_checked: earlier, total_operations: operations }
     }

@@ -10,9 +10,6 @@ use super::other_consistency_levels::{Grade, describe_undecided, offending_opera
 use crate::describe::{count, round_to_ms};
 use crate::trace_index::OperationSpan;
 
-/// The display name of the regular-register consistency level, one below atomic.
-pub(super) const REGULAR_GRADE_NAME: &str = "Regular register";
-
 /// Grades register reads using the incremental register checker.
 pub(super) struct RegisterGrader<'a> {
     pub(super) run: &'a RunPrefix<'a>,
@@ -45,7 +42,7 @@ impl<'a> RegisterGrader<'a> {
             Verdict::Undecided(why) => (None, describe_undecided(*why)),
         };
         let offender = verdict.violation().and_then(|violation| self.offender(violation.operation));
-        Grade { name: REGULAR_GRADE_NAME, is_satisfied: is_good, sentence, offender }
+        Grade { name: "Regular register", is_satisfied: is_good, sentence, offender }
     }
 
     /// Grades the history by whether any read missed an acknowledged write.

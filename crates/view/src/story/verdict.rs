@@ -60,6 +60,33 @@ pub(super) fn conclude(
     Some(StoryConclusion { headline: line, detail: more, shows_violation: !lost.is_empty() })
 }
 
+/// How one request turned out for its client.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RequestResult {
+    Answered,
+    Lost,
+    Stale,
+    Refused,
+    Unanswered,
+    Late,
+}
+
+impl RequestResult {
+    /// The bad results, in the order in which they are listed.
+    const BAD: [Self; 5] = [Self::Lost, Self::Stale, Self::Refused, Self::Unanswered, Self::Late];
+
+    fn phrase(self) -> &'static str {
+        match self {
+            Self::Answered => "was answered",
+            Self::Lost => "lost a change",
+            Self::Stale => "read an old value",
+            Self::Refused => "was refused",
+            Self::Unanswered => "got no answer",
+            Self::Late => "had to wait",
+        }
+    }
+}
+
 /// Summarizes the outcomes of a client's requests, as a sentence without its subject. `None` until the first response
 /// is due.
 fn describe_client_outcomes<'a>(
@@ -67,35 +94,35 @@ fn describe_client_outcomes<'a>(
     own: impl Iterator<Item = &'a OperationSpan>,
     lost: &BTreeSet<OpId>,
 ) -> Option<String> {
-    const ANSWERED: &str = "was answered";
-    const BAD: [&str; 5] = ["lost a change", "read an old value", "was refused", "got no answer", "had to wait"];
-    let [loses, old, refused, unanswered, waited] = BAD;
     let came_to = |bar: &OperationSpan| {
         let end = bar.ended.as_ref().filter(|(end, _)| end.record.0 < playback.records_at_cursor());
         // By then the client's card has shown "no answer".
         let is_late =
             end.map_or(playback.session().now().time, |(end, _)| end.at).since(bar.invoked_at) > OVERDUE_AFTER;
         match end.map(|(_, outcome)| outcome) {
-            Some(Outcome::Ok { .. }) if lost.contains(&bar.op) => Some(loses),
-            Some(Outcome::Ok { .. }) if is_stale_read(playback, bar) => Some(old),
-            Some(Outcome::Ok { .. }) => Some(if is_late { waited } else { ANSWERED }),
-            Some(Outcome::Failed(_)) => Some(refused),
-            Some(Outcome::Unknown) => Some(unanswered),
-            None => is_late.then_some(unanswered),
+            Some(Outcome::Ok { .. }) if lost.contains(&bar.op) => Some(RequestResult::Lost),
+            Some(Outcome::Ok { .. }) if is_stale_read(playback, bar) => Some(RequestResult::Stale),
+            Some(Outcome::Ok { .. }) => Some(if is_late { RequestResult::Late } else { RequestResult::Answered }),
+            Some(Outcome::Failed(_)) => Some(RequestResult::Refused),
+            Some(Outcome::Unknown) => Some(RequestResult::Unanswered),
+            None => is_late.then_some(RequestResult::Unanswered),
         }
     };
-    let all: Vec<&str> = own.filter_map(came_to).collect();
-    let counted = |what: &str| match all.iter().filter(|it| **it == what).count() {
-        0 => None,
-        1 if what == loses => Some(what.to_owned()),
-        1 => Some(format!("{what} once")),
-        2 => Some(format!("{what} twice")),
-        times => Some(format!("{what} {times} times")),
+    let all: Vec<RequestResult> = own.filter_map(came_to).collect();
+    let counted = |result: RequestResult| {
+        let what = result.phrase();
+        match all.iter().filter(|it| **it == result).count() {
+            0 => None,
+            1 if result == RequestResult::Lost => Some(what.to_owned()),
+            1 => Some(format!("{what} once")),
+            2 => Some(format!("{what} twice")),
+            times => Some(format!("{what} {times} times")),
+        }
     };
-    let bad: Vec<String> = BAD.into_iter().filter_map(counted).collect();
+    let bad: Vec<String> = RequestResult::BAD.into_iter().filter_map(counted).collect();
     match all[..] {
         [] => None,
-        [only] => Some(only.to_owned()),
+        [only] => Some(only.phrase().to_owned()),
         _ if bad.is_empty() => Some("was always answered".to_owned()),
         _ => Some(list(bad)),
     }
