@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_sim::base::RecordId;
-use netsplit_view::log_board::{LogBoard, LogBoardEntry, LogBoardRow};
+use netsplit_view::log_board::{LogBoard, LogBoardEntry, LogBoardRole, LogBoardRow};
 
 use crate::ui::run_state::{RunState, use_run_state};
 
@@ -73,7 +73,7 @@ fn node_row(row: &LogBoardRow, first: u64, has_logs: bool, has_indexes: bool) ->
     let counts = row
         .quorum_progress
         .clone()
-        .filter(|_| has_logs == (row.role == "leader"))
+        .filter(|_| has_logs == (row.role == LogBoardRole::Leader))
         .map(|counts| view! { <b class="counts-now">{counts}</b> });
     let cells = if has_logs {
         let entries = (first..).zip(&row.log).map(|(index, cell)| log_entry_view(index, cell.as_ref()));
@@ -96,8 +96,8 @@ fn node_row(row: &LogBoardRow, first: u64, has_logs: bool, has_indexes: bool) ->
             view! { <td class="patience">{bar}</td> }.into_any(),
         ]
     };
-    view! { <tr class=row.role><th scope="row"><b>{row.node.to_string()}</b> " " {row.role}</th>{cells}</tr> }
-        .into_any()
+    let (class, label) = row.role.class_and_label();
+    view! { <tr class=class><th scope="row"><b>{row.node.to_string()}</b> " " {label}</th>{cells}</tr> }.into_any()
 }
 
 /// One Raft log entry as a cell that shows whether it is committed; a blank cell for `None`.

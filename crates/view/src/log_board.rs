@@ -24,8 +24,7 @@ pub struct LogBoard {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogBoardRow {
     pub node: NodeId,
-    /// "follower", "asks", "candidate", "leader" or "down".
-    pub role: &'static str,
+    pub role: LogBoardRole,
     pub term: u64,
     pub voted_for: Option<NodeId>,
     /// The time left on its election timer, as a percentage of the maximum timeout.
@@ -36,6 +35,31 @@ pub struct LogBoardRow {
     pub log: Vec<Option<LogBoardEntry>>,
     /// The next index and the match index that the newest leader has for it.
     pub progress: Option<(u64, u64)>,
+}
+
+/// A node's role on the log board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LogBoardRole {
+    Follower,
+    /// Has not started a new term and holds no real votes.
+    PreCandidate,
+    Candidate,
+    Leader,
+    Down,
+}
+
+impl LogBoardRole {
+    /// The CSS class of its row, and its label.
+    #[must_use]
+    pub fn class_and_label(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Follower => ("follower", "follower"),
+            Self::PreCandidate => ("asks", "asks"),
+            Self::Candidate => ("candidate", "candidate"),
+            Self::Leader => ("leader", "leader"),
+            Self::Down => ("down", "down"),
+        }
+    }
 }
 
 /// A Raft log entry, as shown in the panel with each node's term, vote and log.

@@ -50,8 +50,7 @@ const CHECKPOINT_INTERVAL: u64 = 2_048;
 /// Lookup tables built from the trace of one run: its messages, client operations, leaders, faults and key events.
 #[derive(Clone, Debug, Default)]
 pub struct TraceIndex {
-    /// The protocol's word for a leader's period in office: "term" or "epoch".
-    term_name: &'static str,
+    is_primary_backup: bool,
     tables: Tables,
     /// How far the trace has been indexed.
     position: IndexPosition,
@@ -95,7 +94,7 @@ impl TraceIndex {
 
     fn index_new_records<P: Indexable>(&mut self, world: &World<P>) {
         let trace = world.trace();
-        self.term_name = P::TERM_NAME;
+        self.is_primary_backup = P::IS_PRIMARY_BACKUP;
         while let Some(record) = trace.read_next(&mut self.position.cursor) {
             let indexer = self.position.indexer.get_or_insert_with(|| Indexer::new(world, &mut self.tables));
             indexer.index_record::<P>(record, &mut self.tables);
@@ -109,7 +108,12 @@ impl TraceIndex {
     /// The protocol's word for a leader's period in office: "term", or "epoch" in primary/backup replication.
     #[must_use]
     pub fn term_name(&self) -> &'static str {
-        self.term_name
+        if self.is_primary_backup { "epoch" } else { "term" }
+    }
+
+    /// Whether the nodes are a primary and its backups, with epochs in place of terms.
+    pub(crate) fn is_primary_backup(&self) -> bool {
+        self.is_primary_backup
     }
 
     /// The number of records read so far.

@@ -103,7 +103,7 @@ fn the_board_shows_a_split_vote_and_an_entry_that_is_not_committed() {
     };
     let tie = board("first-election", "tie");
     assert_eq!(
-        tie.iter().map(|row| row.role).collect::<Vec<_>>(),
+        tie.iter().map(|row| row.role.class_and_label().1).collect::<Vec<_>>(),
         ["down", "candidate", "candidate", "follower", "follower"]
     );
     assert!(

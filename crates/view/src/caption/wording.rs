@@ -65,13 +65,15 @@ impl CaptionWriter<'_> {
             KeyEventKind::Campaigns { node, term, role, is_transfer } => {
                 self.campaign_caption(*node, *term, (*role, *is_transfer), when)
             }
-            KeyEventKind::Elected { node, term, votes, voters, rival } => Some(if self.is_primary_backup() {
-                new_primary_caption((*node, *term), *votes, *rival)
-            } else {
-                new_leader_caption((*node, *term), *votes, *voters, *rival)
-            }),
+            KeyEventKind::Elected { node, term, votes, voters, rival } => {
+                Some(if self.trace_index.is_primary_backup() {
+                    new_primary_caption((*node, *term), *votes, *rival)
+                } else {
+                    new_leader_caption((*node, *term), *votes, *voters, *rival)
+                })
+            }
             KeyEventKind::StepsDown { node, was, term, why, .. } => {
-                Some(step_down_caption(self.trace_index.term_name(), *node, *was, *term, *why))
+                Some(step_down_caption(self.trace_index, *node, *was, *term, *why))
             }
             KeyEventKind::Clock { node, what } => {
                 Some((Rank::Quorum, first_fitting(&[what.caption(*node, self.names)?])))
@@ -237,10 +239,10 @@ impl CaptionWriter<'_> {
         let before =
             before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
         let text = match (role, before) {
-            _ if self.is_primary_backup() && is_transfer => {
+            _ if self.trace_index.is_primary_backup() && is_transfer => {
                 format!("{node} asks to be primary in epoch {term}, as the primary wishes.")
             }
-            _ if self.is_primary_backup() => format!("{node} hears no primary and asks for epoch {term}."),
+            _ if self.trace_index.is_primary_backup() => format!("{node} hears no primary and asks for epoch {term}."),
             _ if is_transfer => format!("{node} starts an election in term {term}, as the leader asked."),
             (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asks again whether it would win term {term}."),
             (LeadershipRole::PreCandidate, None) => {
@@ -374,18 +376,13 @@ impl CaptionWriter<'_> {
             several => format!("{several} entries"),
         };
         let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
-        let leader = if self.is_primary_backup() { "primary" } else { "leader" };
+        let leader = if self.trace_index.is_primary_backup() { "primary" } else { "leader" };
         let text = if was_acknowledged {
             format!("{node} replaces {what} with the {leader}'s.")
         } else {
             format!("{node} replaces {what} with the {leader}'s. Nobody had been told ok.")
         };
         (Rank::Quorum, text)
-    }
-
-    /// Whether the nodes are a primary and its backups, with epochs in place of terms.
-    fn is_primary_backup(&self) -> bool {
-        self.trace_index.term_name() == "epoch"
     }
 
     fn is_read(&self, op: OpId) -> bool {
@@ -435,16 +432,23 @@ fn new_primary_caption((node, epoch): (NodeId, u64), votes: NodeSet, rival: Opti
     (Rank::Leader, text)
 }
 
-/// The caption for a leader or candidate that steps down. `era` is the protocol's word for a term: "term" or "epoch".
-fn step_down_caption(era: &str, node: NodeId, was: LeadershipRole, term: u64, why: StepDownCause) -> (Rank, String) {
-    let led = was == LeadershipRole::Leader;
+fn step_down_caption(
+    index: &TraceIndex,
+    node: NodeId,
+    was: LeadershipRole,
+    term: u64,
+    why: StepDownCause,
+) -> (Rank, String) {
+    let (era, led) = (index.term_name(), was == LeadershipRole::Leader);
     let does = if led { "steps down" } else { "stops standing for election" };
     let text = match why {
         StepDownCause::NewerTerm(Some(from)) if led => {
             format!("{node} hears of {era} {term} from {from} and steps down.")
         }
         StepDownCause::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
-        StepDownCause::HeardLeader(leader) if era == "epoch" => format!("{node} {does}: {leader} is the primary."),
+        StepDownCause::HeardLeader(leader) if index.is_primary_backup() => {
+            format!("{node} {does}: {leader} is the primary.")
+        }
         StepDownCause::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
         StepDownCause::LostQuorum(length) => {
             format!("{node} {does}: no majority has answered it for {}.", round_to_ms(length))

@@ -13,8 +13,8 @@ use super::spans::{LeadershipRole, TracedCommand, TracedEntry};
 
 /// A protocol whose traces can be indexed.
 pub(crate) trait Indexable: Protocol {
-    /// The protocol's word for a leader's period in office.
-    const TERM_NAME: &'static str = "term";
+    /// Whether the nodes are a primary and its backups, with epochs in place of terms.
+    const IS_PRIMARY_BACKUP: bool = false;
 
     /// Summarizes a message in protocol-independent terms.
     fn summarize_message(message: &Self::Message) -> MessageSummary;

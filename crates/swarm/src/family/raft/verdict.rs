@@ -85,11 +85,10 @@ pub(super) fn judge(
     let assumed = assumptions(scenario);
     let mut failures = Vec::new();
     for broken in &report.broken {
-        let name = broken.invariant.to_string();
-        let id = name.split(' ').next().unwrap_or_default().to_owned();
-        if assumed.satisfy(required_assumptions(&id)) {
-            let kind = FailureKind::Invariant(id);
-            failures.push(Failure { kind, at: broken.at.time, what: format!("{name}: {}", broken.seen) });
+        let id = broken.invariant.id();
+        if assumed.satisfy(required_assumptions(id)) {
+            let kind = FailureKind::Invariant(id.to_owned());
+            failures.push(Failure { kind, at: broken.at.time, what: format!("{}: {}", broken.invariant, broken.seen) });
         }
     }
     if assumed.disks {

@@ -11,7 +11,7 @@ use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, Not
 use crate::trace_index::{LeadershipRole, MessageKind, TracedCommand, TracedEntry};
 
 impl Indexable for Backup {
-    const TERM_NAME: &'static str = "epoch";
+    const IS_PRIMARY_BACKUP: bool = true;
 
     fn summarize_message(message: &BackupMessage) -> MessageSummary {
         let (epoch, kind, content) = match message {

@@ -5,7 +5,7 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::{NodeSlot, World};
 
 use super::stage::pending_quorum;
-use crate::log_board::{LogBoard, LogBoardEntry, LogBoardRow, VISIBLE_ENTRIES};
+use crate::log_board::{LogBoard, LogBoardEntry, LogBoardRole, LogBoardRow, VISIBLE_ENTRIES};
 use crate::stage::nodes::{QuorumResponse, short_operation};
 use crate::stage::{QuorumProgress, SeenBy};
 
@@ -39,12 +39,11 @@ fn node_row(
 ) -> LogBoardRow {
     let (raft, disk) = (slot.process(), slot.disk().durable());
     let role = match raft.map(Raft::role) {
-        None => "down",
-        Some(RaftRole::Leader(_)) => "leader",
-        Some(RaftRole::Candidate(_)) => "candidate",
-        // A pre-candidate has not started a new term and holds no real votes.
-        Some(RaftRole::PreCandidate(_)) => "asks",
-        Some(RaftRole::Follower { .. }) => "follower",
+        None => LogBoardRole::Down,
+        Some(RaftRole::Leader(_)) => LogBoardRole::Leader,
+        Some(RaftRole::Candidate(_)) => LogBoardRole::Candidate,
+        Some(RaftRole::PreCandidate(_)) => LogBoardRole::PreCandidate,
+        Some(RaftRole::Follower { .. }) => LogBoardRole::Follower,
     };
     let cell = |index: u64| {
         let entry = current_log(slot).get(Index(index))?;
@@ -64,7 +63,7 @@ fn node_row(
         },
     );
     let longest = world.protocol().election_timeout.max.0.max(1);
-    let timer = slot.timer(ELECTION_TIMER).filter(|_| !matches!(role, "down" | "leader"));
+    let timer = slot.timer(ELECTION_TIMER).filter(|_| !matches!(role, LogBoardRole::Down | LogBoardRole::Leader));
     let left = |due: netsplit_sim::base::SimTime| due.0.saturating_sub(world.now().time.0);
     let progress = leader.and_then(|leader| match leader.role() {
         RaftRole::Leader(leadership) => leadership.followers().iter().find(|(other, _)| *other == node),
