@@ -71,6 +71,9 @@ impl ResponseStatus {
 /// How long a request can be pending before it is shown as having no response. A response usually takes about 100 ms.
 pub const OVERDUE_AFTER: SimDuration = SimDuration::from_millis(250);
 
+/// The response on the card of an overdue request, without the waiting time.
+pub const OVERDUE_LABEL: &str = "no answer";
+
 /// The cards that show each client's last request and response at the playback position, from the viewpoint `seen_by`:
 /// a client sees only its own, and a node sees none.
 #[must_use]
@@ -198,7 +201,7 @@ impl CardBuilder<'_> {
             let waits = self.playback.session().now().time.since(op_span.invoked_at);
             let is_due = waits > OVERDUE_AFTER;
             return if is_due {
-                (format!("no answer, {}", format_tenths(waits)), ResponseStatus::Overdue)
+                (format!("{OVERDUE_LABEL}, {}", format_tenths(waits)), ResponseStatus::Overdue)
             } else {
                 ("…".to_owned(), ResponseStatus::Idle)
             };

@@ -60,11 +60,16 @@ impl MapFrame {
         move_command(who, to, &self.sites)
     }
 
-    /// The coordinating node and a description of the write latency for a client, or for the first client by default.
+    /// The coordinating node, how long a write takes and why, for a client or for the first client by default.
     #[must_use]
-    pub fn describe_write_latency(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<(NodeId, String)> {
+    pub fn describe_write_latency(
+        &self,
+        client: Option<ClientId>,
+        trips: &RoundTrips,
+    ) -> Option<(NodeId, String, String)> {
         let (awaited, client_rtt) = self.write_path(client, trips)?;
-        Some((awaited.coordinator, describe_latency(awaited, trips, client_rtt)))
+        let (latency, why) = estimate::latency_phrases(awaited, trips, client_rtt);
+        Some((awaited.coordinator, latency, why))
     }
 
     /// The timing of a write by a client, or by the first client by default.
@@ -86,8 +91,10 @@ impl MapFrame {
     pub fn accessible_summary(&self, who: Endpoint, trips: &RoundTrips) -> String {
         let nodes = self.sites.iter().filter(|(end, _)| end.node().is_some() && *end != who);
         let far = nodes.filter_map(|(end, _)| Some(format!("{} to {end}", format_whole_ms(trips.between(who, *end)?))));
-        let write =
-            self.describe_write_latency(who.client(), trips).map(|(_, words)| format!(". {words}")).unwrap_or_default();
+        let write = self
+            .write_path(who.client(), trips)
+            .map(|(quorum, client_rtt)| format!(". {}", describe_latency(quorum, trips, client_rtt)))
+            .unwrap_or_default();
         far.collect::<Vec<_>>().join(", ") + &write
     }
 }

@@ -34,8 +34,9 @@ pub use violations::{ViolatedInvariant, Violations};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
+use netsplit_sim::sim::Outcome;
 
-use crate::describe::{Names, describe_operation, long_outcome};
+use crate::describe::{Names, describe_operation, long_outcome, short_outcome};
 use crate::playback::Playback;
 use crate::trace_index::{OperationSpan, TraceIndex};
 use linearizability::IncrementalChecker;
@@ -214,7 +215,11 @@ impl<'a> RunPrefix<'a> {
 fn describe_with_outcome(run: &RunPrefix<'_>, op_span: &OperationSpan) -> String {
     let whose = format!("{} {}", run.names().client(op_span.client), describe_operation(&op_span.operation));
     match op_span.ended.as_ref().filter(|(point, _)| run.contains(point.record)) {
-        Some((_, end)) => format!("{whose}: {}", long_outcome(&op_span.operation, end).trim_start_matches("reads ")),
+        // The request already says that it is a read.
+        Some((_, end @ Outcome::Ok { .. })) if op_span.operation.update.is_read() => {
+            format!("{whose}: {}", short_outcome(&op_span.operation, end))
+        }
+        Some((_, end)) => format!("{whose}: {}", long_outcome(&op_span.operation, end)),
         None => format!("{whose}: no answer yet"),
     }
 }

@@ -156,11 +156,8 @@ impl SettingField {
         let told = Class::ALL.into_iter().filter_map(|class| {
             let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
             (!values.is_empty()).then(|| {
-                format!(
-                    "If set to {}, the system {} ({class}).",
-                    values.join(" or "),
-                    class.words().replace(", else", " and otherwise")
-                )
+                let (when_cut, otherwise) = class.phrases();
+                format!("If set to {}, the system {when_cut} and otherwise {otherwise} ({class}).", values.join(" or "))
             })
         });
         told.collect::<Vec<_>>().join(" ")

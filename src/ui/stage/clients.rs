@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::ClientId;
-use netsplit_view::client_cards::{ClientCardContent, ResponseStatus};
+use netsplit_view::client_cards::{ClientCardContent, OVERDUE_LABEL, ResponseStatus};
 use netsplit_view::layout::{ClientLayout, Point, Rect};
 use netsplit_view::lessons::prediction::PredictionStatus;
 
@@ -225,8 +225,7 @@ impl CardLayout {
         let told = (Point::new(at.x + if is_struck { Ruler(size).bold_width("ok ") } else { 0.0 }, at.y), size);
         // If space is short, drop the waiting time before truncating "no answer".
         let is_long = person.status == ResponseStatus::Overdue && !fits(&person.response, told, true);
-        let answer =
-            person.response.split_once(", ").filter(|_| is_long).map_or(person.response.as_str(), |(answer, _)| answer);
+        let answer = if is_long { OVERDUE_LABEL } else { person.response.as_str() };
         let (middle, face) = self.avatar;
         view! {
             <circle class="face" cx=middle.x cy=middle.y r=face></circle>

@@ -40,17 +40,16 @@ pub(super) fn DragPreview() -> impl IntoView {
     let estimate = move || {
         let (client, frame) = (placing.map_drag.get()?.endpoint.client(), run_state.frame.read());
         let (map, trips, layout) = (frame.map.as_ref()?, placing.round_trips.read(), placing.layout.read());
-        let (node, words) = map.describe_write_latency(client, &trips)?;
+        let (node, first, why) = map.describe_write_latency(client, &trips)?;
         let (round, before) = (map.write_timing(client, &trips)?, map.write_timing(client, &map.round_trips)?.latency);
-        let (first, why) = words.split_once(", ").unwrap_or((&words, ""));
-        let wide = Ruler(14.0).bold_width(first).max(Ruler(12.0).plain_width(why)).max(2.0 * BAR_LABEL_WIDTH) + 16.0;
+        let wide = Ruler(14.0).bold_width(&first).max(Ruler(12.0).plain_width(&why)).max(2.0 * BAR_LABEL_WIDTH) + 16.0;
         let told = layout.free_rect_near(node, wide + 8.0, ESTIMATE_HEIGHT + 8.0).map(|room| {
             let rect = room.grown(-4.0, -4.0);
             let middle = rect.centre();
             view! {
                 <rect x=rect.x y=rect.y width=rect.width height=rect.height rx="8"></rect>
-                <text class="takes" x=middle.x y=rect.y + 18.0>{first.to_owned()}</text>
-                <text x=middle.x y=rect.y + 35.0>{why.to_owned()}</text>
+                <text class="takes" x=middle.x y=rect.y + 18.0>{first}</text>
+                <text x=middle.x y=rect.y + 35.0>{why}</text>
                 {latency_bars(rect, round.latency, before)}
             }
         });

@@ -136,10 +136,18 @@ impl Class {
     /// What it does, in words: "refuses during a cut, else waits for the copies".
     #[must_use]
     pub fn words(self) -> String {
+        let (when_cut, otherwise) = self.phrases();
+        format!("{when_cut}, else {otherwise}")
+    }
+
+    /// What it does during a partition, and what it does otherwise.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn phrases(self) -> (&'static str, &'static str) {
         let when_cut =
             if self.when_cut == OnPartition::Refuse { "refuses during a cut" } else { "answers during a cut" };
         let otherwise = if self.otherwise == Otherwise::Wait { "waits for the copies" } else { "is fast" };
-        format!("{when_cut}, else {otherwise}")
+        (when_cut, otherwise)
     }
 
     /// The title of a run in a comparison of two classes: "PC/EC: refuses during a cut, else waits for the copies".

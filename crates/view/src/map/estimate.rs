@@ -75,12 +75,23 @@ const MIN_CLIENT_RTT: SimDuration = SimDuration::from_millis(5);
 /// Describes a write's latency, including the client's round trip if it is given.
 #[must_use]
 pub fn describe_latency(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Option<SimDuration>) -> String {
+    let (latency, why) = latency_phrases(quorum, trips, client_rtt);
+    format!("{latency}, {why}")
+}
+
+/// The two parts of that description: how long a write takes, and why.
+pub(super) fn latency_phrases(
+    quorum: &WriteQuorum,
+    trips: &RoundTrips,
+    client_rtt: Option<SimDuration>,
+) -> (String, String) {
     let Some(wait) = quorum_latency(quorum, trips) else {
-        return match quorum.kind {
-            QuorumKind::Majority => "a write: not confirmed, because no majority can be reached".to_owned(),
-            QuorumKind::Replicas(_) => "a write: not confirmed, because too few copies can be reached".to_owned(),
-            QuorumKind::Backups => "a write: not confirmed, because a backup cannot be reached".to_owned(),
+        let why = match quorum.kind {
+            QuorumKind::Majority => "because no majority can be reached",
+            QuorumKind::Replicas(_) => "because too few copies can be reached",
+            QuorumKind::Backups => "because a backup cannot be reached",
         };
+        return ("a write: not confirmed".to_owned(), why.to_owned());
     };
     let why = match quorum.kind {
         _ if quorum.required == 0 => "it waits for no other copy".to_owned(),
@@ -89,20 +100,17 @@ pub fn describe_latency(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Op
         QuorumKind::Backups if quorum.required == 1 => "the round trip to the nearest backup".to_owned(),
         QuorumKind::Backups => "the round trip to the backups that must confirm".to_owned(),
     };
+    let about = |latency| format!("a write: about {}", format_whole_ms(latency));
     let Some(client_rtt) = client_rtt.filter(|client_rtt| *client_rtt >= MIN_CLIENT_RTT) else {
         return match wait.0 {
-            0 => format!("a write: at once, {why}"),
-            _ => format!("a write: about {}, {why}", format_whole_ms(wait)),
+            0 => ("a write: at once".to_owned(), why),
+            _ => (about(wait), why),
         };
     };
     let there = format!("{} to {}", format_whole_ms(client_rtt), quorum.coordinator);
     match wait.0 {
-        0 => format!("a write: about {}, the way to {}", format_whole_ms(client_rtt), quorum.coordinator),
-        _ => format!(
-            "a write: about {}, {there} and {} for {why}",
-            format_whole_ms(client_rtt + wait),
-            format_whole_ms(wait)
-        ),
+        0 => (about(client_rtt), format!("the way to {}", quorum.coordinator)),
+        _ => (about(client_rtt + wait), format!("{there} and {} for {why}", format_whole_ms(wait))),
     }
 }
 

@@ -8,7 +8,8 @@ use netsplit_sim::sim::Command;
 
 use crate::describe::{Names, describe_command};
 
-/// Appended to the title of a scenario whose protocol or settings were changed.
+/// Appended to the title of a scenario whose protocol or settings were changed. It is part of the format of links and
+/// saved runs, which have no other record of the change, so it must not be reworded.
 const CHANGED_SUFFIX: &str = " (changed)";
 
 /// Whether the scenario's protocol or protocol settings differ from its author's.
