@@ -328,7 +328,7 @@ fn help_says_what_decides_the_exit_code() {
 #[test]
 fn the_schema_is_the_committed_one() {
     let committed = fs::read_to_string("assets/scenario.schema.json").expect("the schema is there");
-    assert!(out(&run(&["scenario", "schema"])) == committed, "UPDATE_GOLDEN=1 with --test scenarios rewrites it");
+    assert!(out(&run(&["scenario", "schema"])) == committed, "UPDATE_GOLDEN=1 rewrites it");
 }
 
 #[test]

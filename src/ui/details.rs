@@ -184,14 +184,14 @@ pub(crate) struct SharedMetrics {
 
 impl SharedMetrics {
     pub(crate) fn new(run_state: RunState) -> Self {
-        let (beat, taken) = (throttled_tick(run_state), Meters::new());
-        Self { tick: beat, meters: taken, readings: track_metrics(run_state, beat, taken) }
+        let (tick, taken) = (throttled_tick(run_state), Meters::new());
+        Self { tick: tick, meters: taken, readings: track_metrics(run_state, tick, taken) }
     }
 
     /// The panel of metrics that a lesson step asks for, shown next to its text.
     pub(crate) fn lesson_panel(self) -> impl IntoView {
-        let Self { tick: beat, meters: taken, readings: both } = self;
-        view! { <div class="asked-for panel"><ReadingsPanel beat taken both /></div> }
+        let Self { tick: tick, meters: taken, readings: both } = self;
+        view! { <div class="asked-for panel"><ReadingsPanel tick taken both /></div> }
     }
 }
 
@@ -200,7 +200,7 @@ impl SharedMetrics {
 pub(crate) fn DetailsPanel() -> impl IntoView {
     let (run_state, details) = (use_run_state(), use_details());
     let part = details.tab;
-    let SharedMetrics { tick: beat, meters: taken, readings: both } = expect_context();
+    let SharedMetrics { tick: tick, meters: taken, readings: both } = expect_context();
     Effect::new(move |before: Option<Option<Selected>>| {
         let now = run_state.selected.get();
         if now.is_some() && before.flatten() != now && part.get_untracked() == DetailsTab::Run {
@@ -228,12 +228,12 @@ pub(crate) fn DetailsPanel() -> impl IntoView {
             <div class="panel" id="panel" role="tabpanel" tabindex="0" aria-labelledby=move || part.get().id()>
                 {move || match part.get() {
                     DetailsTab::Run => view! {
-                        <ReadingsPanel beat taken both />
+                        <ReadingsPanel tick taken both />
                         <LanesView />
                     }
                     .into_any(),
-                    DetailsTab::EventLog => view! { <LogPanel beat /> }.into_any(),
-                    DetailsTab::Inspector => view! { <InspectorPanel beat /> }.into_any(),
+                    DetailsTab::EventLog => view! { <LogPanel tick /> }.into_any(),
+                    DetailsTab::Inspector => view! { <InspectorPanel tick /> }.into_any(),
                     DetailsTab::Settings => view! {
                         <fieldset class="plain" disabled=move || run_state.guided.allowed_tools.read().is_some()><SettingsPanel /></fieldset>
                     }
@@ -306,21 +306,21 @@ pub(crate) fn follow_lesson(run_state: RunState, details: DetailsState) {
 /// A signal that changes when the tabs must re-render: immediately while paused and after interventions, otherwise at
 /// most once per `MIN_RENDER_INTERVAL_MS`.
 fn throttled_tick(run_state: RunState) -> RwSignal<RenderTick> {
-    let beat = RwSignal::new(RenderTick::default());
+    let tick = RwSignal::new(RenderTick::default());
     let last = StoredValue::new(0.0_f64);
     Effect::new(move |_| {
         let clock = run_state.status.get();
         let fresh = RenderTick { revision: clock.revision, events: clock.events, time: clock.time };
-        let shown = beat.get_untracked();
+        let shown = tick.get_untracked();
         let now = time_slice::now();
         let waits =
             clock.is_playing && fresh.revision == shown.revision && now - last.get_value() < MIN_RENDER_INTERVAL_MS;
         if fresh != shown && !waits {
             last.set_value(now);
-            beat.set(fresh);
+            tick.set(fresh);
         }
     });
-    beat
+    tick
 }
 
 /// Seeks to a time and pauses there.

@@ -19,18 +19,15 @@ use trees::MerkleDiagram;
 /// The panel with the details of what is selected in the run, or an overview if nothing is. It refreshes when `beat`
 /// changes.
 #[component]
-pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
+pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
     let sheet = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         let target = run_state.selected.get()?.into();
         let seen_by = run_state.seen_by.get();
-        run_state
-            .with_playback(|playback| {
-                let (cluster, index) = (playback.session().cluster(), playback.trace_index());
-                inspect_as(seen_by, cluster, index, target)
-            })
-            .flatten()
+        run_state.with_playback(|playback| {
+            inspect_as(seen_by, playback.session().cluster(), playback.trace_index(), target)
+        })?
     });
     let is_gone = Memo::new(move |_| run_state.selected.read().is_some() && sheet.read().is_none());
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
@@ -38,8 +35,8 @@ pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     let names = move || {
         let things = run_state.scenario()?.story.things.clone();
         // Of two stores, each has data of its own.
-        let is_store =
-            run_state.main().comparison.get_untracked().is_some_and(|comparison| comparison.is_second_store());
+        let comparison = run_state.main().comparison.get_untracked();
+        let is_store = comparison.is_some_and(|comparison| comparison.is_second_store());
         let data = run_state.scenario()?.world.data.clone();
         let is_here = |key: &Key| !is_store || data.iter().any(|(held, _)| held == key);
         let called = things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
@@ -65,7 +62,7 @@ pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
     };
     // The diagrams between the groups are rendered separately, so that a choice made in them survives each event.
     view! {
-        <Show when=move || !is_free.get() fallback=move || view! { <Overview beat /> {names} }>
+        <Show when=move || !is_free.get() fallback=move || view! { <Overview tick /> {names} }>
             <div class="inspected">
                 {move || sheet.read().as_ref().map(|sheet| view! { <h2 id="inspected">{sheet.title.clone()}</h2> })}
                 {move || perspective_of(run_state.selected.get()?).map(switch)}
@@ -84,8 +81,8 @@ pub(crate) fn InspectorPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
         <div class="sheet">
             {move || groups(0, GROUPS_BEFORE_CAUSES)}
             {move || sheet.get().map(|sheet| cause_chain(run_state, sheet.causes))}
-            <RingDiagram beat />
-            <MerkleDiagram beat />
+            <RingDiagram tick />
+            <MerkleDiagram tick />
             {move || groups(GROUPS_BEFORE_CAUSES, usize::MAX)}
         </div>
     }

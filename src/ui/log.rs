@@ -11,12 +11,12 @@ use crate::ui::time_labels;
 
 /// The event log, newest first, with its filters. `beat` signals when to refresh it.
 #[component]
-pub(crate) fn LogPanel(beat: RwSignal<RenderTick>) -> impl IntoView {
+pub(crate) fn LogPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
     let filter = RwSignal::new(LogFilter::default());
     let log = StoredValue::new_local(EventLog::default());
     let lines = Memo::new(move |_| {
-        let turn = beat.get().revision;
+        let turn = tick.get().revision;
         let filter = LogFilter { seen_by: run_state.seen_by.get(), ..filter.get() };
         run_state
             .with_playback(|playback| {

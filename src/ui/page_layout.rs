@@ -53,12 +53,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
             run_state.watch_invariants();
         }
     });
-    // Once the first screen's story is over, ask which database the user works with.
-    let asks_which = Memo::new(move |_| {
-        run_state.is_simplified.get()
-            && !run_state.status.get().is_playing
-            && next_action(run_state) == Some(IntroAction::OpenLesson)
-    });
+    let asks_which = asks_which_database(run_state);
     let is_lesson = query.lesson.is_some();
     let is_taught = is_lesson || query.is_interview();
     let asks = Memo::new(move |_| {
@@ -148,4 +143,13 @@ pub(crate) fn UnreadableLink(reason: String) -> impl IntoView {
             <p><a href="./">"Start with the first run"</a></p>
         </section>
     }
+}
+
+/// Whether the first screen's story is over, so that the page asks which database the user works with.
+fn asks_which_database(run_state: RunState) -> Memo<bool> {
+    Memo::new(move |_| {
+        run_state.is_simplified.get()
+            && !run_state.status.get().is_playing
+            && next_action(run_state) == Some(IntroAction::OpenLesson)
+    })
 }

@@ -153,17 +153,17 @@ pub(crate) struct MetricsPair {
 
 /// Recomputes both runs' metrics with the calculators in `taken` on each render tick (`beat`), whichever tab is open,
 /// because the cluster diagram also marks clients that got a wrong response.
-pub(crate) fn track_metrics(run_state: RunState, beat: RwSignal<RenderTick>, taken: Meters) -> MetricsPair {
+pub(crate) fn track_metrics(run_state: RunState, tick: RwSignal<RenderTick>, taken: Meters) -> MetricsPair {
     let mount = use_deferred_mount();
     let own = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         if mount.is_mounted() { taken.read(run_state) } else { None }
     });
     // The comparison run has its own metrics.
     let turn =
         Memo::new(move |_| run_state.comparison.get().map(|comparison| comparison.run_state.status.get().revision));
     let beside = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         turn.track();
         run_state.comparison.get().and_then(|comparison| taken.read(comparison.run_state))
     });
@@ -184,7 +184,7 @@ pub(crate) fn track_metrics(run_state: RunState, beat: RwSignal<RenderTick>, tak
 
 /// The metrics panel. `both` holds the two runs' metrics, `taken` their calculators, and `beat` triggers updates.
 #[component]
-pub(crate) fn ReadingsPanel(beat: RwSignal<RenderTick>, taken: Meters, both: MetricsPair) -> impl IntoView {
+pub(crate) fn ReadingsPanel(tick: RwSignal<RenderTick>, taken: Meters, both: MetricsPair) -> impl IntoView {
     let run_state = use_run_state();
     let MetricsPair { main: readings, comparison: readings_beside } = both;
     let shown = MetricContext { run_state, readings, meters: taken };
@@ -199,7 +199,7 @@ pub(crate) fn ReadingsPanel(beat: RwSignal<RenderTick>, taken: Meters, both: Met
     view! {
         <div class="readings" class:whole=is_whole tabindex="0">
             {ALL_METRICS.map(|reading| view! { <MetricSection reading shown beside /> }).into_iter().collect_view()}
-            <Show when=is_whole><ConsistencyModels beat taken /></Show>
+            <Show when=is_whole><ConsistencyModels tick taken /></Show>
             <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until you have answered."</p>
             <p class="quiet" hidden=move || run_state.guided.hides_outcomes.get() || run_state.seen_by.get() == SeenBy::Observer>
                 "Only the observer sees readings. Nobody in the run can know them."

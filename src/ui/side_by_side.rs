@@ -32,24 +32,24 @@ pub(crate) fn Stages() -> impl IntoView {
     let run_state = use_run_state();
     let has_twin = Memo::new(move |_| run_state.comparison.read().is_some());
     let found = Memo::new(move |_| {
-        let twin = run_state.comparison.get()?;
+        let comparison = run_state.comparison.get()?;
         // Two stores do different things anyway: where they diverge says nothing.
-        if twin.is_second_store() {
+        if comparison.is_second_store() {
             return None;
         }
-        let second = twin.run_state;
+        let second = comparison.run_state;
         run_state.frame.track();
         second.frame.track();
         find_divergence(run_state, second)
     });
     // The effect's value: whether the two had diverged when last checked; `None` while there was one run only.
     Effect::new(move |had_parted: Option<Option<bool>>| {
-        let twin = run_state.comparison.get()?;
+        let comparison = run_state.comparison.get()?;
         let Some(found) = found.get().filter(|found| !found.is_other_system) else { return Some(false) };
-        highlight_divergence(run_state, &twin, found.difference);
+        highlight_divergence(run_state, &comparison, found.difference);
         // A story keeps playing, and explains the difference itself.
         let is_told = run_state.reader.read_untracked().is_some();
-        let is_new = had_parted == Some(Some(false)) && twin.lesson_start.is_none() && !is_told;
+        let is_new = had_parted == Some(Some(false)) && comparison.lesson_start.is_none() && !is_told;
         if is_new && run_state.status.get_untracked().is_playing {
             // This is noticed a frame or two late, so return both runs to the moment itself.
             run_state.update(|playback| {
@@ -70,17 +70,17 @@ pub(crate) fn Stages() -> impl IntoView {
                 <Apps />
             </div>
             {move || {
-                run_state.comparison.get().map(|twin| {
+                run_state.comparison.get().map(|comparison| {
                     view! {
                         <div class="beside">
                             <RunLabel side=1 found />
-                            <Provider value=twin.run_state>
+                            <Provider value=comparison.run_state>
                                 <RulesOff />
                                 <Stage />
                                 <Apps />
                             </Provider>
                         </div>
-                        <ComparisonBar twin found />
+                        <ComparisonBar comparison found />
                     }
                 })
             }}
@@ -115,17 +115,18 @@ impl Divergence {
 #[component]
 fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
     let run_state = use_run_state();
-    let twin = run_state.comparison.get_untracked().map_or(run_state, |twin| twin.run_state);
-    let now = class_of(if side == 0 { run_state } else { twin });
+    let comparison = run_state.comparison.get_untracked().map_or(run_state, |comparison| comparison.run_state);
+    let now = class_of(if side == 0 { run_state } else { comparison });
     let name = move || {
         run_state
             .comparison
             .get()
-            .map(|twin| run_label(if side == 0 { twin.main_label } else { twin.label }, now.get()))
+            .map(|comparison| run_label(if side == 0 { comparison.main_label } else { comparison.label }, now.get()))
     };
     let parts_here = Memo::new(move |_| {
-        let since = run_state.comparison.read().as_ref().and_then(|twin| twin.lesson_start).unwrap_or_default();
-        let has_remedy = run_state.comparison.read().as_ref().is_some_and(|twin| twin.remedy.is_some());
+        let since =
+            run_state.comparison.read().as_ref().and_then(|comparison| comparison.lesson_start).unwrap_or_default();
+        let has_remedy = run_state.comparison.read().as_ref().is_some_and(|comparison| comparison.remedy.is_some());
         !has_remedy
             && found
                 .read()
@@ -137,8 +138,9 @@ fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
         move || side == 1 && run_state.comparison.read().as_ref().is_some_and(ComparisonRun::compares_classes);
     // Some embedded views have no metrics to count from.
     let is_measured = use_context::<SharedMetrics>().is_some();
-    let has_counts =
-        move || is_measured && run_state.comparison.read().as_ref().is_some_and(|twin| !twin.is_second_store());
+    let has_counts = move || {
+        is_measured && run_state.comparison.read().as_ref().is_some_and(|comparison| !comparison.is_second_store())
+    };
     view! {
         <p class="label">
             {move || if is_of_class() { view! { <ComparisonClassSelect now /> }.into_any() } else { name().into_any() }}
@@ -147,7 +149,7 @@ fn RunLabel(side: usize, found: Memo<Option<Divergence>>) -> impl IntoView {
             </Show>
         </p>
         {move || match run_state.tracked_scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
-            true => isolated_client_outcomes(if side == 0 { run_state } else { twin }).into_any(),
+            true => isolated_client_outcomes(if side == 0 { run_state } else { comparison }).into_any(),
             false => has_counts().then(|| view! { <Tallies side /> }).into_any(),
         }}
     }
@@ -202,9 +204,9 @@ pub(crate) fn run_label(given: Option<String>, now: Option<Class>) -> String {
 }
 
 /// Highlights the node, client or link where the two runs first differ, in the diagram of each run that has got there.
-fn highlight_divergence(first: RunState, twin: &ComparisonRun, difference: Difference) {
-    let since = twin.lesson_start.unwrap_or_default();
-    for (run_state, when) in [(first, difference.first), (twin.run_state, difference.second)] {
+fn highlight_divergence(first: RunState, comparison: &ComparisonRun, difference: Difference) {
+    let since = comparison.lesson_start.unwrap_or_default();
+    for (run_state, when) in [(first, difference.first), (comparison.run_state, difference.second)] {
         let moment = run_state
             .with_playback(|playback| describe_moment(playback.session().cluster(), difference.record))
             .flatten();
@@ -222,11 +224,11 @@ fn highlight_divergence(first: RunState, twin: &ComparisonRun, difference: Diffe
 
 /// Says where the two runs diverge, once they have, and holds the controls for the pair.
 #[component]
-fn ComparisonBar(twin: ComparisonRun, found: Memo<Option<Divergence>>) -> impl IntoView {
+fn ComparisonBar(comparison: ComparisonRun, found: Memo<Option<Divergence>>) -> impl IntoView {
     let run_state = use_run_state();
-    let since = twin.lesson_start;
+    let since = comparison.lesson_start;
     let in_front = move || run_state.swap_with_comparison();
-    if twin.is_second_store() {
+    if comparison.is_second_store() {
         return view! {
             <div class="parting">
                 <p>"Two stores on the same servers: a cut, a crash or a wrong clock happens to both. "
@@ -236,7 +238,7 @@ fn ComparisonBar(twin: ComparisonRun, found: Memo<Option<Divergence>>) -> impl I
         }
         .into_any();
     }
-    if let Some(remedy) = twin.remedy {
+    if let Some(remedy) = comparison.remedy {
         return remedy_tradeoffs(run_state, &remedy).into_any();
     }
     let told = move || {

@@ -120,14 +120,7 @@ fn narration_memo(run_state: RunState) -> Memo<Told> {
         story.flatten().unwrap_or_default().following(before)
     });
     // Which of the story's key moments have passed. Memoized, since the clock changes far more often.
-    let passed = Memo::new(move |_| {
-        let (reader, time) = (run_state.reader.read(), run_state.status.read().time);
-        let course = reader.as_ref()?.schedule;
-        Some(
-            [Some(course.main_event), course.prediction_at, Some(course.end)]
-                .map(|moment| moment.is_some_and(|moment| time >= moment)),
-        )
-    });
+    let passed = Memo::new(move |_| passed_moments(run_state));
     let is_untouched = Memo::new(move |_| {
         let is_free = run_state.guided.lesson_query.read().is_empty() && run_state.id_prefix.is_empty();
         let clock = run_state.status.read();
@@ -266,4 +259,14 @@ fn track_story_progress(run_state: RunState) {
     {
         answer_prediction(run_state, None);
     }
+}
+
+/// Whether the story's main event, its prediction and its end have passed.
+fn passed_moments(run_state: RunState) -> Option<[bool; 3]> {
+    let (reader, time) = (run_state.reader.read(), run_state.status.read().time);
+    let schedule = reader.as_ref()?.schedule;
+    Some(
+        [Some(schedule.main_event), schedule.prediction_at, Some(schedule.end)]
+            .map(|moment| moment.is_some_and(|moment| time >= moment)),
+    )
 }

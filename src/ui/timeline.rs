@@ -46,14 +46,14 @@ pub(crate) fn PlaybackBar() -> impl IntoView {
 /// A signal with the laid-out timeline of the run, recomputed when its content or the slider's width changes.
 fn track_timeline(run_state: RunState, slider: Slider) -> RwSignal<Timeline> {
     let mount = use_deferred_mount();
-    let cable = RwSignal::new(Timeline::default());
+    let timeline = RwSignal::new(Timeline::default());
     let drawn = StoredValue::new((f64::MIN, 0_u32));
     let made_of = StoredValue::new(None);
     Effect::new(move |_| {
         let clock = run_state.status.get();
         let width = slider.width.get();
         let size = TimelineSize { width, is_compact: width < COMPACT_WIDTH };
-        let is_other = size != cable.read_untracked().size;
+        let is_other = size != timeline.read_untracked().size;
         if !mount.is_mounted() || size.width < 1.0 {
             return;
         }
@@ -77,13 +77,13 @@ fn track_timeline(run_state: RunState, slider: Slider) -> RwSignal<Timeline> {
             let measure = |text: &str| f64::from(Ruler(if size.is_compact { 12.0 } else { 13.0 }).bold_width(text));
             let (new, scale) =
                 Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..*sight }, size, &marks, &measure);
-            if *cable.read_untracked() != new {
-                cable.set(new);
+            if *timeline.read_untracked() != new {
+                timeline.set(new);
             }
             scale
         });
     });
-    cable
+    timeline
 }
 
 /// The timeline slider.
@@ -91,11 +91,11 @@ fn track_timeline(run_state: RunState, slider: Slider) -> RwSignal<Timeline> {
 fn TimelineView() -> impl IntoView {
     let run_state = use_run_state();
     let slider = Slider::new(run_state);
-    let cable = track_timeline(run_state, slider);
+    let timeline = track_timeline(run_state, slider);
     view! {
         <div
             class="cable"
-            class:small=move || cable.read().size.is_compact
+            class:small=move || timeline.read().size.is_compact
             node_ref=slider.element
             role="slider"
             tabindex="0"
@@ -109,20 +109,20 @@ fn TimelineView() -> impl IntoView {
             on:pointerdown=move |event| slider.on_pointer_down(&event)
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
-            <svg aria-hidden="true" width="100%" height=move || cable.read().size.height()>
-                {move || strand_paths(&cable.read())}
-                <For each=move || cable.get().responses key=|it| (it.op, it.text.clone()) let:answer>
-                    <ResponseLabelView cable answer />
+            <svg aria-hidden="true" width="100%" height=move || timeline.read().size.height()>
+                {move || strand_paths(&timeline.read())}
+                <For each=move || timeline.get().responses key=|it| (it.op, it.text.clone()) let:answer>
+                    <ResponseLabelView timeline answer />
                 </For>
                 <rect class="veil" x=move || slider.cursor_x() width="100%" height="100%"></rect>
-                {move || overlay(&cable.read())}
+                {move || overlay(&timeline.read())}
                 <g class="now" transform=move || format!("translate({:.1} 0)", slider.cursor_x())>
-                    <path d=move || format!("M0 0V{}", cable.read().size.height())></path>
-                    <circle cy=move || cable.read().size.centre_y() r="8"></circle>
+                    <path d=move || format!("M0 0V{}", timeline.read().size.height())></path>
+                    <circle cy=move || timeline.read().size.centre_y() r="8"></circle>
                 </g>
             </svg>
             <div class="below" aria-hidden="true">
-                <For each=move || cable.get().axis_labels key=|word| (word.step_number, word.text.clone(), word.x as i32, word.is_upcoming) let:word>
+                <For each=move || timeline.get().axis_labels key=|word| (word.step_number, word.text.clone(), word.x as i32, word.is_upcoming) let:word>
                     {axis_label(run_state, word)}
                 </For>
             </div>
@@ -132,29 +132,30 @@ fn TimelineView() -> impl IntoView {
 
 /// Draws the timeline's strands (lines coloured by the nodes' values), and the names of the clients whose responses
 /// appear above and below.
-fn strand_paths(cable: &Timeline) -> impl IntoView + use<> {
-    let thickness = format!("{:.1}", cable.thickness);
-    let paths = cable.strands.iter().map(|strand| {
+fn strand_paths(timeline: &Timeline) -> impl IntoView + use<> {
+    let thickness = format!("{:.1}", timeline.thickness);
+    let paths = timeline.strands.iter().map(|strand| {
         let class = format!("strand {}{}", strand.hue.class(), if strand.is_acknowledged { "" } else { " open" });
         view! { <path class=class d=strand.path.clone() stroke-width=thickness.clone()></path> }
     });
-    let heights = [label_row_tops(cable.size)[0], label_row_tops(cable.size)[1]].map(|top| top + LABEL_HEIGHT * 0.7);
-    let names = cable.row_names.iter().zip(heights).filter(|_| !cable.size.is_compact);
+    let heights =
+        [label_row_tops(timeline.size)[0], label_row_tops(timeline.size)[1]].map(|top| top + LABEL_HEIGHT * 0.7);
+    let names = timeline.row_names.iter().zip(heights).filter(|_| !timeline.size.is_compact);
     let names = names.map(|(name, y)| view! { <text class="whose" x="0" y=y>{name.clone()}</text> });
     (
         paths.collect_view(),
-        view! { <path class="strand tail" d=cable.tail_path.clone() stroke-width=thickness></path> },
+        view! { <path class="strand tail" d=timeline.tail_path.clone() stroke-width=thickness></path> },
         names.collect_view(),
     )
 }
 
 /// Draws the timeline's partition periods and the "?" of an open question, which aren't dimmed beyond the playhead.
-fn overlay(cable: &Timeline) -> impl IntoView + use<> {
-    let cuts = cable.partitions.iter().map(|(from, until)| {
+fn overlay(timeline: &Timeline) -> impl IntoView + use<> {
+    let cuts = timeline.partitions.iter().map(|(from, until)| {
         view! { <rect class="torn" x=*from width=(until - from).max(0.0) height="100%"></rect> }
     });
-    let middle = cable.size.centre_y();
-    let question = cable.question_mark_x.map(|x| {
+    let middle = timeline.size.centre_y();
+    let question = timeline.question_mark_x.map(|x| {
         view! { <g class="open-question" transform=format!("translate({x:.1} {middle})")><circle r="15"></circle><text y="6">"?"</text></g> }
     });
     (cuts.collect_view(), question)
@@ -163,17 +164,17 @@ fn overlay(cable: &Timeline) -> impl IntoView + use<> {
 /// The label of a client's response `answer` on the timeline `cable`. It remains the same element as the timeline
 /// grows.
 #[component]
-fn ResponseLabelView(cable: RwSignal<Timeline>, answer: ResponseMarker) -> impl IntoView {
+fn ResponseLabelView(timeline: RwSignal<Timeline>, answer: ResponseMarker) -> impl IntoView {
     let op = answer.op;
     let text = answer.text.clone();
     let class = format!("answer {} {}", answer.status.class(), answer.hue.class());
     let place = Memo::new(move |before: Option<&(f64, f64, f64, String)>| {
-        let cable = cable.read();
-        let Some(at) = cable.responses.iter().position(|it| it.op == op) else {
+        let timeline = timeline.read();
+        let Some(at) = timeline.responses.iter().position(|it| it.op == op) else {
             return before.cloned().unwrap_or_default();
         };
-        let (it, [top, bottom]) = (&cable.responses[at], cable.response_anchors[at]);
-        let label = label_row_tops(cable.size)[it.row];
+        let (it, [top, bottom]) = (&timeline.responses[at], timeline.response_anchors[at]);
+        let label = label_row_tops(timeline.size)[it.row];
         let (from, until) = if it.row == 0 { (label + LABEL_HEIGHT, top) } else { (bottom, label) };
         (it.left, label, it.width, format!("M{:.1} {from:.1}V{until:.1}", it.x))
     });

@@ -165,6 +165,7 @@ struct Levels {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn the_paper_s_figures_get_their_verdicts() {
     let path = oracle("causal-popl17/fig2.dev.jsonl");
     let text = fs::read_to_string(path).expect("the figures are there");

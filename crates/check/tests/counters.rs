@@ -62,6 +62,7 @@ fn keys_that_are_not_counters_are_skipped() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn jepsen_s_counters_get_their_verdicts() {
     for (id, observed, expect) in cases("counter_bounds_vectors.dev.jsonl", Model::Any) {
         let found = counter_bounds(&observed, &setup(Model::Any, "0"));

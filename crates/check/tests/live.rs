@@ -22,6 +22,7 @@ fn compare(observed: &Observed, setup: &Setup, stride: usize) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn checkers_agree_at_every_prefix_of_recorded_histories() {
     let stride = |case: &Case| if case.observed.len() < 120 { 1 } else { 29 };
     for case in porcupine().iter().chain(&knossos()) {
@@ -30,6 +31,7 @@ fn checkers_agree_at_every_prefix_of_recorded_histories() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn checkers_agree_at_every_prefix_of_generated_histories() {
     for vector in generated() {
         let setup = Setup::new(Model::Register).with_initial(vector.init.clone());

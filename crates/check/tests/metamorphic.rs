@@ -99,6 +99,7 @@ fn implications(name: &str, observed: &Observed, setup: &Setup) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn the_stronger_implies_the_weaker_on_recorded_histories() {
     for (name, observed, setup) in recorded() {
         // Limit the search for a sequential order on long histories.
@@ -108,6 +109,7 @@ fn the_stronger_implies_the_weaker_on_recorded_histories() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn the_search_for_a_sequential_order_finds_linearizations_too() {
     let mut short = 0;
     for (name, observed, setup) in recorded() {
@@ -120,6 +122,7 @@ fn the_search_for_a_sequential_order_finds_linearizations_too() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn recorded_histories_keep_their_verdicts_under_other_names() {
     for (name, observed, setup) in recorded() {
         if matches!(setup.model, Model::Append | Model::MultiRegister) {
@@ -179,6 +182,7 @@ fn stretched(observed: &Observed) -> impl Iterator<Item = Observed> {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn truncating_or_stretching_preserves_linearizability() {
     for (name, observed, setup) in recorded() {
         if !linearizable(&observed, &setup).is_satisfied() {

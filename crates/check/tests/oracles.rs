@@ -86,6 +86,7 @@ fn check(case: &Case) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn porcupine_logs_get_their_verdicts() {
     let cases = porcupine();
     cases.iter().for_each(check);
@@ -93,6 +94,7 @@ fn porcupine_logs_get_their_verdicts() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn knossos_histories_get_their_verdicts_and_the_same_first_operation() {
     let cases = knossos();
     cases.iter().for_each(check);
@@ -109,6 +111,7 @@ fn model_of(vector: &Vector) -> Option<Model> {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn handwritten_vectors_get_their_verdicts() {
     for part in ["porcupine", "stateright"] {
         let folder = oracle(part);
@@ -155,6 +158,7 @@ fn check_vector(vector: &Vector, model: Model) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn generated_histories_get_both_verdicts() {
     let vectors = generated();
     for vector in &vectors {

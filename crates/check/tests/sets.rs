@@ -151,6 +151,7 @@ fn percentile(lengths: &[SimDuration], share: f64) -> u64 {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn jepsen_s_sets_get_their_verdicts() {
     for (id, observed, expect) in cases("set_full_vectors.dev.jsonl", Model::Set) {
         let all = check_set_full(&observed);
@@ -175,6 +176,7 @@ fn jepsen_s_sets_get_their_verdicts() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn jepsen_s_last_reads_get_their_verdicts() {
     for (id, observed, expect) in cases("final_set_vectors.jsonl", Model::Set) {
         let all = check_set_full(&observed);
@@ -188,6 +190,7 @@ fn jepsen_s_last_reads_get_their_verdicts() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn jepsen_s_reversed_causes_get_their_verdicts() {
     for (id, observed, expect) in cases("causal_reverse_vectors.dev.jsonl", Model::Set) {
         let verdict = causal_reverse(&observed, &setup(Model::Set, "nil"));

@@ -122,7 +122,8 @@ impl Excerpt {
         let least = (column + 1).saturating_sub(EXCERPT_CHARS);
         let skipped = column.saturating_sub(EXCERPT_CHARS / 2).min(length.saturating_sub(EXCERPT_CHARS)).max(least);
         let (before, after) = (skipped > 0, length > skipped + EXCERPT_CHARS);
-        let shown: String = line.iter().skip(skipped).take(EXCERPT_CHARS).map(|(_, letter)| printable(*letter)).collect();
+        let shown: String =
+            line.iter().skip(skipped).take(EXCERPT_CHARS).map(|(_, letter)| printable(*letter)).collect();
         let carets = marked.clamp(1, EXCERPT_CHARS - (column - skipped));
         let (head, tail) = (if before { "... " } else { "" }, if after { " ..." } else { "" });
         Self { text: format!("{head}{shown}{tail}"), caret_column: column - skipped + head.len(), caret_count: carets }

@@ -11,7 +11,7 @@ use netsplit_sim::sim::{
     ClientConfig, Command, DropReason, Kind, LinkPatch, LinkRule, LinkSpec, Pace, Retry, Workload, World, WorldConfig,
 };
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{self, N1, N2, TestSim, ms, op};
+use netsplit_test_support::test_sim::{self, N1, N2, TestSim, ms, op};
 use netsplit_test_support::{Gossip, Rounds};
 use proptest::prelude::*;
 
@@ -276,7 +276,7 @@ fn an_extra_client_changes_no_delay_between_the_others() {
 
 /// Two nodes, with one exception for what n1 sends to n2.
 fn two_nodes(patch: LinkPatch) -> WorldConfig {
-    let mut config = lab::world_config(2);
+    let mut config = test_sim::world_config(2);
     config.network.rules.push(LinkRule { wire: LinkSpec::one_way(N1, N2), patch });
     config
 }
@@ -363,7 +363,7 @@ fn loss_is_independent_of_the_drawn_delay() {
 /// The successive timer durations of each node.
 fn rounds(schedule: Vec<(SimTime, Command)>, seed: u32) -> BTreeMap<NodeId, Vec<SimDuration>> {
     let span = TimeSpan { min: SimDuration::from_millis(5), max: SimDuration::from_millis(25) };
-    let config = WorldConfig { schedule, ..lab::world_config(4) };
+    let config = WorldConfig { schedule, ..test_sim::world_config(4) };
     let mut world: World<Gossip> = World::new(&config, &Rounds(Some(span)), seed);
     world.advance(END);
     let mut last: BTreeMap<NodeId, SimTime> = BTreeMap::new();

@@ -6,7 +6,9 @@ use netsplit_sim::protocol::{Element, Operation, Refusal, Update, Value};
 use netsplit_sim::sim::{
     AttemptEnd, Command, Contact, Jitter, Kind, LinkPatch, LinkSpec, Outcome, Payload, Retry, World, WorldConfig,
 };
-use netsplit_test_support::lab::{ALICE, N1, N2, N3, TestSim, constant_ms, crash, done, ms, op, read, world_config};
+use netsplit_test_support::test_sim::{
+    ALICE, N1, N2, N3, TestSim, constant_ms, crash, done, ms, op, read, world_config,
+};
 
 /// Alice makes up to `attempts` attempts with an initial backoff of 20 ms, and also retries after an unknown outcome.
 fn with_retries(nodes: u8, attempts: u16) -> WorldConfig {

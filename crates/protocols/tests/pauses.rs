@@ -5,7 +5,7 @@ use netsplit_sim::base::{Distribution, SimDuration, TimeSpan};
 use netsplit_sim::protocol::{Protocol, Role};
 use netsplit_sim::sim::{Command, DropReason, Kind, NodeStatus, World, WorldConfig};
 use netsplit_test_support::gossip::{ALARM_TIMER, ROUND_TIMER};
-use netsplit_test_support::lab::{N1, N2, TestSim, constant_ms, ms, op, world_config};
+use netsplit_test_support::test_sim::{N1, N2, TestSim, constant_ms, ms, op, world_config};
 use netsplit_test_support::{Gossip, GossipNote, Rounds};
 
 #[test]

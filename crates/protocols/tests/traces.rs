@@ -7,7 +7,7 @@ use netsplit_sim::base::{Distribution, Moment, RecordId, SimDuration, SimTime, T
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{ClientConfig, Kind, Pace, Record, Trace, TraceRecord, Workload, World, WorldConfig};
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{TestSim, ms, op, us, world_config};
+use netsplit_test_support::test_sim::{TestSim, ms, op, us, world_config};
 use netsplit_test_support::{Gossip, Rounds};
 use xxhash_rust::xxh64::xxh64;
 

@@ -1,10 +1,10 @@
 //! Integration tests of scenarios, sessions and lessons, as one program so that they are linked once.
 
 mod checked_runs;
-mod crowds;
+mod client_pools;
 mod distance;
 mod leaderless_owner;
 mod lessons;
-mod place;
+mod pacelc;
 mod session;
 mod stores;

@@ -4,8 +4,8 @@
 pub mod faults;
 mod files;
 pub mod gossip;
-pub mod hand_fed;
-pub mod lab;
+pub mod single_node;
+pub mod test_sim;
 pub mod text_traces;
 
 pub use files::{assert_golden, files_in, oracle, root, updates_golden};

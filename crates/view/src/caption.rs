@@ -2,6 +2,7 @@
 //! the trace index's key events; `display_time` decides which are shown, and for how long.
 
 mod display_time;
+mod elections;
 mod locks;
 mod outcome;
 mod replicas;

@@ -225,13 +225,15 @@ impl<'a> IntroRun<'a> {
     fn new(playback: &'a Playback) -> Self {
         let (session, seen) = (playback.session(), playback.records_at_cursor());
         let (mut cut_at, mut mended) = (None, None);
-        for beat in playback.trace_index().key_events().iter().take_while(|beat| beat.when.record.0 < seen) {
-            let KeyEventKind::Command(command) = &beat.kind else { continue };
+        for key_event in
+            playback.trace_index().key_events().iter().take_while(|key_event| key_event.when.record.0 < seen)
+        {
+            let KeyEventKind::Command(command) = &key_event.kind else { continue };
             if command.cuts_links() && (cut_at.is_none() || mended.is_some()) {
-                (cut_at, mended) = (Some(beat.when.at), None);
+                (cut_at, mended) = (Some(key_event.when.at), None);
             }
             if matches!(command, Command::HealAll) && mended.is_none() {
-                mended = Some(beat.when);
+                mended = Some(key_event.when);
             }
         }
         let scenario = session.scenario();
@@ -377,14 +379,14 @@ impl<'a> IntroRun<'a> {
     /// The acknowledged writes that have been lost since the partition healed.
     fn lost_writes(&self) -> impl Iterator<Item = &'a OperationSpan> + use<'a> {
         let since = self.healed.map_or(RecordId(u64::MAX), |mended| mended.record);
-        let (chronicle, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
-        let beats = chronicle.key_events();
-        let passed = &beats[..beats.partition_point(|beat| beat.when.record.0 < seen)];
+        let (trace_index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let key_events = trace_index.key_events();
+        let passed = &key_events[..key_events.partition_point(|key_event| key_event.when.record.0 < seen)];
         let thrown = move |kind: &KeyEventKind| -> Option<OpId> {
             match kind {
-                KeyEventKind::Replica(beat) => reported_loss(beat).map(|(op, _)| op),
+                KeyEventKind::Replica(key_event) => reported_loss(key_event).map(|(op, _)| op),
                 KeyEventKind::EntriesLost(at) => {
-                    let cells = &chronicle.losses()[*at].entries;
+                    let cells = &trace_index.losses()[*at].entries;
                     cells.iter().find(|lost| lost.is_lost_acked_write())?.entry.request.map(|request| request.op)
                 }
                 _ => None,
@@ -393,8 +395,8 @@ impl<'a> IntroRun<'a> {
         passed
             .iter()
             .rev()
-            .take_while(move |beat| beat.when.record > since)
-            .filter_map(move |beat| chronicle.operation(thrown(&beat.kind)?))
+            .take_while(move |key_event| key_event.when.record > since)
+            .filter_map(move |key_event| trace_index.operation(thrown(&key_event.kind)?))
     }
 
     fn clients(&self) -> impl Iterator<Item = ClientId> + use<> {

@@ -38,13 +38,13 @@ impl AppSession {
 
     /// Performs an action in a client's app, as its buttons would, and returns the status that the app shows 1.5 s
     /// later.
-    fn use_app(&mut self, client: ClientId, kind: AppKind, deed: AppAction) -> AppStatus {
+    fn use_app(&mut self, client: ClientId, kind: AppKind, action: AppAction) -> AppStatus {
         let app = |session: &Session| {
             let (cluster, seen) = (session.cluster(), session.cluster().records());
             let apps = client_apps(session.scenario(), &build_index(cluster), seen, SeenBy::Observer);
             apps.into_iter().find(|app| (app.client, app.kind) == (client, kind)).expect("it has the app")
         };
-        let operation = app(&self.0).operation(deed);
+        let operation = app(&self.0).operation(action);
         self.act(&Command::Invoke { client, operation, contact: None });
         self.advance_ms(1_500);
         app(&self.0).status
@@ -69,21 +69,21 @@ fn the_majoritys_apps_work_and_the_minoritys_do_not() {
             (AppKind::Cart, AppAction::Refresh),
         ]
     };
-    for (kind, deed) in all() {
+    for (kind, action) in all() {
         for client in [ANN, BOB] {
-            let status = run.use_app(client, kind, deed.clone());
-            assert!(matches!(status, AppStatus::Acknowledged(_)), "whole, {client:?} {deed:?}: {status:?}");
+            let status = run.use_app(client, kind, action.clone());
+            assert!(matches!(status, AppStatus::Acknowledged(_)), "whole, {client:?} {action:?}: {status:?}");
         }
     }
     let n = |number| Endpoint::from(NodeId(number));
     run.cut(&[n(1), ANN.into()], &[n(2), n(3), BOB.into()]);
     run.advance_ms(2_000);
-    for (kind, deed) in all() {
-        let status = run.use_app(BOB, kind, deed.clone());
-        assert!(matches!(status, AppStatus::Acknowledged(_)), "the majority, {deed:?}: {status:?}");
-        let status = run.use_app(ANN, kind, deed.clone());
+    for (kind, action) in all() {
+        let status = run.use_app(BOB, kind, action.clone());
+        assert!(matches!(status, AppStatus::Acknowledged(_)), "the majority, {action:?}: {status:?}");
+        let status = run.use_app(ANN, kind, action.clone());
         let is_told = matches!(status, AppStatus::Rejected(_) | AppStatus::Unknown(_));
-        assert!(is_told, "the minority, {deed:?}: {status:?}");
+        assert!(is_told, "the minority, {action:?}: {status:?}");
     }
     run.act(&Command::HealAll);
     run.advance_ms(2_000);

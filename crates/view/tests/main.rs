@@ -1,15 +1,13 @@
 //! Tests the view model against whole runs: the trace index matches the simulated worlds, pacing keeps its timing
 //! guarantees, and the captions match reviewed golden files.
 
-mod beside_runs;
-mod cable;
 mod captions;
 mod classes;
 mod clock_board;
+mod comparison_runs;
 mod costs;
-mod crosses;
-mod eyes;
-mod first;
+mod cut_markers;
+mod first_screen;
 mod gallery;
 mod goal;
 mod grades;
@@ -21,10 +19,12 @@ mod overlap;
 mod pace;
 mod pictures;
 mod playback;
+mod point_of_view;
 mod readings;
 mod replicas;
 mod runs;
 mod scripts;
 mod story;
 mod teaching;
+mod timeline;
 mod trace_index;

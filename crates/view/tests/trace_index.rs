@@ -45,14 +45,14 @@ fn must_agree(trace_index: &TraceIndex, cluster: &Cluster, what: &str) {
         if let (Some(process), Some(term)) = (process, trace_index.term(node)) {
             assert_eq!(term, process.term().0, "{at}: the term of {node}");
         }
-        let reign = trace_index.leadership_spans().iter().find(|reign| reign.node == node && reign.until.is_none());
+        let span = trace_index.leadership_spans().iter().find(|span| span.node == node && span.until.is_none());
         let role = process.map(|process| netsplit_sim::protocol::Protocol::observe(process).role);
-        let expected = match reign.map(|reign| reign.role) {
+        let expected = match span.map(|span| span.role) {
             Some(LeadershipRole::Leader) => role == Some(Role::Leader),
             Some(LeadershipRole::Candidate | LeadershipRole::PreCandidate) => role == Some(Role::Candidate),
             None => !matches!(role, Some(Role::Leader | Role::Candidate)),
         };
-        assert!(expected, "{at}: {node} is {role:?}, told {reign:?}");
+        assert!(expected, "{at}: {node} is {role:?}, told {span:?}");
         let is_open =
             |broken: OutageKind| trace_index.outages().iter().any(|it| it.until.is_none() && it.fault == broken);
         assert_eq!(is_open(OutageKind::Down(node)), slot.status() == NodeStatus::Down, "{at}: {node} down");
@@ -137,7 +137,7 @@ fn indexes_of_random_branches_equal_fresh_ones() {
 
 fn must_hold_nothing_of(trace_index: &TraceIndex, first: RecordId) {
     let ends = trace_index.messages().iter().filter_map(|span| span.end).map(|end| end.record);
-    let untils = trace_index.leadership_spans().iter().filter_map(|reign| reign.until).map(|until| until.record);
+    let untils = trace_index.leadership_spans().iter().filter_map(|span| span.until).map(|until| until.record);
     let events = trace_index.key_events().iter().map(|event| event.when.record);
     assert!(ends.chain(untils).chain(events).all(|record| record < first));
 }

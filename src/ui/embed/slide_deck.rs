@@ -197,7 +197,7 @@ fn skip_to_end(scene: Scene) {
     match () {
         () if scene.player.get_untracked().is_some() => drop(remote::advance(scene)),
         () if run_state.is_simplified.get_untracked() && untrack(|| next_action(run_state)).is_none() => {
-            drop(advance_story(run_state))
+            advance_story(run_state);
         }
         () if run_state.is_simplified.get_untracked() => run_state.pause(),
         () => {

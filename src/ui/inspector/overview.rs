@@ -22,10 +22,10 @@ const MAX_NODES: usize = 9;
 /// Lists all nodes, clients and links with their states and actions, while nothing is selected. It refreshes when
 /// `beat` changes.
 #[component]
-pub(super) fn Overview(beat: RwSignal<RenderTick>) -> impl IntoView {
+pub(super) fn Overview(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
     let shown: FrameSnapshot = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         run_state.frame.get_untracked()
     });
     let nodes = Memo::new(move |_| shown.read().nodes.iter().map(|node| node.id).collect::<Vec<_>>());

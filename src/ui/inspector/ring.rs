@@ -11,11 +11,11 @@ use crate::ui::run_state::{Selected, use_run_state};
 
 /// The consistent-hashing ring as the selected replica sees it, if one is selected. It refreshes when `beat` changes.
 #[component]
-pub(super) fn RingDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
+pub(super) fn RingDiagram(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
     let chosen = RwSignal::new(None::<Key>);
     let it = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         let Some(Selected::Node(node)) = run_state.selected.get() else { return None };
         run_state
             .with_playback(|playback| {

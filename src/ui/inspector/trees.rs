@@ -10,10 +10,10 @@ use crate::ui::time_labels;
 
 /// The last Merkle tree comparison of the selected replica or link, if there was one. It refreshes when `beat` changes.
 #[component]
-pub(super) fn MerkleDiagram(beat: RwSignal<RenderTick>) -> impl IntoView {
+pub(super) fn MerkleDiagram(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
     let it = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         let target = run_state.selected.get()?.into();
         run_state
             .with_playback(|playback| latest_comparison(playback.session().cluster(), playback.trace_index(), target))

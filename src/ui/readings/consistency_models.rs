@@ -12,11 +12,11 @@ use crate::ui::run_state::{RunState, use_run_state};
 /// Lists which consistency models the main run's history satisfies, recomputed with `taken` on each render tick
 /// (`beat`).
 #[component]
-pub(super) fn ConsistencyModels(beat: RwSignal<RenderTick>, taken: Meters) -> impl IntoView {
+pub(super) fn ConsistencyModels(tick: RwSignal<RenderTick>, taken: Meters) -> impl IntoView {
     let run_state = use_run_state();
     let is_off = move || run_state.guided.readings.read().is_some() || is_hidden(run_state);
     let grades = Memo::new(move |_| {
-        beat.get();
+        tick.get();
         if is_off() { None } else { taken.grades(run_state).filter(|grades| !grades.all.is_empty()) }
     });
     move || grades.get().map(|grades| models_section(run_state, grades))

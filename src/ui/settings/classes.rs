@@ -37,13 +37,7 @@ pub(crate) fn ClassSwitches(is_whole: bool) -> impl IntoView {
     let is_busy = RwSignal::new(false);
     let has_both =
         Memo::new(move |_| run_state.comparison.read().as_ref().is_some_and(ComparisonRun::compares_classes));
-    // A story without a partition is about distance, with or without a map.
-    let has_cut = Memo::new(move |_| {
-        let cuts = |scenario: &Scenario| scenario.world.schedule.iter().any(|(_, command)| command.cuts_links());
-        let tells =
-            run_state.tracked_scenario().is_some_and(|scenario| scenario.story.is_scripted() && !cuts(&scenario));
-        is_whole || !tells || !run_state.frame.read().sides.is_empty()
-    });
+    let has_cut = asks_about_partitions(run_state, is_whole);
     let is_far = Memo::new(move |_| is_whole || !has_cut.get() || run_state.frame.read().map.is_some());
     // If the scenario can't have the chosen class, keep the clicked switch and flip the other.
     let choose = move |to: Class, else_to: Class| {
@@ -157,4 +151,14 @@ fn switch_class(run_state: RunState, to: Class, is_busy: RwSignal<bool>) {
         run_again(run_state, prepared, &[]).await;
         is_busy.try_set(false);
     });
+}
+
+/// Whether the switch for partitions is shown. A story without a partition is about distance, with or without a map.
+fn asks_about_partitions(run_state: RunState, is_whole: bool) -> Memo<bool> {
+    Memo::new(move |_| {
+        let cuts = |scenario: &Scenario| scenario.world.schedule.iter().any(|(_, command)| command.cuts_links());
+        let tells =
+            run_state.tracked_scenario().is_some_and(|scenario| scenario.story.is_scripted() && !cuts(&scenario));
+        is_whole || !tells || !run_state.frame.read().sides.is_empty()
+    })
 }

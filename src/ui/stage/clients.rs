@@ -10,7 +10,7 @@ use super::gestures::Gestures;
 use super::layout_state::LayoutState;
 use super::prediction::PredictionBadge;
 use crate::ui::lessons::is_marked;
-use crate::ui::run_state::{Selected, use_run_state};
+use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::text_width::{Ruler, ellipsize};
 
 /// Draws a card for each client in the cluster diagram.
@@ -35,26 +35,7 @@ fn ClientCardView(id: ClientId) -> impl IntoView {
     let frame = Memo::new(move |_| run_state.frame.read().clients.iter().find(|client| client.id == id).cloned());
     let place = Memo::new(move |_| placing.layout.read().client(id).copied());
     let is_cut_off = Memo::new(move |_| frame.read().as_ref().is_some_and(|frame| frame.is_cut_off));
-    let person = Memo::new(move |_| {
-        let frame = run_state.frame.read();
-        let person = frame.cards.iter().find(|person| person.client == id).cloned();
-        let name = || frame.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
-        let mut person = person.or_else(|| Some(blank_card(id, name()?)))?;
-        let has_slot = run_state
-            .guided
-            .predictions
-            .read()
-            .iter()
-            .any(|guess| guess.client == id && guess.status == PredictionStatus::Asked);
-        if has_slot || run_state.guided.hides_outcomes.get() && person.status != ResponseStatus::Idle {
-            // The lesson is asking what happens next, so don't let the question mark refer to a finished request.
-            if person.status != ResponseStatus::Overdue {
-                person.request.clear();
-            }
-            (person.response, person.status) = (if has_slot { "" } else { "?" }.to_owned(), ResponseStatus::Unknown);
-        }
-        Some(person)
-    });
+    let person = Memo::new(move |_| shown_card(run_state, id));
     let class = move || {
         let is_dim = frame.read().as_ref().is_some_and(|frame| frame.is_hidden);
         let (hue, told) = person.read().as_ref().map_or(("calm", "idle"), |it| (it.hue.class(), it.status.class()));
@@ -236,4 +217,26 @@ impl CardLayout {
             {line("told", answer, told)}
         }
     }
+}
+
+/// What a client's card shows. While a lesson asks for a prediction, the response is hidden.
+fn shown_card(run_state: RunState, id: ClientId) -> Option<ClientCardContent> {
+    let frame = run_state.frame.read();
+    let card = frame.cards.iter().find(|card| card.client == id).cloned();
+    let name = || frame.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
+    let mut card = card.or_else(|| Some(blank_card(id, name()?)))?;
+    let has_slot = run_state
+        .guided
+        .predictions
+        .read()
+        .iter()
+        .any(|prediction| prediction.client == id && prediction.status == PredictionStatus::Asked);
+    if has_slot || run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle {
+        // The lesson is asking what happens next, so don't let the question mark refer to a finished request.
+        if card.status != ResponseStatus::Overdue {
+            card.request.clear();
+        }
+        (card.response, card.status) = (if has_slot { "" } else { "?" }.to_owned(), ResponseStatus::Unknown);
+    }
+    Some(card)
 }

@@ -209,6 +209,7 @@ fn recorded(part: &str) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn recorded_histories_are_read_as_they_are() {
     ["porcupine", "knossos"].into_iter().for_each(recorded);
 }

@@ -3,6 +3,7 @@
 use super::script::{Interaction, blocks};
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn every_interaction_test_matches_etcd() {
     let folder = super::path("testdata");
     let files = std::fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));

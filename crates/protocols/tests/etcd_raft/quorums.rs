@@ -37,6 +37,7 @@ fn quorum(case: &Value) -> Quorum {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn quorum_results_match_etcd() {
     let cases = super::text("quorum_cases.dev.jsonl");
     let (mut reached, mut votes) = (0, 0);

@@ -22,6 +22,7 @@ fn group(size: u8, config: &RaftConfig) -> RaftGroup {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn every_scenario_matches_etcd() {
     let tables = super::text("raft_tables.dev.json");
     let tables: Value = serde_json::from_str(&tables).expect("the tables are JSON");

@@ -22,6 +22,7 @@ fn restarted(term: u64, vote: Option<u8>, log: &[u64]) -> RaftNode {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn every_rule_table_holds() {
     let tables = super::text("raft_tables.dev.json");
     let tables: Value = serde_json::from_str(&tables).expect("the tables are JSON");

@@ -12,7 +12,7 @@ use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 use netsplit_sim::sim::{ClientConfig, Command, Kind, Mix, Outcome, Pace, Retry, Workload, World, WorldConfig};
 use netsplit_test_support::faults::{EVERY_KIND, plan, with_faults};
-use netsplit_test_support::lab::{ms, op};
+use netsplit_test_support::test_sim::{ms, op};
 
 const END: SimTime = ms(3_000);
 const CAROL: ClientId = ClientId(2);

@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::{Index, Raft, RaftConfig, RaftRole, Term};
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command, World, WorldConfig};
-use netsplit_test_support::lab::ALICE;
+use netsplit_test_support::test_sim::ALICE;
 
 use crate::support::watched::TestMonitors;
 

@@ -8,7 +8,7 @@ use netsplit_protocols::raft::node::{Break, Breaks, Raft, RaftConfig, RaftRole, 
 use netsplit_sim::base::{Drift, NodeId, SimDuration, SimTime, TimeSpan};
 use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec, World, WorldConfig};
-use netsplit_test_support::lab::ms;
+use netsplit_test_support::test_sim::ms;
 
 use crate::support::swarm::{Case, Class};
 use crate::support::watched::{TestMonitors, run_monitored};
@@ -94,7 +94,7 @@ impl MonitoredCluster {
     }
 
     fn delay(&mut self, from: NodeId, to: NodeId, delay_ms: u64) {
-        let delay = Some(netsplit_test_support::lab::constant_ms(delay_ms));
+        let delay = Some(netsplit_test_support::test_sim::constant_ms(delay_ms));
         self.apply(Command::SetLink {
             wire: LinkSpec::one_way(from, to),
             patch: LinkPatch { delay, ..LinkPatch::default() },

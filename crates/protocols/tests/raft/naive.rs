@@ -8,7 +8,7 @@ use netsplit_protocols::Invariants;
 use netsplit_protocols::raft::monitors::naive::NaiveMonitors;
 use netsplit_protocols::raft::node::Break;
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_test_support::lab::ms;
+use netsplit_test_support::test_sim::ms;
 
 use crate::support::swarm::{Case, Class};
 

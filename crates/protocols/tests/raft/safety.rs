@@ -6,7 +6,7 @@ use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
 use netsplit_sim::sim::{ClientConfig, Command, Kind, Mix, Outcome, Pace, Retry, Workload, World, WorldConfig};
 use netsplit_test_support::faults::{EVERY_KIND, plan, with_faults};
-use netsplit_test_support::lab::ms;
+use netsplit_test_support::test_sim::ms;
 
 use crate::support::swarm::{Case, Class};
 use crate::support::watched::{TestMonitors, check_stores, run_monitored};

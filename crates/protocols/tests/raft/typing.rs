@@ -5,7 +5,7 @@ use netsplit_protocols::raft::node::{AppFeatures, Raft, RaftConfig, RaftNote};
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Typing, Value};
 use netsplit_sim::sim::{Command, Kind, World, WorldConfig};
-use netsplit_test_support::lab::{N1, N2, N3, constant_ms, ms, world_config};
+use netsplit_test_support::test_sim::{N1, N2, N3, constant_ms, ms, world_config};
 
 use crate::support::watched::{TestMonitors, check_stores};
 

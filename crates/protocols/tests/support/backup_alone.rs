@@ -13,7 +13,7 @@ use netsplit_sim::base::{
 use netsplit_sim::protocol::{
     AdminCommand, Context, Effect, Input, Operation, Protocol, Reply, Request, Update, Value,
 };
-use netsplit_test_support::hand_fed::feed;
+use netsplit_test_support::single_node::feed;
 
 /// The effects that the node emitted in response to an input.
 pub(crate) type EffectList = Vec<Effect<Backup>>;

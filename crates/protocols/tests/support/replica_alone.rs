@@ -12,7 +12,7 @@ use netsplit_sim::base::{
 };
 use netsplit_sim::data::{TextChange, VersionVector};
 use netsplit_sim::protocol::{Context, Effect, Input, Operation, Protocol, Reply, Request, Typing, Update, Value};
-use netsplit_test_support::hand_fed::feed;
+use netsplit_test_support::single_node::feed;
 
 /// The effects that the replica emitted in response to an input.
 pub(crate) type EffectList = Vec<Effect<Leaderless>>;

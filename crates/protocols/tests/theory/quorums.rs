@@ -172,6 +172,7 @@ fn number<T: FromStr>(field: &str) -> T {
 
 /// Table 4: the 99.9th percentiles of reads and writes, and after how long 99.9 % of reads are fresh.
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn the_published_tables_are_reproduced() {
     const TRIALS: usize = 400_000;
     for (at, row) in published("table4_tvisibility_latency.csv").iter().enumerate() {
@@ -200,6 +201,7 @@ fn the_published_tables_are_reproduced() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn published_k_staleness_matches_the_formula() {
     for row in published("k_staleness.csv") {
         let [n, r, w, k] = [0, 1, 2, 3].map(|at| number::<u64>(&row[at]));

@@ -157,11 +157,7 @@ mod tests {
         let (kept, dropped) =
             (Stamped { stamp: stamp(100_000, 1), value: "a" }, Stamped { stamp: stamp(50_000, 2), value: "b" });
         let note = register.write(dropped.stamp, dropped.value);
-        assert_eq!(
-            note,
-            Some(MergeNote::Newer { kept, dropped, has_come: false }),
-            "an acknowledged write is lost"
-        );
+        assert_eq!(note, Some(MergeNote::Newer { kept, dropped, has_come: false }), "an acknowledged write is lost");
         assert_eq!(register.value(), Some(&"a"));
         assert_eq!(
             register.wire_size(),

@@ -50,6 +50,7 @@ fn sorted<'v>(values: impl Iterator<Item = &'v u64>) -> Value {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn sets_have_the_same_elements() {
     for case in cases("crdts-generated/orset.dev.jsonl") {
         let adds = |step: &Value| match step["op"].as_str() {
@@ -79,6 +80,7 @@ fn sets_have_the_same_elements() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn registers_have_the_same_siblings() {
     for case in cases("crdts-generated/mvreg.dev.jsonl") {
         let write = |register: &mut MvRegister<u64>, at, step: &Value| drop(register.write(at, number(&step["v"])));
@@ -89,6 +91,7 @@ fn registers_have_the_same_siblings() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn counters_have_the_same_sums() {
     for case in cases("crdts-generated/counters.dev.jsonl") {
         let amount = |step: &Value| {
@@ -105,6 +108,7 @@ fn counters_have_the_same_sums() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn last_writers_are_the_same() {
     let mut lost = 0;
     for case in cases("crdts-generated/lww.dev.jsonl") {
@@ -144,6 +148,7 @@ pub(crate) fn relation(a: &Value, b: &Value) -> &'static str {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn version_vectors_compare_and_merge_as_recorded() {
     for case in cases("crdts-generated/vclock.dev.jsonl") {
         let (id, a, b) = (&case["id"], &case["a"], &case["b"]);

@@ -80,6 +80,7 @@ fn concurrent_inserts() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn hand_written_cases_of_rust_crdt() {
     for case in cases("rust-crdt/hand_vectors.dev.jsonl") {
         let expect = &case["expect"];
@@ -130,6 +131,7 @@ fn assert_set_matches(set: &DvvSet<String>, expect: &Value, id: &Value) {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn dotted_version_vector_sets() {
     for case in cases("dvvset/dvvset_vectors.dev.jsonl") {
         let (id, expect) = (&case["id"], &case["expect"]);
@@ -167,6 +169,7 @@ fn dotted_version_vector_sets() {
 
 /// Dynamo's figure 3 with plain and with dotted version vectors. They agree as long as every writer reads first.
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn figure_three_of_dynamo() {
     let path = oracle("dvvset/dynamo_fig3.json");
     let text = std::fs::read_to_string(path).expect("the figure can be read");

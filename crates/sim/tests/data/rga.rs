@@ -67,6 +67,7 @@ fn random_causal_order<'c>(changes: &'c [TextChange], draws: &mut Lcg) -> Vec<&'
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn documents_of_automerge() {
     let (mut ops, mut checkpoints) = (0, 0);
     for document in cases("automerge-generated/rga.dev.jsonl") {

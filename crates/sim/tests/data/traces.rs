@@ -19,6 +19,7 @@ fn traces() -> Vec<(String, Trace)> {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn one_editor_ends_with_the_text() {
     for (name, trace) in traces().into_iter().filter(|(_, trace)| !trace.is_concurrent()) {
         let (text, changes) = trace.typed();
@@ -37,6 +38,7 @@ fn one_editor_ends_with_the_text() {
 }
 
 #[test]
+#[ignore = "needs NETSPLIT_ORACLES"]
 fn several_editors_end_with_the_text() {
     for (name, trace) in traces().into_iter().filter(|(_, trace)| trace.is_concurrent()) {
         let (replicas, _) = trace.together();

@@ -5,7 +5,7 @@ use netsplit_sim::base::{Drift, LocalTime, Monotonic, SimDuration, Wall};
 use netsplit_sim::sim::{Command, CommandError};
 use netsplit_test_support::GossipNote;
 use netsplit_test_support::gossip::ALARM_TIMER;
-use netsplit_test_support::lab::{N1, TestSim, crash, ms, op, us, world_config};
+use netsplit_test_support::test_sim::{N1, TestSim, crash, ms, op, us, world_config};
 
 fn drift(ppm: i32) -> Command {
     Command::SetDrift { node: N1, drift: Drift(ppm) }

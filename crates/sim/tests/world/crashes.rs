@@ -3,7 +3,7 @@
 use netsplit_sim::base::{ClientId, NodeId, SimDuration};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{ClientConfig, Command, DropReason, Kind, NodeStatus, Outcome, Payload};
-use netsplit_test_support::lab::{ALICE, N1, N2, TestSim, constant_ms, crash, done, ms, op, read, world_config};
+use netsplit_test_support::test_sim::{ALICE, N1, N2, TestSim, constant_ms, crash, done, ms, op, read, world_config};
 use netsplit_test_support::{GossipMessage, GossipNote};
 
 fn values_at_startup(sim: &TestSim, node: NodeId) -> Vec<i64> {

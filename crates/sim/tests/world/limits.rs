@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::{Distribution, NodeId, SimDuration};
 use netsplit_sim::sim::{Command, CommandError, Halt, Kind, LinkPatch, LinkSpec, Pace, Workload, WorldConfig};
-use netsplit_test_support::lab::{ALICE, N1, TestSim, constant_ms, ms, op, world_config};
+use netsplit_test_support::test_sim::{ALICE, N1, TestSim, constant_ms, ms, op, world_config};
 
 fn flood() -> WorldConfig {
     let mut config = world_config(2);

@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::{Distribution, NodeId, SimDuration};
 use netsplit_sim::sim::{Command, DropReason, LinkHealth, LinkPatch, LinkSpec, Outcome, Payload};
-use netsplit_test_support::lab::{ALICE, N1, N2, N3, TestSim, constant_ms, ms, op, us, world_config};
+use netsplit_test_support::test_sim::{ALICE, N1, N2, N3, TestSim, constant_ms, ms, op, us, world_config};
 
 fn scattered() -> LinkPatch {
     let delay = Distribution::Uniform { min: SimDuration::from_millis(1), max: SimDuration::from_millis(20) };

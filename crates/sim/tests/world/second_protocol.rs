@@ -5,7 +5,7 @@ use netsplit_sim::base::{SimDuration, TimeSpan};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{Command, Kind, Outcome, World, WorldConfig};
 use netsplit_test_support::faults::{plan, with_faults};
-use netsplit_test_support::lab::{ALICE, ms, op, world_config};
+use netsplit_test_support::test_sim::{ALICE, ms, op, world_config};
 use netsplit_test_support::{Gossip, Rounds};
 
 const ROUNDS: Rounds = Rounds(Some(TimeSpan { min: SimDuration::from_millis(20), max: SimDuration::from_millis(60) }));

@@ -4,7 +4,7 @@
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet, RecordId, SimTime};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, TraceRecord};
 use netsplit_test_support::Gossip;
-use netsplit_test_support::lab::{ALICE, BOB, N1, N2, N3, TestSim, crash, ms, op, world_config};
+use netsplit_test_support::test_sim::{ALICE, BOB, N1, N2, N3, TestSim, crash, ms, op, world_config};
 
 struct WaitReport {
     time: SimTime,

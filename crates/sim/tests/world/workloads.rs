@@ -3,7 +3,7 @@
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::{Command, Contact, Kind, LinkPatch, LinkSpec, Mix, Pace, ValueKind, Workload, WorldConfig};
-use netsplit_test_support::lab::{ALICE, N1, TestSim, constant_ms, ms, world_config};
+use netsplit_test_support::test_sim::{ALICE, N1, TestSim, constant_ms, ms, world_config};
 
 fn working(pace: Pace, shape: impl FnOnce(&mut Workload)) -> WorldConfig {
     let mut config = world_config(1);

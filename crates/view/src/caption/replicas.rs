@@ -28,16 +28,9 @@ impl CaptionWriter<'_> {
             }
             ReplicaEvent::Discarded { .. } => self.discarded_caption(event),
             ReplicaEvent::AckedAfterDiscard { op, kept } => self.acked_after_discard_caption(*op, kept),
-            ReplicaEvent::Siblings {
-                node,
-                key,
-                sibling_count: held,
-                merged: met,
-                all_acknowledged: are_confirmed,
-                is_first,
-            } => {
+            ReplicaEvent::Siblings { node, key, sibling_count, merged, all_acknowledged, is_first } => {
                 let rank = if *is_first { Rank::Quorum } else { Rank::Minor };
-                Some((rank, siblings_text(*node, key, *held, met, *are_confirmed)))
+                Some((rank, siblings_text(*node, key, *sibling_count, merged, *all_acknowledged)))
             }
             ReplicaEvent::ElementResurrected { op, element, .. } => {
                 let who = self.client_name(*op)?;
@@ -58,20 +51,9 @@ impl CaptionWriter<'_> {
             }
             ReplicaEvent::LostWithSum { op } | ReplicaEvent::LastCopyLost { op } => self.lost_write_caption(*op),
             ReplicaEvent::ReadRepair { node, key, behind } => {
-                let it = if behind.len() == 1 { "it" } else { "them" };
-                let forms = [
-                    format!(
-                        "A read of {} finds {} behind, so {node} repairs {it}.",
-                        quote_key(key),
-                        list(behind.iter())
-                    ),
-                    format!("A read finds {} replicas behind, so {node} repairs them.", behind.len()),
-                ];
-                Some((Rank::Minor, first_fitting(&forms)))
+                Some((Rank::Minor, read_repair_text(*node, key, *behind)))
             }
-            ReplicaEvent::Hint { node, home, key, kind: what } => {
-                Some((Rank::Minor, hint_text(*node, *home, key, *what)))
-            }
+            ReplicaEvent::Hint { node, home, key, kind } => Some((Rank::Minor, hint_text(*node, *home, key, *kind))),
             ReplicaEvent::HintsLost { node, hints, by_wipe } => {
                 let what = if *hints == 1 { "a hint".to_owned() } else { format!("{hints} hints") };
                 let why = if *by_wipe { "disk" } else { "memory" };
@@ -162,24 +144,15 @@ impl CaptionWriter<'_> {
 
     /// The caption for a write that last-writer-wins discarded in favour of one with a later timestamp.
     fn discarded_caption(&self, event: &ReplicaEvent) -> ReplicaCaption {
-        let ReplicaEvent::Discarded {
-            node,
-            key,
-            op,
-            dropped,
-            kept,
-            is_immediate: is_at_once,
-            is_acknowledged: is_confirmed,
-        } = event
-        else {
+        let ReplicaEvent::Discarded { node, key, op, dropped, kept, is_immediate, is_acknowledged } = event else {
             return None;
         };
         let who = self.client_name(*op)?;
-        let verb = if *is_at_once { "drops" } else { "throws away" };
+        let verb = if *is_immediate { "drops" } else { "throws away" };
         let why =
             format!("{node} {verb} {}: {} has the later stamp.", describe_version(key, dropped), value_text(kept));
         let short = format!("{node} {verb} {who}'s write of {}: another has the later stamp.", quote_key(key));
-        if !is_confirmed {
+        if !is_acknowledged {
             return Some((Rank::Quorum, first_fitting(&[why, short])));
         }
         let forms = [
@@ -463,5 +436,15 @@ fn trees_differ_text(node: NodeId, with: NodeId, leaves: u32, sent: &[Key]) -> S
         forms.push(format!("{node} and {with} compare copies; {node} sends {} keys.", sent.len()));
     }
     forms.push(format!("{node} and {with} compare copies: {ranges}."));
+    first_fitting(&forms)
+}
+
+/// The caption text for a read that finds the replicas in `behind` stale, and repairs them.
+fn read_repair_text(node: NodeId, key: &Key, behind: NodeSet) -> String {
+    let it = if behind.len() == 1 { "it" } else { "them" };
+    let forms = [
+        format!("A read of {} finds {} behind, so {node} repairs {it}.", quote_key(key), list(behind.iter())),
+        format!("A read finds {} replicas behind, so {node} repairs them.", behind.len()),
+    ];
     first_fitting(&forms)
 }

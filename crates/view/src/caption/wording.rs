@@ -2,16 +2,17 @@
 //! a shorter alternative is used.
 
 use netsplit_check::InvariantBroken;
-use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RequestId};
+use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
 use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};
 
+use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
 use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
-use crate::describe::{Names, admin_rejection_reason, describe_command, list, round_to_ms};
+use crate::describe::{Names, admin_rejection_reason, describe_command, list};
 use crate::sides::Side;
 use crate::trace_index::{
-    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, StepDownCause, TraceIndex, TracePoint,
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
 };
 
 /// Writes the captions for the key events of one run.
@@ -81,24 +82,15 @@ impl CaptionWriter<'_> {
             KeyEventKind::LearnerPromoted { node, learner } => {
                 Some((Rank::Minor, format!("{learner} has caught up. {node} gives it a vote.")))
             }
-            KeyEventKind::AdminRequestRejected { node, order, why } => Some((
-                Rank::BadOutcome,
-                first_fitting(&[
-                    format!("{node} does not {order}: {}.", admin_rejection_reason(*why)),
-                    format!("{node} does not {order}."),
-                ]),
-            )),
+            KeyEventKind::AdminRequestRejected { node, order, why } => {
+                let with_reason = format!("{node} does not {order}: {}.", admin_rejection_reason(*why));
+                Some((Rank::BadOutcome, first_fitting(&[with_reason, format!("{node} does not {order}.")])))
+            }
             KeyEventKind::TooFewVotes { node, term, is_pre, tally } => {
                 Some((Rank::Routine, too_few_votes_text(self.trace_index.term_name(), *node, *term, *is_pre, *tally)))
             }
             KeyEventKind::TooFewAcks { node, index, request, tally } => {
-                let QuorumTally { have, of, need } = tally;
-                let what = self.describe_request(*request).unwrap_or_else(|| format!("{node}'s entry {index}"));
-                let text = match request.is_some_and(|request| self.is_read(request.op)) {
-                    true => format!("{what} has {have} of {of} answers and needs {need}."),
-                    false => format!("{what} is on {have} of {of} servers and needs {need}."),
-                };
-                Some((Rank::Quorum, text))
+                Some((Rank::Quorum, self.too_few_acks_text(*node, *index, *request, *tally)))
             }
             KeyEventKind::Committed { node, first, last, request, tally } => {
                 let after_all =
@@ -133,6 +125,16 @@ impl CaptionWriter<'_> {
             KeyEventKind::Replica(it) => self.replica_caption(it),
             KeyEventKind::Lock(it) => self.lock_caption(*it, when),
             KeyEventKind::Halted(halt) => Some((Rank::Minor, halted_text(*halt))),
+        }
+    }
+
+    /// The caption text for a request, or for the log entry at `index`, that is still short of its quorum.
+    fn too_few_acks_text(&self, node: NodeId, index: u64, request: Option<RequestId>, tally: QuorumTally) -> String {
+        let QuorumTally { have, of, need } = tally;
+        let what = self.describe_request(request).unwrap_or_else(|| format!("{node}'s entry {index}"));
+        match request.is_some_and(|request| self.is_read(request.op)) {
+            true => format!("{what} has {have} of {of} answers and needs {need}."),
+            false => format!("{what} is on {have} of {of} servers and needs {need}."),
         }
     }
 
@@ -393,79 +395,6 @@ impl CaptionWriter<'_> {
     pub(super) fn describe_request(&self, request: Option<RequestId>) -> Option<String> {
         let op_span = self.trace_index.operation(request?.op)?;
         Some(format!("{}'s {}", self.names.client(op_span.client), operation_noun(op_span)))
-    }
-}
-
-/// The caption for an election win. `voters` is the number of voting members, and `rival` a node that still believes it
-/// leads, with its term.
-fn new_leader_caption(
-    (node, term): (NodeId, u64),
-    votes: NodeSet,
-    voters: u8,
-    rival: Option<(NodeId, u64)>,
-) -> (Rank, String) {
-    let others = votes.without(node);
-    let forms = match rival {
-        _ if votes.is_empty() => vec![format!("{node} leads term {term}, and nobody has voted for it.")],
-        _ if others.is_empty() => vec![format!("{node} leads term {term}: its own vote is a majority.")],
-        Some((other, _)) => vec![
-            format!("{} elect {node} for term {term}; {other} still thinks it leads.", list(votes.iter())),
-            format!("{} of {voters} elect {node} for term {term}; {other} still thinks it leads.", votes.len()),
-        ],
-        None => vec![
-            format!("{node} leads term {term}: {} voted for it.", list(others.iter())),
-            format!("{node} leads term {term}: {} of {voters} voted for it.", votes.len()),
-        ],
-    };
-    (Rank::Leader, first_fitting(&forms))
-}
-
-/// The caption for a node that becomes the primary. `rival` is a node that still believes it is the primary, with its
-/// epoch.
-fn new_primary_caption((node, epoch): (NodeId, u64), votes: NodeSet, rival: Option<(NodeId, u64)>) -> (Rank, String) {
-    let others = votes.without(node);
-    let text = match rival {
-        Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} was not told."),
-        None if others.is_empty() => format!("{node} is the primary of epoch {epoch}."),
-        None => format!("{node} is the primary of epoch {epoch}, granted by {}.", list(others.iter())),
-    };
-    (Rank::Leader, text)
-}
-
-fn step_down_caption(
-    index: &TraceIndex,
-    node: NodeId,
-    was: LeadershipRole,
-    term: u64,
-    why: StepDownCause,
-) -> (Rank, String) {
-    let (era, led) = (index.term_name(), was == LeadershipRole::Leader);
-    let does = if led { "steps down" } else { "stops standing for election" };
-    let text = match why {
-        StepDownCause::NewerTerm(Some(from)) if led => {
-            format!("{node} hears of {era} {term} from {from} and steps down.")
-        }
-        StepDownCause::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
-        StepDownCause::HeardLeader(leader) if index.is_primary_backup() => {
-            format!("{node} {does}: {leader} is the primary.")
-        }
-        StepDownCause::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
-        StepDownCause::LostQuorum(length) => {
-            format!("{node} {does}: no majority has answered it for {}.", round_to_ms(length))
-        }
-        StepDownCause::Removed => format!("{node} {does}: it has no vote any more."),
-    };
-    (if led { Rank::Leader } else { Rank::Routine }, text)
-}
-
-/// The caption for a candidate that lacks a majority of votes, or of pre-votes if `is_pre`. `era` is the word "term" or
-/// "epoch".
-fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: QuorumTally) -> String {
-    let QuorumTally { have, of, need } = tally;
-    if is_pre {
-        format!("{node} would get {have} of {of} votes for {era} {term}, and needs {need}.")
-    } else {
-        format!("{node} has {have} of {of} votes for {era} {term}, and needs {need}.")
     }
 }
 

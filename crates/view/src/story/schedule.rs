@@ -131,13 +131,13 @@ impl MainEventSearch {
     /// The time of the first failed request, stale read or lost write.
     fn first_anomaly(&mut self, session: &Session) -> Option<SimTime> {
         self.trace_index.catch_up(session.cluster());
-        let is_wrong = |beat: &&KeyEvent| match &beat.kind {
+        let is_wrong = |key_event: &&KeyEvent| match &key_event.kind {
             KeyEventKind::OperationEnded { outcome, .. } => !matches!(outcome, Outcome::Ok { .. }),
             KeyEventKind::Replica(ReplicaEvent::StaleRead { .. }) | KeyEventKind::EntriesLost(_) => true,
             KeyEventKind::Replica(it) => reported_loss(it).is_some(),
             _ => false,
         };
-        self.trace_index.key_events().iter().find(is_wrong).map(|beat| beat.when.at)
+        self.trace_index.key_events().iter().find(is_wrong).map(|key_event| key_event.when.at)
     }
 
     /// Rewinds the session to shortly before the main fault or anomaly, forgets everything after that, and returns the

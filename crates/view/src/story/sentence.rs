@@ -94,17 +94,17 @@ impl<'a> StoryNarrator<'a> {
     }
 
     /// Describes the acknowledged write that a key event reports as lost.
-    fn describe_lost_write(&self, beat: &KeyEventKind) -> Option<String> {
-        let chronicle = self.playback.trace_index();
-        let (op, how) = match beat {
+    fn describe_lost_write(&self, key_event: &KeyEventKind) -> Option<String> {
+        let trace_index = self.playback.trace_index();
+        let (op, how) = match key_event {
             KeyEventKind::Replica(it) => reported_loss(it)?,
             KeyEventKind::EntriesLost(at) => {
-                let lost = chronicle.losses()[*at].entries.iter().rfind(|lost| lost.is_lost_acked_write())?;
+                let lost = trace_index.losses()[*at].entries.iter().rfind(|lost| lost.is_lost_acked_write())?;
                 (lost.entry.request?.op, LossKind::Gone)
             }
             _ => return None,
         };
-        let bar = chronicle.operation(op)?;
+        let bar = trace_index.operation(op)?;
         let (who, thing) = (self.client_name(bar.client), self.key_display_name(&bar.operation.key));
         Some(match &bar.operation.update {
             Update::Write(value) if is_still_served(self.playback, bar) => {

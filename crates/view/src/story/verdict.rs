@@ -28,14 +28,15 @@ pub(super) fn conclude(
     course: &StorySchedule,
     undecided: Option<String>,
 ) -> Option<StoryConclusion> {
-    let (chronicle, cluster) = (playback.trace_index(), playback.session().cluster());
-    let event =
-        chronicle.key_events().get(chronicle.key_events().partition_point(|beat| beat.when.at < course.main_event));
+    let (trace_index, cluster) = (playback.trace_index(), playback.session().cluster());
+    let event = trace_index
+        .key_events()
+        .get(trace_index.key_events().partition_point(|key_event| key_event.when.at < course.main_event));
     let lost: BTreeSet<OpId> = event.iter().flat_map(|event| lost_writes_since(playback, event.when.record)).collect();
     let is_of_story = |bar: &&OperationSpan| {
         (bar.invoked_at >= course.start || lost.contains(&bar.op)) && bar.record.0 < playback.records_at_cursor()
     };
-    let asked = || chronicle.operations().iter().filter(is_of_story).filter(|bar| !is_background(bar));
+    let asked = || trace_index.operations().iter().filter(is_of_story).filter(|bar| !is_background(bar));
     let of = |client: ClientId| {
         let words = describe_client_outcomes(playback, asked().filter(|bar| bar.client == client), &lost)?;
         Some(format!("{} {words}.", Names::new(cluster.config()).client(client)))
@@ -48,7 +49,7 @@ pub(super) fn conclude(
     // With leaderless replicas, the trace doesn't always show what a crash has lost.
     let is_crash =
         |it: &Outage| matches!(it.fault, OutageKind::Down(_)) && it.from.record.0 < playback.records_at_cursor();
-    let is_unsure = cluster.as_leaderless().is_some() && chronicle.outages().iter().any(is_crash);
+    let is_unsure = cluster.as_leaderless().is_some() && trace_index.outages().iter().any(is_crash);
     let (line, more) = if !lost.is_empty() {
         (format!("{} lost.", count(lost.len() as u64, "confirmed change is", "confirmed changes are")), Some(people))
     } else if is_unsure || undecided.is_some() || earlier > 0 {

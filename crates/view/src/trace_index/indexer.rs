@@ -5,7 +5,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_session::lesson::current_sites;
-use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, SharedMap, SimTime};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, SharedMap, SimTime};
+use netsplit_sim::protocol::Operation;
 use netsplit_sim::sim::{AttemptEnd, Command, Kind, Outcome, TraceRecord, World};
 
 use super::faults::FaultTracker;
@@ -131,18 +132,7 @@ impl Indexer {
             Kind::WaitingFor { .. } => {}
             Kind::Invoked { op, client, operation } => {
                 self.replicas.on_invoked(op, &operation, u64::from(client.0));
-                let (record, invoked_at) = (when.record, when.at);
-                let (attempts, ended, committed) = (Vec::new(), None, None);
-                tables.operations.push(OperationSpan {
-                    op,
-                    client,
-                    operation,
-                    record,
-                    invoked_at,
-                    attempts,
-                    ended,
-                    committed,
-                });
+                tables.operations.push(pending_span(op, client, operation, when));
             }
             Kind::Attempted { request, to } => {
                 if let Some(op_span) = tables.operation_mut(request.op) {
@@ -317,4 +307,10 @@ fn on_operation_ended(op: OpId, outcome: Outcome, when: TracePoint, tables: &mut
     let timed_out = matches!(last, Some((_, AttemptEnd::TimedOut)));
     let client = op_span.client;
     tables.push_event(when, KeyEventKind::OperationEnded { op, client, outcome, timed_out });
+}
+
+/// The span of an operation that has just been invoked.
+fn pending_span(op: OpId, client: ClientId, operation: Operation, when: TracePoint) -> OperationSpan {
+    let TracePoint { record, at: invoked_at } = when;
+    OperationSpan { op, client, operation, record, invoked_at, attempts: Vec::new(), ended: None, committed: None }
 }

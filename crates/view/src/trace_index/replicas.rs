@@ -210,25 +210,16 @@ impl ReplicaTracker {
     pub(super) fn on_note(&mut self, node: NodeId, note: &LeaderlessNote, when: TracePoint, tables: &mut Tables) {
         match note {
             LeaderlessNote::TooFewAlive { request, need, alive, .. } => {
-                push_event(
-                    tables,
-                    when,
-                    ReplicaEvent::TooFewAlive { node, request: *request, need: *need, alive: *alive },
-                );
+                let event = ReplicaEvent::TooFewAlive { node, request: *request, need: *need, alive: *alive };
+                push_event(tables, when, event);
             }
             LeaderlessNote::OwnerAway { request, key, owner } => {
-                push_event(
-                    tables,
-                    when,
-                    ReplicaEvent::OwnerUnavailable { node, request: *request, key: key.clone(), owner: *owner },
-                );
+                let event = ReplicaEvent::OwnerUnavailable { node, request: *request, key: key.clone(), owner: *owner };
+                push_event(tables, when, event);
             }
             LeaderlessNote::GaveUp { request, need, replied } => {
-                push_event(
-                    tables,
-                    when,
-                    ReplicaEvent::GaveUp { node, request: *request, need: *need, replied: *replied },
-                );
+                let event = ReplicaEvent::GaveUp { node, request: *request, need: *need, replied: *replied };
+                push_event(tables, when, event);
             }
             LeaderlessNote::Wrote { request, key, content, stamps, has_copy } => {
                 self.on_write_accepted(node, request.op, (key, content.as_ref()), *stamps, *has_copy, when, tables);
@@ -254,11 +245,8 @@ impl ReplicaTracker {
                 self.on_hint((node, *home, key), HintEvent::DroppedOnSend, when, tables)
             }
             LeaderlessNote::TreesDiffer { with, leaves, sent } => {
-                push_event(
-                    tables,
-                    when,
-                    ReplicaEvent::TreesDiffer { node, with: *with, leaves: *leaves, sent: sent.clone() },
-                );
+                let event = ReplicaEvent::TreesDiffer { node, with: *with, leaves: *leaves, sent: sent.clone() };
+                push_event(tables, when, event);
             }
             LeaderlessNote::Purged { key } => {
                 self.purged.insert((node, key.clone()), ());
@@ -275,11 +263,8 @@ impl ReplicaTracker {
                 push_event(tables, when, ReplicaEvent::HeldBack { node, key: key.clone(), missing: lacks.clone() });
             }
             LeaderlessNote::Behind { request, lacks } => {
-                push_event(
-                    tables,
-                    when,
-                    ReplicaEvent::BehindClient { node, request: *request, missing: lacks.clone() },
-                );
+                let event = ReplicaEvent::BehindClient { node, request: *request, missing: lacks.clone() };
+                push_event(tables, when, event);
             }
         }
     }

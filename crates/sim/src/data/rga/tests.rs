@@ -100,7 +100,9 @@ fn no_letter_is_lost_or_doubled() {
             && deleted == unique.iter().filter(|id| is_deleted(id)).count() as u64
     };
     let start = RgaAndReference::default();
-    Subject { start: start.clone(), update: edit, merge, matches_spec }.check().expect("the order of letters is preserved");
+    Subject { start: start.clone(), update: edit, merge, matches_spec }
+        .check()
+        .expect("the order of letters is preserved");
     let shared = |both: &mut RgaAndReference, _: NodeId, number: usize, what: u8| edit(both, NodeId(1), number, what);
     let letters = |both: &RgaAndReference, history: &VisibleUpdates<'_>| {
         let typed = |what: u8| [1, 2, 3, 5][usize::from(what % 4)] * if what == 7 { LONG as u64 } else { 1 };

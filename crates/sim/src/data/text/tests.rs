@@ -25,7 +25,9 @@ fn matches_spec(text: &Text, history: &VisibleUpdates<'_>) -> bool {
 
 #[test]
 fn replicas_with_the_same_changes_are_equal() {
-    Subject { start: Text::new(), update: edit, merge, matches_spec }.check().expect("replicas converge, and merge obeys its laws");
+    Subject { start: Text::new(), update: edit, merge, matches_spec }
+        .check()
+        .expect("replicas converge, and merge obeys its laws");
 }
 
 #[test]

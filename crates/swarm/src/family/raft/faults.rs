@@ -95,30 +95,7 @@ pub(super) fn draw_faults(
     draws: &mut Draws,
     target: &FaultTargets<'_>,
 ) -> Vec<(SimTime, Command)> {
-    let chance = profile.pick(&[15, 30, 50, 70]);
-    let mut kinds: Vec<RaftFaultKind> = SAFE_FAULTS.into_iter().filter(|_| profile.percent(chance)).collect();
-    // Leases must be tested with drifting clocks and partitioned leaders.
-    if target.raft.reads == ReadPath::Lease && profile.percent(60) {
-        kinds.extend(
-            [RaftFaultKind::ClockDrift, RaftFaultKind::StrikeLeader]
-                .into_iter()
-                .filter(|kind| !kinds.contains(kind))
-                .collect::<Vec<_>>(),
-        );
-    }
-    // Draw faults that lead to two leaders or lose unsynced writes more often: they are worth more time than the rest.
-    let valuable = [
-        RaftFaultKind::Partition,
-        RaftFaultKind::CrashAll,
-        RaftFaultKind::Crash,
-        RaftFaultKind::StrikeLeader,
-        RaftFaultKind::StrikeLeader,
-    ];
-    let favoured: Vec<RaftFaultKind> = valuable.into_iter().filter(|kind| kinds.contains(kind)).collect();
-    kinds.extend(favoured);
-    if class == FaultClass::Hostile {
-        kinds.extend(HOSTILE_FAULTS.into_iter().filter(|_| profile.percent(60)));
-    }
+    let mut kinds = draw_fault_kinds(class, profile, target);
     let gap = profile.log_uniform(20_000, 700_000);
     // From an eighth of the minimum election timeout to eight maximum ones.
     let timeout = target.raft.election_timeout;
@@ -390,4 +367,33 @@ fn draw_drift(node: NodeId, bound: u32, draws: &mut Draws) -> Command {
     let bound = u64::from(bound);
     let from_slowest = if draws.percent(50) { draws.pick(&[0, 2 * bound]) } else { draws.range(0, 2 * bound) };
     Command::SetDrift { node, drift: Drift(from_slowest as i32 - bound as i32) }
+}
+
+/// Draws the kinds of fault that one seed uses. A kind that is listed twice is injected twice as often.
+fn draw_fault_kinds(class: FaultClass, profile: &mut Draws, target: &FaultTargets<'_>) -> Vec<RaftFaultKind> {
+    let chance = profile.pick(&[15, 30, 50, 70]);
+    let mut kinds: Vec<RaftFaultKind> = SAFE_FAULTS.into_iter().filter(|_| profile.percent(chance)).collect();
+    // Leases must be tested with drifting clocks and partitioned leaders.
+    if target.raft.reads == ReadPath::Lease && profile.percent(60) {
+        kinds.extend(
+            [RaftFaultKind::ClockDrift, RaftFaultKind::StrikeLeader]
+                .into_iter()
+                .filter(|kind| !kinds.contains(kind))
+                .collect::<Vec<_>>(),
+        );
+    }
+    // Draw faults that lead to two leaders or lose unsynced writes more often: they are worth more time than the rest.
+    let valuable = [
+        RaftFaultKind::Partition,
+        RaftFaultKind::CrashAll,
+        RaftFaultKind::Crash,
+        RaftFaultKind::StrikeLeader,
+        RaftFaultKind::StrikeLeader,
+    ];
+    let favoured: Vec<RaftFaultKind> = valuable.into_iter().filter(|kind| kinds.contains(kind)).collect();
+    kinds.extend(favoured);
+    if class == FaultClass::Hostile {
+        kinds.extend(HOSTILE_FAULTS.into_iter().filter(|_| profile.percent(60)));
+    }
+    kinds
 }

@@ -5,7 +5,7 @@ use netsplit_protocols::leaderless::node::{
     GOSSIP_TIMER, HANDOFF_TIMER, Leaderless, LeaderlessMessage, LeaderlessNote, READ_WAIT, VersionContent, Versions,
     WRITE_WAIT,
 };
-use netsplit_sim::base::{NodeId, TimerId, WaitId};
+use netsplit_sim::base::{NodeId, NodeSet, TimerId, WaitId};
 use netsplit_sim::protocol::Key;
 
 use crate::describe::merge::describe_merge;
@@ -100,16 +100,7 @@ impl Describe for LeaderlessNote {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
             Self::TooFewAlive { request, key, need, alive } => {
-                let who = names.client(request.client);
-                let seem = if alive.is_empty() {
-                    "none of those that could take it seem alive".to_owned()
-                } else {
-                    format!("only {} seem alive", list(alive.iter()))
-                };
-                format!(
-                    "refuses {who} at once: {key} needs {}, but {seem}",
-                    count(u64::from(*need), "replica", "replicas")
-                )
+                describe_too_few_alive(&names.client(request.client), key, u64::from(*need), *alive)
             }
             Self::OwnerAway { request, key, owner } => {
                 describe_owner_unavailable(&names.client(request.client), key, *owner)
@@ -193,12 +184,12 @@ fn join_clauses(all: &[String]) -> String {
 }
 
 /// Lists nodes with the matching verb: "n1 is", "n1 and n2 are".
-fn list_with_is_or_are(nodes: &netsplit_sim::base::NodeSet) -> String {
+fn list_with_is_or_are(nodes: &NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "is" } else { "are" })
 }
 
 /// Lists nodes with the matching verb: "n1 has", "n1 and n2 have".
-fn list_with_has_or_have(nodes: &netsplit_sim::base::NodeSet) -> String {
+fn list_with_has_or_have(nodes: &NodeSet) -> String {
     format!("{} {}", list(nodes.iter()), if nodes.len() == 1 { "has" } else { "have" })
 }
 
@@ -214,4 +205,14 @@ pub(crate) fn mechanism_label(way: ArrivalPath) -> &'static str {
         ArrivalPath::Causes => "asked for",
         ArrivalPath::CatchingUp => "catching up",
     }
+}
+
+/// Describes a coordinator that rejects a request because fewer than `need` replicas seem alive.
+fn describe_too_few_alive(who: &str, key: &Key, need: u64, alive: NodeSet) -> String {
+    let seem = if alive.is_empty() {
+        "none of those that could take it seem alive".to_owned()
+    } else {
+        format!("only {} seem alive", list(alive.iter()))
+    };
+    format!("refuses {who} at once: {key} needs {}, but {seem}", count(need, "replica", "replicas"))
 }
