@@ -8,6 +8,7 @@ mod cache;
 mod cli;
 mod compiled;
 mod lint;
+mod native;
 mod release;
 mod screenshots;
 mod serve;

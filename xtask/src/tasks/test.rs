@@ -1,10 +1,8 @@
 //! Everything that must pass before a change lands, in stages.
 
 use super::build::Page;
-use super::{browser_test, cli, lint, size, web_test};
+use super::{browser_test, cli, lint, native, size, web_test};
 use crate::args::Args;
-use crate::cargo::{self, Ignored, cargo};
-use crate::environment::variable;
 use crate::nearest::nearest;
 use crate::paths;
 use crate::process::{self, Behind};
@@ -30,7 +28,7 @@ const STAGES: [Stage; 11] = [
     Stage { run: |_, count| one(count, lint::format_check()), ..stage("format") },
     Stage { needs: &[Need::Node], run: |_, count| one(count, lint::check()), ..stage("lint") },
     Stage { run: |_, count| one(count, lint::docs()), ..stage("docs") },
-    Stage { run: |_, count| native(count), ..stage("native") },
+    Stage { run: |_, count| native::check(count), ..stage("native") },
     Stage { needs: Page::Test.needs(), run: |tools, count| one(count, Page::Test.build(tools)), ..stage("page") },
     Stage { after: Some("page"), run: |_, count| one(count, size::check(Page::Test)), ..stage("size") },
     Stage {
@@ -69,6 +67,9 @@ pub(super) fn stage_names() -> Vec<&'static str> {
 /// The task `test`.
 pub(super) fn run(args: &Args) -> Outcome {
     let chosen = choose(&args.all("--only"), &args.all("--skip"), args.has("--all"))?;
+    if args.has("--all") {
+        native::forget_last_pass();
+    }
     let mut stages = Stages::default();
     let mut page = if ["native", "page"].iter().all(|name| chosen.iter().any(|stage| stage.name == *name)) {
         Some(page_behind()?)
@@ -116,29 +117,6 @@ fn one(count: &mut Count, outcome: Outcome) -> Outcome {
         count.passed += 1;
     }
     outcome
-}
-
-/// Runs the tests of every crate. A test that needs something from outside the project is ignored with the reason `needs VARIABLE`:
-/// it runs in a second pass if that variable is set, and counts as skipped if it isn't.
-fn native(count: &mut Count) -> Outcome {
-    const ANKI: &str = "NETSPLIT_ANKI";
-    let anki = tools::anki::ensure();
-    let tests = || {
-        let mut command = cargo(["test", "--workspace", "--no-fail-fast"]);
-        command.envs(anki.iter().map(|folder| (ANKI, folder)));
-        command
-    };
-    let (ignored, first_pass) = cargo::test_unless_ignored(&mut tests(), count);
-    let is_set = |name: &str| variable(name).is_some() || (name == ANKI && anki.is_some());
-    let (runnable, skipped): (Vec<Ignored>, Vec<Ignored>) =
-        ignored.into_iter().partition(|test| test.reason.strip_prefix("needs ").is_some_and(is_set));
-    count.skipped.extend(skipped.into_iter().map(|test| test.reason));
-    if runnable.is_empty() {
-        return first_pass;
-    }
-    let mut second_pass = tests();
-    second_pass.args(["--tests", "--", "--ignored", "--exact"]).args(runnable.iter().map(|test| &test.name));
-    first_pass.and(cargo::test(&mut second_pass, count))
 }
 
 /// Runs many more seeds than the tests do, of every protocol family and all classes of faults. A family has the name of its
