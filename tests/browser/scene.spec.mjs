@@ -1,6 +1,8 @@
 // A scene in somebody else's page: what its address says, and what the two say to each other.
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { stroke, middle } from "./desk.mjs";
+import { dist } from "./environment.mjs";
 import { article } from "./host.mjs";
 import { expect, test as base } from "./page.mjs";
 
@@ -136,7 +138,7 @@ test("preview=1 runs nothing before its reader wants it", async ({ page }) => {
 });
 
 test("src shows a scenario of the article's own, and says what is wrong with one", async ({ scene }) => {
-  const scenario = await readFile(new URL("../../assets/compiled/append-once.bin", import.meta.url));
+  const scenario = await readFile(join(dist, "scenarios", "append-once.bin"));
   const files = { "/mine.bin": scenario, "/mine.json": '{"id": 1}', "/other.bin": "nothing", "/large.bin": "x".repeat(300_000) };
   const mine = await scene("src=/mine.bin", { files });
   await expect(mine.frame.locator("#node-n1")).toBeVisible();
