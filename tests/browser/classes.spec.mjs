@@ -1,4 +1,5 @@
 // The four classes of PACELC: one sentence with a switch, another one in the settings, and what each person is told.
+import { fastForward } from "./clock.mjs";
 import { at, clock, details, link } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -44,11 +45,11 @@ test("after the switch, a story's verdict and its title no longer pass for those
   await page.goto("./?scenario=like-cassandra");
   await expect(page.locator("#story")).toContainText("cut off");
   await page.locator("#play").click();
-  await page.getByRole("button", { name: /Bob's/ }).click({ timeout: 60_000 });
-  await expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 });
+  await fastForward(page, () => page.getByRole("button", { name: /Bob's/ }).click({ timeout: 60_000 }));
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 }));
   await page.locator(".lever").getByRole("button", { name: "refuses" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Like Cassandra at ONE (changed)");
-  await expect(page.getByRole("link", { name: "Another run" })).toBeVisible({ timeout: 60_000 });
+  await fastForward(page, () => expect(page.getByRole("link", { name: "Another run" })).toBeVisible({ timeout: 60_000 }));
   await expect(page.locator("#story")).toContainText(/Nothing that was confirmed is lost.*Alice (got no answer|had to wait)/);
   await expect(page.locator("#story")).not.toContainText(/is gone|You were right|You said/);
   await expect(page.locator("#notice"), "nothing moves the stage").toBeEmpty();
@@ -64,9 +65,9 @@ test("a story that ends cut after the switch can be mended, and then says what i
   await page.locator(".lever").getByRole("button", { name: "answers" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
   expect(await page.locator("#story").textContent(), "what was lost before the story is no news").not.toContain("is gone");
-  await expect(page.locator("#story")).toContainText("57 has yet to meet 64", { timeout: 60_000 });
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("57 has yet to meet 64", { timeout: 60_000 }));
   await page.locator("#mend").click();
-  await expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 });
+  await fastForward(page, () => expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 }));
   await expect(page.locator("#story")).toContainText("Alice lost a change");
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });

@@ -1,4 +1,5 @@
 // The databases that people know: the question after the first story, the page of all of them, one under a cut, and two side by side.
+import { fastForward } from "./clock.mjs";
 import { open } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -7,14 +8,14 @@ const told = (page) => page.locator("#story .happened");
 /** Opens a database under its cut, bets on nothing, and waits for what came of it. */
 async function cut(page, query) {
   await open(page, query);
-  await page.locator("#just-go-on").click({ timeout: 30_000 });
+  await fastForward(page, () => page.locator("#just-go-on").click({ timeout: 30_000 }));
 }
 
 test("a database is found by what people call it, and says who was told ok and why it is gone", async ({ page }) => {
   await cut(page, "?system=pg");
   await expect(page.locator("h1")).toHaveText("PostgreSQL with Patroni, cut in two");
   await expect(page.locator(".lever")).toContainText("Patroni makes a standby the primary");
-  await expect(told(page)).toHaveText("Alice was told ok, and what she wrote is gone.", { timeout: 40_000 });
+  await fastForward(page, () => expect(told(page)).toHaveText("Alice was told ok, and what she wrote is gone.", { timeout: 40_000 }));
   await expect(page.locator("#story .matters")).toContainText("n1 confirmed the prices alone");
   await expect(page.getByRole("link", { name: "Try synchronous_mode = on" })).toBeVisible();
   await expect(page.getByRole("link", { name: "All databases" })).toBeVisible();
@@ -23,13 +24,13 @@ test("a database is found by what people call it, and says who was told ok and w
 test("the setting that matters runs beside it, with what it saves and costs", async ({ page }) => {
   await open(page, "?system=redis&beside=redis-min-replicas");
   await expect(page.locator(".stages .label")).toHaveText(["min-replicas-to-write = 0", "min-replicas-to-write = 1"]);
-  await expect(page.locator(".remedy.over")).toContainText("Without a replica in touch, nobody can write.", { timeout: 60_000 });
+  await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText("Without a replica in touch, nobody can write.", { timeout: 60_000 }));
   await expect(page.locator(".receipts li")).toHaveText(["7 ok gone", "8 ok gone", "9 ok gone", "7 ok gone", "8 refused", "9 refused"]);
 });
 
 test("a setting of reads shows in a read, and has its price in milliseconds", async ({ page }) => {
   await open(page, "?system=dynamodb&beside=dynamodb-strong");
-  await expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms in this model/, { timeout: 60_000 });
+  await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms in this model/, { timeout: 60_000 }));
   await expect(page.locator(".receipts li:last-child")).toHaveText(["read 6, old", "read refused"]);
 });
 

@@ -1,4 +1,5 @@
 // The desk in words that tests share: what stands where, and what a person does.
+import { allowLeaps } from "./clock.mjs";
 import { expect } from "./page.mjs";
 
 /** Opens a run and waits until it stands on the stage. */
@@ -125,21 +126,30 @@ export async function playTo(page, seconds, notches = 0) {
     input.dispatchEvent(new Event("input", { bubbles: true }));
   }, String(notches));
   await play(page);
-  await pauseAt(page, seconds);
+  await pauseAt(page, seconds, 10 ** (notches / 10));
 }
 
-/** Pauses a run that plays as soon as its clock is past a time: in the page itself, so that a slow machine runs no further. */
-export async function pauseAt(page, seconds) {
+/**
+ * Pauses a run that plays as soon as its clock is past a time: in the page itself, so that a slow machine runs no further.
+ * If its `rate` is known, in simulated seconds per second, all but the last frames are fast-forwarded.
+ */
+export async function pauseAt(page, seconds, rate) {
   await speeds(page, true);
+  await allowLeaps(page);
   await page.waitForFunction(
-    (seconds) => {
+    ([seconds, rate]) => {
       const time = Number.parseFloat(document.querySelector(".panel-above .time").textContent);
-      if (time < seconds) return false;
+      if (time < seconds) {
+        // The displayed time lags by up to 150 ms, so leaps shrink towards the end and never overshoot.
+        const spare = rate ? (1_000 * (seconds - time)) / rate - 150 : 0;
+        if (spare > 0) window.leap(Math.min(100, spare / 3));
+        return false;
+      }
       const key = document.getElementById("play");
       if (key.getAttribute("aria-label") === "Pause") key.click();
       return true;
     },
-    seconds,
+    [seconds, rate],
     { polling: "raf", timeout: 40_000 },
   );
   await speeds(page, false);

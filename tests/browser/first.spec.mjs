@@ -1,4 +1,5 @@
 // The first screen: a cut, who is answered, what becomes of the copies, and the way to the details.
+import { fastForward } from "./clock.mjs";
 import { at, details, middle, node, open, stroke } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -18,14 +19,14 @@ test("a cut shows who is answered, both answering loses a write, and the first l
   await open(page);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Pull the cable and see what your database does.");
   await cutRightAcross(page);
-  await expect(story(page)).toContainText("Three of five go on. Two of five must wait.", { timeout: 20_000 });
+  await fastForward(page, () => expect(story(page)).toContainText("Three of five go on. Two of five must wait.", { timeout: 20_000 }));
   await expect(page.locator(".client.ok, .client.idle")).toHaveCount(1);
   await expect(page.locator(".client.unknown")).toHaveCount(1);
   await press(page, "What if both sides answered?");
-  await expect(story(page)).toContainText("Both were told ok. Now the copies differ.", { timeout: 30_000 });
+  await fastForward(page, () => expect(story(page)).toContainText("Both were told ok. Now the copies differ.", { timeout: 30_000 }));
   await expect(page.locator(".client.ok, .client.idle")).toHaveCount(2);
   await press(page, "Mend the cable");
-  await expect(story(page)).toContainText(/(Alice|Bob) was told ok\. (Her|His) \d is gone\./, { timeout: 30_000 });
+  await fastForward(page, () => expect(story(page)).toContainText(/(Alice|Bob) was told ok\. (Her|His) \d is gone\./, { timeout: 30_000 }));
   await expect(page.locator(".client.broken")).toHaveCount(1);
   const values = () => page.locator(".holds > .value").allTextContents();
   await expect.poll(async () => new Set(await values()).size, { message: "all copies are the same" }).toBe(1);
@@ -54,7 +55,7 @@ test("who makes no cut is offered one, and keys reach the offer from the start",
   await page.locator("#play").focus();
   await expect(offer).toHaveCSS("opacity", "1", { timeout: 15_000 });
   await offer.click();
-  await expect(story(page)).toContainText("must wait", { timeout: 20_000 });
+  await fastForward(page, () => expect(story(page)).toContainText("must wait", { timeout: 20_000 }));
 });
 
 test("it begins without details, even for those who like them open", async ({ page }) => {

@@ -1,6 +1,7 @@
 // Lessons: each is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { fastForward } from "./clock.mjs";
 import { choose, clock, details, part, skip } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
@@ -356,7 +357,7 @@ test("two runs share one clock, part where they differ, and go on from there", a
   await expect(page.locator("#twin-node-n1")).toBeVisible();
   await next(page).click();
   // Nobody has to press anything for it to stop where the two part.
-  await expect(next(page)).toHaveText("Play on", { timeout: 60_000 });
+  await fastForward(page, () => expect(next(page)).toHaveText("Play on", { timeout: 60_000 }));
   await expect(page.locator(".lesson .parting")).toContainText("The same until");
   await expect(page.locator(".parts-here")).toHaveCount(1);
   await next(page).click();
@@ -466,7 +467,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
     await page.waitForTimeout(200);
   }
   expect(places.size, "the playhead is seen to move").toBeGreaterThan(4);
-  await expect(next(page)).toHaveText("Next: your turn", { timeout: 30_000 });
+  await fastForward(page, () => expect(next(page)).toHaveText("Next: your turn", { timeout: 30_000 }));
   const end = await clock(page);
   await page.waitForTimeout(300);
   expect(await clock(page)).toBe(end);

@@ -1,4 +1,5 @@
 // Two stores on the same servers, and the settings of known systems.
+import { fastForward } from "./clock.mjs";
 import { at, details, link, open, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -21,8 +22,8 @@ test("a cut happens to both stores, an operation to one, and a link brings both 
 test("a question about one store is judged by that store, whichever is in front", async ({ page }) => {
   await open(page, "?scenario=cart-and-ledger");
   await page.getByRole("button", { name: "Swap sides" }).click();
-  await page.locator("#just-go-on").click({ timeout: 30_000 });
-  await expect(page.locator("#story .happened")).toHaveText("Only Bob can pay. Alice can fill her cart, and no more.", { timeout: 30_000 });
+  await fastForward(page, () => page.locator("#just-go-on").click({ timeout: 30_000 }));
+  await fastForward(page, () => expect(page.locator("#story .happened")).toHaveText("Only Bob can pay. Alice can fill her cart, and no more.", { timeout: 30_000 }));
 });
 
 test("a run takes over the settings of a known system, and undo gives it back", async ({ page }) => {

@@ -1,4 +1,5 @@
 // Time: back and forward is exact, the past opens branches, a link brings the very same run, a twin shares the clock.
+import { fastForward } from "./clock.mjs";
 import { at, choose, clock, details, link, node, open, part, play, playTo, press, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -112,7 +113,7 @@ test("two runs stop where they part, and go on from there", async ({ page }) => 
   await page.keyboard.press("Home");
   await expect(page.locator(".stages .parting")).toContainText("So far both runs are identical");
   await play(page);
-  await expect(page.locator(".stages .parting")).toContainText("Both are paused here", { timeout: 40_000 });
+  await fastForward(page, () => expect(page.locator(".stages .parting")).toContainText("Both are paused here", { timeout: 40_000 }));
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
   await expect(page.locator(".parts-here").first()).toBeVisible();
   const parted = await clock(page);

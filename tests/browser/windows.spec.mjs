@@ -1,5 +1,6 @@
 // Nothing covers anything, in every window that people have, also with the largest letters.
 import { findings } from "./axe.mjs";
+import { fastForward } from "./clock.mjs";
 import { open } from "./desk.mjs";
 import { faults, watchCanvases } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
@@ -11,7 +12,7 @@ const WINDOWS = [[320, 256], [480, 270], [640, 360], [390, 844], [360, 640], [76
 async function first(page, query = "") {
   await open(page, query);
   await page.getByRole("button", { name: "Cut it for me" }).press("Enter");
-  await expect(page.locator("#story")).toContainText("must wait", { timeout: 20_000 });
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("must wait", { timeout: 20_000 }));
   await page.locator("#play").click();
 }
 
