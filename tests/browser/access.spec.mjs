@@ -35,6 +35,7 @@ const STATES = {
   lessons: async (page) => {
     await page.goto("./?page=lessons");
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    await expect(page.locator(".lessons > .card").first()).toBeVisible();
   },
 };
 

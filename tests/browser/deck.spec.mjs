@@ -1,7 +1,7 @@
 // Three scenes in a deck with reveal.js, driven by a remote: a press goes through the steps of each scene and then on, wherever the focus is.
 import { VERSIONS, deck } from "./host.mjs";
 import { expect } from "./page.mjs";
-import { pressUntil, test } from "./talk.mjs";
+import { joined, pressUntil, test } from "./talk.mjs";
 
 /** The ways to press in a deck: what remotes and keyboards send, and its own arrows. */
 const WAYS = {
@@ -26,19 +26,19 @@ for (const { version, ways, clicks } of TALKS) {
     const counts = [];
     for (const at of [1, 2, 3]) {
       const on = () => WAYS[ways[at - 1]][0](page);
-      await pressUntil(on, async () => (await slide()) === at);
+      await pressUntil(page, on, async () => (await slide()) === at);
       await expect(frame(at).locator("#node-n1")).toBeVisible();
       if (at === 2) await expect(frame(at).locator("#step-title"), "it begins with its first step").toHaveText("Choosing C");
       if (clicks) await frame(at).locator(".stage, .scene").first().click({ position: { x: 4, y: 4 } });
-      await page.waitForTimeout(500);
-      counts.push(await pressUntil(on, async () => (await slide()) > at));
+      await joined(page);
+      counts.push(await pressUntil(page, on, async () => (await slide()) > at));
     }
     expect(await slide()).toBe(4);
     // A story of a cut, both sides answering and the mended cable; a question and its run; a run.
     expect(counts[0]).toBeGreaterThanOrEqual(4);
     expect(counts[1]).toBeGreaterThanOrEqual(3);
     expect(counts[2]).toBeGreaterThanOrEqual(1);
-    await pressUntil(async () => WAYS[ways[Math.max(0, (await slide()) - 2)]][1](page), async () => (await slide()) === 0);
+    await pressUntil(page, async () => WAYS[ways[Math.max(0, (await slide()) - 2)]][1](page), async () => (await slide()) === 0);
   });
 }
 
@@ -46,16 +46,18 @@ test("a menu that a click has opened is in nobody's way", async ({ page, talk })
   for (const key of ["PageDown", "ArrowRight"]) {
     const { frame, slide } = await talk({ at: "#/3" });
     await expect(frame(3).locator("#node-n1")).toBeVisible();
+    await joined(page);
     await frame(3).locator("#node-n1").click();
     await expect(frame(3).locator(".menu")).toBeVisible();
     await page.keyboard.press(key);
     await expect(frame(3).locator(".menu")).toHaveCount(0);
-    await pressUntil(() => page.keyboard.press(key), async () => (await slide()) === 4);
+    await pressUntil(page, () => page.keyboard.press(key), async () => (await slide()) === 4);
   }
 });
 
 test("who tabs through a scene has the arrows and Space for what is in it", async ({ page, talk }) => {
   const { frame, slide } = await talk({ at: "#/3" });
+  await joined(page);
   await frame(3).locator("#node-n1").click();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
@@ -75,7 +77,7 @@ test("a press back takes back what the last one did", async ({ page, talk }) => 
   await page.keyboard.press("PageDown");
   const story = frame(1).locator("#story");
   await expect(story).toBeVisible();
-  await page.waitForTimeout(500);
+  await joined(page);
   await page.keyboard.press("PageDown");
   await expect(story).toContainText("Two of five must wait");
   await page.keyboard.press("PageDown");
@@ -93,7 +95,7 @@ for (const version of VERSIONS) {
     const { frame, slide } = await talk({ at: "#/3", version });
     const play = frame(3).locator("#play");
     await expect(frame(3).locator("#node-n1")).toBeVisible();
-    await page.waitForTimeout(500);
+    await joined(page);
     for (const clicks of [false, true]) {
       if (clicks) await frame(3).locator(".scene").click({ position: { x: 4, y: 4 } });
       if ((await play.getAttribute("aria-label")) === "Play") await play.click();
@@ -102,7 +104,7 @@ for (const version of VERSIONS) {
       await expect(page.locator(".reveal.paused")).toBeVisible();
       await expect(play).toHaveAttribute("aria-label", "Play");
       for (const key of ["PageDown", "ArrowRight", "Space", "PageUp"]) await page.keyboard.press(key);
-      await page.waitForTimeout(300);
+      await page.evaluate(() => window.flushMessages());
       expect(await slide()).toBe(3);
       await expect(play).toHaveAttribute("aria-label", "Play");
       await page.keyboard.press(".");
@@ -116,8 +118,8 @@ test("fragments after a scene come after its steps, and go before them", async (
   const { frame, slide } = await talk({ html, at: "#/1" });
   const [story, fragment] = [frame(1).locator("#story"), page.locator(".fragment")];
   await expect(story).toBeVisible();
-  await page.waitForTimeout(500);
-  await pressUntil(() => page.keyboard.press("PageDown"), () => fragment.evaluate((it) => it.classList.contains("visible")));
+  await joined(page);
+  await pressUntil(page, () => page.keyboard.press("PageDown"), () => fragment.evaluate((it) => it.classList.contains("visible")));
   const end = await story.locator(".happened").textContent();
   expect(end).not.toBe("");
   await page.keyboard.press("PageUp");
@@ -138,7 +140,9 @@ test("a deck in a module: with the script alone its remote works, and with the p
     );
     const { frame } = await talk({ html, at: "#/1" });
     await expect(frame(1).locator("#story")).toBeVisible();
-    await page.waitForTimeout(500);
+    // Without the plugin, scenes report no steps: the script only needs to have heard that they are ready.
+    if (plugins) await joined(page);
+    else await page.waitForFunction(() => window.isSceneReady());
     if (press === "click") await page.locator(".controls .navigate-right").click();
     else await page.keyboard.press(press);
     await expect(frame(1).locator("#story")).toContainText("Two of five must wait");
@@ -155,7 +159,8 @@ test("a bare frame hands keys on once somebody has clicked into it", async ({ pa
     expect(await slide(), "reveal.js takes the key before the scene").toBe(2);
     await page.keyboard.press("PageUp");
     await frame(1).locator(".scene").click({ position: { x: 4, y: 4 } });
-    await pressUntil(() => page.keyboard.press(key), async () => (await slide()) === 2);
+    // Without the deck's script, a scene does not report its steps.
+    await pressUntil(page, () => page.keyboard.press(key), async () => (await slide()) === 2, 700);
   }
 });
 

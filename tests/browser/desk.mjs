@@ -61,6 +61,7 @@ export async function closeDetails(page) {
 export async function choose(page, on, entry) {
   await on.focus();
   await page.keyboard.press("Enter");
+  await expect(page.getByRole("menu")).toBeVisible();
   const item = page.getByRole("menuitem", { name: entry, exact: true });
   if ((await item.count()) === 0) await page.getByRole("menuitem", { name: "More…" }).click();
   await item.click();

@@ -29,6 +29,7 @@ for (const colorScheme of ["light", "dark"]) {
 
 test("controls are at least 44 px high", async ({ page }) => {
   await page.goto("./?page=runs");
+  await expect(page.getByLabel("Scenario", { exact: true })).toBeVisible();
   for (const control of await page.locator("button:visible, select:visible, input:visible").all()) {
     expect((await control.boundingBox()).height).toBeGreaterThanOrEqual(44);
   }

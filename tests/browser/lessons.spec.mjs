@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fastForward } from "./clock.mjs";
-import { choose, clock, details, part, skip } from "./desk.mjs";
+import { choose, clock, details, part, pauseAt, skip } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
@@ -11,6 +11,28 @@ const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json
 
 const next = (page) => page.locator("#next");
 const stepLine = (page) => page.locator("#step-line");
+
+// A short run can start and end between two polls, so the page itself notes whether one has started since the last click.
+test.beforeEach(({ page }) => page.addInitScript(noteRuns));
+
+function noteRuns() {
+  let wasRunning = false;
+  addEventListener("click", () => (window.hasRun = false), true);
+  new MutationObserver(() => {
+    const isRunning = document.querySelector("#next")?.textContent.trim() === "Skip to the end";
+    if (isRunning && !wasRunning) window.hasRun = true;
+    wasRunning = isRunning;
+  }).observe(document, { childList: true, characterData: true, subtree: true });
+}
+
+/** Waits until the last click has started a run. */
+const runStarted = (page) => page.waitForFunction(() => window.hasRun, null, { timeout: 30_000 });
+
+/** Skips to the end of the run that the last click starts. */
+async function skipRun(page) {
+  await runStarted(page);
+  await skip(page);
+}
 
 /** Waits until the step stands still and can be left or done. */
 async function settled(page) {
@@ -48,9 +70,7 @@ async function compare(page) {
   const options = page.locator(".option");
   for (let at = 0; at < (await options.count()); at += 1) {
     await options.nth(at).click();
-    // A short run can be over between two looks.
-    await expect(next(page).filter({ hasText: "Skip to the end" }).or(page.locator(".came").nth(at)).first()).toBeVisible({ timeout: 30_000 });
-    await skip(page);
+    await skipRun(page);
     await expect(page.locator(".came")).toHaveCount(at + 1);
   }
 }
@@ -69,8 +89,7 @@ async function watchPair(page) {
     await expect(page.locator(".stages .parts-here")).not.toHaveCount(0);
     await expect(page.locator(".came"), "neither has come to its end").toHaveCount(0);
     await next(page).click();
-    await expect(next(page)).toHaveText("Skip to the end");
-    await skip(page);
+    await skipRun(page);
   } else {
     await expect(page.locator(".lesson .parting"), "they differ from the start").toHaveCount(0);
   }
@@ -93,8 +112,7 @@ async function doStep(page, step, goal) {
     case "run":
       // Where "Next: watch" has led here it plays already.
       if ((await next(page).textContent()) === "Play") await next(page).click();
-      await expect(next(page)).toHaveText("Skip to the end");
-      await skip(page);
+      await skipRun(page);
       break;
     case "goal":
       await expect(next(page)).toHaveAttribute("aria-disabled", "true");
@@ -161,21 +179,22 @@ async function tabTo(page, selector) {
 
 test("who wants to skip a wait that has just ended skips no result", async ({ page }) => {
   await open(page, "gray-failure", "both-answers");
-  await next(page).click();
-  const ended = page.waitForFunction(() => document.querySelector("#next").textContent.trim() === "Play on");
-  await page.evaluate(() => {
-    const key = document.querySelector("#next");
-    const late = () => {
-      if (key.textContent.trim() === "Play on") setTimeout(() => key.click(), 50);
-      else requestAnimationFrame(late);
-    };
-    late();
+  await next(page).evaluate((key) => {
+    const observer = new MutationObserver(() => {
+      if (key.textContent.trim() !== "Play on") return;
+      observer.disconnect();
+      setTimeout(() => {
+        key.click();
+        window.hasClickedLate = true;
+      }, 50);
+    });
+    observer.observe(key, { childList: true, characterData: true, subtree: true });
   });
-  await ended;
-  await page.waitForTimeout(300);
+  await next(page).click();
+  await fastForward(page, () => page.waitForFunction(() => window.hasClickedLate, null, { timeout: 60_000 }));
   await expect(next(page)).toHaveText("Play on");
   await next(page).click();
-  await expect(next(page)).toHaveText("Skip to the end");
+  await runStarted(page);
 });
 
 test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
@@ -186,6 +205,11 @@ test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
     await tabTo(page, selector);
     await page.keyboard.press(key);
   };
+  // The button has the focus before its label is read: a run may end by itself while Tab is being pressed.
+  const playByKeys = async () => {
+    await tabTo(page, "#next");
+    while (!/^(Next|All lessons)/.test(await next(page).textContent())) await press("#next");
+  };
   for (const [at, step] of steps.entries()) {
     await settled(page);
     await expect(stepLine(page)).toContainText(`step ${at + 1} of`);
@@ -193,14 +217,14 @@ test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
     if (at > 0) await expect(page.locator("#step-title")).toBeFocused();
     const { kind } = step;
     if (kind.predict || kind.observe) await press(".choice");
-    if (kind.run) while (!/^(Next|All lessons)/.test(await next(page).textContent())) await press("#next");
+    if (kind.run) await playByKeys();
     if (kind.goal) await press("#show-me");
     if (kind.explain) await press("#compare");
-    if (kind.twin) while (!(await next(page).textContent()).startsWith("Next")) await press("#next");
+    if (kind.twin) await playByKeys();
     if (kind.vary) {
       await press(".option");
-      await expect(next(page)).toHaveText("Skip to the end", { timeout: 30_000 });
-      await press("#next");
+      await runStarted(page);
+      await playByKeys();
     }
     await expect(next(page)).toHaveText(at + 1 < steps.length ? /^Next/ : /^Next lesson/, { timeout: 30_000 });
     await expect(next(page)).toHaveAttribute("aria-disabled", "false");
@@ -259,6 +283,7 @@ async function elsewhere(page, look) {
   const context = await page.context().browser().newContext();
   try {
     const other = await context.newPage();
+    await other.addInitScript(noteRuns);
     await other.goto(link);
     await expect(stepLine(other)).toBeVisible({ timeout: 20_000 });
     await settled(other);
@@ -270,9 +295,9 @@ async function elsewhere(page, look) {
 
 test("a link from the middle of a step leads there, with the same run", async ({ page }) => {
   await open(page, "zombie-leader", "write");
+  const start = await clock(page);
   await next(page).click();
-  await page.waitForTimeout(2_500);
-  await page.locator("#play").click();
+  await pauseAt(page, start + 0.05);
   const [here, time] = [await record(page), await clock(page)];
   await elsewhere(page, async (other) => {
     await expect(other.locator("#step-title")).toHaveText("Meanwhile, on the other side");
@@ -281,7 +306,7 @@ test("a link from the middle of a step leads there, with the same run", async ({
     // And it goes on from there to the end that the step has.
     await expect(next(other)).toHaveText("Play");
     await next(other).click();
-    await next(other).click();
+    await skipRun(other);
     await expect(next(other)).toHaveText("Next: look closer");
     await expect(other.locator(".changed")).toHaveCount(0);
   });
@@ -290,8 +315,7 @@ test("a link from the middle of a step leads there, with the same run", async ({
 test("a link to one of the runs that a step compares leads to that run", async ({ page }) => {
   await open(page, "zombie-leader", "reads");
   await page.locator(".option").last().click();
-  await expect(next(page)).toHaveText("Skip to the end", { timeout: 30_000 });
-  await skip(page);
+  await skipRun(page);
   await expect(page.locator(".came")).toHaveCount(1);
   const here = await record(page);
   await elsewhere(page, async (other) => {
@@ -331,9 +355,14 @@ test("a goal that was reached is reached behind a link too", async ({ page }) =>
 
 test("who changes a run is told, and may take it back", async ({ page }) => {
   await open(page, "minority-lockdown", "splits");
+  // Paused in the page itself, before the run can end.
+  const paused = page.waitForFunction(() => {
+    if (!window.hasRun) return false;
+    document.getElementById("play").click();
+    return true;
+  });
   await page.locator(".option").nth(1).click();
-  await expect(next(page)).toHaveText("Skip to the end", { timeout: 30_000 });
-  await page.locator("#play").click();
+  await paused;
   const own = await record(page);
   await part(page, ["n1", "n2", "n3"], ["n1", "n2", "n3"]);
   await expect(page.locator(".changed")).toContainText("You have changed this run");
@@ -344,7 +373,7 @@ test("who changes a run is told, and may take it back", async ({ page }) => {
   expect(await record(page)).toBe(own);
   await expect(next(page)).toHaveText("Play on");
   await next(page).click();
-  await next(page).click();
+  await skipRun(page);
   await expect(page.locator(".came")).toContainText("The other four elected a new one");
 });
 
@@ -361,7 +390,7 @@ test("two runs share one clock, part where they differ, and go on from there", a
   await expect(page.locator(".lesson .parting")).toContainText("The same until");
   await expect(page.locator(".parts-here")).toHaveCount(1);
   await next(page).click();
-  await next(page).click();
+  await skipRun(page);
   await expect(page.locator(".came").first()).toContainText("overwritten");
   await expect(page.locator(".came").last()).toContainText("Unknown means unknown");
   // Back to before they part: both are there, and the same again.
@@ -381,8 +410,7 @@ test("what decides a prediction is shown to the observer, and lit", async ({ pag
   await expect(asSeen).toBeVisible();
   await page.locator(".choices .choice").first().click();
   await next(page).click();
-  await expect(next(page)).toHaveText("Skip to the end");
-  await skip(page);
+  await skipRun(page);
   await expect(next(page)).toHaveText(/^Next/);
   await expect(asSeen).toHaveCount(0);
   await expect(page.locator(".lit")).toContainText("The deciding moment");
@@ -445,8 +473,7 @@ test("a prediction hides what would give it away, and stays in sight", async ({ 
   await expect(card).toContainText("You said: 1, an old value.");
   await expect(card).not.toContainText("What happened");
   await page.locator(".option").first().click();
-  await expect(next(page)).toHaveText("Skip to the end");
-  await skip(page);
+  await skipRun(page);
   await expect(card).toContainText("What happened: No answer.");
 });
 
@@ -459,14 +486,16 @@ test("who is asked what a side can do is not told, by ear neither", async ({ pag
 
 test("a run is played, not jumped over, and stops at its end", async ({ page }) => {
   await open(page, "zombie-leader");
-  const playhead = () => page.locator(".cable .now").getAttribute("transform");
-  const places = new Set();
+  await page.evaluate(() => {
+    window.places = new Set();
+    const look = () => {
+      window.places.add(document.querySelector(".cable .now").getAttribute("transform"));
+      requestAnimationFrame(look);
+    };
+    look();
+  });
   await next(page).click();
-  for (let looks = 0; looks < 12; looks += 1) {
-    places.add(await playhead());
-    await page.waitForTimeout(200);
-  }
-  expect(places.size, "the playhead is seen to move").toBeGreaterThan(4);
+  await expect.poll(() => page.evaluate(() => window.places.size), "the playhead is seen to move").toBeGreaterThan(4);
   await fastForward(page, () => expect(next(page)).toHaveText("Next: your turn", { timeout: 30_000 }));
   const end = await clock(page);
   await page.waitForTimeout(300);
@@ -504,8 +533,7 @@ test("who has made a prediction is told whether it was right, whichever run come
   await expect(page.locator("#play")).toBeDisabled();
   const run = async (at) => {
     await page.locator(".options .option").nth(at).click();
-    await expect(next(page)).toHaveText("Skip to the end");
-    await skip(page);
+    await skipRun(page);
   };
   await run(1);
   await expect(page.locator("#why-not")).toContainText("The first of these runs shows whether you were right.");

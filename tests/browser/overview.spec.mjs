@@ -1,4 +1,5 @@
 // The stage once more as lists and a table, servers that come and go, and what a person prefers.
+import { fixFrameRate } from "./clock.mjs";
 import { at, choose, details, link, node, open, pause, play, playTo } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -113,6 +114,8 @@ async function changes(page) {
 
 test("without motion messages stand until they come; with it they travel", async ({ page }) => {
   await open(page);
+  await page.waitForFunction(() => performance.getEntriesByName("netsplit-moving").length > 0);
+  await fixFrameRate(page);
   const moving = await changes(page);
   await pause(page);
   await page.emulateMedia({ reducedMotion: "reduce" });

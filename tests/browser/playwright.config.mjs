@@ -16,11 +16,10 @@ export default defineConfig({
   // As many at a time as there are cores: each keeps one busy, since the browser draws without a graphics card.
   fullyParallel: true,
   workers: "100%",
-  // A shared machine may stand still for a minute: no test says anything of time, so each may take long. What fails
-  // and then passes in a fresh browser is named "flaky" at the end of the report, and is to be looked into.
+  // A shared machine may stand still for a minute: no test says anything of time, so each may take long.
   timeout: 180_000,
   expect: { timeout: 20_000 },
-  retries: 1,
+  retries: 0,
   forbidOnly: true,
   // The tests of a worker share a window, which is emptied between them: it need not compile the page's program each time.
   ...(projects.length > 0 && { projects }),

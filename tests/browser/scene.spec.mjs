@@ -285,6 +285,9 @@ test("who may not steer, says too much or comes too often is told so", async ({ 
   await expect.poll(codes).toEqual(["api", "size"]);
   await page.evaluate(() => {
     const { contentWindow } = document.getElementById("scene");
+    // With its clock stopped, all of them arrive within the same second.
+    const now = contentWindow.performance.now();
+    contentWindow.performance.now = () => now;
     for (let at = 0; at < 80; at++) contentWindow.postMessage({ netsplit: 1, type: "nothing" }, "*");
   });
   await expect.poll(codes, "kinds that are not known are left alone").toEqual(["api", "size", "rate"]);
@@ -346,10 +349,12 @@ test.describe("by touch", () => {
     await expect.poll(() => page.evaluate(() => scrollY), "the article has scrolled").toBeGreaterThan(20);
     await expect(frame.locator(".link.cut")).toHaveCount(0);
     // A swipe goes on scrolling for a while.
-    await page.waitForFunction(async () => {
-      const before = scrollY;
-      await new Promise((done) => setTimeout(done, 200));
-      return scrollY === before;
+    await page.evaluate(async () => {
+      for (let still = 0; still < 12; ) {
+        const before = scrollY;
+        await new Promise(requestAnimationFrame);
+        still = scrollY === before ? still + 1 : 0;
+      }
     });
     await page.evaluate(() => scrollTo(0, 0));
     const [y, gap] = [(ys[1] + ys[2]) / 2, ys[2] - ys[1]];

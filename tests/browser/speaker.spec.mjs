@@ -17,7 +17,7 @@ for (const version of VERSIONS) {
     const story = (deck) => scene(deck, 1).locator("#story");
 
     await expect(scene(now, 1).locator("#story")).toBeAttached();
-    await pressUntil(press, async () => (await slide()) === 1);
+    await pressUntil(page, press, async () => (await slide()) === 1);
     const told = ["Drag across the wires", "Two of five must wait", "Both were told ok"];
     for (const [at, words] of told.entries()) {
       await expect(story(page), "the audience").toContainText(words);
@@ -31,19 +31,19 @@ for (const version of VERSIONS) {
     for (const deck of [page, now]) await expect(story(deck)).toContainText(told[1]);
     await expect(story(ahead)).toContainText(told[2]);
 
-    const steps = await pressUntil(press, async () => (await slide()) === 2);
+    const steps = await pressUntil(page, press, async () => (await slide()) === 2);
     expect(steps).toBeGreaterThanOrEqual(2);
     const title = (deck) => scene(deck, 2).locator("#step-title");
     for (const deck of [page, now]) await expect(title(deck)).toHaveText("Choosing C");
     await expect(title(ahead), "the lesson's next step").not.toHaveText("Choosing C");
     await expect.poll(() => indices("#upcoming-slide")).toBe(2);
-    await pressUntil(press, async () => (await slide()) === 3);
+    await pressUntil(page, press, async () => (await slide()) === 3);
     const play = (deck) => scene(deck, 3).locator("#play");
     await expect(frame(3).locator("#node-n1")).toBeVisible();
     // The audience's scene may come to its end meanwhile.
     const label = (deck) => play(deck).getAttribute("aria-label");
     await expect.poll(async () => (await label(now)) === (await label(page)), "a preview plays while the audience's scene does").toBe(true);
-    await pressUntil(press, async () => (await slide()) === 4);
+    await pressUntil(page, press, async () => (await slide()) === 4);
     for (const id of ["#current-slide", "#upcoming-slide"]) await expect.poll(() => indices(id)).toBe(4);
     await speaker.close();
   });

@@ -6,10 +6,12 @@ export const test = base.extend({
   /** Opens a deck. */
   talk: async ({ page }, use) => {
     const sites = [];
+    await page.addInitScript(watchDeck);
     await use(async ({ html = deck(), at = "", version } = {}) => {
       const site = await host(html, {}, version);
       sites.push(site);
       await page.goto(site.url + at);
+      await page.locator(".reveal.ready").waitFor({ state: "attached" });
       return { frame: (at) => scene(page, at), slide: () => page.evaluate(() => Reveal.getIndices().h) };
     });
     for (const site of sites) await site.stop();
@@ -19,12 +21,56 @@ export const test = base.extend({
 /** The scene on a slide, from 0, of a deck in a page or a frame. */
 export const scene = (deck, at) => deck.frameLocator(`section:nth-of-type(${at + 1}) iframe`);
 
-/** Makes a press until something is so. Returns how often. */
-export async function pressUntil(press, isSo) {
+/** Runs in every frame. The deck counts its changes and notes which scenes have reported to it; a scene answers pings. */
+function watchDeck() {
+  // As JSON text, because reveal.js 4 parses every message.
+  const [PING, PONG] = ['{"test":"ping"}', '{"test":"pong"}'];
+  const reports = new Map();
+  const ready = new Set();
+  const pongs = new Map();
+  window.deckChanges = 0;
+  for (const type of ["slidechanged", "fragmentshown", "fragmenthidden"]) addEventListener(type, () => (window.deckChanges += 1));
+  addEventListener("message", ({ source, data }) => {
+    if (data === PING) source.postMessage(PONG, "*");
+    if (data === PONG) pongs.get(source)?.();
+    if (data?.netsplit === 1 && data.type === "ready") ready.add(source);
+    if (data?.netsplit !== 1 || data.type !== "left") return;
+    const report = JSON.stringify(data);
+    if (reports.get(source) !== report) window.deckChanges += 1;
+    reports.set(source, report);
+  });
+  const present = () => [...document.querySelectorAll("section.present iframe")].map((frame) => frame.contentWindow);
+  window.isSceneReady = () => present().some((scene) => ready.has(scene));
+  window.isSceneJoined = () => present().some((scene) => reports.has(scene));
+  // Messages arrive in order, so after the answer to a ping, the scene has answered everything before it.
+  const ping = (scene) =>
+    new Promise((done) => {
+      pongs.set(scene, done);
+      scene.postMessage(PING, "*");
+    });
+  window.flushMessages = () => Promise.all(present().filter((scene) => scene.flushMessages).map(ping));
+}
+
+/** Waits until the deck knows the steps of the scene on its present slide. Before that, a press would turn the slide. */
+export async function joined(page) {
+  await page.waitForFunction(() => window.isSceneJoined());
+  await page.evaluate(() => window.flushMessages());
+}
+
+/**
+ * Presses until something is so, and returns how often. Each press waits until the deck or its scene reports a change, or for
+ * `patience` milliseconds if there is none, and then for all messages in flight.
+ */
+export async function pressUntil(page, press, isSo, patience = 5_000) {
   for (let presses = 0; presses < 30; presses++) {
     if (await isSo()) return presses;
+    const before = await page.evaluate(() => window.deckChanges);
     await press();
-    await new Promise((done) => setTimeout(done, 700));
+    await page.evaluate(async ([before, patience]) => {
+      const end = Date.now() + patience;
+      while (window.deckChanges === before && Date.now() < end) await new Promise((done) => setTimeout(done, 10));
+      await window.flushMessages();
+    }, [before, patience]);
   }
   throw new Error("presses lead nowhere");
 }

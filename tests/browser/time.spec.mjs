@@ -129,7 +129,7 @@ test("a hidden tab stands still and does not leap", async ({ page }) => {
     window.waiting = [];
     window.requestAnimationFrame = (frame) => window.waiting.push(frame);
   });
-  await page.waitForTimeout(300);
+  await expect.poll(() => page.evaluate(() => window.waiting.length)).toBeGreaterThan(0);
   const before = await clock(page);
   await page.waitForTimeout(2_000);
   expect(await clock(page)).toBe(before);

@@ -97,6 +97,7 @@ const DESK = {
   catalogue: async (page) => {
     await page.goto("./?page=lessons");
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    await expect(page.locator(".lessons > .card").first()).toBeVisible();
   },
   twin: async (page) => {
     await openAt(page, "explore", 1.8);
@@ -133,12 +134,12 @@ export function namesIn(size) {
   return Object.keys(isFrame(size) ? ANYWHERE : VIEWS);
 }
 
-/** Waits until nothing glides any more: a fifth of a second in which everything on the stage keeps its place. */
-async function settled(page) {
+/** Waits until nothing glides any more: four looks, each after a new frame, at which everything on the stage keeps its place. */
+export async function settled(page) {
   await page.evaluate(async () => {
     const places = () => [...document.querySelectorAll(".ground g, .ground rect")].map((it) => Object.values(it.getBoundingClientRect().toJSON())).join();
     for (let calm = 0, before = ""; calm < 4; ) {
-      await new Promise((done) => setTimeout(done, 50));
+      await new Promise((done) => setTimeout(() => requestAnimationFrame(done), 25));
       const now = places();
       calm = now === before ? calm + 1 : 0;
       before = now;

@@ -4,7 +4,7 @@ import { fastForward } from "./clock.mjs";
 import { open } from "./desk.mjs";
 import { faults, watchCanvases } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
-import { show } from "./views.mjs";
+import { settled, show } from "./views.mjs";
 
 const WINDOWS = [[320, 256], [480, 270], [640, 360], [390, 844], [360, 640], [768, 1024], [960, 540], [1024, 768], [1240, 700], [1280, 720], [1366, 650], [1536, 730], [1920, 1080], [2560, 1440]];
 
@@ -21,7 +21,10 @@ const PLACES = {
   "a run": (page) => show(page, "parted", [1280, 720]),
   "a run with Details": (page) => show(page, "run", [1280, 720]),
   "a lesson": (page) => show(page, "lesson-run", [1280, 720]),
-  "the gallery": (page) => page.goto("./?page=explore"),
+  "the gallery": async (page) => {
+    await page.goto("./?page=explore");
+    await expect(page.locator(".gallery svg").first()).toBeVisible();
+  },
   "the story in a frame": (page) => first(page, "?embed=1"),
   "a run in a frame": (page) => open(page, "?embed=1&scenario=home&start=4000"),
   "a lesson in a frame": (page) => open(page, "?embed=1&lesson=the-cut&step=3"),
@@ -39,7 +42,7 @@ for (const [name, prepare] of Object.entries(PLACES)) {
       await prepare(page);
       for (const [width, height] of WINDOWS) {
         await page.setViewportSize({ width, height });
-        await page.waitForTimeout(500);
+        await settled(page);
         const found = await faults(page);
         const [wide, high] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
         // Frames never scroll, and the first screen only in windows as of a desk that is enlarged three times or more.
