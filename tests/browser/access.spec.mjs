@@ -1,5 +1,6 @@
 // What a machine can say about reading and reaching: axe, names and sizes on the stage, nothing cut off, nothing too small.
 import { findings } from "./axe.mjs";
+import { fastForward } from "./clock.mjs";
 import { details, open, part, pause, playTo, quiet } from "./desk.mjs";
 import { faults } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
@@ -24,7 +25,7 @@ const STATES = {
   "a bet": async (page) => {
     await open(page, "?scenario=like-cassandra");
     await page.locator("#skip").click();
-    await expect(page.locator("#just-go-on")).toBeVisible();
+    await fastForward(page, () => expect(page.locator("#just-go-on")).toBeVisible());
   },
   "all that is on the stage": async (page) => {
     await open(page, "?scenario=explore");

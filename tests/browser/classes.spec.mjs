@@ -27,7 +27,7 @@ const ANSWERED = /^(ok|\d+)\b/;
 test("the switch in the title takes the same cut again at once, and the cut-off side fares otherwise", async ({ page }) => {
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
-  await expect(page.locator("#story")).toContainText("Who still gets an answer?");
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("Who still gets an answer?"));
   await expect(page.getByRole("button", { name: /^Alice, .*, …/ })).toBeVisible();
   const before = await clock(page);
   const lever = page.locator(".lever").getByRole("group", { name: "A server that is cut off" });

@@ -1,4 +1,5 @@
 // Details below the stage: what happened, as a list, what is chosen, all settings, earlier tries.
+import { fastForward } from "./clock.mjs";
 import { at, choose, clock, details, node, press, readings, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -169,7 +170,7 @@ test("beside a server that is laid open, a thin cable leads back in time", async
 test("the thin cable covers no answer of a bet", async ({ page }) => {
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
-  await expect(page.locator(".bet").first()).toBeVisible();
+  await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible());
   await details(page, "Look inside");
   const [answer, cable] = [await page.locator(".bet").first().boundingBox(), await page.locator(".cable").boundingBox()];
   expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);

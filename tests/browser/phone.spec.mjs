@@ -1,5 +1,6 @@
 // A phone: one column, with the stage always in sight and Play at the thumb; Details and menus come from below.
 import { findings } from "./axe.mjs";
+import { fastForward } from "./clock.mjs";
 import { at, details, node } from "./desk.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
@@ -95,7 +96,7 @@ test("with the settings open, a bet keeps its question and its answers, and the 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
-  await expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 });
+  await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 }));
   await details(page, "All settings");
   expect(await hidden(page, ".matters, .bet, .cable")).toEqual([]);
   const [answer, cable] = [await page.locator(".bet").last().boundingBox(), await page.locator(".cable").boundingBox()];

@@ -1,6 +1,7 @@
 // The runs of Explore as stories: what happens is soon there, and so is what came of it. The test drives the page's time, so that the
 // seconds are those of the story's pace, whatever the machine does.
 import { readFileSync } from "node:fs";
+import { fastForward } from "./clock.mjs";
 import { closeDetails, details } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -43,6 +44,6 @@ for (const id of runs) {
 test("a question that one skips to waits for its answer", async ({ page }) => {
   await page.goto("./?scenario=refresh-shows-old");
   await page.locator("#skip").click();
-  await expect(page.locator("#just-go-on")).toBeVisible();
+  await fastForward(page, () => expect(page.locator("#just-go-on")).toBeVisible());
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });

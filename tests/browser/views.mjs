@@ -1,4 +1,5 @@
 // The named views of the page: how each is reached. `screenshots.mjs` photographs them, `views.spec.mjs` measures them.
+import { fastForward } from "./clock.mjs";
 import { at as openAt, choose, details, node, open, pause, tool } from "./desk.mjs";
 import { expect } from "./page.mjs";
 
@@ -32,7 +33,7 @@ const inside = (name, show = zombie) => async (page) => {
 async function bet(page) {
   await open(page, "?scenario=minority-cut");
   await page.locator("#skip").click();
-  await expect(page.locator(".bet").first()).toBeVisible();
+  await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible());
 }
 
 const ANYWHERE = {
@@ -71,7 +72,7 @@ const DESK = {
   told: async (page) => {
     await bet(page);
     await page.locator("#just-go-on").click();
-    await expect(page.locator(".deeds a.go").first()).toBeVisible();
+    await fastForward(page, () => expect(page.locator(".deeds a.go").first()).toBeVisible());
   },
   menu: async (page) => {
     await openAt(page, "explore", 2.5);
