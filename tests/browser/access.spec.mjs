@@ -4,6 +4,7 @@ import { fastForward } from "./clock.mjs";
 import { details, open, part, pause, playTo, quiet } from "./desk.mjs";
 import { faults } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const STATES = {
   home: async (page) => {
@@ -42,7 +43,7 @@ const STATES = {
 
 for (const colorScheme of ["light", "dark"]) {
   for (const [name, prepare] of Object.entries(STATES)) {
-    test(`axe finds nothing: ${name}, ${colorScheme}`, async ({ page }) => {
+    test(`axe finds nothing: ${name}, ${colorScheme}`, rareUnless(colorScheme === "light" || name === "home"), async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await prepare(page);
       expect(await findings(page)).toEqual([]);

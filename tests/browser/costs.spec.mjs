@@ -2,6 +2,7 @@
 import { findings } from "./axe.mjs";
 import { at as openAt, readings } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 /** A run at a moment, with its readings. */
 async function at(page, scenario, seconds) {
@@ -61,7 +62,7 @@ test("people who fare differently have a line each", async ({ page }) => {
 });
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
-  test(`two columns fit at ${width} px`, async ({ page }) => {
+  test(`two columns fit at ${width} px`, rareUnless(width === 390), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await at(page, "like-cassandra", 40);
     await page.getByRole("button", { name: "Compare with the other class" }).click();

@@ -1,6 +1,7 @@
 // Three scenes in a deck with reveal.js, driven by a remote: a press goes through the steps of each scene and then on, wherever the focus is.
 import { VERSIONS, deck } from "./host.mjs";
 import { expect } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 import { joined, pressUntil, test } from "./talk.mjs";
 
 /** The ways to press in a deck: what remotes and keyboards send, and its own arrows. */
@@ -21,7 +22,7 @@ const TALKS = [
 
 for (const { version, ways, clicks } of TALKS) {
   const after = clicks ? ", with a click into each scene" : "";
-  test(`${ways.join(", ")} drive reveal.js ${version}${after}: from the first slide to the last, and back`, async ({ page, talk }) => {
+  test(`${ways.join(", ")} drive reveal.js ${version}${after}: from the first slide to the last, and back`, rareUnless(String(version) === "6" && ways[0] === "arrows" && !clicks), async ({ page, talk }) => {
     const { frame, slide } = await talk({ version });
     const counts = [];
     for (const at of [1, 2, 3]) {
@@ -91,7 +92,7 @@ test("a press back takes back what the last one did", async ({ page, talk }) => 
 });
 
 for (const version of VERSIONS) {
-  test(`reveal.js ${version}: behind a black screen nothing is used up and nothing moves, whatever has the focus`, async ({ page, talk }) => {
+  test(`reveal.js ${version}: behind a black screen nothing is used up and nothing moves, whatever has the focus`, rareUnless(version === "6"), async ({ page, talk }) => {
     const { frame, slide } = await talk({ at: "#/3", version });
     const play = frame(3).locator("#play");
     await expect(frame(3).locator("#node-n1")).toBeVisible();

@@ -1,6 +1,7 @@
 // The page "Explore": chosen runs with pictures of their own, a search through all, and the way into each.
 import { findings } from "./axe.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const card = (page, title) => page.locator(".gallery li.card").filter({ has: page.getByRole("link", { name: title }) });
 
@@ -46,7 +47,7 @@ test("a search finds runs that are not in the gallery, says how many, and leads 
 });
 
 for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light"]]) {
-  test(`nothing sticks out and axe finds nothing at ${width} px, ${colorScheme}`, async ({ page }) => {
+  test(`nothing sticks out and axe finds nothing at ${width} px, ${colorScheme}`, rareUnless(width === 390), async ({ page }) => {
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto("./?page=explore");

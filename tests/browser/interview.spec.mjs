@@ -6,6 +6,8 @@ import { findings } from "./axe.mjs";
 import { dist } from "./environment.mjs";
 import { faults } from "./measure.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { sweep } from "./tags.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const all = JSON.parse(readFileSync(join(dist, "interviews", "index.json"), "utf8")).questions;
 const questions = all.filter((question) => !question.is_exercise);
@@ -40,8 +42,9 @@ async function run(page) {
 // The browser may keep it for the next page otherwise.
 test.afterEach(async ({ context }) => context.setOffline(false));
 
+const options = sweep(questions.map(({ id }) => id), ["global-stock"]);
 for (const question of questions) {
-  test(`${question.id} is designed, run, followed up and graded`, async ({ page, context }) => {
+  test(`${question.id} is designed, run, followed up and graded`, options(question.id), async ({ page, context }) => {
     test.setTimeout(120_000);
     await page.goto("./?page=interview");
     await expect(page.locator(".interview .choice")).toHaveCount(all.length, { timeout: 20_000 });
@@ -82,7 +85,7 @@ for (const question of questions) {
 
 // The test drives the page's time, so that the seconds are those of the run's pace, whatever the machine does.
 for (const question of all) {
-  test(`every design of ${question.id} has its headline within 15 s`, { tag: question.id === "bank-migration" ? [] : "@rare" }, async ({ page }) => {
+  test(`every design of ${question.id} has its headline within 15 s`, { tag: "@rare" }, async ({ page }) => {
     test.setTimeout(600_000);
     await page.clock.install({ time: 0 });
     await open(page, question.id);
@@ -218,7 +221,7 @@ test("a list of format 1 is played", async ({ page }) => {
 });
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
-  test(`at ${width} px the stage and the headline are in sight after a run, and no part has a fault`, async ({ page }) => {
+  test(`at ${width} px the stage and the headline are in sight after a run, and no part has a fault`, rareUnless(width === 390), async ({ page }) => {
     test.setTimeout(120_000);
     await page.setViewportSize({ width, height });
     await open(page, "flash-sale");

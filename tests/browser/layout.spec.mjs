@@ -1,6 +1,7 @@
 // Sizes, themes, frames, and what a machine can say about accessibility.
 import { findings } from "./axe.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 async function withResults(page, seeds) {
   await page.goto(`./?page=runs&seed=${seeds}&run=1`);
@@ -8,7 +9,7 @@ async function withResults(page, seeds) {
 }
 
 for (const [width, height] of [[390, 844], [320, 256]]) {
-  test(`nothing sticks out at ${width} x ${height}`, async ({ page }) => {
+  test(`nothing sticks out at ${width} x ${height}`, rareUnless(width === 320), async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const seeds of ["1", "0-5"]) {
       await withResults(page, seeds);
@@ -18,7 +19,7 @@ for (const [width, height] of [[390, 844], [320, 256]]) {
 }
 
 for (const colorScheme of ["light", "dark"]) {
-  test(`axe finds nothing in ${colorScheme}`, async ({ page }) => {
+  test(`axe finds nothing in ${colorScheme}`, rareUnless(colorScheme === "light"), async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     for (const seeds of ["1", "0-5"]) {
       await withResults(page, seeds);

@@ -5,6 +5,8 @@ import { fastForward } from "./clock.mjs";
 import { choose, clock, details, part, pauseAt, skip } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { sweep } from "./tags.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
 const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
@@ -143,8 +145,10 @@ async function doStep(page, step, goal) {
 test.describe("with reduced motion", () => {
   // What moves is looked at below and in other files, and takes a good part of the time that a lesson takes.
   test.use({ contextOptions: { reducedMotion: "reduce" } });
+  // This lesson has every kind of step, and its goal is reached by hand.
+  const options = sweep(ids, ["zombie-leader"]);
   for (const id of ids) {
-    test(`${id} is finished by mouse`, async ({ page }) => {
+    test(`${id} is finished by mouse`, options(id), async ({ page }) => {
       test.setTimeout(240_000);
       const { steps } = lesson(id);
       const cut = async () => {
@@ -554,7 +558,7 @@ test("people follow their server to another side of a split", async ({ page }) =
 });
 
 for (const [width, height] of [[1440, 900], [390, 844], [320, 640]]) {
-  test(`what has the focus in a question is seen whole at ${width} px`, async ({ page }) => {
+  test(`what has the focus in a question is seen whole at ${width} px`, rareUnless(width === 390), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, "crdts", "predict-twice");
     await page.locator("#step-title").focus();
@@ -646,7 +650,7 @@ test.describe("a lesson that is not there", () => {
 });
 
 for (const [width, height] of [[390, 844], [320, 640]]) {
-  test(`a lesson fits ${width} px, with Next in one place`, async ({ page }) => {
+  test(`a lesson fits ${width} px, with Next in one place`, rareUnless(width === 390), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto("./?page=lessons");
     await expect(page.locator(".lessons .card")).toHaveCount(ids.length);

@@ -3,6 +3,7 @@ import { findings } from "./axe.mjs";
 import { fastForward } from "./clock.mjs";
 import { at, details, node } from "./desk.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const SIZES = [[390, 844], [320, 640]];
 
@@ -20,7 +21,7 @@ async function hidden(page, selector) {
 }
 
 for (const [width, height] of SIZES) {
-  test(`all that a run needs is in sight at ${width} px, each key large enough for a thumb`, { tag: "@fonts" }, async ({ page }) => {
+  test(`all that a run needs is in sight at ${width} px, each key large enough for a thumb`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await at(page, "zombie-leader", 2.2);
     await expect(page.locator(".happened")).toBeInViewport({ ratio: 1 });
@@ -32,7 +33,7 @@ for (const [width, height] of SIZES) {
     }
   });
 
-  test(`Details leaves the stage and Play in sight at ${width} px, and each of its parts fits`, { tag: "@fonts" }, async ({ page }) => {
+  test(`Details leaves the stage and Play in sight at ${width} px, and each of its parts fits`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await at(page, "zombie-leader", 2.2);
     for (const name of ["As a list", "Look inside", "All settings", "What happened"]) {

@@ -2,9 +2,12 @@ import { basename, join } from "node:path";
 import { defineConfig } from "@playwright/test";
 import { fonts, launchOptions, out } from "./environment.mjs";
 
-/** The tests that measure texts run with each font, all others with the usual one. */
+/**
+ * The tests that measure texts run with each font, all others with the usual one. Filters also match a project's name, so the tag in
+ * it keeps the other fonts out of the default run.
+ */
 const projects = fonts.map((file, at) => ({
-  name: basename(file, ".conf"),
+  name: basename(file, ".conf") + (at > 0 ? " @rare" : ""),
   ...(at > 0 && { grep: /@fonts/ }),
   use: { launchOptions: { ...launchOptions, env: { ...process.env, FONTCONFIG_FILE: file } } },
 }));

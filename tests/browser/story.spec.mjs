@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { fastForward } from "./clock.mjs";
 import { closeDetails, details } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
+import { sweep } from "./tags.mjs";
 
 const gallery = readFileSync(new URL("../../assets/gallery.toml", import.meta.url), "utf8");
 const runs = [...gallery.matchAll(/\{ scenario = "([\w-]+)"/g)].map(([, id]) => id);
@@ -21,8 +22,9 @@ async function until(page, selector, count = 1) {
   throw new Error(`after 40 s, ${selector} is not there ${count} times`);
 }
 
+const options = sweep(runs, ["minority-cut"]);
 for (const id of runs) {
-  test(`${id} shows its event within 8 s and its verdict within 30 s, and no reading before it has a value`, async ({ page }) => {
+  test(`${id} shows its event within 8 s and its verdict within 30 s, and no reading before it has a value`, options(id), async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(1_000);
     await page.goto(`./?scenario=${id}`);

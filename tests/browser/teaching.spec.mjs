@@ -7,6 +7,7 @@ import { findings } from "./axe.mjs";
 import { choose } from "./desk.mjs";
 import { dist, netsplit } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { sweep } from "./tags.mjs";
 
 const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
 const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
@@ -29,8 +30,9 @@ test("a lesson is found by its topic and by words", async ({ page }) => {
   await expect(page.getByRole("heading", { name: "A plan for 45 minutes" })).toBeVisible();
 });
 
+const packs = sweep(ids, ["split-brain-fencing"]);
 for (const id of ids) {
-  test(`the pack of ${id} has a still of each run, and its answers last`, { tag: ["first-election", "split-brain-fencing"].includes(id) ? [] : "@rare" }, async ({ page }) => {
+  test(`the pack of ${id} has a still of each run, and its answers last`, packs(id), async ({ page }) => {
     const { steps } = lesson(id);
     await page.goto(`./?page=pack&lesson=${id}`);
     const runs = steps.reduce((sum, { kind }) => sum + (kind.vary?.options.length ?? (kind.twin ? 2 : 1)), 0);
@@ -60,8 +62,9 @@ function unreadable(page) {
   });
 }
 
+const walls = sweep(ids, ["log-replication"]);
 for (const id of ids) {
-  test(`${id} fits the wall at every press`, { tag: id === "log-replication" ? [] : "@rare" }, async ({ page }) => {
+  test(`${id} fits the wall at every press`, walls(id), async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(`./?lesson=${id}&mode=wall`);
     const { steps } = lesson(id);

@@ -2,15 +2,17 @@
 import { findings } from "./axe.mjs";
 import { faults, watchCanvases } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 import { SIZES, namesIn, show } from "./views.mjs";
 
-/** A desk and a phone always; the other sizes by `cargo xtask test --all`. All of them with each font. */
-const tags = ([width]) => ({ tag: width === 1440 || width === 390 ? ["@fonts"] : ["@fonts", "@rare"] });
+/** The views that the default run measures, on a desk and on a phone: one for each kind of stage, board and panel. */
+const MAIN = ["home", "zombie", "map", "lesson-predict", "siblings", "terms", "logs", "lock", "intervals", "run", "settings"];
 
-/** Shows all views in a size, and looks for what is wrong in each. */
-async function lookAt(page, size, look) {
+/** Shows views in a size, and looks for what is wrong in each. */
+async function lookAt(page, names, size, look) {
+  expect(names).not.toEqual([]);
   const wrong = {};
-  for (const name of namesIn(size)) {
+  for (const name of names) {
     await show(page, name, size);
     const list = await look(page);
     if (list.length > 0) wrong[name] = list;
@@ -19,17 +21,22 @@ async function lookAt(page, size, look) {
 }
 
 for (const size of SIZES) {
-  test(`nothing overlaps, sticks out or is under 12 px at ${size.join(" x ")}`, tags(size), async ({ page }) => {
-    await watchCanvases(page);
-    expect(await lookAt(page, size, faults)).toEqual({});
-  });
+  for (const isMain of [true, false]) {
+    const names = namesIn(size).filter((name) => MAIN.includes(name) === isMain);
+    const options = rareUnless(isMain && [1440, 390].includes(size[0]), "@fonts");
+    test(`nothing overlaps, sticks out or is under 12 px at ${size.join(" x ")}, ${isMain ? "main" : "other"} views`, options, async ({ page }) => {
+      await watchCanvases(page);
+      expect(await lookAt(page, names, size, faults)).toEqual({});
+    });
+  }
 }
 
+// The default run has its examples in `access.spec.mjs`.
 for (const [colorScheme, size] of [["light", [1440, 900]], ["dark", [1440, 900]], ["light", [390, 844]], ["dark", [960, 540]]]) {
-  test(`axe finds nothing in any view at ${size.join(" x ")}, ${colorScheme}`, size[0] === 1440 ? {} : { tag: "@rare" }, async ({ page }) => {
+  test(`axe finds nothing in any view at ${size.join(" x ")}, ${colorScheme}`, { tag: "@rare" }, async ({ page }) => {
     test.setTimeout(240_000);
     await page.emulateMedia({ colorScheme });
-    expect(await lookAt(page, size, (page) => findings(page))).toEqual({});
+    expect(await lookAt(page, namesIn(size), size, (page) => findings(page))).toEqual({});
   });
 }
 

@@ -4,6 +4,7 @@ import { fastForward } from "./clock.mjs";
 import { open } from "./desk.mjs";
 import { faults, watchCanvases } from "./measure.mjs";
 import { expect, test } from "./page.mjs";
+import { sweep } from "./tags.mjs";
 import { settled, show } from "./views.mjs";
 
 const WINDOWS = [[320, 256], [480, 270], [640, 360], [390, 844], [360, 640], [768, 1024], [960, 540], [1024, 768], [1240, 700], [1280, 720], [1366, 650], [1536, 730], [1920, 1080], [2560, 1440]];
@@ -31,8 +32,9 @@ const PLACES = {
   "a slide": (page) => open(page, "?embed=1&mode=present&lesson=the-cut&step=2"),
 };
 
+const options = sweep(Object.keys(PLACES), ["a run in a frame"]);
 for (const [name, prepare] of Object.entries(PLACES)) {
-  test(`nothing covers anything on ${name}`, async ({ page }) => {
+  test(`nothing covers anything on ${name}`, options(name), async ({ page }) => {
     test.setTimeout(180_000);
     await watchCanvases(page);
     const wrong = {};
