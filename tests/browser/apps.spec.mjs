@@ -75,7 +75,7 @@ test("a letter that an input method puts together is one letter, and nobody sees
   await expect(box(page, "n3")).toHaveValue("你Two cats sat here.");
 });
 
-test("what was typed is in the link, and undone like any other deed", async ({ page }) => {
+test("what was typed is in the link, and undone like any other deed", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "two-boxes", 0.5);
   await types(page, "n1", "Home", "A");
   await playTo(page, (await clock(page)) + 1);
@@ -85,7 +85,7 @@ test("what was typed is in the link, and undone like any other deed", async ({ p
   await expect(box(page, "n1")).toHaveValue("ATwo cats sat here.");
 });
 
-test("long texts come in one box after the other, and each says so until it has come", async ({ page }) => {
+test("long texts come in one box after the other, and each says so until it has come", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "two-boxes", 0.5);
   await part(page, ["n1"], ["n1", "n2", "n3"]);
   const long = { n1: "a".repeat(4_000), n3: "b".repeat(4_000) };
@@ -112,14 +112,14 @@ test("long texts come in one box after the other, and each says so until it has 
   expect(new Set(coming.map(([box]) => box))).toEqual(new Set(["Text at n1", "Text at n3"]));
 });
 
-test("nothing can be typed at a node that is down", async ({ page }) => {
+test("nothing can be typed at a node that is down", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "two-boxes", 0.5);
   await choose(page, node(page, "n1"), "Crash");
   await expect(box(page, "n1")).not.toBeEditable();
   await expect(card(page, "Text at n1")).toContainText("n1 is down");
 });
 
-test("a book that was removed is back in the cart", async ({ page }) => {
+test("a book that was removed is back in the cart", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "cart-union", 1.2);
   const cart = card(page, "Alice’s cart");
   await expect(cart).toContainText("removed book: ok");
@@ -135,7 +135,7 @@ test("a book that was removed is back in the cart", async ({ page }) => {
   await expect(cart.getByRole("listitem")).toHaveText([/cup/, /lamp/]);
 });
 
-test("likes on both sides of a cut all count", async ({ page }) => {
+test("likes on both sides of a cut all count", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "small-apps", 1);
   await part(page, ["n1", "Alice"], ["n1", "n2", "n3", "Alice", "Bob"]);
   for (const name of ["Alice", "Bob"]) {
@@ -174,7 +174,7 @@ async function refreshes(page, section) {
   await playTo(page, (await clock(page)) + 0.5);
 }
 
-test("a page that was rewritten on both sides of a cut is there twice, until somebody who saw both writes", async ({ page }) => {
+test("a page that was rewritten on both sides of a cut is there twice, until somebody who saw both writes", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "small-apps", 1);
   const [alice, bob] = [await shows(page, "Alice", "page"), await shows(page, "Bob", "page")];
   await expect(alice.locator(".wiki")).toHaveText("Cats sleep all day.");
@@ -210,7 +210,7 @@ test("what is posted is read by others, the latest first; of two posts that cros
   }
 });
 
-test("undo in a box takes back what was typed there and not what came in, and that goes everywhere", async ({ page }) => {
+test("undo in a box takes back what was typed there and not what came in, and that goes everywhere", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "two-boxes", 0.5);
   await types(page, "n1", "End", " Hm.");
   await playTo(page, (await clock(page)) + 1);
@@ -241,7 +241,7 @@ async function refuses(page) {
   }
 }
 
-test("when the cut is refused, the majority's cart takes an item and the minority's does not", async ({ page }) => {
+test("when the cut is refused, the majority's cart takes an item and the minority's does not", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "small-apps", 1);
   await refuses(page);
   await part(page, ["n1", "Alice"], ["n1", "n2", "n3", "Alice", "Bob"]);
@@ -255,7 +255,7 @@ test("when the cut is refused, the majority's cart takes an item and the minorit
   await expect(bob.getByRole("listitem")).toHaveText([/book/, /cup/, /lamp/]);
 });
 
-test("when the cut is refused, letters in the minority say that they are not stored, and are when it heals", async ({ page }) => {
+test("when the cut is refused, letters in the minority say that they are not stored, and are when it heals", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "two-boxes", 1);
   await refuses(page);
   await part(page, ["n1"], ["n1", "n2", "n3"]);

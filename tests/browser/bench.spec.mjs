@@ -23,7 +23,7 @@ async function stub() {
   return folder;
 }
 
-test("the figures of a page that are known are found", async ({ browser }) => {
+test("the figures of a page that are known are found", { tag: "@rare" }, async ({ browser }) => {
   const folder = await stub();
   const server = await serve(folder);
   const settings = { loads: 3, busyMs: 2_000, framesMs: 1_000, seeks: 20, growthMs: 2_000, power: 2 };

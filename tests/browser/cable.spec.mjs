@@ -74,7 +74,7 @@ for (const [name, open] of [["the cable", () => {}], ["the lanes", lanes]]) {
   });
 }
 
-test("going back and forward gives the same picture and the same hash", async ({ page }) => {
+test("going back and forward gives the same picture and the same hash", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
   const picture = () => page.locator(".cable svg").innerHTML();
   await slider(page).focus();

@@ -40,7 +40,7 @@ test("the switch in the title takes the same cut again at once, and the cut-off 
   await expect(page.getByRole("button", { name: /^Alice, .*, (ok|\d+)/ })).toBeVisible();
 });
 
-test("after the switch, a story's verdict and its title no longer pass for those of the run", async ({ page }) => {
+test("after the switch, a story's verdict and its title no longer pass for those of the run", { tag: "@rare" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./?scenario=like-cassandra");
   await expect(page.locator("#story")).toContainText("cut off");
@@ -59,7 +59,7 @@ test("after the switch, a story's verdict and its title no longer pass for those
   await expect(page.locator("#stands-for")).toContainText("PA/EL");
 });
 
-test("a story that ends cut after the switch can be mended, and then says what is lost", async ({ page }) => {
+test("a story that ends cut after the switch can be mended, and then says what is lost", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
   await page.locator(".lever").getByRole("button", { name: "answers" }).click();
@@ -72,7 +72,7 @@ test("a story that ends cut after the switch can be mended, and then says what i
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });
 
-test("a setting is a sentence that says where another value leads, and it does", async ({ page }) => {
+test("a setting is a sentence that says where another value leads, and it does", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=like-cassandra");
   await details(page, "All settings");
   const writes = page.locator(".setting", { hasText: "A write waits for" });
@@ -87,7 +87,7 @@ test("a setting is a sentence that says where another value leads, and it does",
   await expect(page.locator("#measured")).toContainText("Measured: PC/EL", { timeout: 120_000 });
 });
 
-test("all four classes live the same cut, and differ in who is answered", async ({ page }) => {
+test("all four classes live the same cut, and differ in who is answered", { tag: "@rare" }, async ({ page }) => {
   // n1 and n2 are cut off with Alice since 5 s.
   await at(page, "minority-cut", 10);
   await choose(page, "refuses", "waits");
@@ -123,7 +123,7 @@ test("the settings say what stands for a class, and measuring agrees", async ({ 
   await expect(page.locator(".class-map .here")).toHaveText(/PA\/EC/);
 });
 
-test("a refresh shows the old value, and with a session token one's own", async ({ page }) => {
+test("a refresh shows the old value, and with a session token one's own", { tag: "@rare" }, async ({ page }) => {
   await at(page, "refresh-shows-old", 2);
   expect(await told(page, "c1")).toBe("0, old");
   await at(page, "refresh-with-token", 2);

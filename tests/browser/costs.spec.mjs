@@ -25,7 +25,7 @@ function ms(text) {
   return Number(number) * { µs: 0.001, ms: 1, s: 1000 }[unit];
 }
 
-test("stale reads are told in number and in milliseconds behind", async ({ page }) => {
+test("stale reads are told in number and in milliseconds behind", { tag: "@rare" }, async ({ page }) => {
   await at(page, "like-cassandra", 40);
   await expect(table(page)).toBeVisible();
   const [stale] = await cells(page, "Stale reads");
@@ -53,7 +53,7 @@ test("with both classes side by side, each has a column, and the better figure i
   await expect(table(page).getByRole("columnheader")).toHaveCount(0);
 });
 
-test("people who fare differently have a line each", async ({ page }) => {
+test("people who fare differently have a line each", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 15);
   // Alice is on the side without a majority: her requests end without an answer, and Bob's do not.
   const lines = table(page).getByRole("row");

@@ -28,13 +28,13 @@ test("the setting that matters runs beside it, with what it saves and costs", as
   await expect(page.locator(".receipts li")).toHaveText(["7 ok gone", "8 ok gone", "9 ok gone", "7 ok gone", "8 refused", "9 refused"]);
 });
 
-test("a setting of reads shows in a read, and has its price in milliseconds", async ({ page }) => {
+test("a setting of reads shows in a read, and has its price in milliseconds", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=dynamodb&beside=dynamodb-strong");
   await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms in this model/, { timeout: 60_000 }));
   await expect(page.locator(".receipts li:last-child")).toHaveText(["read 6, old", "read refused"]);
 });
 
-test("frames and lessons take a database", async ({ page }) => {
+test("frames and lessons take a database", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?embed=1&system=redis&beside=etcd");
   await expect(page.locator(".stages .label")).toHaveText(["Redis", "etcd"]);
   await expect(page.locator("#notice")).toHaveText("");
@@ -70,7 +70,7 @@ test("questions in people's own words find what answers them", async ({ page }) 
   await expect(page.getByRole("link", { name: "Is MongoDB CP or AP?" })).toHaveAttribute("href", "?system=mongodb");
 });
 
-test("the arrow at the title leads to another database, with its own name and story", async ({ page }) => {
+test("the arrow at the title leads to another database, with its own name and story", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=pg");
   await page.locator(".others summary").click();
   await page.getByRole("button", { name: "ZooKeeper" }).click();

@@ -43,7 +43,7 @@ for (const { version, ways, clicks } of TALKS) {
   });
 }
 
-test("a menu that a click has opened is in nobody's way", async ({ page, talk }) => {
+test("a menu that a click has opened is in nobody's way", { tag: "@rare" }, async ({ page, talk }) => {
   for (const key of ["PageDown", "ArrowRight"]) {
     const { frame, slide } = await talk({ at: "#/3" });
     await expect(frame(3).locator("#node-n1")).toBeVisible();
@@ -114,7 +114,7 @@ for (const version of VERSIONS) {
   });
 }
 
-test("fragments after a scene come after its steps, and go before them", async ({ page, talk }) => {
+test("fragments after a scene come after its steps, and go before them", { tag: "@rare" }, async ({ page, talk }) => {
   const html = deck().replace("</iframe></section>", '</iframe><p class="fragment">Therefore</p></section>');
   const { frame, slide } = await talk({ html, at: "#/1" });
   const [story, fragment] = [frame(1).locator("#story"), page.locator(".fragment")];
@@ -129,7 +129,7 @@ test("fragments after a scene come after its steps, and go before them", async (
   expect(await slide()).toBe(1);
 });
 
-test("a deck in a module: with the script alone its remote works, and with the plugin all of it", async ({ page, talk }) => {
+test("a deck in a module: with the script alone its remote works, and with the plugin all of it", { tag: "@rare" }, async ({ page, talk }) => {
   for (const [plugins, press] of [["", "PageDown"], ["", "ArrowRight"], ["NetsplitDeck", "click"]]) {
     const html = deck().replace(
       /<script src="\/reveal\/reveal.js">[\s\S]*/,
@@ -151,7 +151,7 @@ test("a deck in a module: with the script alone its remote works, and with the p
   }
 });
 
-test("a bare frame hands keys on once somebody has clicked into it", async ({ page, talk }) => {
+test("a bare frame hands keys on once somebody has clicked into it", { tag: "@rare" }, async ({ page, talk }) => {
   for (const key of ["PageDown", "ArrowRight"]) {
     const { frame, slide } = await talk({ html: deck("") });
     await page.keyboard.press(key);

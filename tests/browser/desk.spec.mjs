@@ -14,7 +14,7 @@ test("a cluster without some of its rules says so on each stage, and is announce
   await expect(line).toBeVisible();
 });
 
-test("a rule that is switched off in the settings or in a second run is said there", async ({ page }) => {
+test("a rule that is switched off in the settings or in a second run is said there", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 0.5);
   const line = page.locator("#rules-off");
   await expect(line).toBeHidden();
@@ -31,7 +31,7 @@ test("a rule that is switched off in the settings or in a second run is said the
   await expect(line).toBeHidden();
 });
 
-test("what is no seed is told, with what is shown instead", async ({ page }) => {
+test("what is no seed is told, with what is shown instead", { tag: "@rare" }, async ({ page }) => {
   for (const seed of ["seven", "-1", "4294967296", "0-39"]) {
     await page.goto(`./?seed=${seed}`);
     await expect(notice(page)).toContainText(`“${seed}” is not a seed`);
@@ -46,7 +46,7 @@ test("a moment that is none is told of, and the run starts at its beginning", as
   expect(await clock(page)).toBe(0);
 });
 
-test("a good seed and a fragment of other words say nothing", async ({ page }) => {
+test("a good seed and a fragment of other words say nothing", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?seed=7#class=1.AAAA");
   await expect(node(page, "n1")).toBeVisible();
   await expect(notice(page)).toHaveText("");
@@ -65,7 +65,7 @@ test("the partition that is offered cuts the leader off with a minority, and say
   await expect(page.locator("#story")).toContainText(new RegExp(`${leader}.* are cut off: 2 of 5 is not a majority`));
 });
 
-test("a run to explore says how to begin, until somebody has begun", async ({ page }) => {
+test("a run to explore says how to begin, until somebody has begun", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   const story = page.locator("#story");
   await expect(story).toContainText("Press Play. Then drag across the wires to cut them.");
@@ -119,7 +119,7 @@ test("a long menu has the likely entries first and the others one step away", as
   await expect(items.first()).toBeFocused();
 });
 
-test("what was isolated is connected again in one deed, and one undo takes it back", async ({ page }) => {
+test("what was isolated is connected again in one deed, and one undo takes it back", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await choose(page, node(page, "n2"), "Isolate");
   await expect(link(page, "n2", "n5")).toHaveAttribute("aria-label", /cut/);

@@ -61,7 +61,7 @@ test("a press on a server looks inside, and the next one opens its menu", async 
   await expect(page.getByRole("menu")).toBeVisible();
 });
 
-test("no reading is there before it has a value", async ({ page }) => {
+test("no reading is there before it has a value", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 0.1);
   await details(page);
   await expect(page.getByRole("slider", { name: "Moment of the run" })).toBeVisible();
@@ -69,7 +69,7 @@ test("no reading is there before it has a value", async ({ page }) => {
   expect(await empty.allInnerTexts()).toEqual([]);
 });
 
-test("while a confirmed write is lost, it leads, and no verdict is green", async ({ page }) => {
+test("while a confirmed write is lost, it leads, and no verdict is green", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lww-concurrent", 2);
   await details(page);
   const first = page.locator("#panel .reading:visible").first();
@@ -77,7 +77,7 @@ test("while a confirmed write is lost, it leads, and no verdict is green", async
   await expect(page.locator("#panel .promised:visible")).toHaveCount(0);
 });
 
-test("beside another run, each has its own headline", async ({ page }) => {
+test("beside another run, each has its own headline", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lww-concurrent", 2);
   await details(page);
   await page.getByRole("button", { name: "Second run" }).click();
@@ -87,7 +87,7 @@ test("beside another run, each has its own headline", async ({ page }) => {
   await expect(leading.locator(".headline")).toHaveText([/^Lost: /, /^(?!Lost)/]);
 });
 
-test("readings are only of what a system has", async ({ page }) => {
+test("readings are only of what a system has", { tag: "@rare" }, async ({ page }) => {
   const own = ["Copies up to date", "Leader changes", "Entries without a majority"];
   const shown = async (scenario) => {
     await at(page, scenario, 2);
@@ -199,7 +199,7 @@ test("who goes back and does something else keeps the earlier try, as it was lef
   expect(await shared(page), "with its moment and its hash").toBe(left);
 });
 
-test("who was told something old or lost has its colour and its words on the stage", async ({ page }) => {
+test("who was told something old or lost has its colour and its words on the stage", { tag: "@rare" }, async ({ page }) => {
   await at(page, "follower-read", 2.9);
   await expect(page.locator(".client.stale")).toContainText("1, old");
   await expect(page.getByRole("button", { name: "Bob, reads the price, 1, old" })).toBeVisible();
@@ -208,7 +208,7 @@ test("who was told something old or lost has its colour and its words on the sta
   await expect(page.locator(".client.ok")).toContainText("Bob");
 });
 
-test("Details say at the servers where a read meets the last write", async ({ page }) => {
+test("Details say at the servers where a read meets the last write", { tag: "@rare" }, async ({ page }) => {
   await at(page, "quorums-meet", 1.13);
   const meets = (server) => page.locator(`.node[data-node="${server}"] .meets`);
   await expect(meets("n3")).toBeHidden();

@@ -19,7 +19,7 @@ function installed() {
   return folder;
 }
 
-test("the element from the tarball shows a scene, and tells what happens in it", async ({ page }) => {
+test("the element from the tarball shows a scene, and tells what happens in it", { tag: "@rare" }, async ({ page }) => {
   test.setTimeout(60_000);
   const folder = installed();
   const inside = join(folder, "node_modules/netsplit");

@@ -47,7 +47,7 @@ test("a run that is too long for a link goes through a file, to the letter", asy
   await expect(box(page, "n3")).toHaveValue("Two cats sat here.");
 });
 
-test("a saved run is the run that its link leads to", async ({ page }) => {
+test("a saved run is the run that its link leads to", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=zombie-leader");
   await playTo(page, 1.5);
   const link = await shared(page);
@@ -60,7 +60,7 @@ test("a saved run is the run that its link leads to", async ({ page }) => {
   expect((await shared(page)).split("#")[1]).toBe(link.split("#")[1]);
 });
 
-test("a file that holds no run says so and changes nothing", async ({ page }) => {
+test("a file that holds no run says so and changes nothing", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=zombie-leader");
   await playTo(page, 1.5);
   const link = await shared(page);

@@ -46,7 +46,7 @@ test("one wire alone parts nobody, and the page says what does", async ({ page }
   await expect(page.locator(".client .lead.cut")).toHaveCount(0);
 });
 
-test("who makes no cut is offered one, and keys reach the offer from the start", async ({ page }) => {
+test("who makes no cut is offered one, and keys reach the offer from the start", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   const offer = page.getByRole("button", { name: "Cut it for me" });
   await expect(offer).toHaveCSS("opacity", "0");

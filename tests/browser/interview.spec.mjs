@@ -134,7 +134,7 @@ test("one choice is changed, both outcomes stand side by side, and a reload keep
   await expect(page.locator(".tasks button")).toHaveText(["Why not PostgreSQL?", "One hot section", "Two adjacent seats", "A late payment"]);
 });
 
-test("the rubric shows the candidate's own sentences as text, and done needs a run and a grade", async ({ page }) => {
+test("the rubric shows the candidate's own sentences as text, and done needs a run and a grade", { tag: "@rare" }, async ({ page }) => {
   await open(page, "concert-seats");
   await part(page, "Rubric");
   await page.locator("#own-words").fill("Hello. A seat is taken by <b>compare-and-set</b>. Bye.");
@@ -152,7 +152,7 @@ test("the rubric shows the candidate's own sentences as text, and done needs a r
   await expect(page.locator("#comes-back")).toContainText("not done yet");
 });
 
-test("a question that is due again begins anew, and a second look at the sheet does not put it off", async ({ page }) => {
+test("a question that is due again begins anew, and a second look at the sheet does not put it off", { tag: "@rare" }, async ({ page }) => {
   await open(page, "view-counter");
   await page.locator("#own-words").fill("Count in memory.");
   await next(page).click();
@@ -209,7 +209,7 @@ test("a question that is not there is said so, and the list is there", async ({ 
   await expect(page.locator(".interview .choice")).toHaveCount(all.length);
 });
 
-test("a list of format 1 is played", async ({ page }) => {
+test("a list of format 1 is played", { tag: "@rare" }, async ({ page }) => {
   const body = readFileSync(new URL("../interviews/format-1/index.bin", import.meta.url));
   await page.route("**/interviews/index.bin", (route) => route.fulfill({ body }));
   await open(page, "view-counter");

@@ -5,7 +5,7 @@ import { expect, test } from "./page.mjs";
 /** What a server's disc says. */
 const held = (page, name) => page.locator(`.node[data-node="${name}"] .holds > .value`);
 
-test("sides that both answer hold different values, and mended, one of the two is gone", async ({ page }) => {
+test("sides that both answer hold different values, and mended, one of the two is gone", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1.4);
   // With quorums and hints, the two values meet before anybody writes over them.
   await details(page, "All settings");
@@ -50,7 +50,7 @@ test("two versions that have not seen each other are offered, and what is chosen
   await expect(page.locator("#panel")).toContainText(/n1:2.*n2:1/);
 });
 
-test("a knife through a ring of seven leaves two sides that both take writes", async ({ page }) => {
+test("a knife through a ring of seven leaves two sides that both take writes", { tag: "@rare" }, async ({ page }) => {
   await at(page, "ring-of-seven", 1.5);
   // n1, n5 and n7 have the key, and stand in one shape. The stroke parts n1 from the rest.
   const [n1, n7] = await Promise.all(["n1", "n7"].map((name) => middle(node(page, name))));

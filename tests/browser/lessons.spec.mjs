@@ -246,7 +246,7 @@ async function record(page) {
   return link.split("#")[1];
 }
 
-test("back restores the very same run", async ({ page }) => {
+test("back restores the very same run", { tag: "@rare" }, async ({ page }) => {
   const { steps } = lesson("zombie-leader");
   const seen = [];
   await open(page, "zombie-leader");
@@ -271,7 +271,7 @@ test("back restores the very same run", async ({ page }) => {
   await expect(stepLine(page)).toContainText("step 1 of");
 });
 
-test("a link leads to the run that the way there leads to", async ({ page }) => {
+test("a link leads to the run that the way there leads to", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "predict-read");
   const walked = await record(page);
   await open(page, "zombie-leader", "6");
@@ -316,7 +316,7 @@ test("a link from the middle of a step leads there, with the same run", async ({
   });
 });
 
-test("a link to one of the runs that a step compares leads to that run", async ({ page }) => {
+test("a link to one of the runs that a step compares leads to that run", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "reads");
   await page.locator(".option").last().click();
   await skipRun(page);
@@ -329,7 +329,7 @@ test("a link to one of the runs that a step compares leads to that run", async (
   });
 });
 
-test("a link made off the rails leads off the rails", async ({ page }) => {
+test("a link made off the rails leads off the rails", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
   await page.locator("#roam").click();
   await choose(page, page.locator("#node-n3"), "Crash");
@@ -346,7 +346,7 @@ test("a link made off the rails leads off the rails", async ({ page }) => {
   });
 });
 
-test("a goal that was reached is reached behind a link too", async ({ page }) => {
+test("a goal that was reached is reached behind a link too", { tag: "@rare" }, async ({ page }) => {
   await open(page, "minority-lockdown", "split");
   await page.locator("#show-me").click();
   await expect(next(page)).toHaveText(/^Next/);
@@ -408,7 +408,7 @@ test("two runs share one clock, part where they differ, and go on from there", a
   await expect(page.locator(".stages.two")).toHaveCount(0);
 });
 
-test("what decides a prediction is shown to the observer, and lit", async ({ page }) => {
+test("what decides a prediction is shown to the observer, and lit", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
   const asSeen = page.getByText("You see only what Alice can know.");
   await expect(asSeen).toBeVisible();
@@ -518,7 +518,7 @@ test("what Next says is to be watched plays at once, and whoever comes by a link
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });
 
-test("who has cut off more than was asked has not reached the goal", async ({ page }) => {
+test("who has cut off more than was asked has not reached the goal", { tag: "@rare" }, async ({ page }) => {
   await open(page, "the-cut");
   const all = ["n1", "n2", "n3", "Alice", "Bob"];
   // Alice stands behind the cut too: nobody could refuse her.
@@ -529,7 +529,7 @@ test("who has cut off more than was asked has not reached the goal", async ({ pa
   await expect(next(page)).toHaveText("Next: a question");
 });
 
-test("who has made a prediction is told whether it was right, whichever run comes first", async ({ page }) => {
+test("who has made a prediction is told whether it was right, whichever run comes first", { tag: "@rare" }, async ({ page }) => {
   await open(page, "the-cut", "predict-a");
   await page.locator(".choices .choice").first().click();
   await next(page).click();
@@ -624,7 +624,7 @@ test("progress is kept over a reload", async ({ page }) => {
   await expect(page.locator("#zombie-leader")).not.toContainText("steps done");
 });
 
-test("where nothing can be kept, the page says so and works", async ({ page }) => {
+test("where nothing can be kept, the page says so and works", { tag: "@rare" }, async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, "localStorage", { get: () => { throw new DOMException("blocked", "SecurityError"); } });
   });

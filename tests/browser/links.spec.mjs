@@ -19,7 +19,7 @@ const handled = {
   "begun with a capital": (run) => run.replace("s=", "S="),
 };
 
-test("a link opens its run, whatever was done to it on its way", async ({ page }) => {
+test("a link opens its run, whatever was done to it on its way", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await playTo(page, 1.2, 3);
   const [base, run] = (await shared(page)).split("#");

@@ -21,7 +21,7 @@ test("the switch lets the storage refuse the save that it took before", async ({
   await expect(page.locator(".tallies")).toContainText("0 lost");
 });
 
-test("a holder is put to sleep by hand, and keeps believing", async ({ page }) => {
+test("a holder is put to sleep by hand, and keeps believing", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lock-handed-on", 2);
   await choose(page, page.locator("#client-c1"), "Sleep, with the clock stopped");
   await expect(board(page).locator(".holder").first()).toContainText(/Alice sleeps.*clock stands/);

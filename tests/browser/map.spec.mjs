@@ -35,7 +35,7 @@ test("a small phone has the map too", async ({ page }) => {
   await expect(page.locator(".map .land")).toBeVisible();
 });
 
-test("a replica dragged across an ocean makes every write wait longer", async ({ page }) => {
+test("a replica dragged across an ocean makes every write wait longer", { tag: "@rare" }, async ({ page }) => {
   await at(page, "across-oceans", 7);
   const before = await write(page, 8);
   expect(before).toBeGreaterThan(90);

@@ -50,7 +50,7 @@ test("no server can be started where none could join", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Start another server" })).toHaveCount(0);
 });
 
-test("a server is started, taken in, and votes; another is taken out", async ({ page }) => {
+test("a server is started, taken in, and votes; another is taken out", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1.2);
   await inspect(page);
   await page.getByRole("button", { name: "Start another server" }).click();

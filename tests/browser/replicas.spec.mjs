@@ -49,7 +49,7 @@ test("two trees are shown branch by branch down to the key that differed", async
   await expect(trees.locator(".knot.differs")).toHaveCount(0);
 });
 
-test("a merge says what was thrown away, although somebody was told ok", async ({ page }) => {
+test("a merge says what was thrown away, although somebody was told ok", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lww-skew", 0.1546);
   await inspect(page, "n2");
   await expect(page.locator("#panel")).toContainText(/dropped "b".* Lost: Alice writes x = "b".?, although it was confirmed\./);
@@ -79,7 +79,7 @@ test("other measures judge the same history, and name the read that fails", asyn
   await expect(page.locator("#inspected")).toHaveText("op2, read x: reads 1");
 });
 
-test("another key can be chosen on the ring, and stays chosen while the run goes on", async ({ page }) => {
+test("another key can be chosen on the ring, and stays chosen while the run goes on", { tag: "@rare" }, async ({ page }) => {
   await at(page, "session-answer-first", 1);
   await inspect(page, "n1");
   const ring = page.locator(".picture.ring");

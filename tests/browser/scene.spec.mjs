@@ -107,7 +107,7 @@ test.describe("for readers who want no motion", () => {
   });
 });
 
-test("themes: one for projectors, and one with high contrast", async ({ scene }) => {
+test("themes: one for projectors, and one with high contrast", { tag: "@rare" }, async ({ scene }) => {
   for (const [theme, paper] of [["projector", "rgb(255, 255, 255)"], ["contrast", "rgb(0, 0, 0)"], ["dark", "rgb(15, 23, 42)"]]) {
     const { frame, stop } = await scene(`${HOME}&theme=${theme}`);
     await expect(frame.locator(".scene")).toHaveCSS("background-color", paper);
@@ -181,7 +181,7 @@ test("resize: the height that suits the width, in the host's dialect", async ({ 
   }
 });
 
-test("resize: hosts that read JSON text find the frame by its address, whatever a lesson has made of that since", async ({ page, scene }) => {
+test("resize: hosts that read JSON text find the frame by its address, whatever a lesson has made of that since", { tag: "@rare" }, async ({ page, scene }) => {
   for (const [name, words] of [["embedly", { context: "iframe.resize" }], ["lti", { subject: "lti.frameResize" }]]) {
     const { frame, all, stop } = await scene(`lesson=the-cut&resize=${name}`);
     await expect(frame.locator("#step-title")).toBeVisible();

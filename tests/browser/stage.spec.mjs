@@ -76,7 +76,7 @@ test("a link is cut by keys alone", async ({ page }) => {
   await expect(page.locator('[id^="node-"]:focus')).toHaveCount(1);
 });
 
-test("a link's menu makes it one-way, slow, lossy and flapping", async ({ page }) => {
+test("a link's menu makes it one-way, slow, lossy and flapping", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   const wire = link(page, "n1", "n2");
   const deeds = [
@@ -132,7 +132,7 @@ test("a partition is chosen in a dialog", async ({ page }) => {
   await expect(page.locator("#stage-summary")).toContainText("3 of 5, majority");
 });
 
-test("servers are what they hold: unconfirmed on the old leader's side, and gone when it is mended", async ({ page }) => {
+test("servers are what they hold: unconfirmed on the old leader's side, and gone when it is mended", { tag: "@rare" }, async ({ page }) => {
   const held = (name) => page.locator(`.node[data-node="${name}"]`);
   await at(page, "zombie-leader", 2.4);
   await expect(page.locator("#client-c1")).toHaveAttribute("aria-label", /^Alice, .*no answer/);

@@ -81,7 +81,7 @@ async function twin(page, name) {
 const isDown = (locator) => expect(locator).toHaveAttribute("aria-label", /down/);
 const isUp = (locator) => expect(locator).not.toHaveAttribute("aria-label", /down/);
 
-test("what is done to one of two runs happens in both, and so do undo and redo", async ({ page }) => {
+test("what is done to one of two runs happens in both, and so do undo and redo", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 2);
   await twin(page, "with check-quorum");
   const both = (name) => [node(page, name), page.locator(`#twin-node-${name}`)];
@@ -105,7 +105,7 @@ test("what is done to one of two runs happens in both, and so do undo and redo",
   for (const fourth of both("n4")) await isDown(fourth);
 });
 
-test("two runs stop where they part, and go on from there", async ({ page }) => {
+test("two runs stop where they part, and go on from there", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 2);
   await twin(page, "with check-quorum");
   await expect(page.locator(".stages .parting")).toContainText("They diverge at");
