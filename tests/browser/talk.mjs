@@ -23,16 +23,16 @@ export const scene = (deck, at) => deck.frameLocator(`section:nth-of-type(${at +
 
 /** Runs in every frame. The deck counts its changes and notes which scenes have reported to it; a scene answers pings. */
 function watchDeck() {
-  // As JSON text, because reveal.js 4 parses every message.
-  const [PING, PONG] = ['{"test":"ping"}', '{"test":"pong"}'];
   const reports = new Map();
   const ready = new Set();
   const pongs = new Map();
   window.deckChanges = 0;
   for (const type of ["slidechanged", "fragmentshown", "fragmenthidden"]) addEventListener(type, () => (window.deckChanges += 1));
   addEventListener("message", ({ source, data }) => {
-    if (data === PING) source.postMessage(PONG, "*");
-    if (data === PONG) pongs.get(source)?.();
+    // Pings are JSON text, because reveal.js 4 parses every message.
+    const { ping, pong } = typeof data === "string" && /^\{"p[io]ng":/.test(data) ? JSON.parse(data) : {};
+    if (ping) source?.postMessage(JSON.stringify({ pong: ping }), "*");
+    if (pong) pongs.set(source, pong);
     if (data?.netsplit === 1 && data.type === "ready") ready.add(source);
     if (data?.netsplit !== 1 || data.type !== "left") return;
     const report = JSON.stringify(data);
@@ -42,13 +42,16 @@ function watchDeck() {
   const present = () => [...document.querySelectorAll("section.present iframe")].map((frame) => frame.contentWindow);
   window.isSceneReady = () => present().some((scene) => ready.has(scene));
   window.isSceneJoined = () => present().some((scene) => reports.has(scene));
-  // Messages arrive in order, so after the answer to a ping, the scene has answered everything before it.
-  const ping = (scene) =>
-    new Promise((done) => {
-      pongs.set(scene, done);
-      scene.postMessage(PING, "*");
-    });
-  window.flushMessages = () => Promise.all(present().filter((scene) => scene.flushMessages).map(ping));
+  // Messages arrive in order, so after the answer to a ping, the scene has answered everything before it. A frame that is being
+  // loaded or unloaded loses messages, so the ping is repeated for as long as its slide is shown.
+  const ping = async (scene, id) => {
+    while (pongs.get(scene) !== id && present().includes(scene)) {
+      scene.postMessage(JSON.stringify({ ping: id }), "*");
+      await new Promise((done) => setTimeout(done, 20));
+    }
+  };
+  let pings = 0;
+  window.flushMessages = () => Promise.all(present().map((scene) => ping(scene, ++pings)));
 }
 
 /** Waits until the deck knows the steps of the scene on its present slide. Before that, a press would turn the slide. */
