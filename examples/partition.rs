@@ -23,7 +23,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     session.advance(SimTime::from_secs(3));
     let old_leader = *leaders(&session).first().ok_or("no leader was elected")?;
-    session.apply(Command::Isolate(old_leader.into()))?;
+    session.apply(&Command::Isolate(old_leader.into()))?;
     session.advance(SimTime::from_secs(8));
 
     let new_leader = leaders(&session).into_iter().find(|node| *node != old_leader).ok_or("there was no failover")?;

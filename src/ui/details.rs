@@ -185,12 +185,12 @@ pub(crate) struct SharedMetrics {
 impl SharedMetrics {
     pub(crate) fn new(run_state: RunState) -> Self {
         let (tick, taken) = (throttled_tick(run_state), Meters::new());
-        Self { tick: tick, meters: taken, readings: track_metrics(run_state, tick, taken) }
+        Self { tick, meters: taken, readings: track_metrics(run_state, tick, taken) }
     }
 
     /// The panel of metrics that a lesson step asks for, shown next to its text.
     pub(crate) fn lesson_panel(self) -> impl IntoView {
-        let Self { tick: tick, meters: taken, readings: both } = self;
+        let Self { tick, meters: taken, readings: both } = self;
         view! { <div class="asked-for panel"><ReadingsPanel tick taken both /></div> }
     }
 }
@@ -200,7 +200,7 @@ impl SharedMetrics {
 pub(crate) fn DetailsPanel() -> impl IntoView {
     let (run_state, details) = (use_run_state(), use_details());
     let part = details.tab;
-    let SharedMetrics { tick: tick, meters: taken, readings: both } = expect_context();
+    let SharedMetrics { tick, meters: taken, readings: both } = expect_context();
     Effect::new(move |before: Option<Option<Selected>>| {
         let now = run_state.selected.get();
         if now.is_some() && before.flatten() != now && part.get_untracked() == DetailsTab::Run {

@@ -1,5 +1,5 @@
 //! The invariants by name: what each one states and assumes, and how violations are reported. The monitors that check them are
-//! in the folders of the protocol families, such as [`netsplit_protocols::raft::monitors`].
+//! in the folders of the protocol families, such as `netsplit_protocols::raft::monitors`.
 
 use std::fmt::{self, Debug};
 

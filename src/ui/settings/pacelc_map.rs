@@ -80,7 +80,7 @@ fn measure(run_state: RunState, measured: RwSignal<Option<ClassMeasurement>>) {
         });
         let found = found.await;
         if found != Err(PacelcError::Stopped) {
-            measured.try_set(Some(ClassMeasurement { scenario: scenario, result: Some(found) }));
+            measured.try_set(Some(ClassMeasurement { scenario, result: Some(found) }));
         }
     });
 }

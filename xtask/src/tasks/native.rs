@@ -47,6 +47,11 @@ pub(super) fn check(count: &mut Count) -> Outcome {
     application.and(outcome)
 }
 
+/// Runs the unit tests in `src/ui`, for which Leptos has to be compiled natively.
+pub(super) fn check_ui(count: &mut Count) -> Outcome {
+    cargo::test(&mut cargo(["test", "--lib", "--features", "ui"]), count)
+}
+
 /// Makes the next [`check`] run every test.
 pub(super) fn forget_last_pass() {
     let _ = fs::remove_file(last_pass_file());

@@ -24,7 +24,7 @@ struct Stage {
 
 /// Quick stages come first, so that a slip is reported soon; the page is built before the stages that test it; stages that take
 /// long and seldom fail alone come last.
-const STAGES: [Stage; 11] = [
+const STAGES: [Stage; 12] = [
     Stage { run: |_, count| one(count, lint::format_check()), ..stage("format") },
     Stage { needs: &[Need::Node], run: |_, count| one(count, lint::check()), ..stage("lint") },
     Stage { run: |_, count| one(count, lint::docs()), ..stage("docs") },
@@ -50,6 +50,7 @@ const STAGES: [Stage; 11] = [
         run: |_, count| browser_test::check(Page::Release, &["--grep", browser_test::RARE], count),
         ..stage("matrix")
     },
+    Stage { is_rare: true, run: |_, count| native::check_ui(count), ..stage("ui-units") },
     Stage { is_rare: true, needs: &web_test::NEEDS, run: web_test::check, ..stage("wasm") },
     Stage { is_rare: true, run: |_, count| swarms(count), ..stage("swarms") },
 ];
