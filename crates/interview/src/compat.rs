@@ -61,6 +61,7 @@ pub(crate) mod root {
     pub use crate::UserOutcome as Fate;
 }
 
+#[cfg(feature = "files")]
 pub(crate) mod file {
     #[deprecated = "renamed to `ParsedQuestion`"]
     pub use crate::file::ParsedQuestion as Written;
