@@ -210,7 +210,7 @@ test("a question that is not there is said so, and the list is there", async ({ 
 });
 
 test("a list of format 1 is played", { tag: "@rare" }, async ({ page }) => {
-  const body = readFileSync(new URL("../interviews/format-1/index.bin", import.meta.url));
+  const body = readFileSync(new URL("../../crates/interview/tests/format-1/index.bin", import.meta.url));
   await page.route("**/interviews/index.bin", (route) => route.fulfill({ body }));
   await open(page, "view-counter");
   await next(page).click();

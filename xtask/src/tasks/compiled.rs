@@ -8,8 +8,10 @@ use crate::report::{Failure, Outcome};
 use crate::styles;
 use std::fs;
 use std::io;
+use std::panic;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
 const GALLERY: &str = "assets/gallery.toml";
 
@@ -46,10 +48,14 @@ pub(super) fn update() -> Outcome {
         return Ok(());
     }
     let _ = fs::remove_file(&stamp);
-    for Kind { folder, arguments, extension } in KINDS {
+    let compile_kind = |Kind { folder, arguments, extension }: Kind| {
         let sources = extension.map(|extension| files_in(&format!("assets/{folder}"), extension)).transpose()?;
-        compile(&netsplit, arguments, &sources.unwrap_or_default(), &paths::site().join(folder))?;
-    }
+        compile(&netsplit, arguments, &sources.unwrap_or_default(), &paths::site().join(folder))
+    };
+    thread::scope(|scope| {
+        let running = KINDS.map(|kind| scope.spawn(move || compile_kind(kind)));
+        running.into_iter().try_for_each(|thread| thread.join().unwrap_or_else(|panic| panic::resume_unwind(panic)))
+    })?;
     fs::write(&stamp, inputs).map_err(|error| failure("write", &stamp, &error))
 }
 
