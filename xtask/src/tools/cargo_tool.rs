@@ -20,13 +20,11 @@ pub(crate) struct CargoTool {
     pub(crate) version: String,
     /// Whether conda-forge has a prebuilt package of this name and version.
     pub(crate) is_on_conda_forge: bool,
+    /// The dependencies that are optimised if it has to be compiled.
+    pub(crate) optimised: &'static [&'static str],
 }
 
-/// Build settings for tools. These run for a second at a time, so what counts is that they are built soon.
-///
-/// Measured on two idle cores, from an empty build folder: wasm-bindgen-cli takes 56 s and Trunk 165 s with these settings, 81 s
-/// and 207 s at level 1, and minutes each with the packages' own settings. Of Trunk's time, 57 s go into one generated table,
-/// whatever the settings.
+/// Settings that compile a tool quickly. With the packages' own settings, each takes several minutes.
 const CHEAP: [(&str, &str); 6] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -133,6 +131,9 @@ impl CargoTool {
         // The default features are TLS and update checks, which nothing here needs.
         command.args(["--locked", "--no-default-features", "--version", &self.version, self.package]);
         command.arg("--target-dir").arg(&build).envs(CHEAP);
+        for package in self.optimised {
+            command.arg("--config").arg(format!("profile.release.package.{package}.opt-level=1"));
+        }
         let done = succeeds(&mut command, output, log);
         // Remove a gigabyte of build files, which are useless once the programs are there.
         let _ = fs::remove_dir_all(&build);

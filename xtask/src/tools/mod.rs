@@ -84,12 +84,15 @@ fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
             programs: &["trunk"],
             version: TRUNK.to_owned(),
             is_on_conda_forge: true,
+            optimised: &[],
         });
     }
     if needs.contains(&Need::WasmBindgen) {
         let version = locked::version_of("wasm-bindgen")?;
         let programs = &["wasm-bindgen", "wasm-bindgen-test-runner"];
-        tools.push(CargoTool { package: "wasm-bindgen-cli", programs, version, is_on_conda_forge: false });
+        // It runs after every edit, and takes half a minute each time unless these are optimised.
+        let optimised = &["walrus", "wasmparser", "wasm-encoder", "wasm-bindgen-cli-support", "leb128", "leb128fmt"];
+        tools.push(CargoTool { package: "wasm-bindgen-cli", programs, version, is_on_conda_forge: false, optimised });
     }
     Ok(tools)
 }
