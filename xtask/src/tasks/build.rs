@@ -2,13 +2,16 @@
 
 use super::size;
 use crate::args::Args;
-use crate::cargo::{PAGE, cargo};
+use crate::cargo::{self, PAGE, cargo};
 use crate::digest::{self, Effort};
 use crate::dist;
+use crate::environment::variable;
 use crate::paths;
 use crate::process;
 use crate::report::{self, Outcome};
 use crate::tools::{self, Need, Toolbox, WASM_TARGET};
+use std::env;
+use std::fs;
 use std::path::PathBuf;
 use std::process::Stdio;
 
@@ -24,11 +27,8 @@ pub(super) enum Page {
 /// The task `build`.
 pub(super) fn run(args: &Args) -> Outcome {
     let page = if args.has("--test") { Page::Test } else { Page::Release };
-    let warm_up: fn() -> Outcome = match page {
-        Page::Release => || warm_up(Page::Release.profile()),
-        Page::Test => || warm_up(Page::Test.profile()),
-    };
-    page.build(&tools::ensure(page.needs(), Some(warm_up))?)
+    let meanwhile: fn() -> Outcome = || warm_up(Page::Test.profile());
+    page.build(&tools::ensure(page.needs(), (page == Page::Test).then_some(meanwhile))?)
 }
 
 /// Compiles what Trunk will ask for while the tools are still being installed. Errors are ignored: Trunk's own build fails with
@@ -67,16 +67,17 @@ impl Page {
 
     /// Builds the page, adds its content security policy, compresses its files and prints their sizes.
     pub(super) fn build(self, tools: &Toolbox) -> Outcome {
-        self.build_with(tools, "")
-    }
-
-    /// The same with flags for the compiler, besides those of `.cargo/config.toml`.
-    pub(super) fn build_with(self, tools: &Toolbox, flags: &str) -> Outcome {
         let (mut trunk, folder) = (tools.command("trunk"), self.folder());
-        trunk.envs((!flags.is_empty()).then_some(("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)));
-        trunk.args(["build", "--cargo-profile", self.profile(), "--dist"]).arg(&folder);
-        // Trunk runs `wasm-opt` only in release mode.
-        trunk.args((self == Page::Release).then_some("--release"));
+        if self == Page::Release {
+            cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
+            // Trunk runs `wasm-opt` only in release mode.
+            trunk
+                .args(["build", "--release"])
+                .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", without_local_paths());
+        } else {
+            trunk.arg("build");
+        }
+        trunk.args(["--cargo-profile", self.profile(), "--dist"]).arg(&folder);
         process::run(&mut trunk, "trunk build")?;
         let policy = dist::finish(&folder)?;
         digest::compress(&folder, if self == Page::Release { Effort::Smallest } else { Effort::Quick })?;
@@ -84,4 +85,13 @@ impl Page {
         size::print(&size::measure(&folder)?);
         Ok(())
     }
+}
+
+/// Flags that keep this machine's folders out of the messages of panics.
+fn without_local_paths() -> String {
+    let home = variable("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let registries = fs::read_dir(home.unwrap_or_default().join("registry/src")).into_iter().flatten().flatten();
+    let flags = registries.map(|folder| format!("--remap-path-prefix={}=crates", folder.path().display()));
+    // Cargo splits these flags at spaces.
+    flags.filter(|flag| !flag.contains(' ')).collect::<Vec<_>>().join(" ")
 }

@@ -4,13 +4,12 @@ use super::build::Page;
 use super::size;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
-use crate::environment::variable;
 use crate::report::{self, Failure, Outcome};
 use crate::{digest, paths, process, tools};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -22,8 +21,7 @@ fn package() -> PathBuf {
 /// The task `pack`: builds the page, and writes its npm package to where the command line takes it from.
 pub(super) fn pack(_: &Args) -> Outcome {
     let tools = tools::ensure(Page::Release.needs(), None)?;
-    cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
-    Page::Release.build_with(&tools, &without_local_paths())?;
+    Page::Release.build(&tools)?;
     size::check(Page::Release)?;
     let mut npm = Command::new("npm");
     npm.args(["pack", "--silent", "--pack-destination"]).arg(paths::target()).current_dir(paths::dist());
@@ -31,15 +29,6 @@ pub(super) fn pack(_: &Args) -> Outcome {
     copy(&paths::target().join(name.trim()), &package())?;
     report::note("commit assets/page.tgz: `netsplit serve` and `netsplit page` have this page now");
     Ok(())
-}
-
-/// Flags that keep this machine's folders out of the messages of panics.
-fn without_local_paths() -> String {
-    let home = variable("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
-    let registries = fs::read_dir(home.unwrap_or_default().join("registry/src")).into_iter().flatten().flatten();
-    let flags = registries.map(|folder| format!("--remap-path-prefix={}=crates", folder.path().display()));
-    // Cargo splits these flags at spaces.
-    flags.filter(|flag| !flag.contains(' ')).collect::<Vec<_>>().join(" ")
 }
 
 /// The task `release`. With `--binary`, it makes only the command line for this machine, around the page that is packed already.
