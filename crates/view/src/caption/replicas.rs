@@ -55,9 +55,7 @@ impl CaptionWriter<'_> {
             }
             ReplicaEvent::Hint { node, home, key, kind } => Some((Rank::Minor, hint_text(*node, *home, key, *kind))),
             ReplicaEvent::HintsLost { node, hints, by_wipe } => {
-                let what = if *hints == 1 { "a hint".to_owned() } else { format!("{hints} hints") };
-                let why = if *by_wipe { "disk" } else { "memory" };
-                Some((Rank::Quorum, format!("{node} loses its {why}, and with it {what} for others.")))
+                Some((Rank::Quorum, hints_lost_text(*node, *hints, *by_wipe)))
             }
             ReplicaEvent::TreesDiffer { node, with, leaves, sent } => {
                 Some((Rank::Routine, trees_differ_text(*node, *with, *leaves, sent)))
@@ -447,4 +445,11 @@ fn read_repair_text(node: NodeId, key: &Key, behind: NodeSet) -> String {
         format!("A read finds {} replicas behind, so {node} repairs them.", behind.len()),
     ];
     first_fitting(&forms)
+}
+
+/// The caption text for a node that loses the hints it kept for others, with its disk if `by_wipe` and otherwise in a crash.
+fn hints_lost_text(node: NodeId, hints: u32, by_wipe: bool) -> String {
+    let what = if hints == 1 { "a hint".to_owned() } else { format!("{hints} hints") };
+    let why = if by_wipe { "disk" } else { "memory" };
+    format!("{node} loses its {why}, and with it {what} for others.")
 }

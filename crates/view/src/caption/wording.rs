@@ -119,9 +119,7 @@ impl CaptionWriter<'_> {
             KeyEventKind::QuorumRegained { best, of } => {
                 Some((Rank::Quorum, format!("A majority can talk again: {best} of {of}.")))
             }
-            KeyEventKind::EntriesLost(at) => {
-                self.trace_index.losses().get(*at).map(|loss| self.lost_entries_caption(loss))
-            }
+            KeyEventKind::EntriesLost(at) => Some(self.lost_entries_caption(self.trace_index.losses().get(*at)?)),
             KeyEventKind::Replica(it) => self.replica_caption(it),
             KeyEventKind::Lock(it) => self.lock_caption(*it, when),
             KeyEventKind::Halted(halt) => Some((Rank::Minor, halted_text(*halt))),
