@@ -43,7 +43,7 @@ const STATES = {
 
 for (const colorScheme of ["light", "dark"]) {
   for (const [name, prepare] of Object.entries(STATES)) {
-    test(`axe finds nothing: ${name}, ${colorScheme}`, rareUnless(colorScheme === "light" || name === "home"), async ({ page }) => {
+    test(`axe finds nothing: ${name}, ${colorScheme}`, rareUnless((colorScheme === "light" && name !== "parted") || name === "home"), async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await prepare(page);
       expect(await findings(page)).toEqual([]);
@@ -86,7 +86,7 @@ test("the diagram is one stop of the tab key, and there is a way out", async ({ 
 });
 
 // The sizes of `views.mjs` are looked at in `views.spec.mjs`; this one is a desk's, enlarged four times.
-test("nothing overlaps, sticks out or is under 12 px at 320 x 256", { tag: "@fonts" }, async ({ page }) => {
+test("nothing overlaps, sticks out or is under 12 px at 320 x 256", { tag: ["@fonts", "@rare"] }, async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 256 });
   for (const [name, prepare] of Object.entries(STATES)) {
     await prepare(page);
@@ -105,7 +105,7 @@ test.describe("in forced colours", () => {
   });
 });
 
-test("announcements are consequences, at most one in a second and a half", async ({ page }) => {
+test("announcements are consequences, at most one in a second and a half", { tag: "@rare" }, async ({ page }) => {
   await quiet(page);
   await page.evaluate(() => {
     window.heard = [];

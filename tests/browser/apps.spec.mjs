@@ -193,7 +193,7 @@ test("a page that was rewritten on both sides of a cut is there twice, until som
   await expect(bob.locator(".wiki")).toHaveText("Cats sleep when they like.");
 });
 
-test("what is posted is read by others, the latest first; of two posts that cross, the last writer's list stays", async ({ page }) => {
+test("what is posted is read by others, the latest first; of two posts that cross, the last writer's list stays", { tag: "@rare" }, async ({ page }) => {
   await begin(page, "small-apps", 1);
   const [alice, bob] = [await shows(page, "Alice", "feed"), await shows(page, "Bob", "feed")];
   await says(page, alice, "Post", "Rain today");

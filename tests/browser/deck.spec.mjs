@@ -73,7 +73,7 @@ test("who tabs through a scene has the arrows and Space for what is in it", asyn
   expect(await slide()).toBe(3);
 });
 
-test("a press back takes back what the last one did", async ({ page, talk }) => {
+test("a press back takes back what the last one did", { tag: "@rare" }, async ({ page, talk }) => {
   const { frame, slide } = await talk();
   await page.keyboard.press("PageDown");
   const story = frame(1).locator("#story");

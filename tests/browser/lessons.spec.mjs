@@ -297,7 +297,7 @@ async function elsewhere(page, look) {
   }
 }
 
-test("a link from the middle of a step leads there, with the same run", async ({ page }) => {
+test("a link from the middle of a step leads there, with the same run", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "write");
   const start = await clock(page);
   await next(page).click();

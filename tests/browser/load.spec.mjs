@@ -79,7 +79,7 @@ test.describe("a cause is named", () => {
   });
 });
 
-test("in a sandboxed frame it runs, or says which header its host leaves out", async ({ browser }) => {
+test("in a sandboxed frame it runs, or says which header its host leaves out", { tag: "@rare" }, async ({ browser }) => {
   const folder = await mkdtemp(join(tmpdir(), "netsplit-bare-"));
   await cp(dist, folder, { recursive: true });
   for (const isBare of [false, true]) {

@@ -30,7 +30,7 @@ async function plays(page) {
 
 const isKept = (page) => page.evaluate(() => Boolean(navigator.serviceWorker.controller));
 
-test("one file plays from a disk, asks nobody for anything, and steers a wall", async ({ browser }) => {
+test("one file plays from a disk, asks nobody for anything, and steers a wall", { tag: "@rare" }, async ({ browser }) => {
   const [file, context] = [oneFile(), await browser.newContext({ offline: true })];
   const [page, asked] = [await context.newPage(), []];
   page.on("request", (request) => asked.push(request.url()));
@@ -54,7 +54,7 @@ test("one file plays from a disk in Firefox", { tag: "@rare" }, async ({ visit }
   await plays(await visit(`${oneFile()}?lesson=first-election`));
 });
 
-test("the page can be installed, says when it is renewed, and plays without its host", async ({ playwright }) => {
+test("the page can be installed, says when it is renewed, and plays without its host", { tag: "@rare" }, async ({ playwright }) => {
   const site = join(folder(), "site");
   cpSync(dist, site, { recursive: true });
   const server = await serve(site);

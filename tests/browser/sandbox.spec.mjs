@@ -4,7 +4,6 @@ import { details, playTo } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { test as base, expect } from "./page.mjs";
 import { serve } from "./server.mjs";
-import { rareUnless } from "./tags.mjs";
 
 const test = base.extend({
   server: [
@@ -116,7 +115,7 @@ test("a lesson's source is told where it cannot be opened, and what was done is 
 });
 
 for (const query of ["", "?scenario=small-apps", "?lesson=cart", "?page=runs"]) {
-  test(`the browser blocks nothing that a button does at ${query || "the first screen"}`, rareUnless(query === ""), async ({ framed }) => {
+  test(`the browser blocks nothing that a button does at ${query || "the first screen"}`, { tag: "@rare" }, async ({ framed }) => {
     const frame = await framed(query);
     // The still picture that comes first has no keys.
     await expect(frame.getByRole("button").first()).toBeVisible();

@@ -1,14 +1,13 @@
 // A talk that is given from the speaker's window of reveal.js, with the audience's window beside it.
 import { VERSIONS } from "./host.mjs";
 import { expect } from "./page.mjs";
-import { rareUnless } from "./tags.mjs";
 import { pressUntil, scene, test } from "./talk.mjs";
 
 for (const version of VERSIONS) {
   // The plugin for notes of version 4 takes every message for JSON, and says so when it is none.
   test.describe(() => {
   test.use({ allowed: version === "4" ? ["is not valid JSON"] : [] });
-  test(`reveal.js ${version}: it steers the scenes that the audience sees to the end, and shows what comes next`, rareUnless(version === "6"), async ({ page, talk }) => {
+  test(`reveal.js ${version}: it steers the scenes that the audience sees to the end, and shows what comes next`, { tag: "@rare" }, async ({ page, talk }) => {
     test.setTimeout(300_000);
     const { frame, slide } = await talk({ version });
     const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("s")]);

@@ -19,7 +19,7 @@ test("a cut happens to both stores, an operation to one, and a link brings both 
   await expect(page.locator("#notice")).toHaveText("");
 });
 
-test("a question about one store is judged by that store, whichever is in front", async ({ page }) => {
+test("a question about one store is judged by that store, whichever is in front", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=cart-and-ledger");
   await page.getByRole("button", { name: "Swap sides" }).click();
   await fastForward(page, () => page.locator("#just-go-on").click({ timeout: 30_000 }));

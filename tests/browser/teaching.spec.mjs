@@ -81,7 +81,7 @@ for (const id of ids) {
   });
 }
 
-test("the teacher's window steers the wall, which asks first and tells when it is told to", async ({ page, baseURL }) => {
+test("the teacher's window steers the wall, which asks first and tells when it is told to", { tag: "@rare" }, async ({ page, baseURL }) => {
   await page.goto("./?page=teacher&lesson=log-replication&step=predict-without");
   await expect(page.locator(".replies .right")).toContainText("Yes, without n5.");
   await expect(page.locator(".notes")).toContainText("five times as often");
@@ -144,7 +144,7 @@ async function homework(page, name, help) {
   return file;
 }
 
-test("homework is done on the page, and graded by replay", async ({ page, baseURL }) => {
+test("homework is done on the page, and graded by replay", { tag: "@rare" }, async ({ page, baseURL }) => {
   const asked = [];
   page.on("request", (request) => asked.push(request));
   const files = [await homework(page, "Ada Lovelace"), await homework(page, "Ben <b>", "#hint"), await homework(page, "Cy", "#show-me")];
