@@ -22,16 +22,16 @@ use netsplit_sim::base::{Moment, SimTime};
 use super::details::{DetailsPanel, DetailsState, DetailsTab, SharedMetrics, use_details};
 use super::dialogs::Dialogs;
 use super::icon::Icon;
+use super::network_buttons::NetworkButtons;
 use super::page_layout::{LoadFailed, LoadState, Notice, UnreadableLink, start_loading};
 use super::prefs::{self, Theme, use_theme};
-use super::run_state::{RunState, StageTool};
-use super::tools::Tools;
+use super::run_state::RunState;
 use super::url_parameters::Query;
 use super::{canvas_colours, new_window};
 use crate::ui::first_screen::home;
 use crate::ui::lessons::{LessonPanel, LessonPlayer, NoLesson};
 use crate::ui::playback::{IconButton, PlayButton, UndoButton, listen_for_undo_keys};
-use crate::ui::settings::classes::ClassSwitches;
+use crate::ui::setup::ModeSwitch;
 use crate::ui::side_by_side::Stages;
 use crate::ui::story::NarrationPanel;
 use crate::ui::timeline::PlaybackBar;
@@ -158,7 +158,6 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     if options.mode == EmbedMode::Projector {
         prefs::disable_storage();
     }
-    run_state.tool.set(StageTool::Knife);
     let scene = Scene {
         run_state,
         theme: use_theme(),
@@ -214,14 +213,14 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             class:unlinked=options.has_no_links
             class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
             class:alone=move || !has_text()
-            class:told=move || run_state.is_simplified.get()
+            class:told=move || run_state.is_home.get()
             id="lab"
             on:click=move |event| links::handle_click(scene, &event)
         >
             <Show when=move || scene.has_tools() && scene.player.get().is_none()>
-                <div class="switches"><ClassSwitches is_whole=false /></div>
+                <div class="switches"><ModeSwitch is_compact=true /></div>
             </Show>
-            <Show when=move || scene.has_tools()><Tools /></Show>
+            <Show when=move || scene.has_tools()><NetworkButtons /></Show>
             <Stages />
             <NarrationPanel />
             <div class="scene-text">

@@ -1,7 +1,6 @@
 //! Lessons on the page: the catalogue, and the panel that guides through a lesson. What a step does to a run is in
 //! `session::walk`; how it looks on the stage is up to the stage.
 
-mod allowed_tools;
 mod back_and_next;
 mod button_labels;
 mod catalogue;
@@ -9,6 +8,7 @@ mod comparison;
 mod compute;
 mod fetching;
 mod for_teachers;
+mod highlights;
 mod homework;
 mod navigation;
 mod own_database;
@@ -27,10 +27,10 @@ mod steps;
 mod teacher;
 mod teacher_pack;
 
-pub(crate) use allowed_tools::{has_no_tools, is_cued, is_link_marked, is_marked, is_tool_offered};
 pub(crate) use catalogue::CataloguePage;
 pub(crate) use fetching::{NoLesson, fetch};
 pub(crate) use for_teachers::TeachersPage;
+pub(crate) use highlights::{is_link_marked, is_marked};
 pub(crate) use homework::HandIn;
 pub(crate) use panel::{LessonPanel, scroll_text_to_top};
 pub(crate) use prose::{blocks, line};

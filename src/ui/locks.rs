@@ -10,9 +10,9 @@ use netsplit_view::locks::{
     Countdown, LockContender, LockFrame, LockServiceState, StaleSave, StorageFrame, contender_hue,
 };
 
-use crate::ui::page_layout::title::rerun_with;
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::settings::classes::ToggleButton;
+use crate::ui::settings::run_again::rerun_with;
 
 /// The panel that shows who holds the lock, as each client and the lock service see it, and the storage that it guards.
 /// Empty in runs without a lock.

@@ -3,21 +3,21 @@
 
 pub(crate) mod load;
 pub(crate) mod opened_files;
-pub(crate) mod title;
 
 use leptos::prelude::*;
-use netsplit_view::first_screen::IntroAction;
 
 use super::deferred::use_deferred_mount;
-use super::details::{DetailsPanel, DetailsState, SharedMetrics, follow_lesson};
+use super::details::{DetailsState, SharedMetrics, follow_lesson};
 use super::dialogs::Dialogs;
 use super::header::Header;
+use super::legend::Legend;
+use super::network_buttons::NetworkButtons;
 use super::run_state::{RunState, use_run_state};
-use super::tools::Tools;
+use super::scoreboard::Scoreboard;
+use super::setup::{ModeSwitch, SetupTab};
+use super::show_me::ShowMe;
 use super::url_parameters::Query;
-use crate::ui::databases::WhichDatabase;
 use crate::ui::first_screen::home;
-use crate::ui::first_screen::story::next_action;
 use crate::ui::interview::InterviewPanel;
 use crate::ui::lessons::{LessonPanel, NoLesson};
 use crate::ui::playback::listen_for_undo_keys;
@@ -26,7 +26,6 @@ use crate::ui::story::NarrationPanel;
 use crate::ui::timeline::PlaybackBar;
 pub(crate) use load::{LoadState, start_loading};
 pub(crate) use opened_files::SavedRuns;
-use title::Title;
 
 /// The main page, which shows a run, a lesson or an interview.
 #[component]
@@ -53,42 +52,26 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
             run_state.watch_invariants();
         }
     });
-    let asks_which = asks_which_database(run_state);
-    let is_lesson = query.lesson.is_some();
-    let is_taught = is_lesson || query.is_interview();
-    let asks = Memo::new(move |_| {
-        let asked = run_state.guided.readings.read().as_ref().is_some_and(|asked| !asked.is_empty());
-        is_lesson && asked && mount.is_mounted() && !details.is_open.get()
-    });
-    // Hide client apps in story mode.
-    let is_told = Memo::new(move |_| run_state.tracked_scenario().is_some_and(|scenario| scenario.story.is_scripted()));
     view! {
-        <div class="desk" class:first=move || run_state.is_simplified.get() class:taught=is_taught class:told=is_told class:open=is_open>
+        <div class="frame">
             <Header />
-            <main class="lab" id="lab">
+            <main id="lab">
                 <Notice />
-                {move || match loaded.get() {
-                    LoadState::Waiting => view! { <p class="title" role="status">"Loading …"</p> }.into_any(),
-                    LoadState::Failed(reason) => view! { <LoadFailed reason /> }.into_any(),
-                    LoadState::Unreadable(reason) => view! { <UnreadableLink reason /> }.into_any(),
-                    LoadState::NoLesson(reason) => view! { <NoLesson reason /> }.into_any(),
-                    LoadState::Home | LoadState::Scenario => view! { <Title /> }.into_any(),
-                    LoadState::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-                    LoadState::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
-                }}
+                <NarrationPanel />
                 <Stages />
-                <Show when=move || asks.get()>
-                    {expect_context::<SharedMetrics>().lesson_panel()}
-                </Show>
-                <div class="under">
-                    // Lessons and interviews have their own narration.
-                    {(!is_taught).then(|| view! { <NarrationPanel /> })}
-                    <Show when=move || mount.is_mounted() && !run_state.is_simplified.get()><Tools /></Show>
-                </div>
-                <Show when=move || is_open.get()><DetailsPanel /></Show>
-                <footer class="foot">
-                    <Show when=move || asks_which.get() fallback=|| view! { <PlaybackBar /> }><WhichDatabase /></Show>
-                </footer>
+                <div class="under-stage"><Legend /> <NetworkButtons /></div>
+                <PlaybackBar />
+                <aside class="side-panel">
+                    {move || match loaded.get() {
+                        LoadState::Waiting => view! { <p role="status">"Loading …"</p> }.into_any(),
+                        LoadState::Failed(reason) => view! { <LoadFailed reason /> }.into_any(),
+                        LoadState::Unreadable(reason) => view! { <UnreadableLink reason /> }.into_any(),
+                        LoadState::NoLesson(reason) => view! { <NoLesson reason /> }.into_any(),
+                        LoadState::Home | LoadState::Scenario => view! { <ModeSwitch /> <SetupTab /> <ShowMe /> <Scoreboard /> }.into_any(),
+                        LoadState::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+                        LoadState::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
+                    }}
+                </aside>
             </main>
             <Show when=move || mount.is_mounted()>
                 <Dialogs />
@@ -143,13 +126,4 @@ pub(crate) fn UnreadableLink(reason: String) -> impl IntoView {
             <p><a href="./">"Start with the first run"</a></p>
         </section>
     }
-}
-
-/// Whether the first screen's story is over, so that the page asks which database the user works with.
-fn asks_which_database(run_state: RunState) -> Memo<bool> {
-    Memo::new(move |_| {
-        run_state.is_simplified.get()
-            && !run_state.status.get().is_playing
-            && next_action(run_state) == Some(IntroAction::OpenLesson)
-    })
 }

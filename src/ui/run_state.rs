@@ -27,7 +27,7 @@ use super::panic_screen;
 use guided::Guidance;
 use interventions::AffectedRuns;
 use std::sync::Arc;
-pub(crate) use types::{ComparisonRun, Dialog, PlaybackStatus, Selected, StageTool};
+pub(crate) use types::{ComparisonRun, Dialog, PlaybackStatus, Selected};
 
 use leptos::prelude::*;
 
@@ -48,8 +48,6 @@ pub(crate) struct RunState {
     redo_participants: StoredValue<Vec<AffectedRuns>>,
     /// Whether this is the first screen's run, which is narrated by the home story.
     pub(crate) is_home: RwSignal<bool>,
-    /// Whether the page is in the first screen's simplified mode, which shows only values and clients.
-    pub(crate) is_simplified: RwSignal<bool>,
     /// The operations whose responses the metrics have flagged as wrong.
     pub(crate) anomalous_ops: RwSignal<Vec<OpId>>,
     /// The causes of the latest bad response, while the timeline shows them.
@@ -95,8 +93,6 @@ pub(crate) struct RunState {
     pub(crate) selected: RwSignal<Option<Selected>>,
     /// The message under the pointer, on the stage or on the timeline: both highlight it.
     pub(crate) hovered: RwSignal<Option<RecordId>>,
-    /// The active tool.
-    pub(crate) tool: RwSignal<StageTool>,
     /// From whose perspective the stage is shown.
     pub(crate) seen_by: RwSignal<SeenBy>,
     /// Positions of nodes that the user has moved, in fractions of the stage.
@@ -132,7 +128,6 @@ impl RunState {
             main_run: StoredValue::new(None),
             redo_participants: StoredValue::new(Vec::new()),
             is_home: RwSignal::new(false),
-            is_simplified: RwSignal::new(false),
             anomalous_ops: RwSignal::new(Vec::new()),
             reasons: RwSignal::new(Vec::new()),
             owner: StoredValue::new(Owner::current()),
@@ -157,7 +152,6 @@ impl RunState {
             status: RwSignal::new(PlaybackStatus::default()),
             selected: RwSignal::new(None),
             hovered: RwSignal::new(None),
-            tool: RwSignal::new(StageTool::default()),
             seen_by: RwSignal::new(SeenBy::Observer),
             node_positions: RwSignal::new(Vec::new()),
             caption: RwSignal::new(None),
@@ -223,7 +217,7 @@ impl RunState {
     /// Loads a session, paused at its current position, without captions for the trace records before `from`.
     fn load_with_captions_from(self, session: Session, scenario: ScenarioRef, from: u64) {
         let speed = self.speed.get_untracked();
-        let is_watched = untrack(|| self.mount.is_mounted() && !self.is_simplified.get());
+        let is_watched = untrack(|| self.mount.is_mounted() && !self.is_home.get());
         let mut playback =
             if is_watched { Playback::new(session, speed) } else { Playback::without_invariants(session, speed) };
         if from > 0 {

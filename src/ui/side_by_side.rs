@@ -1,6 +1,7 @@
 //! The comparison run: the same seed and commands with one difference, shown next to the main run on the same clock.
 
 mod open_comparison;
+mod tallies;
 
 use leptos::context::Provider;
 use leptos::prelude::*;
@@ -16,7 +17,6 @@ use netsplit_view::settings::class_obstacle;
 
 use crate::ui::apps::Apps;
 use crate::ui::details::SharedMetrics;
-use crate::ui::page_layout::title::Tallies;
 use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::settings::classes::class_of;
 use crate::ui::stage::{RulesOff, Stage};
@@ -25,6 +25,7 @@ pub(crate) use open_comparison::{
     ComparisonButton, ComparisonDialog, compare_with_class, compare_with_contrasting_class,
 };
 use std::mem::discriminant;
+use tallies::Tallies;
 
 /// The cluster diagram of the main run and, if a comparison run is open, that run's diagram beside it.
 #[component]

@@ -9,6 +9,7 @@ pub(crate) mod layout_state;
 mod lights;
 mod links;
 mod map;
+mod mechanisms;
 mod messages;
 mod nodes;
 mod prediction;
@@ -22,12 +23,11 @@ mod zoom;
 use crate::ui::clock_board::ClockBoardView;
 use crate::ui::context_menu::ContextMenu;
 use crate::ui::deferred::use_deferred_mount;
-use crate::ui::first_screen::home::KnifeHint;
 use crate::ui::lanes::reasons;
 use crate::ui::locks::LockBoard;
 use crate::ui::log_board::LogBoardView;
 use crate::ui::run_state::use_run_state;
-use clients::Clients;
+use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
 pub(crate) use gestures::{Gestures, MENU_MARGIN, OpenMenu};
 pub(crate) use keyboard_navigation::focus_on;
@@ -40,6 +40,7 @@ use lights::LinkLights;
 use links::Links;
 use map::MapLayer;
 pub(crate) use map::fetch_coast;
+use mechanisms::Mechanisms;
 use messages::Messages;
 use nodes::Nodes;
 pub(crate) use rules_off::RulesOff;
@@ -109,7 +110,8 @@ pub(crate) fn Stage() -> impl IntoView {
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 <Messages />
-                <KnifeHint />
+                <ClientCards />
+                <Mechanisms />
             </div></div>
             <Show when=move || mount.is_mounted()>
                 <ContextMenu />

@@ -79,7 +79,7 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
     Effect::new(move |was_over: Option<bool>| {
         let (is_over, is_broken) = (told.read().is_finished, told.read().shows_violation);
         let was_over = was_over == Some(true) && is_broken;
-        if is_over && !was_over && run_state.is_simplified.get_untracked() {
+        if is_over && !was_over && run_state.is_home.get_untracked() {
             run_state.pause();
         }
         is_over || was_over

@@ -12,7 +12,6 @@ use crate::ui::playback::{LessonStepButtons, PlayButton, SpeedButton, UndoButton
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice::now;
-use crate::ui::tools::ToolsButton;
 pub(crate) use scrubber::{Slider, Viewport};
 
 /// The minimum time between two redraws of the timeline while the run plays, in milliseconds.
@@ -30,8 +29,6 @@ pub(crate) fn PlaybackBar() -> impl IntoView {
     view! {
         <section class="playback" aria-label="Playback">
             <div class="keys">
-                // A scene has its tools above the stage.
-                {use_scene().is_none().then(|| view! { <ToolsButton /> })}
                 <UndoButton />
                 <LessonStepButtons />
                 <PlayButton />

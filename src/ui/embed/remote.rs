@@ -76,7 +76,7 @@ pub(super) fn handle_or_forward(scene: Scene, press: RemotePress, key: &str) -> 
 /// Whether a presentation remote's press in this direction would do anything in the embedded view. Tracked.
 pub(super) fn can_move(scene: Scene, press: RemotePress) -> bool {
     let (run_state, (first, last)) = (scene.run_state, scene.step_range.get());
-    let is_story = run_state.is_simplified.get();
+    let is_story = run_state.is_home.get();
     match (scene.player.get(), press) {
         (Some(player), RemotePress::Forward) => player.remote_action(last).is_some(),
         (Some(player), RemotePress::Back) => player.step_info().number > first + 1,
@@ -102,7 +102,7 @@ pub(super) fn advance(scene: Scene) -> bool {
     if let Some(player) = scene.player.get_untracked() {
         return player.advance(scene.step_range.get_untracked().1);
     }
-    if run_state.is_simplified.get_untracked() {
+    if run_state.is_home.get_untracked() {
         return advance_story(run_state);
     }
     let waits = untrack(|| can_move(scene, RemotePress::Forward));

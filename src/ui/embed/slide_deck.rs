@@ -76,7 +76,7 @@ fn current_position(scene: Scene) -> Option<ScenePosition> {
     let plays = scene.run_state.status.get().is_playing;
     let (step, shown) = match scene.player.get() {
         Some(player) => player.position()?,
-        None if scene.run_state.is_simplified.get() => (0, scene.run_state.with_playback(first_screen::progress_step)?),
+        None if scene.run_state.is_home.get() => (0, scene.run_state.with_playback(first_screen::progress_step)?),
         None => (0, usize::from(remote::has_begun(scene))),
     };
     Some(ScenePosition { step, progress: shown, is_playing: plays })
@@ -196,10 +196,10 @@ fn skip_to_end(scene: Scene) {
     let run_state = scene.run_state;
     match () {
         () if scene.player.get_untracked().is_some() => drop(remote::advance(scene)),
-        () if run_state.is_simplified.get_untracked() && untrack(|| next_action(run_state)).is_none() => {
+        () if run_state.is_home.get_untracked() && untrack(|| next_action(run_state)).is_none() => {
             advance_story(run_state);
         }
-        () if run_state.is_simplified.get_untracked() => run_state.pause(),
+        () if run_state.is_home.get_untracked() => run_state.pause(),
         () => {
             let until = run_state.scenario().map_or(SimTime::ZERO, |scenario| scenario.until);
             run_state.update(|playback| {

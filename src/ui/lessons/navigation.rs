@@ -280,11 +280,6 @@ impl LessonPlayer {
             run_state.guided.hides_outcomes.set(asks);
             run_state.guided.highlights.set(step.view.highlight.clone());
         }
-        run_state.tool.set(if step.view.cue == Some(Tool::Knife) {
-            crate::ui::run_state::StageTool::Knife
-        } else {
-            crate::ui::run_state::StageTool::Move
-        });
         run_state.set_perspective(step.view.see_as.map_or(SeenBy::Observer, |end| match end {
             netsplit_sim::base::Endpoint::Node(node) => SeenBy::Node(node),
             netsplit_sim::base::Endpoint::Client(client) => SeenBy::Client(client),

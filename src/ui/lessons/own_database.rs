@@ -7,8 +7,8 @@ use netsplit_session::lesson::KnownSystem;
 
 use super::state::{LessonPlayer, StepPhase};
 use crate::ui::catalogue;
-use crate::ui::page_layout::title::switch_to_system;
 use crate::ui::run_state::RunState;
+use crate::ui::settings::run_again::switch_to_system;
 use crate::ui::url_parameters::Query;
 
 /// A Leptos context: the real-world database that the URL names for rerunning the lesson on, once it has been fetched.

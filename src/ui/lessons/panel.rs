@@ -20,7 +20,6 @@ use super::saved_progress;
 use super::shared_run::SharedRun;
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use super::steps::controls;
-use crate::ui::details::DetailsButton;
 use crate::ui::embed::{Scene, use_scene};
 use crate::ui::run_state::use_run_state;
 use crate::ui::story::NarrationPanel;
@@ -137,8 +136,6 @@ fn StepText(here: usize, heading: NodeRef<H1>) -> impl IntoView {
             <div class="so-far">
                 <p id="step-line"><span class="wide">{lesson.title.clone()} ", "</span> "step " <b>{here + 1}</b> " of " {lesson.steps.len()}</p>
                 {player.is_homework().then(|| view! { <HandInButton /> })}
-                // An embedded view has no details.
-                {use_scene().is_none().then(|| view! { <DetailsButton /> })}
             </div>
             <div class="lesson-text" tabindex="0">
                 {step_text(player, &step.say)}

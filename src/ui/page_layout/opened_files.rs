@@ -57,7 +57,6 @@ impl SavedRuns {
         if is_alone {
             run_state.save_for_undo(&run.session);
         }
-        run_state.is_home.set(false);
         home::leave(run_state);
         show_run(run_state, run).await;
         self.0.set(LoadState::Scenario);

@@ -158,7 +158,7 @@ impl RunState {
         let now = time_slice::now();
         // Captions tell what the observer knows. From another perspective, they would tell too much.
         // On the first screen, its story is announced instead.
-        let sees_all = self.seen_by.get_untracked() == SeenBy::Observer && !self.is_simplified.get_untracked();
+        let sees_all = self.seen_by.get_untracked() == SeenBy::Observer && !self.is_home.get_untracked();
         let is_due = sees_all && now - self.last_announcement_ms.get_value() >= ANNOUNCEMENT_INTERVAL_MS;
         let is_new = |caption: &&Caption| self.last_announcement.with_value(|said| said.as_ref() != Some(*caption));
         let least = if prefs::preference(choice::ANNOUNCEMENTS) == "outcomes" { Rank::Leader } else { Rank::Minor };

@@ -1,4 +1,4 @@
-//! The types in a `RunState`: the selection, the active tool, the open dialog, the playback status and the comparison
+//! The types in a `RunState`: the selection, the open dialog, the playback status and the comparison
 //! run.
 
 use std::sync::Arc;
@@ -20,24 +20,6 @@ pub(crate) enum Selected {
     /// A message, identified by the record of its sending.
     Message(RecordId),
     Operation(OpId),
-}
-
-/// What a click or a drag in the cluster diagram does.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum StageTool {
-    /// Drags nodes. A drag that starts on the background cuts links.
-    #[default]
-    Move,
-    /// Cuts the links that a drag crosses, also when it starts on a node.
-    Knife,
-    /// Writes through the clicked node.
-    Write,
-    /// Crashes the clicked node, or restarts it.
-    Crash,
-    /// Pauses the clicked node's process, or resumes it.
-    Freeze,
-    /// Steps the clicked node's wall clock.
-    Clock,
 }
 
 /// Which dialog is open on the page.

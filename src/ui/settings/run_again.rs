@@ -1,9 +1,11 @@
 //! Reruns the same seed and commands with another scenario, in time slices, so that the page stays responsive.
 
-use leptos::prelude::Set;
-use netsplit_session::lesson::Scenario;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::{KnownSystem, LinkTarget, Scenario};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use netsplit_view::settings::{Rerun, prepare_rerun};
+use netsplit_view::settings::{Rerun, prepare_rerun, with_system};
+use netsplit_view::story::url_for;
 
 use crate::ui::run_state::RunState;
 use crate::ui::story::show_event_again;
@@ -72,4 +74,30 @@ fn rerun_notice(changed: &[String], left_out: &[String]) -> Option<String> {
     let all: Vec<String> = changed.into_iter().chain(lost).collect();
     let start = "Replayed with everything you did";
     (!all.is_empty()).then(|| format!("{start}. {}. Undo brings back the run before", all.join(". ")))
+}
+
+/// Reruns the current run with the settings of a known database.
+pub(crate) fn switch_to_system(run_state: RunState, known: &KnownSystem) {
+    if run_state.scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
+        // This scenario's title, timing and explanation are specific to its database, so load the other database's own.
+        let _ = window().location().set_href(&url_for(&LinkTarget::System(known.id.clone())));
+        return;
+    }
+    rerun_with(run_state, Some(known.name.clone()), |scenario| with_system(scenario, &known.system));
+}
+
+/// Reruns the current run in a modified scenario. `changed` is shown as a notice, for changes that no control displays.
+pub(crate) fn rerun_with(run_state: RunState, changed: Option<String>, change: impl FnOnce(&Scenario) -> Scenario) {
+    let prepared =
+        run_state.with_playback(|playback| prepare_rerun(playback.session(), change(playback.session().scenario())));
+    match prepared {
+        Some(Ok(prepared)) => {
+            spawn_local(async move { run_again(run_state, prepared, changed.as_slice()).await });
+        }
+        Some(Err(problems)) => {
+            let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
+            run_state.notice.set(Some(format!("Nothing changed: {}", words.join("; "))));
+        }
+        None => {}
+    }
 }

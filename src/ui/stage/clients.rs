@@ -240,3 +240,13 @@ fn shown_card(run_state: RunState, id: ClientId) -> Option<ClientCardContent> {
     }
     Some(card)
 }
+
+/// The clients' cards, as HTML above the stage's SVG.
+#[component]
+pub(super) fn ClientCards() -> impl IntoView {}
+
+/// The clients whose cards have a form, and so need the most room. Tracked.
+pub(super) fn clients_with_form(run_state: RunState) -> Vec<ClientId> {
+    let is_free = run_state.guided.allowed_tools.read().is_none() && run_state.main().comparison.read().is_none();
+    run_state.frame.read().clients.iter().map(|client| client.id).filter(|_| is_free).take(2).collect()
+}

@@ -15,7 +15,7 @@ use super::zoom::{self, Zoom};
 use crate::ui::details::DetailsState;
 use crate::ui::first_screen::story::resume;
 use crate::ui::interventions;
-use crate::ui::run_state::{RunState, Selected, StageTool};
+use crate::ui::run_state::{RunState, Selected};
 
 /// A press becomes a drag after this many pixels.
 const DRAG_THRESHOLD: f32 = 6.0;
@@ -105,7 +105,7 @@ impl Gestures {
 
     /// Whether the pointer cuts links.
     fn is_cutting(self) -> bool {
-        matches!(&*self.gesture.read(), Gesture::Cutting(_)) || self.run_state.tool.get() == StageTool::Knife
+        matches!(&*self.gesture.read(), Gesture::Cutting(_))
     }
 
     /// The SVG path along which links are being cut.
@@ -220,7 +220,7 @@ impl Gestures {
             Gesture::Cutting(points) => {
                 self.ignores_next_click.set_value(true);
                 interventions::cut_across(self.run_state, self.layout_state, &points);
-                if self.run_state.is_simplified.get_untracked() {
+                if self.run_state.is_home.get_untracked() {
                     resume(self.run_state);
                 }
             }
@@ -240,7 +240,7 @@ impl Gestures {
     /// Heals every link.
     pub(super) fn heal(self) {
         interventions::heal_all(self.run_state);
-        if self.run_state.is_simplified.get_untracked() {
+        if self.run_state.is_home.get_untracked() {
             resume(self.run_state);
         }
     }
@@ -351,13 +351,12 @@ impl Gestures {
     fn begin_drag(self, (from, at): (Point, Point), on: Option<StageHit>, is_shifted: bool) {
         self.press_generation.update_value(|presses| *presses += 1);
         self.menu.set(None);
-        let tool = self.run_state.tool.get_untracked();
-        let carried = self.draggable_on_map(on).filter(|_| tool != StageTool::Knife);
+        let carried = self.draggable_on_map(on);
         if let Some((who, middle)) = carried.zip(on.and_then(|on| self.anchor(hit_to_selection(on)))) {
             return self.gesture.set(Gesture::DraggingOnMap { who, offset: middle.minus(from) });
         }
         match on {
-            Some(StageHit::Node(node)) if tool != StageTool::Knife => {
+            Some(StageHit::Node(node)) => {
                 let centre = self.layout_state.current().node(node).map_or(from, |place| place.centre);
                 self.gesture.set(Gesture::Dragging { node, offset: centre.minus(from) });
             }

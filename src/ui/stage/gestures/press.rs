@@ -10,7 +10,7 @@ use web_sys::MouseEvent;
 use super::{Gesture, Gestures, OpenMenu, hit_to_selection};
 use crate::ui::details::DetailsTab;
 use crate::ui::interventions;
-use crate::ui::run_state::{Selected, StageTool};
+use crate::ui::run_state::Selected;
 
 /// How long a press must last to open the menu, in milliseconds.
 const LONG_PRESS_MS: u64 = 550;
@@ -48,15 +48,10 @@ impl Gestures {
         let was_chosen = self.run_state.selected.get_untracked() == Some(on);
         self.run_state.selected.set(Some(on));
         let details = self.details.filter(|details| details.is_open.get_untracked());
-        match (self.run_state.tool.get_untracked(), on) {
-            // Whatever the active tool is: no other tool acts on links.
-            (_, Selected::Link(from, to)) if untrack(|| self.run_state.allows(lesson::Tool::Links)) => {
+        match on {
+            Selected::Link(from, to) if untrack(|| self.run_state.allows(lesson::Tool::Links)) => {
                 interventions::toggle_link(self.run_state, from, to)
             }
-            (StageTool::Write, Selected::Node(node)) => interventions::write_through(self.run_state, node),
-            (StageTool::Crash, Selected::Node(node)) => interventions::toggle_crash(self.run_state, node),
-            (StageTool::Freeze, Selected::Node(node)) => interventions::toggle_freeze(self.run_state, node),
-            (StageTool::Clock, Selected::Node(node)) => interventions::step_clock(self.run_state, node, 500_000),
             // With *Details* open, the first press looks inside.
             _ if !was_chosen && details.is_some() => {
                 details.inspect(|details| details.show(DetailsTab::Inspector));
@@ -89,10 +84,6 @@ impl Gestures {
 
     /// Selects a node, link or client and opens its context menu, except in the home page's simplified intro.
     pub(crate) fn open_menu(self, on: Selected) {
-        // On the first screen there is one thing to do.
-        if self.run_state.is_simplified.get_untracked() {
-            return;
-        }
         self.run_state.selected.set(Some(on));
         self.focus.set(Some(on));
         self.menu.set(Some(OpenMenu { target: on, has_regions: false }));
