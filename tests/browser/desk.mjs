@@ -38,22 +38,30 @@ export function link(page, one, other) {
   return page.locator(`#link-${one}-${other}`);
 }
 
-/** Opens *Details* at a part: "What happened", "As a list", "Look inside", "All settings", "Earlier tries". */
-export async function details(page, part) {
-  const key = page.locator("#details-key");
-  if ((await key.getAttribute("aria-expanded")) === "false") await key.click();
-  if (part) await page.getByRole("tab", { name: part, exact: true }).click();
+/** The views within the Log tab. */
+const LOG_VIEWS = ["Overview", "Events", "Branches"];
+
+/** Opens a tab of the side panel ("Setup", "Inspect", "Log", "All settings") or a view of the log. On a phone it raises the sheet. */
+export async function details(page, name = "Overview") {
+  await page.locator("#tab-log").waitFor({ state: "attached" });
+  const key = page.locator("#sheet-key[aria-expanded=false]");
+  if (await key.isVisible()) await key.click();
+  const isView = LOG_VIEWS.includes(name);
+  await page.getByRole("tab", { name: isView ? "Log" : name, exact: true }).click();
+  if (isView) await page.getByRole("group", { name: "Log view" }).getByRole("button", { name, exact: true }).click();
 }
 
-/** Opens the readings in Details, with their reasons. */
+/** Opens the metrics in the Log tab, with their reasons. */
 export async function readings(page) {
-  await details(page, "What happened");
+  await details(page, "Overview");
   await page.getByRole("button", { name: "In detail" }).click();
 }
 
+/** Returns to the Setup tab and lowers a phone's sheet; in a lesson, folds the tabs away. */
 export async function closeDetails(page) {
-  const key = page.locator("#details-key");
-  if ((await key.getAttribute("aria-expanded")) === "true") await key.click();
+  for (const key of ["#tab-setup", "#close-details", "#sheet-key[aria-expanded=true]"]) {
+    if (await page.locator(key).isVisible()) await page.locator(key).click();
+  }
   await expect(page.locator("#details")).toHaveCount(0);
 }
 
@@ -167,31 +175,30 @@ export async function pause(page) {
 
 const FIRST_SCREEN = ["n1", "n2", "n3", "n4", "n5", "Alice", "Bob"];
 
-/** Uses a tool. It stands with *Details*, or behind a key where there is no room for it. */
+/** Presses a button that acts on the whole network: "Partition…" or "Heal all". On a phone they are in the raised sheet. */
 export async function tool(page, name) {
-  const key = page.getByRole("button", { name: "Tools", exact: true });
-  if (await key.isVisible()) await key.click();
-  else await details(page);
-  await page.getByRole("button", { name, exact: true }).click();
+  const button = page.getByRole("button", { name, exact: true });
+  const key = page.locator("#sheet-key");
+  const isInSheet = !(await button.isVisible()) && (await key.isVisible());
+  if (isInSheet) await key.click();
+  await button.click();
+  if (isInSheet) await key.dispatchEvent("click");
 }
 
-/** Parts a run's nodes and clients, of the first screen or those named, by the dialog: those of `second` stand on side 2. */
+/** Partitions a run's nodes and clients, of the first screen or those named, in the dialog: those of `second` are on side 2. */
 export async function part(page, second, all = FIRST_SCREEN) {
-  const wasOpen = await page.locator("#details").isVisible();
-  await tool(page, "Split");
+  await tool(page, "Partition…");
+  const dialog = page.getByRole("dialog");
   for (const name of all) {
     const side = second.includes(name) ? "2" : "1";
-    await page.getByRole("group", { name, exact: true }).getByLabel(side, { exact: true }).check();
+    await dialog.getByRole("group", { name, exact: true }).getByLabel(side, { exact: true }).check();
   }
-  await page.getByRole("button", { name: "Split the network" }).click();
-  if (!wasOpen) await closeDetails(page);
+  await dialog.getByRole("button", { name: /^(Split|Partition) the network$/ }).click();
 }
 
-/** Mends every cut. */
+/** Heals every link. */
 export async function mend(page) {
-  const wasOpen = await page.locator("#details").isVisible();
-  await tool(page, "Mend");
-  if (!wasOpen) await closeDetails(page);
+  await tool(page, "Heal all");
 }
 
 /** Presses "Skip to the end", unless the run has just come to its end by itself. */
