@@ -2,9 +2,9 @@
 //! for the trace index ([`Indexable`]). Methods with a default cover features that only some families have.
 
 use netsplit_protocols::raft::node::Configuration;
-use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::Key;
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::storage::Storage;
+use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
 use super::apps::{SharedText, TextBox};
@@ -17,7 +17,7 @@ use super::map::WriteQuorum;
 use super::partition_preview::AvailabilityRule;
 use super::readings::RunPrefix;
 use super::stage::{NodeFrame, SeenBy};
-use super::trace_index::Indexable;
+use super::trace_index::{Indexable, TracedEntry};
 
 /// A protocol family whose runs can be displayed.
 pub(crate) trait ProtocolView: Vocabulary + Indexable {
@@ -47,6 +47,22 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
     /// The number of entries that some log holds and that fewer than a majority of the voters have on disk.
     fn under_replicated_entries(_: &World<Self>, _voters: NodeSet) -> u64 {
         0
+    }
+
+    /// The last `count` entries of a running node's log, and the index up to which it knows them to be committed.
+    fn log_tail(&self, _count: usize) -> (Vec<TracedEntry>, u64) {
+        (Vec::new(), 0)
+    }
+
+    /// The value that a key will have if the entries in this node's log commit, and the write that gives it that value.
+    /// `None` if the node knows the key's last write to be committed.
+    fn uncommitted_value(&self, _: &Key) -> Option<(Value, OpId)> {
+        None
+    }
+
+    /// Whether a leader that has been superseded can still acknowledge writes.
+    fn can_acknowledge_when_superseded(_: &World<Self>, _: NodeId) -> bool {
+        false
     }
 
     /// The reasons why a key is not guaranteed to be linearizable, given the settings and the operations so far. One

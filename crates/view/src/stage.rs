@@ -23,10 +23,12 @@ pub use disc_content::{DiscContent, DiscItem, Hue};
 pub use latest_request::{Conflict, ResponseSummary, conflicts, last_response, response_summary};
 pub use links::{LinkFrame, LinkState};
 pub use nodes::{DisplayRole, NodeFrame, QuorumProgress};
+pub(crate) use overlap::last_write_quorum;
 pub use overlap::show_overlap;
 pub use partition::{side_colour, side_label, side_name, side_size};
 pub use text_on_sheet::{TextVersion, newly_merged_chars};
 pub use value_colours::WriteColours;
+pub(crate) use value_colours::client_hue;
 pub use versions::{
     DisplayedVersion, Participation, ParticipationStatus, ReplicaKeyState, VersionEntry, text_key, text_key_among,
 };
@@ -41,6 +43,7 @@ use netsplit_sim::sim::World;
 use crate::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
 use crate::locks::{LockFrame, show_tokens};
 use crate::map::MapFrame;
+use crate::mechanisms::{Mechanisms, show_mechanisms};
 use crate::playback::Playback;
 use crate::sides::Side;
 use crate::{ProtocolView, partition_preview};
@@ -89,6 +92,8 @@ pub struct StageFrame {
     pub lock: Option<LockFrame>,
     /// The sides of the partition, in order. Empty if there is none.
     pub sides: Vec<Side>,
+    /// The quorums, rival leaders and merges that are on show.
+    pub mechanisms: Mechanisms,
     /// The locations and round-trip times. `None` if the run has no locations.
     pub map: Option<MapFrame>,
     /// A summary in a sentence or two, for screen readers.
@@ -119,12 +124,18 @@ impl StageFrame {
             client.contact =
                 last_contacted_node(playback, client.id).filter(|_| !client.is_hidden).unwrap_or(client.contact);
         }
+        show_mechanisms(&mut frame, playback, seen_by);
         frame
     }
 
     /// The cluster diagram as `seen_by` sees it, built from the current state of any protocol's simulation.
     fn from_world<P: ProtocolView>(world: &World<P>, seen_by: SeenBy) -> Self {
-        let nodes = P::node_frames(world, seen_by);
+        let mut nodes = P::node_frames(world, seen_by);
+        if let Some(members) = P::membership(world).filter(|_| seen_by == SeenBy::Observer) {
+            for node in nodes.iter_mut().filter(|node| node.role != DisplayRole::Storage) {
+                node.is_removed = !members.members().contains(node.id);
+            }
+        }
         let map = MapFrame::from_world(world);
         let links = links::link_frames(world, seen_by, map.as_ref());
         let clients = clients::client_frames(world, seen_by);

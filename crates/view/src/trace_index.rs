@@ -14,6 +14,7 @@ mod messages;
 mod notes;
 mod replica_events;
 mod replicas;
+mod rounds;
 mod spans;
 pub(crate) mod summary;
 mod tables;
@@ -29,6 +30,9 @@ pub use spans::{
     MessageOutcome, MessageSpan, OperationSpan, Outage, OutageKind, QuorumWrite, TermChange, TracePoint, TracedCommand,
     TracedEntry,
 };
+
+pub(crate) use replicas::conflicts::{VersionConflict, joined, plain_versions};
+pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
 
 use indexer::Indexer;
 use logs::LogModel;
@@ -203,6 +207,16 @@ impl TraceIndex {
     #[must_use]
     pub fn quorum_writes(&self) -> &[QuorumWrite] {
         &self.tables.quorum_writes
+    }
+
+    /// The quorums that nodes have gathered for clients' requests, in the order in which they began.
+    pub(crate) fn rounds(&self) -> &[QuorumRound] {
+        &self.tables.rounds
+    }
+
+    /// The meetings of concurrent versions at leaderless replicas.
+    pub(crate) fn conflicts(&self) -> &[VersionConflict] {
+        &self.tables.conflicts
     }
 
     /// The index of the first key event at or after a time.

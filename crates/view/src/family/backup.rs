@@ -6,11 +6,11 @@ mod stage;
 mod words;
 
 use netsplit_protocols::backup::monitors::succession;
-use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, LogPosition, ReadRouting};
+use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, LogPosition, ReadRouting};
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::raft::node::quorum::majority;
-use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::Key;
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
+use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{NodeSlot, World};
 
 use crate::ProtocolView;
@@ -19,6 +19,7 @@ use crate::map::{QuorumKind, WriteQuorum};
 use crate::partition_preview::AvailabilityRule;
 use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
+use crate::trace_index::TracedEntry;
 
 impl ProtocolView for Backup {
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
@@ -84,6 +85,26 @@ impl ProtocolView for Backup {
         netsplit_sim::base::sort_by_key(&mut all, |place| *place);
         let need = majority(world.protocol().data_nodes(NodeSet::first(world.config().nodes)).len());
         all.chunk_by(|one, other| one == other).filter(|holders| holders.len() < need).count() as u64
+    }
+
+    /// A backup applies whatever it has stored, so only a primary has uncommitted entries.
+    fn log_tail(&self, count: usize) -> (Vec<TracedEntry>, u64) {
+        let first = self.log().len().saturating_sub(count);
+        let entries = self.log().iter_from(first).zip(first as u64 + 1..);
+        let committed = if self.leadership().is_some() { self.commit_index() } else { u64::MAX };
+        (entries.map(|(entry, index)| indexing::traced_entry(index, entry)).collect(), committed)
+    }
+
+    fn uncommitted_value(&self, key: &Key) -> Option<(Value, OpId)> {
+        self.leadership()?;
+        let mut open = self.log().iter_back().take(self.log().len().saturating_sub(self.commit_index() as usize));
+        let last = open.find(|entry| matches!(&entry.content, EntryContent::Operation(it) if it.key == *key))?;
+        let (_, value) = self.store().find(|(other, _)| *other == key)?;
+        Some((value.clone(), last.request?.op))
+    }
+
+    fn can_acknowledge_when_superseded(world: &World<Self>, node: NodeId) -> bool {
+        stage::can_acknowledge(world, node).unwrap_or(false)
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

@@ -6,11 +6,11 @@ mod inspector;
 mod stage;
 mod words;
 
-use netsplit_protocols::clocked::node::{Clocked, ReadTime};
-use netsplit_protocols::raft::node::Configuration;
+use netsplit_protocols::clocked::node::{Clocked, GroupCommand, ReadTime};
 use netsplit_protocols::raft::node::quorum::majority;
-use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::Key;
+use netsplit_protocols::raft::node::{Configuration, Index};
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
+use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
 use crate::ProtocolView;
@@ -47,6 +47,19 @@ impl ProtocolView for Clocked {
 
     fn membership(world: &World<Self>) -> Option<Configuration> {
         Some(Configuration::of(NodeSet::first(world.config().nodes)))
+    }
+
+    fn uncommitted_value(&self, key: &Key) -> Option<(Value, OpId)> {
+        self.groups().iter().find_map(|group| {
+            let raft = group.raft();
+            let mut open = (raft.commit_index().0 + 1..=raft.log().last_index().0).rev();
+            open.find_map(|index| match GroupCommand::from_entry(raft.log().get(Index(index))?)? {
+                GroupCommand::Write { request, operation, .. } if operation.key == *key => {
+                    Some((operation.update.written()?.clone(), request.op))
+                }
+                _ => None,
+            })
+        })
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

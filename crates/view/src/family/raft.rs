@@ -3,15 +3,16 @@
 mod board;
 mod indexing;
 mod inspector;
+mod log;
 mod stage;
 mod text;
 mod under_replicated;
 pub mod words;
 
-use netsplit_protocols::raft::node::{Configuration, Raft};
-use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::Key;
+use netsplit_protocols::raft::node::{Break, Configuration, Raft};
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::storage::Storage;
+use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
 use crate::ProtocolView;
@@ -23,6 +24,7 @@ use crate::map::WriteQuorum;
 use crate::partition_preview::AvailabilityRule;
 use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
+use crate::trace_index::TracedEntry;
 
 impl ProtocolView for Raft {
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {
@@ -48,6 +50,20 @@ impl ProtocolView for Raft {
 
     fn under_replicated_entries(world: &World<Self>, voters: NodeSet) -> u64 {
         under_replicated::count_entries(world, voters)
+    }
+
+    fn log_tail(&self, count: usize) -> (Vec<TracedEntry>, u64) {
+        (log::last_entries(self, count), self.commit_index().0)
+    }
+
+    fn uncommitted_value(&self, key: &Key) -> Option<(Value, OpId)> {
+        log::uncommitted_value(self, key)
+    }
+
+    fn can_acknowledge_when_superseded(world: &World<Self>, _: NodeId) -> bool {
+        [Break::AcknowledgeBeforeReplicating, Break::CountSentAsMatched]
+            .into_iter()
+            .any(|it| world.protocol().breaks(it))
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

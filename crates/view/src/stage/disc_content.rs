@@ -43,6 +43,8 @@ pub struct DiscContent {
     pub hue: Hue,
     /// Whether the value is known to be committed or acknowledged. Otherwise it is drawn dashed.
     pub is_committed: bool,
+    /// The colours of the two concurrent versions from which a CRDT has just merged this value.
+    pub merged_hues: Option<(Hue, Hue)>,
 }
 
 /// One value or set element shown in the circle that draws a node.

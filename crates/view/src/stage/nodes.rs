@@ -1,6 +1,6 @@
 //! The state of a node on the stage, in terms that all protocols share.
 
-use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 use netsplit_sim::protocol::{Operation, Protocol, Update, Value};
 use netsplit_sim::sim::{LinkHealth, NodeSlot, World};
 
@@ -15,6 +15,10 @@ pub struct NodeFrame {
     pub id: NodeId,
     /// Its role, as shown by colour, shape and sign.
     pub role: DisplayRole,
+    /// Its term or epoch. `None` if the protocol has none, or the node is down or hidden.
+    pub term: Option<u64>,
+    /// Whether it is outside the cluster's newest membership.
+    pub is_removed: bool,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
@@ -134,6 +138,8 @@ pub struct QuorumProgress {
     pub members: u8,
     /// The quorum size.
     pub needed: u8,
+    /// The nodes that have voted. Empty for other responses, which the trace index follows.
+    pub voters: NodeSet,
 }
 
 /// The kind of response that counts towards a quorum.
@@ -149,10 +155,20 @@ pub enum QuorumResponse {
 }
 
 impl QuorumProgress {
+    /// The progress of a request, which has `received` of the `needed` responses from its `members`.
+    pub(crate) fn of_request(counted: QuorumResponse, received: u8, members: u8, needed: u8) -> Self {
+        Self { counted, received, members, needed, voters: NodeSet::EMPTY }
+    }
+
+    /// The progress of an election among `members` nodes, of which the `voters` have agreed.
+    pub(crate) fn of_election(counted: QuorumResponse, voters: NodeSet, members: u8) -> Self {
+        Self { counted, received: voters.len() as u8, members, needed: members / 2 + 1, voters }
+    }
+
     /// The text under a node: "stored on 2 of 5, needs 3".
     #[must_use]
     pub fn label(&self) -> String {
-        let Self { counted: of, received: have, members, needed: need } = self;
+        let Self { counted: of, received: have, members, needed: need, .. } = self;
         match of {
             QuorumResponse::Stored => format!("stored on {have} of {members}, needs {need}"),
             QuorumResponse::Votes => format!("{have} of {members} votes, needs {need}"),
@@ -177,6 +193,8 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
     NodeFrame {
         id,
         role,
+        term: None,
+        is_removed: false,
         is_paused,
         is_slow: false,
         role_label: says,

@@ -29,7 +29,7 @@ pub fn show_overlap(frame: &mut StageFrame, playback: &Playback) {
 }
 
 /// The nodes that had a key's last write on disk when it was acknowledged.
-fn last_write_quorum(key: &Key, playback: &Playback) -> Option<NodeSet> {
+pub(crate) fn last_write_quorum(key: &Key, playback: &Playback) -> Option<NodeSet> {
     let all = playback.trace_index().quorum_writes();
     let passed = &all[..all.partition_point(|write| write.when.record.0 < playback.records_at_cursor())];
     passed.iter().rev().take(WRITES_SEARCHED).find(|write| write.key == *key).map(|write| write.acked)

@@ -25,6 +25,11 @@ const PROPAGATION_TIME: SimDuration = SimDuration::from_millis(250);
 /// The colours for conflicting writes, in order of preference.
 const CONFLICT_HUES: [Hue; 3] = [Hue::First, Hue::Second, Hue::Third];
 
+/// The colour of a client's writes where nothing else decides it.
+pub(crate) fn client_hue(client: ClientId) -> Hue {
+    CONFLICT_HUES.get(client.slot()).copied().unwrap_or(Hue::Overflow)
+}
+
 /// The recent writes, oldest first, with colours that distinguish those in conflict.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteColours {
@@ -105,33 +110,20 @@ impl WriteColours {
         self.writes.iter().rev().find(|write| write.op == Some(op)).map_or(Hue::Neutral, |write| write.hue)
     }
 
-    /// The colour of a value that a node holds, and whether to draw it as acknowledged.
-    pub(super) fn hue_of_held_value(
-        &self,
-        node: NodeId,
-        key: &Key,
-        value: &Value,
-        data: &[(Key, Value)],
-    ) -> (Hue, bool) {
+    /// The colour of a value that a node holds.
+    pub(super) fn hue_of_held_value(&self, node: NodeId, key: &Key, value: &Value, data: &[(Key, Value)]) -> Hue {
         let could_have = || self.writes_to(key).filter(|write| write.reached_nodes.contains(node));
         let made_it = could_have().rfind(|write| write.op.is_none() || write.value.as_ref() == Some(value));
         // The result of an increment depends on the node that applies it, so fall back to the last acknowledged one.
         match made_it.or_else(|| could_have().rfind(|write| write.is_increment && write.is_acknowledged)) {
-            Some(write) if write.is_live => (write.hue, write.is_acknowledged || write.hue == Hue::Neutral),
-            Some(_) => (Hue::Stale, true),
+            Some(write) if write.is_live => write.hue,
+            Some(_) => Hue::Stale,
             None => {
                 let is_first = data.iter().any(|(first, held)| (first, held) == (key, value));
                 let is_replaced = is_first && self.writes_to(key).any(|write| write.is_acknowledged);
-                (if is_replaced { Hue::Stale } else { Hue::Neutral }, true)
+                if is_replaced { Hue::Stale } else { Hue::Neutral }
             }
         }
-    }
-
-    /// The value and colour of the last write that a node could have received, if it is in conflict and unacknowledged.
-    pub(super) fn unacknowledged_value(&self, node: NodeId, key: &Key) -> Option<(&Value, Hue)> {
-        let last = self.writes_to(key).rfind(|write| write.reached_nodes.contains(node))?;
-        let value = last.value.as_ref().filter(|_| !last.is_acknowledged && last.hue != Hue::Neutral)?;
-        Some((value, last.hue))
     }
 
     /// The colour of a set element that only some nodes have.
@@ -234,6 +226,10 @@ impl WriteColours {
         };
         let client = op_span.map(|op_span| op_span.client);
         let hue = match self.writes_to(key).rfind(continues) {
+            // A write that was made on purpose can be followed by its colour until its client has an answer.
+            None if end.is_none() && op_span.is_some_and(|op_span| op_span.is_scheduled) => {
+                self.unused_hue(&conflicting, client)
+            }
             _ if !network.is_partitioned() && (conflicting.is_empty() || had_no_effect) => Hue::Neutral,
             Some(write) => write.hue,
             None => self.unused_hue(&conflicting, client),

@@ -1,11 +1,14 @@
 //! Fills each node's disc with its value for the key on display.
 
 use netsplit_check::Facts;
-use netsplit_sim::base::NodeId;
+use netsplit_session::session::Cluster;
+use netsplit_session::with_world;
+use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
 
 use super::versions::element_text;
-use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours};
+use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
+use crate::ProtocolView;
 use crate::apps::{shared_text, text_box};
 use crate::playback::Playback;
 
@@ -38,28 +41,35 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     let disc_layout = DiscLayout::new(&replicas, &colours, (&key, data));
     for (at, values) in &held {
         let node = &mut frame.nodes[*at];
-        let hue = |value: &Value| {
-            if agree { (Hue::Neutral, true) } else { colours.hue_of_held_value(node.id, &key, value, data) }
-        };
-        // A value that is in the log but not yet visible to readers.
-        let written = colours
-            .unacknowledged_value(node.id, &key)
-            .filter(|(value, _)| values.first() != Some(*value) && !is_text && cluster.holds(node.id, &key, value));
-        node.disc = match (written, values.as_slice()) {
-            (Some((value, hue)), _) => {
-                DiscContent { hue, is_committed: false, ..disc_layout.content(std::slice::from_ref(value), &|_| hue) }
+        let hue =
+            |value: &Value| if agree { Hue::Neutral } else { colours.hue_of_held_value(node.id, &key, value, data) };
+        node.disc = match (uncommitted_value(cluster, node.id, &key), values.as_slice()) {
+            (Some((value, op)), _) => {
+                let hue = if seen_by == SeenBy::Observer { write_hue(playback, &colours, op) } else { Hue::Neutral };
+                let values = vec![value];
+                let own_layout = DiscLayout::new(&[&values], &colours, (&key, data));
+                DiscContent { hue, is_committed: false, ..own_layout.content(&values, &|_| hue) }
             }
-            (None, [value]) => {
-                let (hue, is_acked) = hue(value);
-                // In log-based protocols, whatever readers see is committed.
-                let is_confirmed = is_acked || node.key_state.is_none() || is_text;
-                DiscContent { hue, is_committed: is_confirmed, ..disc_layout.content(values, &|_| hue) }
-            }
-            (None, values) => disc_layout.content(values, &|value| hue(value).0),
+            (None, [value]) => DiscContent { hue: hue(value), ..disc_layout.content(values, &hue) },
+            (None, values) => disc_layout.content(values, &hue),
         };
     }
     if is_text {
         frame.texts = super::text_on_sheet::text_versions(frame, cluster, &key);
+    }
+}
+
+/// The value that is in a node's log for a key but not yet known there to be committed, and its write.
+fn uncommitted_value(cluster: &Cluster, node: NodeId, key: &Key) -> Option<(Value, OpId)> {
+    with_world!(cluster, world => world.node(node)?.process()?.uncommitted_value(key))
+}
+
+/// The colour of a write that is on its way to a quorum. One that was made on purpose keeps its client's colour after
+/// the acknowledgement, while the last replicas catch up.
+pub(crate) fn write_hue(playback: &Playback, colours: &WriteColours, op: OpId) -> Hue {
+    match (colours.hue_of(op), playback.trace_index().operation(op)) {
+        (Hue::Neutral, Some(op_span)) if op_span.is_scheduled => client_hue(op_span.client),
+        (hue, _) => hue,
     }
 }
 

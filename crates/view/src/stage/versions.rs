@@ -308,7 +308,7 @@ pub(crate) fn notation_legends(held: &Versions) -> BTreeSet<&'static str> {
 pub(super) const ELEMENT_SEPARATOR: &str = " · ";
 
 /// A value without quotes. A list has dots between its elements.
-fn plain_text(value: &Value) -> String {
+pub(crate) fn plain_text(value: &Value) -> String {
     match value {
         Value::Text(text) => text.to_string(),
         Value::List(list) if list.is_empty() => "nothing in it".to_owned(),

@@ -4,8 +4,11 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use netsplit_protocols::leaderless::node::LeaderlessNote;
 use netsplit_session::lesson::current_sites;
-use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, SharedMap, SimTime};
+use netsplit_sim::base::{
+    ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, RequestId, SharedMap, SimTime,
+};
 use netsplit_sim::protocol::Operation;
 use netsplit_sim::sim::{AttemptEnd, Command, Kind, Outcome, TraceRecord, World};
 
@@ -40,6 +43,8 @@ pub(super) struct Indexer {
     pub(super) committed: u64,
     /// The membership with which every new process starts.
     initial_members: NodeSet,
+    /// Whether the nodes are a primary and its backups.
+    pub(super) is_primary_backup: bool,
     /// The state tracked for leaderless replicas.
     pub(super) replicas: ReplicaTracker,
     /// For each client, the node that it is pinned to, if any.
@@ -59,6 +64,10 @@ pub(super) struct IndexedNode {
     pub(super) learners: NodeSet,
     /// Messages that it has handled but not replied to, in order: the sender, and the index into the message table.
     pub(super) unanswered: VecDeque<(Endpoint, usize)>,
+    /// The latest disk write that its process has started.
+    pub(super) last_write: PersistToken,
+    /// The latest one that the disk has reported as durable.
+    pub(super) last_durable_write: PersistToken,
     /// Whether its disk was erased and it has not restarted since.
     is_wiping: bool,
 }
@@ -69,6 +78,8 @@ pub(super) struct CurrentInput {
     /// The index into the message table, if the input is a message.
     pub(super) message: Option<usize>,
     pub(super) is_timer: bool,
+    /// The client's read that the message asks for, until a quorum round has begun for it.
+    pub(super) read: Option<RequestId>,
 }
 
 impl Indexer {
@@ -90,6 +101,7 @@ impl Indexer {
             nodes: vec![node; usize::from(config.nodes)],
             voters: members,
             initial_members: members,
+            is_primary_backup: P::IS_PRIMARY_BACKUP,
             committed: preloaded,
             ..Self::default()
         }
@@ -109,31 +121,28 @@ impl Indexer {
             Kind::Held { .. } => self.on_queued(cause, when, tables),
             Kind::Delivered { .. } => self.on_delivered(cause, when, tables),
             Kind::TimerFired { node, timer } => {
-                self.current_input = CurrentInput { message: None, is_timer: true };
+                self.current_input = CurrentInput { is_timer: true, ..CurrentInput::default() };
                 if P::is_election_timer(timer) {
                     tables.push_event(when, KeyEventKind::ElectionTimeout { node });
                 }
             }
             Kind::Persisting { node, token } => self.on_persist_started(node, token, when),
-            Kind::Persisted { node, token } => self.on_persisted(node, token),
+            Kind::Persisted { node, token } => self.on_persisted(node, token, when, tables),
             Kind::Note { node, note } => {
                 self.on_note(node, P::summarize_note(&note), when, tables);
                 if let Some(note) = P::as_leaderless_note(&note) {
-                    let first_event = tables.key_events.len();
-                    self.replicas.on_note(node, note, when, tables);
-                    self.record_merge(node, note, when, first_event, tables);
+                    self.on_leaderless_note(node, note, when, tables);
                 }
             }
             Kind::Awaits { node, wait, request, members, need } => {
                 let counts_self = self.node(node).voters.contains(node) || P::counts_itself(wait);
                 self.waits.begin(node, P::classify_wait(wait), request, (members, need), counts_self);
+                let awaited = (node, P::classify_wait(wait), request);
+                self.on_round_awaited(awaited, (members, need, counts_self), when, tables);
             }
-            Kind::Settled { node, wait } => self.waits.end(node, P::classify_wait(wait)),
+            Kind::Settled { node, wait } => self.on_settled(node, P::classify_wait(wait), when, tables),
             Kind::WaitingFor { .. } => {}
-            Kind::Invoked { op, client, operation } => {
-                self.replicas.on_invoked(op, &operation, u64::from(client.0));
-                tables.operations.push(pending_span(op, client, operation, when));
-            }
+            Kind::Invoked { op, client, operation } => self.on_invoked((op, client, operation), cause, when, tables),
             Kind::Attempted { request, to } => {
                 if let Some(op_span) = tables.operation_mut(request.op) {
                     op_span.attempts.push(Attempt { to, started: when, ended: None });
@@ -160,6 +169,38 @@ impl Indexer {
         }
     }
 
+    /// Indexes a decision of a leaderless replica.
+    fn on_leaderless_note(&mut self, node: NodeId, note: &LeaderlessNote, when: TracePoint, tables: &mut Tables) {
+        let first_event = tables.key_events.len();
+        self.replicas.on_note(node, note, when, tables);
+        self.record_merge(node, note, when, first_event, tables);
+        self.on_round_given_up(node, note, when, tables);
+    }
+
+    /// Ends a node's wait for a quorum.
+    fn on_settled(&mut self, node: NodeId, wait: WaitFor, when: TracePoint, tables: &mut Tables) {
+        self.waits.end(node, wait);
+        self.on_round_settled(node, wait, when, tables);
+    }
+
+    /// Adds an operation that has just been invoked. `cause` is the record that led to it.
+    fn on_invoked(
+        &mut self,
+        (op, client, operation): (OpId, ClientId, Operation),
+        cause: Option<RecordId>,
+        TracePoint { record, at: invoked_at }: TracePoint,
+        tables: &mut Tables,
+    ) {
+        self.replicas.on_invoked(op, &operation, u64::from(client.0));
+        let events = &tables.key_events;
+        let event = cause.and_then(|cause| events.get(events.partition_point(|event| event.when.record < cause)));
+        let is_scheduled = event.is_some_and(|event| matches!(event.kind, KeyEventKind::Command(_)));
+        let (attempts, ended, committed) = (Vec::new(), None, None);
+        let span =
+            OperationSpan { op, client, operation, record, invoked_at, is_scheduled, attempts, ended, committed };
+        tables.operations.push(span);
+    }
+
     /// The state of a node, created on first use.
     pub(super) fn node(&mut self, node: NodeId) -> &mut IndexedNode {
         let slot = node.slot();
@@ -181,7 +222,7 @@ impl Indexer {
 
     /// Indexes a command from the user or the scenario: applies its faults, disk wipe or move, and adds a key event.
     fn on_command(&mut self, command: Command, when: TracePoint, tables: &mut Tables) {
-        self.current_input = CurrentInput { message: None, is_timer: false };
+        self.current_input = CurrentInput::default();
         self.faults.apply_command(&command, when, tables);
         let mut wiped = None;
         match &command {
@@ -211,12 +252,13 @@ impl Indexer {
 
     /// Indexes the start of a node's process: its outage ends, and its term is unknown until the trace reveals it.
     fn on_started(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
-        self.current_input = CurrentInput { message: None, is_timer: false };
+        self.current_input = CurrentInput::default();
         self.faults.on_started(node, when, tables);
         self.replicas.on_started(node);
         let state = self.node(node);
         state.is_term_known = false;
         state.is_wiping = false;
+        (state.last_write, state.last_durable_write) = Default::default();
         self.check_quorum(when, tables);
     }
 
@@ -239,13 +281,16 @@ impl Indexer {
     /// Records that a node started the disk write `token`, to work out later what survives a crash.
     fn on_persist_started(&mut self, node: NodeId, token: PersistToken, when: TracePoint) {
         self.node(node).log.on_persist_started(token);
+        self.node(node).last_write = token;
         self.replicas.on_persist_started(node, when);
     }
 
     /// Records that a node's disk reported the write `token` as durable.
-    fn on_persisted(&mut self, node: NodeId, token: PersistToken) {
-        self.current_input = CurrentInput { message: None, is_timer: false };
+    fn on_persisted(&mut self, node: NodeId, token: PersistToken, when: TracePoint, tables: &mut Tables) {
+        self.current_input = CurrentInput::default();
         self.node(node).log.on_persisted(token);
+        self.node(node).last_durable_write = token;
+        self.count_own_disk(node, when, tables);
     }
 
     /// Ends the node's current period as leader, candidate or pre-candidate, if any, and returns its role and term.
@@ -283,7 +328,7 @@ impl Indexer {
 }
 
 /// Records how a client's attempt at an operation ended, and adds a key event if it was rejected or unanswered.
-fn on_attempt_ended(request: netsplit_sim::base::RequestId, end: AttemptEnd, when: TracePoint, tables: &mut Tables) {
+fn on_attempt_ended(request: RequestId, end: AttemptEnd, when: TracePoint, tables: &mut Tables) {
     let Some(op_span) = tables.operation_mut(request.op) else { return };
     let Some(attempt) = op_span.attempts.get_mut(usize::from(request.attempt).saturating_sub(1)) else { return };
     attempt.ended = Some((when, end));
@@ -307,10 +352,4 @@ fn on_operation_ended(op: OpId, outcome: Outcome, when: TracePoint, tables: &mut
     let timed_out = matches!(last, Some((_, AttemptEnd::TimedOut)));
     let client = op_span.client;
     tables.push_event(when, KeyEventKind::OperationEnded { op, client, outcome, timed_out });
-}
-
-/// The span of an operation that has just been invoked.
-fn pending_span(op: OpId, client: ClientId, operation: Operation, when: TracePoint) -> OperationSpan {
-    let TracePoint { record, at: invoked_at } = when;
-    OperationSpan { op, client, operation, record, invoked_at, attempts: Vec::new(), ended: None, committed: None }
 }

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use netsplit_sim::base::{Endpoint, NodeId, OpId, RecordId};
+use netsplit_sim::base::{Endpoint, NodeId, OpId, RecordId, RequestId};
 use netsplit_sim::data::WireSize as _;
 use netsplit_sim::sim::{AttemptEnd, DropReason, Payload};
 
@@ -11,6 +11,7 @@ use super::indexer::{CurrentInput, Indexer};
 use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
 use super::logs::LogModel;
+use super::rounds::MemberProgress;
 use super::spans::{Attempt, MessageEnd, MessageOutcome, MessageSpan, TracePoint, TracedEntry};
 use super::summary::{Indexable, MessageContent, MessageSummary, WaitFor};
 use super::tables::Tables;
@@ -42,6 +43,9 @@ impl Indexer {
                 let write = P::carried_write(message).map(|request| request.op);
                 carried_write = self.replicas.carried_write(&carried, tables).or(write).or(carried_write);
                 self.replicas.on_sent(when.record, carried);
+                if let (Some(message), Some(from)) = (P::as_leaderless_message(message), from.node()) {
+                    self.replicas.on_versions_sent((when.record, from), message, tables);
+                }
                 self.track_node_message((from, to), summary, when, tables)
             }
             Payload::Request(_) => (MessageKind::Request, true),
@@ -68,6 +72,9 @@ impl Indexer {
             is_rejection: is_refusal,
             cause,
         });
+        if let Some(reply) = self.replies_in_flight.get(&when.record).copied() {
+            self.track_answer((tables.messages.len() - 1, reply), MemberProgress::Answered, when, tables);
+        }
     }
 
     /// Updates the indexer's state for a message between nodes. Returns its kind, and whether it is foreground traffic
@@ -88,6 +95,7 @@ impl Indexer {
         let is_foreground_entry = !self.current_input.is_timer;
         match summary.content {
             MessageContent::Entries(entries) => {
+                self.on_heartbeat_sent(from, when, tables);
                 if let (Some(first), Some(last)) = (entries.first(), entries.last()) {
                     let asked = self.waits.ack_waits(from, first.index, last.index);
                     self.waits.on_request_sent(from, asked, to);
@@ -100,7 +108,7 @@ impl Indexer {
                 let Some(request_index) = self.take_unanswered(from, to) else { return (summary.kind, true) };
                 let asked = &tables.messages[request_index];
                 let is_routine = asked.kind == MessageKind::Heartbeat && matched.is_some();
-                self.track_append_reply(when.record, matched);
+                self.track_append_reply(when.record, matched, asked.message);
                 (if is_routine { MessageKind::HeartbeatAck } else { summary.kind }, asked.is_foreground())
             }
             MessageContent::Vote(wait, is_granted) => {
@@ -109,6 +117,10 @@ impl Indexer {
             }
             MessageContent::VoteRequest(wait) => {
                 self.waits.on_request_sent(from, [wait], to);
+                (summary.kind, true)
+            }
+            MessageContent::About(request) => {
+                self.replies_in_flight.insert(when.record, InFlightReply::About(request));
                 (summary.kind, true)
             }
             MessageContent::Snapshot | MessageContent::Other => (summary.kind, true),
@@ -154,7 +166,7 @@ impl Indexer {
     /// Marks the message sent at record `message` as delivered and, if it is a reply, counts it toward its quorum.
     pub(super) fn on_delivered(&mut self, message: Option<RecordId>, when: TracePoint, tables: &mut Tables) {
         let at = message.and_then(|message| tables.message_index(message));
-        self.current_input = CurrentInput { message: at, is_timer: false };
+        self.current_input = CurrentInput { message: at, ..CurrentInput::default() };
         let Some(at) = at else { return };
         tables.messages[at].finish(message_end(when, MessageOutcome::Delivered));
         let (from, to, kind) = (tables.messages[at].from, tables.messages[at].to, tables.messages[at].kind);
@@ -164,7 +176,16 @@ impl Indexer {
             self.node(receiver).unanswered.push_back((from, at));
         }
         let reply = self.replies_in_flight.remove(&tables.messages[at].message);
+        self.replicas.on_versions_delivered((tables.messages[at].message, receiver), when, tables);
+        self.track_arrival(at, when, tables);
+        let asked = match (kind, reply) {
+            (MessageKind::ReadIndex, Some(InFlightReply::About(request))) => Some(request),
+            _ => tables.messages[at].request,
+        };
+        let is_read = |asked: &RequestId| tables.operation(asked.op).is_some_and(|it| it.operation.update.is_read());
+        self.current_input.read = asked.filter(is_read);
         if let (Some(reply), Some(from)) = (reply, from.node()) {
+            self.track_answer((at, reply), MemberProgress::Counted, when, tables);
             let waits = self.waits_affected_by(receiver, reply);
             let short = self.waits.on_reply(receiver, waits, (from, reply.is_positive()), when);
             self.report_missed_quorums(receiver, short, tables);
@@ -186,6 +207,9 @@ impl Indexer {
         self.replicas.on_dropped(message);
         let carried = self.entries_in_flight.remove(&message);
         let reply = self.replies_in_flight.remove(&message);
+        if let Some(reply) = reply {
+            self.track_answer((at, reply), MemberProgress::AnswerLost, when, tables);
+        }
         let (Some(from), Some(to)) = (from.node(), to.node()) else {
             return if why == DropReason::Cut {
                 report_dropped_client_message(message, when, tables)
@@ -209,16 +233,17 @@ impl Indexer {
     /// candidacy it rejects.
     fn waits_affected_by(&self, asker: NodeId, reply: InFlightReply) -> Vec<WaitFor> {
         match reply {
-            InFlightReply::Matched(index) => self.waits.ack_waits(asker, 0, index),
+            InFlightReply::Matched { through, .. } => self.waits.ack_waits(asker, 0, through),
+            InFlightReply::About(_) => Vec::new(),
             InFlightReply::VoteGranted(wait) => vec![wait],
             InFlightReply::VoteRejected => self.waits.vote_waits(asker),
         }
     }
 
     /// Remembers that an append reply in flight acknowledges the log up to `matched`. Ignores a rejection (`None`).
-    fn track_append_reply(&mut self, message: RecordId, matched: Option<u64>) {
-        if let Some(index) = matched {
-            self.replies_in_flight.insert(message, InFlightReply::Matched(index));
+    fn track_append_reply(&mut self, message: RecordId, matched: Option<u64>, asked: RecordId) {
+        if let Some(through) = matched {
+            self.replies_in_flight.insert(message, InFlightReply::Matched { through, asked });
         }
     }
 
@@ -248,8 +273,10 @@ fn report_dropped_client_message(message: RecordId, when: TracePoint, tables: &m
 /// What a vote reply or append reply in flight says, kept so that it can be counted toward a quorum on arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum InFlightReply {
-    /// The logs match up to this index.
-    Matched(u64),
+    /// The logs match up to the index `through`, in reply to the message `asked`.
+    Matched { through: u64, asked: RecordId },
+    /// It concerns this request of a client.
+    About(RequestId),
     /// The vote or pre-vote was granted.
     VoteGranted(WaitFor),
     /// The vote or pre-vote was rejected.
@@ -260,7 +287,7 @@ impl InFlightReply {
     /// Whether the reply counts toward a quorum.
     fn is_positive(self) -> bool {
         match self {
-            Self::Matched(_) | Self::VoteGranted(_) => true,
+            Self::Matched { .. } | Self::About(_) | Self::VoteGranted(_) => true,
             Self::VoteRejected => false,
         }
     }

@@ -19,6 +19,7 @@ use super::tables::Tables;
 impl Indexer {
     /// Indexes a decision that a node reported in the trace (a note), such as an election, an append or a commit.
     pub(super) fn on_note(&mut self, node: NodeId, summary: NoteSummary, when: TracePoint, tables: &mut Tables) {
+        self.on_round_note(node, &summary, when, tables);
         match summary {
             NoteSummary::Other => {}
             NoteSummary::Rejected => self.promote_to_foreground(when, tables),

@@ -1,6 +1,7 @@
 //! Turns the notes of leaderless replicas into key events. From the trace alone, it tracks which writes were
 //! acknowledged, who had seen which, and which node may hold which version. When in doubt, it reports nothing.
 
+pub(super) mod conflicts;
 mod merges;
 mod versions;
 
@@ -19,6 +20,7 @@ use super::key_events::KeyEventKind;
 use super::replica_events::{HintEvent, ReplicaEvent};
 use super::spans::{OperationSpan, QuorumWrite, TracePoint};
 use super::tables::Tables;
+use conflicts::ReplicaStates;
 use versions::VersionTracker;
 
 /// The indexer's state for leaderless replication. Clones share their maps.
@@ -43,6 +45,7 @@ pub(super) struct ReplicaTracker {
     /// Writes that were discarded before being acknowledged, each with the value that won.
     discarded_before_ack: SharedMap<OpId, VersionContent>,
     versions: VersionTracker,
+    states: ReplicaStates,
     /// The keys and timestamps of the versions carried by each message in flight.
     versions_in_flight: SharedMap<RecordId, Arc<[(Key, data::LwwTimestamp)]>>,
     /// The stored hints, as (holder, home replica, key).
@@ -72,6 +75,11 @@ impl ReplicaTracker {
         let registers = Some(LiveRegisters::new(setup));
         let nodes = NodeSet::first(world.nodes);
         Self { nodes, config: Some(Arc::new(config.clone())), registers, ..Self::default() }
+    }
+
+    /// The settings, if this is leaderless replication.
+    pub(super) fn config(&self) -> Option<&LeaderlessConfig> {
+        self.config.as_deref()
     }
 
     /// Adds a node whose process started to the set of known replicas.
@@ -149,6 +157,7 @@ impl ReplicaTracker {
     /// Forgets the versions that a dropped message carried.
     pub(super) fn on_dropped(&mut self, message: RecordId) {
         self.versions_in_flight.remove(&message);
+        self.states.on_dropped(message);
     }
 
     /// Counts a disk write that a replica starts, to work out later which versions survive a crash.
@@ -167,6 +176,7 @@ impl ReplicaTracker {
 
     /// A process stops. It loses its memory and all writes that were not durable, even if its disk reported otherwise.
     pub(super) fn on_stopped(&mut self, node: NodeId, lost_writes: u32, when: TracePoint, tables: &mut Tables) {
+        self.states.forget(node);
         self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
         if self.is_rule_disabled(Break::HintDroppedOnRestart) {
             self.drop_hints(node, false, when, tables);

@@ -84,6 +84,8 @@ pub struct OperationSpan {
     /// The record of its invocation.
     pub record: RecordId,
     pub invoked_at: SimTime,
+    /// Whether a command invoked it, made by hand or scheduled by a scenario. Otherwise it is automatic traffic.
+    pub is_scheduled: bool,
     /// Its attempts, oldest first.
     pub attempts: Vec<Attempt>,
     /// When it ended for the client, and its outcome; `None` while it is pending.

@@ -1,6 +1,6 @@
 //! Protocol-independent summaries of messages and notes, which are all that the trace index needs from a protocol.
 
-use netsplit_protocols::leaderless::node::{LeaderlessConfig, LeaderlessNote};
+use netsplit_protocols::leaderless::node::{LeaderlessConfig, LeaderlessMessage, LeaderlessNote};
 use netsplit_protocols::raft::node::OrderRefusal;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RequestId, SimDuration, TimerId, WaitId};
 use netsplit_sim::data::LwwTimestamp;
@@ -46,6 +46,11 @@ pub(crate) trait Indexable: Protocol {
         None
     }
 
+    /// Downcasts a message to a leaderless replica's; `None` in other protocols.
+    fn as_leaderless_message(_: &Self::Message) -> Option<&LeaderlessMessage> {
+        None
+    }
+
     /// The last-writer-wins timestamps of the versions in a message. A timestamp without a key belongs to the key of
     /// the message's request.
     fn version_timestamps(_: &Self::Message) -> Vec<(Option<Key>, LwwTimestamp)> {
@@ -83,6 +88,8 @@ pub(crate) enum MessageContent {
     Snapshot,
     /// The reply to an append: the index up to which the logs match, or `None` for a rejection.
     AppendReply(Option<u64>),
+    /// A replica's answer to the coordinator of a client's request, or a follower's question about its read index.
+    About(RequestId),
     /// A request for a vote.
     VoteRequest(WaitFor),
     /// The reply to a vote request, and whether the vote is granted.

@@ -4,6 +4,8 @@
 use netsplit_sim::base::{OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
+use super::replicas::conflicts::VersionConflict;
+use super::rounds::QuorumRound;
 use super::spans::{
     Commit, LeadershipSpan, Locations, LogLoss, MembershipChange, Merge, MessageSpan, OperationSpan, Outage,
     QuorumWrite, TermChange, TracePoint,
@@ -25,6 +27,8 @@ pub(super) struct Tables {
     pub(super) merges: Vec<Merge>,
     pub(super) quorum_writes: Vec<QuorumWrite>,
     pub(super) locations: Vec<Locations>,
+    pub(super) rounds: Vec<QuorumRound>,
+    pub(super) conflicts: Vec<VersionConflict>,
 }
 
 impl Tables {
@@ -79,6 +83,12 @@ impl Tables {
         self.quorum_writes.truncate(self.quorum_writes.partition_point(|write| !is_new(&write.when)));
         self.locations.truncate(self.locations.partition_point(|places| !is_new(&places.from)));
         self.merges.truncate(self.merges.partition_point(|merge| !is_new(&merge.when)));
+        self.conflicts.truncate(self.conflicts.partition_point(|conflict| !is_new(&conflict.when)));
+        self.rounds.truncate(self.rounds.partition_point(|round| !is_new(&round.from)));
+        for round in &mut self.rounds {
+            round.steps.retain(|(record, ..)| *record < first);
+            round.end = round.end.filter(|(end, _)| !is_new(end));
+        }
         self.key_events.truncate(self.key_events.partition_point(|event| !is_new(&event.when)));
     }
 

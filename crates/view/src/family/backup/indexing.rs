@@ -97,7 +97,7 @@ impl Indexable for Backup {
 }
 
 /// Converts the primary/backup log entry at `index` to the protocol-independent form that the views use.
-fn traced_entry(index: u64, entry: &Entry) -> TracedEntry {
+pub(super) fn traced_entry(index: u64, entry: &Entry) -> TracedEntry {
     let content = match &entry.content {
         Held::Operation(operation) => TracedCommand::Operation(operation.clone()),
         Held::Data(data) => data.first().map_or(TracedCommand::Noop, |(key, value)| {

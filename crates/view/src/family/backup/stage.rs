@@ -1,7 +1,6 @@
 //! The primary and its backups on the stage: their roles and the progress of replication.
 
-use netsplit_protocols::backup::node::{Backup, BackupRole, Candidacy, Lease};
-use netsplit_protocols::raft::node::quorum::majority;
+use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Lease};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
@@ -40,6 +39,8 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     let first = it.store().next().map(|(_, value)| value);
     let (value, number) = (first.map_or_else(String::new, short_value), first.and_then(short_number));
     NodeFrame {
+        term: Some(it.epoch().max(1)),
+        is_removed: !it.is_member(),
         is_paused,
         is_slow: is_slow(slot),
         value,
@@ -61,6 +62,18 @@ fn appearance(world: &World<Backup>, it: &Backup, seen_by: SeenBy) -> DisplayRol
         BackupRole::Backup(_) if it.is_arbiter() => DisplayRole::Arbiter,
         BackupRole::Backup(_) => DisplayRole::Follower,
     }
+}
+
+/// Whether a superseded primary can still acknowledge writes, with the backups that remain in its epoch.
+pub(super) fn can_acknowledge(world: &World<Backup>, node: NodeId) -> Option<bool> {
+    let slot = world.node(node)?;
+    let (it, config) = (slot.process()?, world.protocol());
+    let has_lease = matches!(it.lease(slot.clock(world.now().time).monotonic), Lease::NotNeeded | Lease::Until(_));
+    let others = world.nodes().filter(|(id, _)| *id != node).filter_map(|(_, slot)| slot.process());
+    let loyal = others.filter(|other| other.primary() == Some(node) && !other.is_arbiter()).count();
+    let awaited = if config.semi_sync_timeout.is_some() { 0 } else { config.wait_for_replica_count };
+    let has_backups = loyal >= usize::from(awaited.max(config.least_in_touch)) && !config.has_in_sync_set();
+    Some(has_backups && (has_lease || config.breaks(Break::GoOnWithoutLease)))
 }
 
 /// The primary with the highest epoch, among the nodes that are not down.
@@ -138,13 +151,7 @@ fn pending_quorum(it: &Backup) -> Option<QuorumProgress> {
     let leadership = match it.role() {
         BackupRole::Backup(_) => return None,
         BackupRole::Candidate(Candidacy { by, .. }) => {
-            let (have, need) = (by.len() as u8, majority(granters) as u8);
-            return Some(QuorumProgress {
-                counted: QuorumResponse::Votes,
-                received: have,
-                members: granters as u8,
-                needed: need,
-            });
+            return Some(QuorumProgress::of_election(QuorumResponse::Votes, *by, granters as u8));
         }
         BackupRole::Primary(leadership) => leadership,
     };
@@ -157,10 +164,5 @@ fn pending_quorum(it: &Backup) -> Option<QuorumProgress> {
     let in_sync = it.awaited_backups().filter(|_| it.config().has_in_sync_set()).map(|awaited| awaited.len() as u8);
     let need =
         if leadership.is_async_fallback() { 1 } else { 1 + in_sync.unwrap_or(it.config().wait_for_replica_count) };
-    (last > 0 && have < of).then_some(QuorumProgress {
-        counted: QuorumResponse::Stored,
-        received: have + own,
-        members: of + 1,
-        needed: need,
-    })
+    (last > 0 && have < of).then_some(QuorumProgress::of_request(QuorumResponse::Stored, have + own, of + 1, need))
 }

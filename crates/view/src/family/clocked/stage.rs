@@ -67,6 +67,7 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
     let first = world.config().data.first().and_then(|(key, _)| it.values(key).pop());
     let (value, number) = (first.as_ref().map_or_else(String::new, short_value), first.as_ref().and_then(short_number));
     NodeFrame {
+        term: it.groups().first().filter(|group| group.id().is_only()).map(|group| group.raft().term().0),
         is_paused,
         is_slow: is_slow(slot),
         value,

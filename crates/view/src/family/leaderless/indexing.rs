@@ -32,7 +32,13 @@ impl Indexable for Leaderless {
             LeaderlessMessage::Differ { .. } => MessageKind::MerkleDiff,
             LeaderlessMessage::Gossip { .. } => MessageKind::Gossip,
         };
-        let content = if is_routine(message) { MessageContent::Routine } else { MessageContent::Other };
+        let content = match message {
+            LeaderlessMessage::PutAck { request } | LeaderlessMessage::GetReply { request, .. } => {
+                MessageContent::About(*request)
+            }
+            _ if is_routine(message) => MessageContent::Routine,
+            _ => MessageContent::Other,
+        };
         MessageSummary { kind, term: None, content }
     }
 
@@ -78,6 +84,10 @@ impl Indexable for Leaderless {
 
     fn as_leaderless_note(note: &LeaderlessNote) -> Option<&LeaderlessNote> {
         Some(note)
+    }
+
+    fn as_leaderless_message(message: &LeaderlessMessage) -> Option<&LeaderlessMessage> {
+        Some(message)
     }
 
     fn version_timestamps(message: &LeaderlessMessage) -> Vec<(Option<Key>, LwwTimestamp)> {

@@ -201,20 +201,15 @@ fn pending_quorum(replica: &Leaderless) -> Option<QuorumProgress> {
     match &open.phase {
         RequestPhase::Write { targets, acked, need, .. } => {
             let members = targets.len() as u8;
-            Some(QuorumProgress { counted: QuorumResponse::Stored, received: count(*acked), members, needed: *need })
+            Some(QuorumProgress::of_request(QuorumResponse::Stored, count(*acked), members, *need))
         }
         RequestPhase::Read { asked, replies, declined, need, .. } => {
             let members = count(asked.difference(*declined));
-            Some(QuorumProgress {
-                counted: QuorumResponse::Replies,
-                received: replies.len() as u8,
-                members,
-                needed: *need,
-            })
+            Some(QuorumProgress::of_request(QuorumResponse::Replies, replies.len() as u8, members, *need))
         }
         RequestPhase::WriteBack { holders, need, .. } => {
             let members = replica.config().n;
-            Some(QuorumProgress { counted: QuorumResponse::Stored, received: count(*holders), members, needed: *need })
+            Some(QuorumProgress::of_request(QuorumResponse::Stored, count(*holders), members, *need))
         }
         RequestPhase::Forwarded { .. } | RequestPhase::Behind { .. } => None,
     }

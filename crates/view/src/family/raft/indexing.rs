@@ -34,7 +34,7 @@ impl Indexable for Raft {
             RaftMessage::AppendReply { .. } => (MessageKind::AppendAck, MessageContent::AppendReply(None)),
             RaftMessage::InstallSnapshot(_) => (MessageKind::Snapshot, MessageContent::Snapshot),
             RaftMessage::TimeoutNow { .. } => (MessageKind::TimeoutNow, MessageContent::Other),
-            RaftMessage::ReadIndex { .. } => (MessageKind::ReadIndex, MessageContent::Other),
+            RaftMessage::ReadIndex { request, .. } => (MessageKind::ReadIndex, MessageContent::About(*request)),
             RaftMessage::ReadIndexReply { .. } => (MessageKind::ReadIndexReply, MessageContent::Other),
             RaftMessage::Forward { .. } => (MessageKind::Forward, MessageContent::Other),
         };
@@ -133,7 +133,7 @@ fn traced_entries(append: &Append) -> Vec<TracedEntry> {
 }
 
 /// Converts the Raft log entry at `index` to the protocol-independent form that the views use.
-fn traced_entry(index: u64, entry: &Entry) -> TracedEntry {
+pub(super) fn traced_entry(index: u64, entry: &Entry) -> TracedEntry {
     let (content, request) = match &entry.command {
         Command::Noop => (TracedCommand::Noop, None),
         Command::Operation(proposal) => (TracedCommand::Operation(proposal.operation.clone()), Some(proposal.request)),

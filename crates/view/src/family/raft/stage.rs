@@ -78,6 +78,7 @@ fn node_frame(world: &World<Raft>, id: NodeId, slot: &NodeSlot<Raft>, seen_by: S
     let (value, number) = (first.map_or_else(String::new, short_value), first.and_then(short_number));
     let oddities = machine_anomalies(slot, clock);
     NodeFrame {
+        term: Some(raft.term().0),
         is_paused,
         is_slow: is_slow(slot),
         value,
@@ -139,14 +140,19 @@ fn appearance(world: &World<Raft>, id: NodeId, raft: &Raft, seen_by: SeenBy) -> 
     }
 }
 
-/// Whether a quorum of a leader's voters is in a newer term. Such a stale leader cannot commit anything any more.
+/// Whether a later term has a leader, and a quorum of this leader's voters is in a newer term. Such a stale leader
+/// cannot commit anything any more.
 fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
     let is_newer = |node: &NodeId| {
         let other = world.node(*node).and_then(NodeSlot::process);
         other.is_some_and(|other| other.term() > leader.term())
     };
     let newer = leader.configuration().voters.iter().filter(is_newer).collect();
-    leader.configuration().quorum().is_reached_by(newer)
+    let has_successor = world.nodes().filter_map(|(_, slot)| slot.process()).any(|other| {
+        other.term() > leader.term()
+            && matches!(other.role(), RaftRole::Leader(_) | RaftRole::Follower { leader: Some(_) })
+    });
+    has_successor && leader.configuration().quorum().is_reached_by(newer)
 }
 
 /// The label under a node in the cluster diagram: "leader, term 3", "frozen follower, term 2".
@@ -178,20 +184,14 @@ pub(super) fn pending_quorum(raft: &Raft, own: NodeId) -> Option<QuorumProgress>
     match raft.role() {
         RaftRole::Leader(leadership) => {
             let have = ack_count(raft, leadership, own)?;
-            Some(QuorumProgress { counted: QuorumResponse::Stored, received: have, members, needed: need })
+            Some(QuorumProgress::of_request(QuorumResponse::Stored, have, members, need))
         }
-        RaftRole::Candidate(candidacy) => Some(QuorumProgress {
-            counted: QuorumResponse::Votes,
-            received: candidacy.votes().len() as u8,
-            members,
-            needed: need,
-        }),
-        RaftRole::PreCandidate(candidacy) => Some(QuorumProgress {
-            counted: QuorumResponse::PreVotes,
-            received: candidacy.votes().len() as u8,
-            members,
-            needed: need,
-        }),
+        RaftRole::Candidate(candidacy) => {
+            Some(QuorumProgress::of_election(QuorumResponse::Votes, candidacy.votes(), members))
+        }
+        RaftRole::PreCandidate(candidacy) => {
+            Some(QuorumProgress::of_election(QuorumResponse::PreVotes, candidacy.votes(), members))
+        }
         RaftRole::Follower { .. } => None,
     }
 }

@@ -108,6 +108,9 @@ impl ReplicaTracker {
         if !is_immediate && (is_intended || self.surviving_writes(key, winner).any(|kept| kept == op)) {
             return self.report_received(context, key, &kept.value, has_come, tables);
         }
+        if is_immediate {
+            self.on_outdated_write(key, [kept, dropped], when, tables);
+        }
         let parts = self.writes_lost_with_sum(key, loser, winner, tables);
         let was_acked = is_acknowledged(tables, op);
         if was_acked {
@@ -168,7 +171,7 @@ impl ReplicaTracker {
     }
 
     /// A version followed by the versions that it overwrote, latest first.
-    fn overwrite_chain<'a>(
+    pub(super) fn overwrite_chain<'a>(
         &'a self,
         key: &Key,
         version: Option<&'a LwwWrite>,

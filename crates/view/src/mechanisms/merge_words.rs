@@ -1,0 +1,157 @@
+//! What a merge card and the notes around it say.
+
+use super::merge::sum_text;
+use super::{MergeCard, MergeColumn, MergeRule, MergedVersion, NodeTag, SideNote, Timestamps};
+
+impl MergeCard {
+    /// The rule, as the card's title.
+    #[must_use]
+    pub fn title(&self) -> String {
+        match &self.rule {
+            MergeRule::Lww { timestamps: [one, other] } if one == other => {
+                "Same timestamp: the larger value wins".to_owned()
+            }
+            MergeRule::Lww { timestamps: [one, other] } if one.0 == other.0 => {
+                "Same time: the higher node wins".to_owned()
+            }
+            MergeRule::Lww { .. } => "Compare the timestamps".to_owned(),
+            MergeRule::Counter { .. } => "PN-Counter: maximum per column".to_owned(),
+            MergeRule::Set { name, .. } => format!("{name}: merge each element"),
+            MergeRule::Siblings => "Concurrent, so keep both as siblings".to_owned(),
+        }
+    }
+
+    /// What follows from the rule, in a few words.
+    #[must_use]
+    pub fn conclusion(&self) -> String {
+        match &self.rule {
+            MergeRule::Counter { common, gains, .. } => format!("{} = {}", sum_text(*common, gains), self.result),
+            _ => format!("Reads return {}", self.result),
+        }
+    }
+
+    /// The timestamp of the version at `side`, with as many digits as it takes to tell the two apart. Empty unless the
+    /// last writer wins.
+    #[must_use]
+    pub fn timestamp(&self, side: usize) -> String {
+        let MergeRule::Lww { timestamps } = &self.rule else { return String::new() };
+        format_timestamp(timestamps, side)
+    }
+
+    /// What becomes of the version at `side`, unless the card is a table.
+    #[must_use]
+    pub fn fate(&self, side: usize) -> &'static str {
+        match (&self.rule, &self.versions[side]) {
+            (_, MergedVersion { is_gone: true, .. }) => "Discarded",
+            (_, MergedVersion { is_discarded: true, .. }) => "Loses",
+            (MergeRule::Lww { timestamps: [one, other] }, _) if one.0 == other.0 => "Wins the tie",
+            (MergeRule::Lww { .. }, _) => "Later, wins",
+            _ => "Kept",
+        }
+    }
+
+    /// The name of the row for the version at `side`.
+    #[must_use]
+    pub fn side_name(&self, side: usize) -> String {
+        let MergedVersion { writer, holders, .. } = &self.versions[side];
+        match holders.iter().next() {
+            Some(node) if self.versions[0].client == self.versions[1].client => format!("{node}’s side"),
+            _ => format!("{writer}’s side"),
+        }
+    }
+
+    /// The columns of its table; empty if it compares whole versions.
+    #[must_use]
+    pub fn columns(&self) -> &[MergeColumn] {
+        match &self.rule {
+            MergeRule::Counter { columns, .. } | MergeRule::Set { columns, .. } => columns,
+            MergeRule::Lww { .. } | MergeRule::Siblings => &[],
+        }
+    }
+
+    /// The card for a small stage: a title, a line for each version, and the result unless it is one of the two.
+    #[must_use]
+    pub fn brief(&self) -> [String; 4] {
+        let line = |side: usize| match &self.rule {
+            MergeRule::Lww { .. } => format!("{} at {}", self.versions[side].value, self.timestamp(side)),
+            MergeRule::Counter { columns, .. } => {
+                let counts = columns.iter().filter(|column| column.winner().is_some()).take(3);
+                counts.map(|it| format!("{}: {}", it.label, it.cells[side])).collect::<Vec<_>>().join(", ")
+            }
+            MergeRule::Set { .. } | MergeRule::Siblings => self.versions[side].value.clone(),
+        };
+        let (title, result) = match &self.rule {
+            MergeRule::Lww { .. } => ("Last writer wins", String::new()),
+            MergeRule::Counter { .. } => ("Max per replica", self.conclusion()),
+            MergeRule::Set { .. } => ("Merge the sets", format!("= {}", self.result)),
+            MergeRule::Siblings => ("Both are kept", String::new()),
+        };
+        [title.to_owned(), line(0), line(1), result]
+    }
+
+    /// The card as sentences.
+    pub(super) fn summary(&self) -> String {
+        let mut text = format!("Merge. {}.", self.title());
+        for (side, version) in self.versions.iter().enumerate() {
+            let counts = self.columns().iter().filter(|_| matches!(self.rule, MergeRule::Counter { .. }));
+            let counts: String = counts.map(|it| format!(", {} counts {}", it.label, it.cells[side])).collect();
+            text += &format!(" {} has {}{counts}", self.side_name(side), version.value);
+            if matches!(self.rule, MergeRule::Lww { .. }) {
+                text += &format!(", with the timestamp {}: {}", self.timestamp(side), self.fate(side));
+            }
+            text.push('.');
+        }
+        format!("{text} {}.", self.conclusion())
+    }
+
+    /// A tag with the discarded value for each replica that has replaced it.
+    pub(super) fn replaced_tags(&self) -> Vec<NodeTag> {
+        let Some(loser) = self.versions.iter().find(|version| version.is_discarded) else { return Vec::new() };
+        let tag = |node| NodeTag { node, text: "was ", strong: excerpt(&loser.value), hue: Some(loser.hue) };
+        loser.holders.intersection(self.merged_at).iter().map(tag).collect()
+    }
+
+    /// What the merge means for the replicas that held each version.
+    pub(super) fn side_notes(&self) -> Vec<SideNote> {
+        let note = |side: usize| {
+            let MergedVersion { holders, value, hue, is_discarded, .. } = &self.versions[side];
+            holders.iter().next()?;
+            let names = holders.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ");
+            let (ending, own) = if holders.len() == 1 { ("s", "its") } else { ("", "their") };
+            let (value, result) = (excerpt(value), excerpt(&self.result));
+            let (strong, text) = match &self.rule {
+                MergeRule::Lww { .. } if *is_discarded => {
+                    (names, format!(" replace{ending} {own} {value} with {result}"))
+                }
+                MergeRule::Lww { .. } => (names, format!(" keep{ending} {own} {value}")),
+                MergeRule::Counter { columns, .. } => {
+                    let MergeColumn { label, cells } = columns.iter().find(|it| it.winner() == Some(side))?;
+                    let rise = format!(" {label}’s count rose from {} to {}", cells[1 - side], cells[side]);
+                    (self.side_name(side) + ":", rise)
+                }
+                MergeRule::Set { .. } | MergeRule::Siblings => return None,
+            };
+            Some(SideNote { nodes: *holders, strong, text, short: None, hue: *hue })
+        };
+        (0..2).filter_map(note).collect()
+    }
+}
+
+/// A value in at most twelve characters.
+fn excerpt(value: &str) -> String {
+    if value.chars().count() <= 12 { value.to_owned() } else { value.chars().take(11).chain(['…']).collect() }
+}
+
+/// One of two timestamps in seconds: to the millisecond, else to the microsecond, else with the node that breaks the tie.
+fn format_timestamp(timestamps: &Timestamps, side: usize) -> String {
+    let ((micros, node), (other, _)) = (timestamps[side], timestamps[1 - side]);
+    let (sign, size) = (if micros < 0 { "−" } else { "" }, micros.unsigned_abs());
+    let millis = format!("{sign}{}.{:03}", size / 1_000_000, size / 1_000 % 1_000);
+    if micros == other {
+        format!("{millis} s, {node}")
+    } else if micros / 1_000 == other / 1_000 {
+        format!("{millis}{:03} s", size % 1_000)
+    } else {
+        format!("{millis} s")
+    }
+}

@@ -1,0 +1,103 @@
+//! What a tally says.
+
+use super::{Tally, TallyState, TallySubject};
+use crate::describe::list;
+
+/// Whether something is good news, bad news, or still open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Plain,
+    Ok,
+    Wait,
+    Bad,
+}
+
+impl Tone {
+    /// The CSS class that gives its colours.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Plain => "tone-plain",
+            Self::Ok => "tone-ok",
+            Self::Wait => "tone-wait",
+            Self::Bad => "tone-bad",
+        }
+    }
+}
+
+impl Tally {
+    /// Whether a primary acknowledges the write without waiting for any of its backups.
+    #[must_use]
+    pub fn needs_no_quorum(&self) -> bool {
+        self.has_leader && self.needed == 1 && self.members > 1
+    }
+
+    /// Its title, the line under it, and the title's tone.
+    #[must_use]
+    pub fn words(&self) -> (String, String, Tone) {
+        let (count, needed) = (format!("{} of {}", self.counted.len(), self.members), self.needed);
+        let quorum = match self.subject {
+            TallySubject::Write if !self.has_leader => format!("W = {needed}"),
+            TallySubject::Read if !self.has_leader => format!("R = {needed}"),
+            _ => needed.to_string(),
+        };
+        let needs = format!("{count}, needs {quorum}");
+        let (title, detail, tone) = match (self.subject, self.state) {
+            (TallySubject::Write, _) => return self.write_words(&count, &quorum),
+            (TallySubject::Reach, TallyState::Reached) => (needs, "enough to commit", Tone::Ok),
+            (TallySubject::Reach, _) if self.has_leader => (needs, "too few to commit", Tone::Wait),
+            (TallySubject::Reach, _) => (needs, "too few seem alive", Tone::Wait),
+            (TallySubject::Read, TallyState::Stuck) if !self.has_leader => {
+                return (format!("Stuck at {count}"), format!("the read needs {quorum}"), Tone::Wait);
+            }
+            (TallySubject::Read, TallyState::Stuck) => {
+                (format!("Stuck at {count}"), "can’t answer the read", Tone::Wait)
+            }
+            (_, TallyState::Stuck) => (format!("Stuck at {count}"), "too few votes to lead", Tone::Wait),
+            (TallySubject::Read, TallyState::Counting) if self.has_leader => {
+                (needs, "checks that it still leads", Tone::Plain)
+            }
+            (TallySubject::Read, TallyState::Counting) => (needs, "the read waits for replies", Tone::Plain),
+            (TallySubject::Read, _) if self.has_leader => {
+                (format!("{count}, still leader"), "it can answer the read", Tone::Ok)
+            }
+            (TallySubject::Read, _) => (format!("{count}, {quorum} met"), "it can answer the read", Tone::Ok),
+            (TallySubject::PreVotes, _) => (needs, "would vote for it", Tone::Plain),
+            (TallySubject::Votes, TallyState::Counting) => (needs, "have voted for it", Tone::Plain),
+            (TallySubject::Votes, TallyState::Reached) => (format!("{count} votes"), "elected by a majority", Tone::Ok),
+        };
+        (title, detail.to_owned(), tone)
+    }
+
+    /// The words for a write, given its `count` ("2 of 5") and its `quorum` ("3", "W = 3").
+    fn write_words(&self, count: &str, quorum: &str) -> (String, String, Tone) {
+        let value = if self.value.is_empty() { "it" } else { &self.value };
+        let needs = format!("{count}, needs {quorum}");
+        if self.needs_no_quorum() {
+            let detail = if self.is_acknowledged { "acknowledged alone" } else { "waits for no backup" };
+            return ("Needs no quorum".to_owned(), detail.to_owned(), Tone::Bad);
+        }
+        let is_short = self.counted.len() < usize::from(self.needed);
+        let outcome = if self.is_acknowledged { "is acknowledged" } else { "has its quorum" };
+        match self.state {
+            _ if self.is_acknowledged && is_short => (needs, "acknowledged with fewer".to_owned(), Tone::Bad),
+            TallyState::Reached if is_short => (needs, "went ahead with fewer".to_owned(), Tone::Bad),
+            TallyState::Reached if self.has_leader => {
+                (format!("{count}, committed"), format!("{value} {outcome}"), Tone::Ok)
+            }
+            TallyState::Reached => (format!("{count}, {quorum} met"), format!("{value} {outcome}"), Tone::Ok),
+            TallyState::Stuck if self.has_leader => {
+                (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
+            }
+            TallyState::Stuck => (format!("Stuck at {count}"), format!("the write needs {quorum}"), Tone::Wait),
+            TallyState::Counting if self.has_leader => (needs, format!("{value} isn’t committed yet"), Tone::Plain),
+            TallyState::Counting => (needs, format!("{value} isn’t acknowledged yet"), Tone::Plain),
+        }
+    }
+
+    /// The tally as a sentence.
+    pub(super) fn summary(&self) -> String {
+        let (title, detail, _) = self.words();
+        format!("Quorum at {}, counting {}: {title}, {detail}.", self.node, list(&self.counted))
+    }
+}

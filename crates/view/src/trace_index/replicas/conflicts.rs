@@ -1,0 +1,222 @@
+//! Finds the moments at which concurrent versions of a key meet. The trace doesn't hold the replicas' states, so this
+//! follows them by merging the versions that their messages carry.
+
+use std::sync::Arc;
+
+use netsplit_protocols::leaderless::node::{ArrivalPath, Break, LeaderlessMessage, VersionContent, Versions};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SharedMap};
+use netsplit_sim::data::{LwwRegister, Stamped};
+use netsplit_sim::protocol::Key;
+
+use super::super::client_history::{began_after_ack, is_addition, writer_had_seen};
+use super::super::spans::{OutageKind, TracePoint};
+use super::super::tables::Tables;
+use super::ReplicaTracker;
+
+/// Two versions of a key, neither of which was written in knowledge of the other, meet at a replica for the first time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct VersionConflict {
+    pub(crate) when: TracePoint,
+    pub(crate) key: Key,
+    /// The two versions, each with the replicas that held it then.
+    pub(crate) sides: [(WrittenVersion, NodeSet); 2],
+    pub(crate) merged: Versions,
+}
+
+/// The state of a key, with the latest write that led to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WrittenVersion {
+    pub(crate) versions: Versions,
+    /// `None` for the initial data.
+    pub(crate) op: Option<OpId>,
+}
+
+/// What each replica holds, as far as its messages show. Clones share their maps.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReplicaStates {
+    held: SharedMap<(NodeId, Key), WrittenVersion>,
+    in_flight: SharedMap<RecordId, Arc<[(Key, WrittenVersion)]>>,
+}
+
+/// A key's versions without their causal dependencies on other keys.
+pub(crate) fn plain_versions(versions: &Versions) -> &Versions {
+    if let Versions::Resting(resting) = versions { &resting.versions } else { versions }
+}
+
+/// The result of merging two states of a key.
+pub(crate) fn joined(one: &Versions, other: &Versions) -> Versions {
+    let mut merged = one.clone();
+    merged.merge(other);
+    merged
+}
+
+impl ReplicaStates {
+    /// Forgets what a node held, since a crash may have taken some of it.
+    pub(super) fn forget(&mut self, node: NodeId) {
+        let own: Vec<_> = self.held.keys().filter(|(holder, _)| *holder == node).cloned().collect();
+        for name in own {
+            self.held.remove(&name);
+        }
+    }
+
+    /// Forgets what a dropped message carried.
+    pub(super) fn on_dropped(&mut self, message: RecordId) {
+        self.in_flight.remove(&message);
+    }
+
+    /// Merges a version into what a node holds. Returns what it held before.
+    fn absorb(&mut self, node: NodeId, key: &Key, theirs: &WrittenVersion) -> Option<WrittenVersion> {
+        let name = (node, key.clone());
+        let ours = self.held.get(&name).cloned();
+        let next = ours.as_ref().map_or_else(
+            || theirs.clone(),
+            |ours| {
+                let versions = joined(&ours.versions, &theirs.versions);
+                let is_ours = versions == ours.versions;
+                let op =
+                    if is_ours { ours.op.or(theirs.op.filter(|_| versions == theirs.versions)) } else { theirs.op };
+                WrittenVersion { versions, op }
+            },
+        );
+        if ours.as_ref() != Some(&next) {
+            self.held.insert(name, next);
+        }
+        ours
+    }
+}
+
+impl ReplicaTracker {
+    /// Records the versions that a message carries, and that its sender holds them.
+    pub(in super::super) fn on_versions_sent(
+        &mut self,
+        (record, from): (RecordId, NodeId),
+        message: &LeaderlessMessage,
+        tables: &Tables,
+    ) {
+        let mut carried = Vec::new();
+        let mut add = |key: &Key, versions: &Versions, op: Option<OpId>, is_held: bool| {
+            let mut version = WrittenVersion { versions: plain_versions(versions).clone(), op };
+            if version.versions.text().is_some() {
+                return;
+            }
+            if is_held {
+                self.states.absorb(from, key, &version);
+            }
+            version.op = op.or_else(|| self.states.held.get(&(from, key.clone()))?.op);
+            carried.push((key.clone(), version));
+        };
+        match message {
+            LeaderlessMessage::Put { request, key, versions, way: ArrivalPath::Write, .. } => {
+                add(key, versions, Some(request.op), true);
+            }
+            LeaderlessMessage::Put { key, versions, .. } | LeaderlessMessage::Repair { key, versions } => {
+                add(key, versions, None, false);
+            }
+            LeaderlessMessage::Handoff { key, versions, .. } => add(key, versions, None, false),
+            LeaderlessMessage::GetReply { request, versions: Some(versions) } => {
+                if let Some(read) = tables.operation(request.op) {
+                    add(&read.operation.key, versions, None, true);
+                }
+            }
+            LeaderlessMessage::Sync { cells, .. } => {
+                cells.iter().for_each(|(key, versions)| add(key, versions, None, true));
+            }
+            _ => {}
+        }
+        if !carried.is_empty() {
+            self.states.in_flight.insert(record, carried.into());
+        }
+    }
+
+    /// Merges what a delivered message carried into what `node` holds, and records any conflict.
+    pub(in super::super) fn on_versions_delivered(
+        &mut self,
+        (message, node): (RecordId, NodeId),
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        for (key, theirs) in self.states.in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
+            if let Some(ours) = self.states.held.get(&(node, key.clone())) {
+                self.record_conflict(key, [ours.clone(), theirs.clone()], when, tables);
+            }
+            self.states.absorb(node, key, theirs);
+        }
+    }
+
+    /// Records a write that lost at its own coordinator, whose clock is behind the timestamp of the version there.
+    pub(super) fn on_outdated_write(
+        &self,
+        key: &Key,
+        pair: [&Stamped<VersionContent>; 2],
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let version = |stamped: &Stamped<VersionContent>| {
+            let mut register = LwwRegister::new();
+            register.write(stamped.stamp, stamped.value.clone());
+            WrittenVersion { versions: Versions::Lww(Arc::new(register)), op: None }
+        };
+        self.record_conflict(key, pair.map(version), when, tables);
+    }
+
+    /// Adds a conflict to the table if the two versions are concurrent, haven't met before, and are worth a look.
+    fn record_conflict(&self, key: &Key, mut pair: [WrittenVersion; 2], when: TracePoint, tables: &mut Tables) {
+        let merges = !self.is_rule_disabled(Break::LastArrivalWins) && !self.is_rule_disabled(Break::RepairOverwrites);
+        if pair[0].versions == pair[1].versions || !merges {
+            return;
+        }
+        let merged = joined(&pair[0].versions, &pair[1].versions);
+        let is_concurrent = match merged {
+            Versions::Lww(_) => self.loses_unseen(key, &mut pair, tables),
+            _ => pair.iter().all(|version| version.versions != merged),
+        };
+        let (Some(one), Some(other), true) = (pair[0].op, pair[1].op, is_concurrent) else { return };
+        // Replicas that lag on one side bring older versions to the same merge.
+        let is_known = tables.conflicts.last().is_some_and(|last| {
+            let is_covered = |it: &WrittenVersion| last.sides.iter().any(|(side, _)| side.op >= it.op);
+            last.key == *key && last.merged == merged && pair.iter().all(is_covered)
+        });
+        if is_known || !self.is_notable([one, other], tables) {
+            return;
+        }
+        let sides = pair.map(|version| {
+            let holds = |node: &NodeId| {
+                self.states.held.get(&(*node, key.clone())).is_some_and(|held| held.versions == version.versions)
+            };
+            let holders = self.nodes.iter().filter(holds).collect();
+            (version, holders)
+        });
+        tables.conflicts.push(VersionConflict { when, key: key.clone(), sides, merged });
+    }
+
+    /// Whether the earlier of two timestamped versions was unknown to the writer of the later. Fills in their writes.
+    fn loses_unseen(&self, key: &Key, pair: &mut [WrittenVersion; 2], tables: &Tables) -> bool {
+        let [Versions::Lww(one), Versions::Lww(other)] = [&pair[0].versions, &pair[1].versions] else { return false };
+        let (Some(one), Some(other)) = (one.newest(), other.newest()) else { return false };
+        let write = |it: &Stamped<VersionContent>| self.lww_writes.get(&(key.clone(), it.stamp));
+        let (Some(first), Some(second)) = (write(one), write(other)) else { return false };
+        let (loser, winner, lost) = if one < other { (first, second, one) } else { (second, first, other) };
+        // A coordinator without a replica cannot have seen the loser, but its write may have begun after it.
+        let is_blind = !winner.has_copy && began_after_ack(tables, winner.op, loser.op);
+        let is_seen = self.overwrite_chain(key, Some(winner)).any(|write| write.op == loser.op)
+            || !is_addition(tables, winner.op)
+                && (is_blind || writer_had_seen(tables, winner.op, loser.op, &lost.value));
+        (pair[0].op, pair[1].op) = (Some(first.op), Some(second.op));
+        !is_seen
+    }
+
+    /// Whether one of two writes was made on purpose, or the link between their coordinators was cut. Automatic traffic
+    /// on a healthy network conflicts all the time.
+    fn is_notable(&self, ops: [OpId; 2], tables: &Tables) -> bool {
+        let is_scheduled = ops.iter().any(|op| tables.operation(*op).is_some_and(|op_span| op_span.is_scheduled));
+        let (Some((one, first)), Some((other, second))) =
+            (self.coordinators.get(&ops[0]), self.coordinators.get(&ops[1]))
+        else {
+            return is_scheduled;
+        };
+        let link = OutageKind::Link { from: (*one).into(), to: (*other).into() };
+        let (earlier, later) = (*first.min(second), *first.max(second));
+        let mut cuts = tables.outages.iter().rev().filter(|outage| outage.fault == link);
+        is_scheduled || cuts.any(|cut| cut.from < later && cut.until.is_none_or(|until| until > earlier))
+    }
+}

@@ -1,0 +1,299 @@
+//! Follows each client request that a node puts to a quorum: which replicas have received it, which have answered, and
+//! which answers the node has counted.
+
+use netsplit_protocols::leaderless::node::{LeaderlessConfig, LeaderlessNote, READ_WAIT, WRITE_WAIT};
+use netsplit_sim::base::{NodeId, NodeSet, PersistToken, RecordId, RequestId};
+use netsplit_sim::protocol::{Level, Update};
+
+use super::indexer::Indexer;
+use super::kinds::MessageKind;
+use super::messages::InFlightReply;
+use super::spans::TracePoint;
+use super::summary::{NoteSummary, WaitFor};
+use super::tables::Tables;
+
+/// How many of the latest rounds are followed. The counts of earlier ones may be incomplete.
+pub(crate) const ROUNDS_FOLLOWED: usize = 48;
+
+/// One node's attempt to gather a quorum for a client's request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct QuorumRound {
+    pub(crate) from: TracePoint,
+    /// The leader, primary or coordinator that counts.
+    pub(crate) node: NodeId,
+    /// Its term or epoch; 0 without a leader.
+    pub(crate) term: u64,
+    pub(crate) request: RequestId,
+    pub(crate) kind: RoundKind,
+    /// The nodes whose answers count. The node itself is usually one of them.
+    pub(crate) members: NodeSet,
+    pub(crate) needed: u8,
+    /// How far each member has got, in the order of the trace.
+    pub(crate) steps: Vec<(RecordId, NodeId, MemberProgress)>,
+    /// When it ended, and whether the quorum was reached.
+    pub(crate) end: Option<(TracePoint, bool)>,
+    /// The disk write after which a leaderless coordinator counts itself.
+    own_write: PersistToken,
+}
+
+/// What the members of a round are asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RoundKind {
+    /// To store the log entry at this index.
+    Entry(u64),
+    /// To confirm that the node still leads, before it serves a read.
+    Leadership,
+    /// To store a version, in the leaderless wait with this number.
+    Write(u64),
+    /// To return their versions, in the leaderless wait with this number.
+    Read(u64),
+    /// Nothing: the coordinator rejected the request, because only these members seemed alive.
+    TooFewAlive,
+}
+
+/// How far one member of a round has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MemberProgress {
+    /// It has the write in memory.
+    Received,
+    /// Its answer is on the way.
+    Answered,
+    /// Its answer was dropped.
+    AnswerLost,
+    /// The node has counted it.
+    Counted,
+}
+
+impl QuorumRound {
+    /// How far a member has got within the first `records` records.
+    pub(crate) fn progress(&self, member: NodeId, records: u64) -> Option<MemberProgress> {
+        self.steps.iter().rfind(|(record, node, _)| *node == member && record.0 < records).map(|(.., step)| *step)
+    }
+
+    /// The members that were counted within the first `records` records, in that order.
+    pub(crate) fn counted(&self, records: u64) -> Vec<NodeId> {
+        let counted = self.steps.iter().filter(|(at, _, step)| *step == MemberProgress::Counted && at.0 < records);
+        counted.map(|(_, node, _)| *node).collect()
+    }
+
+    /// Records a member's progress. A retransmission takes none back.
+    fn advance(&mut self, member: NodeId, step: MemberProgress, when: TracePoint) {
+        let is_news = self.progress(member, u64::MAX) < Some(step);
+        if !is_news || !self.members.contains(member) || matches!(self.end, Some((_, false))) {
+            return;
+        }
+        self.steps.push((when.record, member, step));
+        // These two rounds have no record of their own for their end.
+        let is_enough = match self.kind {
+            RoundKind::Leadership => self.counted(u64::MAX).len() >= usize::from(self.needed),
+            RoundKind::Entry(_) => self.needed == 1 && member == self.node && step == MemberProgress::Counted,
+            RoundKind::Write(_) | RoundKind::Read(_) | RoundKind::TooFewAlive => false,
+        };
+        if is_enough {
+            self.end.get_or_insert((when, true));
+        }
+    }
+
+    /// Whether a reply of this kind answers this round.
+    fn is_answered_by(&self, reply: InFlightReply, kind: MessageKind) -> bool {
+        match (self.kind, reply) {
+            (RoundKind::Entry(index), InFlightReply::Matched { through, .. }) => through >= index,
+            (RoundKind::Leadership, InFlightReply::Matched { asked, .. }) => asked >= self.from.record,
+            (RoundKind::Write(_), InFlightReply::About(request)) => {
+                request == self.request && kind == MessageKind::VersionAck
+            }
+            (RoundKind::Read(_), InFlightReply::About(request)) => {
+                request == self.request && kind == MessageKind::QueryReply
+            }
+            _ => false,
+        }
+    }
+}
+
+impl Indexer {
+    /// The latest rounds of a node, without those of a term that it has left.
+    fn rounds_of<'a>(&mut self, node: NodeId, tables: &'a mut Tables) -> Vec<&'a mut QuorumRound> {
+        let term = self.node(node).term;
+        let latest = tables.rounds.iter_mut().rev().take(ROUNDS_FOLLOWED);
+        latest.filter(|round| round.node == node && round.term >= term).collect()
+    }
+
+    /// Adds a round to the table, and returns it.
+    fn begin_round<'a>(
+        &mut self,
+        (node, request, kind): (NodeId, RequestId, RoundKind),
+        (members, needed): (NodeSet, u8),
+        from: TracePoint,
+        tables: &'a mut Tables,
+    ) -> &'a mut QuorumRound {
+        let state = self.node(node);
+        let (term, own_write) = (state.term, state.last_write);
+        let (at, steps) = (tables.rounds.len(), Vec::new());
+        tables.rounds.push(QuorumRound {
+            from,
+            node,
+            term,
+            request,
+            kind,
+            members,
+            needed,
+            steps,
+            end: None,
+            own_write,
+        });
+        &mut tables.rounds[at]
+    }
+
+    /// Begins a round when a node starts to wait for `need` of the `others`, and itself if it `counts_self`.
+    pub(super) fn on_round_awaited(
+        &mut self,
+        (node, wait, request): (NodeId, WaitFor, Option<RequestId>),
+        (others, need, counts_self): (NodeSet, u8, bool),
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let Some(request) = request else { return };
+        let Some(update) = tables.operation(request.op).map(|op_span| &op_span.operation.update) else { return };
+        let config = self.replicas.config();
+        let (kind, needed) = match (wait, config) {
+            (WaitFor::Replicas(WRITE_WAIT, number), Some(config)) => (RoundKind::Write(number), config.w),
+            (WaitFor::Replicas(READ_WAIT, number), Some(config)) if update.is_read() => {
+                (RoundKind::Read(number), read_quorum(config, update))
+            }
+            // With several Raft groups, the index has no logs and cannot tell their entries apart.
+            (WaitFor::Acks(index), _) if self.nodes[node.slot()].log.get(index).is_some() => {
+                (RoundKind::Entry(index), need + u8::from(counts_self))
+            }
+            _ => return,
+        };
+        let members = if need < needed { others.with(node) } else { others };
+        // A primary's round has begun with the append, before it was known to wait for any backup.
+        if let Some(round) = tables.rounds.last_mut().filter(|round| (round.request, round.kind) == (request, kind)) {
+            (round.members, round.needed) = (members, needed);
+            return;
+        }
+        let state = self.node(node);
+        let is_disk_idle = state.last_write <= state.last_durable_write;
+        let round = self.begin_round((node, request, kind), (members, needed), when, tables);
+        match kind {
+            RoundKind::Write(_) => round.own_write.0 += 1,
+            RoundKind::Read(_) if is_disk_idle => round.advance(node, MemberProgress::Counted, when),
+            _ => {}
+        }
+    }
+
+    /// Begins the round in which a leader confirms its leadership, if it sends heartbeats because of a read.
+    pub(super) fn on_heartbeat_sent(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        let Some(request) = self.current_input.read.take() else { return };
+        let voters = self.node(node).voters;
+        let quorum = (voters, voters.len() as u8 / 2 + 1);
+        let round = self.begin_round((node, request, RoundKind::Leadership), quorum, when, tables);
+        round.advance(node, MemberProgress::Counted, when);
+    }
+
+    /// Begins a primary's round with its append, and ends the rounds of the entries that a note commits.
+    pub(super) fn on_round_note(&mut self, node: NodeId, note: &NoteSummary, when: TracePoint, tables: &mut Tables) {
+        match *note {
+            NoteSummary::Appended { index, term, request } => {
+                // A read that goes through the log is counted like any other entry.
+                self.current_input.read = None;
+                if let Some(request) = request.filter(|_| self.is_primary_backup) {
+                    let all = NodeSet::first(self.nodes.len() as u8);
+                    self.begin_round((node, request, RoundKind::Entry(index)), (all, 1), when, tables).term = term;
+                }
+            }
+            NoteSummary::Committed { index } => {
+                for round in self.rounds_of(node, tables) {
+                    if matches!(round.kind, RoundKind::Entry(own) if own <= index) {
+                        round.end.get_or_insert((when, true));
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Ends the round of a leaderless wait. If its coordinator gave up, a note says so next.
+    pub(super) fn on_round_settled(&mut self, node: NodeId, wait: WaitFor, when: TracePoint, tables: &mut Tables) {
+        let WaitFor::Replicas(_, number) = wait else { return };
+        for round in self.rounds_of(node, tables) {
+            if matches!(round.kind, RoundKind::Write(own) | RoundKind::Read(own) if own == number) {
+                round.end.get_or_insert((when, true));
+            }
+        }
+    }
+
+    /// Marks the round of a request that a leaderless coordinator gave up on or rejected as failed.
+    pub(super) fn on_round_given_up(
+        &mut self,
+        node: NodeId,
+        note: &LeaderlessNote,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        if let LeaderlessNote::TooFewAlive { request, need, alive, .. } = *note {
+            let round = self.begin_round((node, request, RoundKind::TooFewAlive), (alive, need), when, tables);
+            round.end = Some((when, false));
+        }
+        let LeaderlessNote::GaveUp { request, .. } = note else { return };
+        for round in self.rounds_of(node, tables) {
+            if round.request == *request && round.end.is_none_or(|(end, _)| end.at == when.at) {
+                round.end = Some((when, false));
+            }
+        }
+    }
+
+    /// Counts a node in its own rounds once their writes are on its disk.
+    pub(super) fn count_own_disk(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        let (token, durable) = (self.node(node).last_durable_write, self.node(node).log.durable_index());
+        for round in self.rounds_of(node, tables) {
+            let is_stored = match round.kind {
+                RoundKind::Entry(index) => index <= durable,
+                RoundKind::Write(_) | RoundKind::Read(_) => round.own_write <= token,
+                RoundKind::Leadership | RoundKind::TooFewAlive => false,
+            };
+            if is_stored {
+                round.advance(node, MemberProgress::Counted, when);
+            }
+        }
+    }
+
+    /// Records in the rounds of its receiver that the reply at this place in the message table has made this step.
+    pub(super) fn track_answer(
+        &mut self,
+        (at, reply): (usize, InFlightReply),
+        step: MemberProgress,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let message = &tables.messages[at];
+        let (Some(from), Some(to), kind) = (message.from.node(), message.to.node(), message.kind) else { return };
+        for round in self.rounds_of(to, tables) {
+            if round.is_answered_by(reply, kind) {
+                round.advance(from, step, when);
+            }
+        }
+    }
+
+    /// Records that the message at this place in the message table has brought a round's write to a member.
+    pub(super) fn track_arrival(&mut self, at: usize, when: TracePoint, tables: &mut Tables) {
+        let message = &tables.messages[at];
+        let (Some(from), Some(to), Some(op)) = (message.from.node(), message.to.node(), message.carried_write) else {
+            return;
+        };
+        for round in self.rounds_of(from, tables) {
+            if round.request.op == op {
+                round.advance(to, MemberProgress::Received, when);
+            }
+        }
+    }
+}
+
+/// How many replies a leaderless read waits for: R, unless it has a level of its own.
+fn read_quorum(config: &LeaderlessConfig, update: &Update) -> u8 {
+    match update {
+        Update::ReadAt(Level::Fast) => 1,
+        Update::ReadAt(Level::Strong) => config.n + 1 - config.w,
+        _ => config.r,
+    }
+}
