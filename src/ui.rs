@@ -36,6 +36,7 @@ pub(crate) mod log_board;
 pub(crate) mod misclick_guard;
 pub(crate) mod network_buttons;
 pub(crate) mod new_window;
+pub(crate) mod not_found;
 pub(crate) mod page_layout;
 pub(crate) mod panic_screen;
 pub(crate) mod partition_preview;
@@ -66,5 +67,4 @@ use leptos::prelude::*;
 pub fn mount() {
     panic_screen::install_panic_hook();
     mount_to_body(app::App);
-    panic_screen::remove_boot_message();
 }

@@ -5,7 +5,9 @@ use leptos::prelude::*;
 use super::canvas_colours::provide_palette;
 use super::deferred::provide_deferred_mount;
 use super::embed::ScenePage;
+use super::not_found::NotFoundPage;
 use super::page_layout::PageLayout;
+use super::panic_screen::remove_boot_message;
 use super::prefs::{apply_stored, provide_theme};
 use super::runs::RunsPage;
 use super::url_parameters::{Query, Route};
@@ -25,7 +27,12 @@ pub(crate) fn App() -> impl IntoView {
     provide_palette();
     // A URL with parameters or a run needs more than the first screen, so mount everything at once.
     provide_deferred_mount(query != Query::default());
+    // The main page removes it once its run has loaded.
+    if query.route() != Route::Main || query.is_scene {
+        remove_boot_message();
+    }
     match query.route() {
+        Route::NotFound => view! { <NotFoundPage /> }.into_any(),
         Route::Runs => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
         Route::Catalogue => view! { <CataloguePage /> }.into_any(),
         Route::TeacherPack => view! { <TeachersPage query is_pack=true /> }.into_any(),

@@ -27,7 +27,7 @@ pub(crate) fn Dialogs() -> impl IntoView {
     move || {
         run_state.dialog.get().map(|dialog| {
             let (title, body) = match dialog {
-                Dialog::Partition => ("Split the network", view! { <PartitionDialog /> }.into_any()),
+                Dialog::Partition => ("Partition the network", view! { <PartitionDialog /> }.into_any()),
                 Dialog::Share => ("Share this run", view! { <Share /> }.into_any()),
                 Dialog::Keyboard => ("Keyboard", view! { <KeyboardHelp /> }.into_any()),
                 Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
@@ -35,15 +35,21 @@ pub(crate) fn Dialogs() -> impl IntoView {
                 Dialog::BlockedWindow(address) => ("No new window", view! { <BlockedWindow address /> }.into_any()),
                 Dialog::HandIn(homework, open) => ("Hand in", view! { <HandIn homework=*homework open /> }.into_any()),
             };
-            view! { <Modal title>{body}</Modal> }
+            modal(title, body, Callback::new(move |()| run_state.dialog.set(None)))
         })
     }
 }
 
-/// A native modal `<dialog>` with a title, the given content and a Close button.
+/// The share dialog of a page without a run: its address.
 #[component]
-fn Modal(title: &'static str, children: Children) -> impl IntoView {
-    let run_state = use_run_state();
+pub(crate) fn SharePage(is_open: RwSignal<bool>) -> impl IntoView {
+    let address = window().location().href().unwrap_or_default();
+    let body = view! { <CopyField label="Link" text=address id="share-link" at_once=true /> };
+    modal("Share this page", body.into_any(), Callback::new(move |()| is_open.set(false)))
+}
+
+/// A native modal `<dialog>` with a title, the given content and a Close button.
+fn modal(title: &'static str, body: AnyView, on_close: Callback<()>) -> impl IntoView {
     let dialog = NodeRef::<html::Dialog>::new();
     Effect::new(move |_| {
         if let Some(dialog) = dialog.get() {
@@ -56,9 +62,9 @@ fn Modal(title: &'static str, children: Children) -> impl IntoView {
         }
     };
     view! {
-        <dialog node_ref=dialog aria-labelledby="dialog-title" on:close=move |_| run_state.dialog.set(None)>
+        <dialog node_ref=dialog aria-labelledby="dialog-title" on:close=move |_| on_close.run(())>
             <h2 id="dialog-title">{title}</h2>
-            {children()}
+            {body}
             // A button instead of a form that closes the dialog: a sandboxed frame may forbid forms.
             <div class="close">
                 <button type="button" on:click=close>"Close"</button>

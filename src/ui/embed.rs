@@ -19,17 +19,18 @@ use leptos::prelude::*;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Moment, SimTime};
 
-use super::details::{DetailsPanel, DetailsState, DetailsTab, SharedMetrics, use_details};
+use super::details::{DetailsPanel, DetailsTab, provide_details, use_details};
 use super::dialogs::Dialogs;
 use super::icon::Icon;
 use super::network_buttons::NetworkButtons;
-use super::page_layout::{LoadFailed, LoadState, Notice, UnreadableLink, start_loading};
+use super::not_found::problem;
+use super::page_layout::{LoadState, Notice, start_loading};
 use super::prefs::{self, Theme, use_theme};
 use super::run_state::RunState;
 use super::url_parameters::Query;
 use super::{canvas_colours, new_window};
 use crate::ui::first_screen::home;
-use crate::ui::lessons::{LessonPanel, LessonPlayer, NoLesson};
+use crate::ui::lessons::{LessonPanel, LessonPlayer};
 use crate::ui::playback::{IconButton, PlayButton, UndoButton, listen_for_undo_keys};
 use crate::ui::setup::ModeSwitch;
 use crate::ui::side_by_side::Stages;
@@ -134,6 +135,11 @@ impl Scene {
         self.options.with_value(|options| options.mode)
     }
 
+    /// Whether the embedded view was asked to show the log, in any of its views.
+    fn has_log(self) -> bool {
+        [EmbedPanel::History, EmbedPanel::Metrics, EmbedPanel::Log].into_iter().any(|it| self.has_panel(it))
+    }
+
     /// Whether the embedded view was asked to show this optional panel.
     fn has_panel(self, extra: EmbedPanel) -> bool {
         self.panels.read().as_ref().is_some_and(|panels| panels.contains(&extra))
@@ -177,8 +183,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
         preview_target: StoredValue::new(None),
     };
     provide_context(scene);
-    provide_context(DetailsState::new(true));
-    provide_context(SharedMetrics::new(run_state));
+    provide_details(run_state);
     events_to_host::report_url_problems(scene, &problems);
     remote::set_step_range(scene, query.step.as_deref());
     pause_when_hidden::observe_visibility(scene);
@@ -203,6 +208,16 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     let has_text = move || {
         scene.player.get().is_some() && scene.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
     };
+    // The switch would replace a lesson's run, and is an edit like any other.
+    let has_switch = Memo::new(move |_| {
+        let is_run = matches!(*loaded.read(), LoadState::Home | LoadState::Scenario);
+        is_run && scene.controls.get() != Controls::None && run_state.guided.allowed_tools.read().is_none()
+    });
+    let (has_tools, has_log) = (Memo::new(move |_| scene.has_tools()), Memo::new(move |_| scene.has_log()));
+    let lesson = move || match loaded.get() {
+        LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }),
+        _ => None,
+    };
     view! {
         <main
             class="scene"
@@ -210,37 +225,31 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             class:present=scene.is_slide()
             class:wall=scene.is_projector()
             class:bare=move || scene.controls.get() == Controls::None
+            class:full=has_tools
             class:unlinked=options.has_no_links
             class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
             class:alone=move || !has_text()
-            class:told=move || run_state.is_home.get()
+            class:with-panel=move || has_text() || has_log.get()
             id="lab"
             on:click=move |event| links::handle_click(scene, &event)
         >
-            <Show when=move || scene.has_tools() && scene.player.get().is_none()>
-                <div class="switches"><ModeSwitch is_compact=true /></div>
-            </Show>
-            <Show when=move || scene.has_tools()><NetworkButtons /></Show>
+            {(!scene.is_slide()).then(|| view! { <Notice /> })}
+            {move || problem(&loaded.read())}
+            <div class="scene-top">
+                {move || has_switch.get().then(|| view! { <ModeSwitch is_compact=true /> })}
+                {move || has_tools.get().then(|| view! { <NetworkButtons /> })}
+                <SceneButtons scene />
+            </div>
             <Stages />
+            {move || match has_tools.get() {
+                true => view! { <PlaybackBar /> }.into_any(),
+                false => view! { <div class="scene-foot" role="group" aria-label="Playback"><PlayButton /></div> }.into_any(),
+            }}
             <NarrationPanel />
             <div class="scene-text">
-                {(!scene.is_slide()).then(|| view! { <Notice /> })}
-                {move || match loaded.get() {
-                    LoadState::Waiting | LoadState::Interview(..) => view! { <p role="status">"Loading …"</p> }.into_any(),
-                    LoadState::Failed(reason) => view! { <LoadFailed reason /> }.into_any(),
-                    LoadState::Unreadable(reason) => view! { <UnreadableLink reason /> }.into_any(),
-                    LoadState::NoLesson(reason) => view! { <NoLesson reason /> }.into_any(),
-                    LoadState::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-                    LoadState::Home | LoadState::Scenario => ().into_any(),
-                }}
+                {lesson}
+                {move || has_log.get().then(|| view! { <DetailsPanel has_setup=false /> })}
             </div>
-            {move || match scene.has_tools() {
-                true => view! { <PlaybackBar /> }.into_any(),
-                false => view! { <MinimalControls scene /> }.into_any(),
-            }}
-            <Show when=move || [EmbedPanel::History, EmbedPanel::Metrics, EmbedPanel::Log].into_iter().any(|it| scene.has_panel(it))>
-                <DetailsPanel />
-            </Show>
             {scene.is_projector().then(|| view! { <projector::ProjectorOverlay scene /> })}
             <Dialogs />
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
@@ -248,29 +257,17 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     }
 }
 
-/// The bottom bar of an embedded view without full controls: Play and, unless controls are off, undo, restart and open.
-#[component]
-fn MinimalControls(scene: Scene) -> impl IntoView {
-    let is_bare = move || scene.controls.get() == Controls::None;
-    view! {
-        <div class="scene-foot" role="group" aria-label="Playback">
-            <PlayButton />
-            <Show when=move || !is_bare()>
-                <UndoButton />
-                <SceneButtons scene />
-            </Show>
-        </div>
-    }
-}
-
-/// The buttons that only an embedded view has: start over, and open in a new window.
+/// The buttons at the top right of an embedded view: undo, start over, and the logo, which opens a window of its own.
 #[component]
 pub(crate) fn SceneButtons(scene: Scene) -> impl IntoView {
     view! {
+        <div class="scene-keys">
+        <UndoButton />
         <IconButton icon="restart" label="Start over" press=move || remote::start_over(scene) />
-        <a class="key outside" href=Query::standalone_url() target="_blank" rel="noopener" aria-label="Open in its own window" title="Open in its own window" on:click=move |event| new_window::handle_click(scene.run_state, &event)>
-            <Icon name="open" />
+        <a class="logo outside" href=Query::standalone_url() target="_blank" rel="noopener" aria-label="net/split: Open in its own window" title="Open in its own window" on:click=move |event| new_window::handle_click(scene.run_state, &event)>
+            "net"<i>"/"</i>"split" <Icon name="open" />
         </a>
+        </div>
     }
 }
 
@@ -280,10 +277,9 @@ fn set_up_run(scene: Scene) {
     let (end, loops) = (scene.end_time(), scene.options.with_value(|options| options.loops));
     let details = use_details();
     Effect::new(move |_| {
-        let is_list = scene.has_panel(EmbedPanel::Log)
-            && !scene.has_panel(EmbedPanel::Metrics)
-            && !scene.has_panel(EmbedPanel::History);
-        if is_list {
+        if scene.has_panel(EmbedPanel::Metrics) || scene.has_panel(EmbedPanel::History) {
+            details.show(DetailsTab::Run);
+        } else if scene.has_panel(EmbedPanel::Log) {
             details.show(DetailsTab::EventLog);
         }
     });

@@ -1,43 +1,63 @@
-//! The page's header: the logo, the site navigation and the Share button.
+//! The header of every page: the logo, the site's sections and the Share button. `index.html` has a still copy of it.
 
 use leptos::prelude::*;
 
-use super::deferred::use_deferred_mount;
-use super::run_state::{Dialog, use_run_state};
+use super::details::focus;
+use super::dialogs::SharePage;
+use super::icon::Icon;
+use super::run_state::{Dialog, RunState};
+use super::url_parameters::{Query, Section};
 
-/// The page's header: the logo, the site navigation and the Share button.
+/// The site's sections, each with its address and name.
+const SECTIONS: [(Section, &str, &str); 5] = [
+    (Section::Playground, "./", "Playground"),
+    (Section::Lessons, "?page=lessons", "Lessons"),
+    (Section::Databases, "?page=databases", "Databases"),
+    (Section::Scenarios, "?page=explore", "Scenarios"),
+    (Section::Interview, "?page=interview", "Interview"),
+];
+
+/// The header. On a phone the sections are behind a button that is named after the current one.
 #[component]
 pub(crate) fn Header() -> impl IntoView {
-    let (run_state, mount) = (use_run_state(), use_deferred_mount());
+    let (run_state, here) = (use_context::<RunState>(), Query::read().section());
+    let (is_menu_open, shares_page) = (RwSignal::new(false), RwSignal::new(false));
+    let links = SECTIONS.map(|(section, address, name)| {
+        view! { <a href=address aria-current=(Some(section) == here).then_some("page")>{name}</a> }
+    });
+    let name = SECTIONS.iter().find(|(section, ..)| Some(*section) == here).map_or("Menu", |(.., name)| name);
+    let share = move |_| match run_state.filter(|run_state| run_state.scenario().is_some()) {
+        Some(run_state) => run_state.dialog.set(Some(Dialog::Share)),
+        None => shares_page.set(true),
+    };
+    let escape = move |event: web_sys::KeyboardEvent| {
+        if event.key() == "Escape" && is_menu_open.get_untracked() {
+            is_menu_open.set(false);
+            focus("menu-key");
+        }
+    };
     view! {
-        <header class="top">
-            <Logo />
-            <SiteNav here="" />
-            <Show when=move || mount.is_mounted()>
-                <button type="button" class="go" id="share" on:click=move |_| run_state.dialog.set(Some(Dialog::Share))>
-                    "Share"
-                </button>
-            </Show>
+        <header class="top" on:keydown=escape>
+            <a class="logo" href="./">"net"<i>"/"</i>"split"</a>
+            <button
+                type="button"
+                class="go quiet"
+                id="menu-key"
+                aria-expanded=move || is_menu_open.get().to_string()
+                on:click=move |_| is_menu_open.update(|is_open| *is_open = !*is_open)
+            >
+                <Icon name="menu" /> {name}
+            </button>
+            <nav aria-label="Sections">{links.into_iter().collect_view()}</nav>
+            <button type="button" class="go quiet" id="share" on:click=share>"Share"</button>
+            {move || shares_page.get().then(|| view! { <SharePage is_open=shares_page /> })}
         </header>
     }
 }
 
-/// The site's logo, which links to the home page.
+/// The header of a page that lists lessons or runs.
 #[component]
-fn Logo() -> impl IntoView {
-    view! { <a class="logo" href="./">"net"<i>"/"</i>"split"</a> }
-}
-
-/// Links to the site's sections. `here` is the URL of the current one.
-#[component]
-fn SiteNav(here: &'static str) -> impl IntoView {
-    let parts = [("?page=lessons", "Lessons"), ("?page=interview", "Interview"), ("?page=explore", "Explore")];
-    let link = |(address, name)| view! { <a href=address aria-current=(address == here).then_some("page")>{name}</a> };
-    view! { <nav aria-label="Parts of the page">{parts.map(link).into_iter().collect_view()}</nav> }
-}
-
-/// The header of a page that lists lessons or runs. `here` is that page's URL.
-#[component]
-pub(crate) fn ListHeader(here: &'static str) -> impl IntoView {
-    view! { <header class="top"><Logo /> <SiteNav here /></header> }
+pub(crate) fn ListHeader(#[prop(optional)] here: &'static str) -> impl IntoView {
+    let _ = here;
+    view! { <Header /> }
 }

@@ -4,16 +4,28 @@ use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 
 use crate::ui::interventions::heal_all;
-use crate::ui::run_state::{Dialog, use_run_state};
+use crate::ui::run_state::{Dialog, RunState, use_run_state};
 
 /// The buttons that partition the network and heal it, as far as a lesson allows them.
 #[component]
 pub(crate) fn NetworkButtons() -> impl IntoView {
     let run_state = use_run_state();
+    let button = move |tool: Tool, label: &'static str, press: fn(RunState)| {
+        view! {
+            <button
+                type="button"
+                hidden=move || !run_state.allows(tool)
+                class:cue=move || run_state.guided.cued_tool.get() == Some(tool)
+                on:click=move |_| press(run_state)
+            >
+                {label}
+            </button>
+        }
+    };
     view! {
         <div class="network-buttons" role="group" aria-label="Network">
-            <button type="button" hidden=move || !run_state.allows(Tool::Partition) on:click=move |_| run_state.dialog.set(Some(Dialog::Partition))>"Partition…"</button>
-            <button type="button" hidden=move || !run_state.allows(Tool::Heal) on:click=move |_| heal_all(run_state)>"Heal all"</button>
+            {button(Tool::Partition, "Partition…", |run_state| run_state.dialog.set(Some(Dialog::Partition)))}
+            {button(Tool::Heal, "Heal all", heal_all)}
         </div>
     }
 }

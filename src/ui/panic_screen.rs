@@ -35,7 +35,7 @@ pub(crate) fn install_panic_hook() {
     }));
 }
 
-/// Removes the message that `index.html` shows while the page loads.
+/// Removes the still frame that `index.html` shows while the page loads.
 pub(crate) fn remove_boot_message() {
     if let Some(boot) = document().get_element_by_id("boot") {
         boot.remove();
@@ -54,6 +54,7 @@ fn show_panic(info: &PanicHookInfo<'_>) {
     let message = info.payload_as_str().unwrap_or("no message");
     text.set_text_content(Some(&format!("This is a bug in Netsplit, not a mistake of yours: {message}{place}")));
     offer_run(&document);
+    remove_boot_message();
     // Hidden by an attribute and not by an inline style, which the content security policy forbids.
     let _ = trouble.remove_attribute("hidden");
 }

@@ -61,6 +61,18 @@ pub(crate) enum Route {
     TeacherPack,
     /// The window from which a teacher presents one.
     Teacher,
+    /// No page has the name that the address gives.
+    NotFound,
+}
+
+/// A section of the site, as the header lists them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Section {
+    Playground,
+    Lessons,
+    Databases,
+    Scenarios,
+    Interview,
 }
 
 impl Query {
@@ -125,11 +137,28 @@ impl Query {
 
     /// Whether the URL names no page, lesson, scenario or run, so that the home page's intro is shown.
     pub(crate) fn is_first_screen(&self) -> bool {
-        let asks = [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some);
-        !asks
-            && !self.is_interview()
-            && self.route() == Route::Main
-            && matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
+        !self.names_run() && !self.is_interview() && self.route() == Route::Main
+    }
+
+    /// Whether the URL names a lesson, a scenario or a database, or holds a run.
+    fn names_run(&self) -> bool {
+        [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some)
+            || !matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
+    }
+
+    /// The section of the site that the URL belongs to, if any.
+    pub(crate) fn section(&self) -> Option<Section> {
+        Some(match self.route() {
+            Route::Runs | Route::NotFound => return None,
+            Route::Catalogue | Route::TeacherPack | Route::Teacher => Section::Lessons,
+            Route::Gallery => Section::Scenarios,
+            Route::Databases => Section::Databases,
+            Route::Main if self.lesson.is_some() => Section::Lessons,
+            Route::Main if self.is_interview() => Section::Interview,
+            Route::Main if self.system.is_some() => Section::Databases,
+            Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster") => Section::Scenarios,
+            Route::Main => Section::Playground,
+        })
     }
 
     /// The top-level page that these URL parameters lead to.
@@ -142,7 +171,9 @@ impl Query {
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
             _ if self.run => Route::Runs,
-            _ => Route::Main,
+            None | Some("" | "interview") => Route::Main,
+            Some(_) if self.is_scene || self.names_run() => Route::Main,
+            Some(_) => Route::NotFound,
         }
     }
 
@@ -188,6 +219,14 @@ mod tests {
 
     fn seed(text: Option<&str>) -> Result<Option<u32>, String> {
         Query { seeds: text.map(str::to_owned), ..Query::default() }.seed()
+    }
+
+    #[test]
+    fn unknown_page_is_not_found_unless_the_address_names_a_run() {
+        let unknown = Query { page: Some("nope".to_owned()), ..Query::default() };
+        assert_eq!((unknown.route(), unknown.section(), unknown.is_first_screen()), (Route::NotFound, None, false));
+        let with_run = Query { scenario: Some("home".to_owned()), ..unknown };
+        assert_eq!((with_run.route(), with_run.section()), (Route::Main, Some(Section::Scenarios)));
     }
 
     #[test]

@@ -5,9 +5,9 @@ use leptos::prelude::*;
 /// Each section's title, with its keys and what they do.
 const SHORTCUTS: [(&str, &[(&str, &str)]); 5] = [
     (
-        "Move in the diagram",
+        "Move around the stage",
         &[
-            ("Tab", "into the diagram, and out of it"),
+            ("Tab", "onto the stage, and off it"),
             ("← ↑ → ↓", "to the nearest node in that direction"),
             ("[ ]", "through this node's links"),
             ("Home, End", "to the first or last node"),
@@ -27,22 +27,22 @@ const SHORTCUTS: [(&str, &[(&str, &str)]); 5] = [
         ],
     ),
     (
-        "Zoom, while the diagram has the focus",
+        "Zoom, while the stage has the focus",
         &[
             ("+ and −", "zoom in on the selection, and out"),
             ("0", "show everything"),
-            ("Shift and an arrow", "moves the enlarged diagram"),
-            ("Shift and a drag", "the same, like the hand beside +"),
+            ("Shift and an arrow", "moves the enlarged stage"),
+            ("Shift and a drag", "the same, with the mouse"),
         ],
     ),
     (
-        "Playback, while the diagram or the cable has the focus",
+        "Playback, while the stage or the timeline has the focus",
         &[
             ("P", "plays or pauses"),
             (", and .", "one event back, one event forward"),
             ("U, Shift+U", "undo, redo"),
-            ("← → on the cable", "to the moment before or after, with Shift to one at which something is decided"),
-            ("Home, End on the cable", "to the beginning, and to the latest moment so far"),
+            ("← → on the timeline", "to the previous or next event, with Shift to a decisive one"),
+            ("Home, End on the timeline", "to the beginning, and to the latest moment so far"),
         ],
     ),
     (

@@ -13,19 +13,19 @@ const PREFERENCES: [PreferenceSpec; 4] = [
     (
         choice::MOTION,
         "Motion",
-        "Without motion, messages stand halfway until they arrive, and nothing plays by itself.",
+        "Without motion, messages stay halfway until they arrive, and nothing plays by itself.",
         &[("", "Same as the system"), ("still", "None")],
     ),
     (
         choice::TEXT,
         "Text size",
-        "The diagram has its own zoom buttons.",
+        "To enlarge the stage, pinch it, or press + while it has the focus.",
         &[("", "Normal"), ("large", "Large"), ("largest", "Largest")],
     ),
     (
         choice::KEYS,
         "Single-letter shortcuts",
-        "P, comma, full stop and U work while the diagram has the focus.",
+        "P, comma, period and U work while the stage or the timeline has the focus.",
         &[("", "On"), ("off", "Off")],
     ),
     (

@@ -42,7 +42,7 @@ pub(super) fn Share() -> impl IntoView {
         }
     };
     view! {
-        <div class="tabs" role="tablist" aria-label="Ways to share">{tab(false, "Link")} {tab(true, "Embed")}</div>
+        <div class="segmented" role="tablist" aria-label="Ways to share">{tab(false, "Link")} {tab(true, "Embed")}</div>
         <div role="tabpanel">
             <Show when=move || is_embed.get() fallback=|| view! { <ShareLink /> }>
                 <EmbedTab />

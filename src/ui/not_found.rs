@@ -1,0 +1,52 @@
+//! What the page shows when its address leads nowhere, or what it names can't be loaded.
+
+use leptos::prelude::*;
+
+use super::header::Header;
+use super::page_layout::LoadState;
+
+/// The view that takes the stage's place if loading has failed.
+pub(crate) fn problem(loaded: &LoadState) -> Option<AnyView> {
+    Some(match loaded {
+        LoadState::Failed(reason) => message("unlisted", "This run can’t be shown", reason, None),
+        LoadState::Unreadable(reason) => message("unreadable", "This link can’t be opened", reason, Some(SCENARIOS)),
+        LoadState::NoLesson(reason) => message("no-lesson", "Lesson not found", reason, Some(LESSONS)),
+        _ => return None,
+    })
+}
+
+/// The address and label of a link to a list.
+type ListLink = (&'static str, &'static str);
+
+const SCENARIOS: ListLink = ("?page=explore", "See all scenarios");
+const LESSONS: ListLink = ("?page=lessons", "See all lessons");
+
+/// The page for an unknown value of the parameter `page`.
+#[component]
+pub(crate) fn NotFoundPage() -> impl IntoView {
+    document().set_title("Page not found – Netsplit");
+    view! {
+        <Header />
+        <main>{message("not-found", "Page not found", "There is no page at this address", Some(LESSONS))}</main>
+    }
+}
+
+/// A heading, the reason, and two ways to go on. Without a `list` to offer, the second is to try again.
+fn message(id: &'static str, title: &'static str, reason: &str, list: Option<ListLink>) -> AnyView {
+    let (address, label) = list.unwrap_or(("", "Try again"));
+    // Reload explicitly: following an empty `href` would drop the fragment, and the run in it.
+    let follow = move |event: leptos::ev::MouseEvent| {
+        if list.is_none() {
+            event.prevent_default();
+            let _ = window().location().reload();
+        }
+    };
+    view! {
+        <section class="not-found" id=id role="alert">
+            <h1>{title}</h1>
+            <p>{format!("{reason}.")}</p>
+            <p><a class="go" href="./">"Open the playground"</a> <a class="go quiet" href=address on:click=follow>{label}</a></p>
+        </section>
+    }
+    .into_any()
+}
