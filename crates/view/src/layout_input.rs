@@ -1,30 +1,24 @@
 //! Extracts the input of the stage layout from one moment of a run, and computes the layout from it.
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, RecordId};
+use netsplit_sim::sim::Contact;
 
-use crate::layout::{
-    CROWDED_NODE_COUNT, ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index,
-};
+use crate::layout::{ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index};
 use crate::map;
-use crate::stage::{DiscContent, DisplayRole, LinkState, StageFrame};
+use crate::stage::{LinkState, StageFrame};
 use crate::trace_index::TraceIndex;
 
 /// The nodes, clients, faulty links and partition in the cluster diagram, as far as its layout depends on them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
     nodes: Vec<NodeId>,
-    /// Each client, the node that it currently contacts, and the node that it must be placed next to, if any.
-    clients: Vec<(ClientId, NodeId, Option<NodeId>)>,
+    clients: Vec<ClientAnchor>,
     /// The groups into which the network is partitioned; empty without a partition.
     groups: Vec<NodeSet>,
     /// The cut and slow links, and how each is drawn.
     faulty_links: Vec<(NodeId, NodeId, LinkShape)>,
-    /// In large clusters, the groups of nodes that display the same value.
-    same_value_groups: Vec<NodeSet>,
     /// The positions of nodes and clients on the map; empty without a map.
     sites: Vec<(Endpoint, Point)>,
-    /// Whether the sides of a partition are stacked vertically.
-    is_stacked: bool,
     /// Whether the stage shows collaborative text boxes.
     has_text: bool,
 }
@@ -33,41 +27,35 @@ impl LayoutInput {
     /// Extracts what the layout depends on from the cluster diagram's state at one moment.
     #[must_use]
     pub fn from_frame(frame: &StageFrame) -> Self {
-        let wires = frame.links.iter().filter_map(|link| {
-            let hang = match link.state {
+        Self::with_clients(frame, &[], &[])
+    }
+
+    /// The same, given how each client chooses its node, and which clients have a form on their card.
+    #[must_use]
+    pub fn with_clients(frame: &StageFrame, contacts: &[Contact], with_form: &[ClientId]) -> Self {
+        let faulty_links = frame.links.iter().filter_map(|link| {
+            let shape = match link.state {
                 LinkState::Cut => LinkShape::Cut,
                 LinkState::Slow => LinkShape::Sagging,
                 LinkState::Up | LinkState::OneWay | LinkState::Flapping | LinkState::Lossy => return None,
             };
-            Some((link.from.node()?, link.to.node()?, hang))
+            Some((link.from.node()?, link.to.node()?, shape))
         });
+        let clients = frame.clients.iter().enumerate().map(|(at, client)| ClientAnchor {
+            client: client.id,
+            home_node: home_node(frame, at, contacts.get(at)),
+            contact: client.contact,
+            has_form: with_form.contains(&client.id),
+        });
+        let sites = frame.map.iter().flat_map(|it| &it.sites).map(|(who, site)| (*who, map::project_site(site)));
         Self {
             nodes: frame.nodes.iter().map(|node| node.id).collect(),
-            clients: frame
-                .clients
-                .iter()
-                .enumerate()
-                .map(|(at, client)| (client.id, client.contact, anchor_node(frame, at)))
-                .collect(),
+            clients: clients.collect(),
             groups: partition_groups(frame),
-            faulty_links: wires.collect(),
-            same_value_groups: if frame.nodes.len() < CROWDED_NODE_COUNT { Vec::new() } else { group_by_value(frame) },
-            sites: frame
-                .map
-                .iter()
-                .flat_map(|it| &it.sites)
-                .map(|(who, site)| (*who, map::project_site(site)))
-                .collect(),
-            is_stacked: false,
+            faulty_links: faulty_links.collect(),
+            sites: sites.collect(),
             has_text: !frame.texts.is_empty(),
         }
-    }
-
-    /// Stacks the sides of a partition vertically, for an embedded frame on a touch screen. Vertical swipes scroll the
-    /// host page there, so a horizontal swipe must be able to separate the sides.
-    #[must_use]
-    pub fn stacked(self) -> Self {
-        Self { is_stacked: true, ..self }
     }
 
     /// The same input with all links healed.
@@ -76,36 +64,37 @@ impl LayoutInput {
         Self { groups: Vec::new(), faulty_links: Vec::new(), ..self }
     }
 
-    /// The layout input at a trace record. Clients are positioned correctly, but their current contact nodes are
-    /// unknown.
+    /// The layout input at a trace record. The nodes that clients contact or can reach are unknown there.
     #[must_use]
     pub fn at_record(trace_index: &TraceIndex, record: RecordId) -> Self {
-        let (nodes, bound) = trace_index.participants();
+        let (nodes, pinned) = trace_index.participants();
         let nodes: Vec<NodeId> = NodeSet::first(nodes).iter().collect();
         let sides = trace_index.sides_at(record);
         let groups: Vec<NodeSet> =
             if sides.len() > 1 { sides.iter().map(|side| side.nodes).collect() } else { Vec::new() };
-        let client = |(at, bound): (usize, &Option<NodeId>)| (ClientId(at as u8), NodeId(1), *bound);
+        let client = |(at, node): (usize, &Option<NodeId>)| {
+            let home_node = node.unwrap_or_else(|| default_home(at, nodes.len()));
+            ClientAnchor { client: ClientId(at as u8), home_node, contact: home_node, has_form: false }
+        };
         let pairs =
             nodes.iter().flat_map(|one| nodes.iter().filter(move |other| one < other).map(move |other| (*one, *other)));
         let is_torn =
             |(one, other): &(NodeId, NodeId)| groups.iter().any(|it| it.contains(*one) != it.contains(*other));
         Self {
-            clients: bound.iter().enumerate().map(client).collect(),
+            clients: pinned.iter().enumerate().map(client).collect(),
             faulty_links: pairs.filter(is_torn).map(|(one, other)| (one, other, LinkShape::Cut)).collect(),
             sites: trace_index.sites_at(record).iter().map(|(who, site)| (*who, map::project_site(site))).collect(),
-            same_value_groups: Vec::new(),
-            is_stacked: false,
             has_text: false,
             nodes,
             groups,
         }
     }
 
-    /// Whether both have the same partition and the same positions on the map.
+    /// Whether both have the same partition, the same clients beside the same nodes, and the same positions on the map.
     #[must_use]
     pub fn has_same_placement(&self, other: &Self) -> bool {
         (&self.groups, &self.sites) == (&other.groups, &other.sites)
+            && self.clients.iter().zip(&other.clients).all(|(one, other)| one.home_node == other.home_node)
     }
 
     /// Computes the layout, with dragged nodes where the user dropped them (`places`, in fractions of the diagram's
@@ -115,7 +104,7 @@ impl LayoutInput {
         self.layout_while_dragging(size, places, None)
     }
 
-    /// Computes the layout while a node or client (`held`) is being dragged across the map.
+    /// Computes the layout while a node, or on a map also a client, is `held` at a point.
     #[must_use]
     pub fn layout_while_dragging(
         &self,
@@ -123,82 +112,31 @@ impl LayoutInput {
         places: &[(NodeId, f32, f32)],
         held: Option<(Endpoint, Point)>,
     ) -> Layout {
-        let count = self.nodes.len().max(1);
-        let near = |at: usize| {
-            nearest_node_index(at, self.clients.len(), count).and_then(|place| self.nodes.get(place)).copied()
+        let sites = MapSites { positions: &self.sites, visible_area: map::REGIONS_BOUNDS };
+        let contents = StageContents {
+            nodes: &self.nodes,
+            clients: &self.clients,
+            dragged: places,
+            held,
+            groups: &self.groups,
+            link_shapes: &self.faulty_links,
+            map: (!self.sites.is_empty()).then_some(sites),
+            has_text: self.has_text,
         };
-        let caller = |(at, (client, contact, bound)): (usize, &(ClientId, NodeId, Option<NodeId>))| ClientAnchor {
-            client: *client,
-            home_node: bound.or_else(|| near(at)).unwrap_or(*contact),
-            contact: *contact,
-        };
-        let callers: Vec<ClientAnchor> = self.clients.iter().enumerate().map(caller).collect();
-        let map = (!self.sites.is_empty()).then_some(MapSites {
-            positions: &self.sites,
-            visible_area: map::REGIONS_BOUNDS,
-            dragged: held,
-        });
-        let (nodes, groups, wires, stacks) = (&self.nodes, &self.groups, &self.faulty_links, self.is_stacked);
-        // A node that was dragged away leaves its group.
-        let dragged: NodeSet = places.iter().map(|(node, ..)| *node).collect();
-        let alike: Vec<NodeSet> = self.same_value_groups.iter().map(|set| set.difference(dragged)).collect();
-        Layout::new(
-            size,
-            &StageContents {
-                nodes,
-                clients: &callers,
-                dragged: places,
-                groups,
-                link_shapes: wires,
-                map,
-                same_value_sets: &alike,
-                force_vertical: stacks,
-                has_text: self.has_text,
-            },
-        )
+        Layout::new(size, &contents)
     }
 }
 
-/// Groups the running nodes by the value that they display, omitting groups of one.
-fn group_by_value(frame: &StageFrame) -> Vec<NodeSet> {
-    let mut sets: Vec<(&DiscContent, NodeSet)> = Vec::new();
-    for node in frame.nodes.iter().filter(|node| node.role != DisplayRole::Down && !node.is_paused && !node.is_hidden) {
-        match sets.iter_mut().find(|(shown, _)| **shown == node.disc) {
-            Some((_, set)) => _ = set.insert(node.id),
-            None => sets.push((&node.disc, NodeSet::EMPTY.with(node.id))),
-        }
-    }
-    sets.into_iter().map(|(_, set)| set).filter(|set| set.len() > 1).collect()
-}
-
-/// The groups into which the network is partitioned. In a large cluster, groups of two or more that are joined only by
-/// a single bridge node count as separate, and the bridge belongs to neither. A link that works in one direction still
-/// joins its nodes, since the link itself shows the direction.
+/// The groups into which the network is partitioned. A link that works in one direction still joins its nodes, since
+/// the link itself shows the direction.
 pub(crate) fn partition_groups(frame: &StageFrame) -> Vec<NodeSet> {
     let all: NodeSet = frame.nodes.iter().map(|node| node.id).collect();
-    let is_up = |one: NodeId, other: NodeId| {
-        frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
-    };
     let side = |node: NodeId| frame.sides.iter().position(|side| side.nodes.contains(node));
     let touch = |one: NodeId, other: NodeId| {
         side(one) == side(other)
             || frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward || link.passes_backward)
     };
-    let mut sides = connected_components(all, &touch);
-    netsplit_sim::base::sort_by_key(&mut sides, |part| part.iter().map(side).min());
-    let mut groups = Vec::with_capacity(sides.len());
-    for side in sides {
-        // Smaller clusters show all their links, and each can be cut individually.
-        let is_crowded = frame.nodes.len() >= CROWDED_NODE_COUNT;
-        let parts = |bridge: NodeId| {
-            let parts = connected_components(side.without(bridge), &is_up);
-            (parts.len() > 1 && parts.iter().all(|part| part.len() > 1)).then_some(parts)
-        };
-        match side.iter().filter(|_| is_crowded).find_map(parts) {
-            Some(parts) => groups.extend(parts),
-            None => groups.push(side),
-        }
-    }
+    let groups = connected_components(all, &touch);
     if groups.len() > 1 { groups } else { Vec::new() }
 }
 
@@ -216,15 +154,24 @@ fn connected_components(mut left: NodeSet, is_up: &dyn Fn(NodeId, NodeId) -> boo
     parts
 }
 
-/// The node to place the client with index `at` next to, overriding its default position: the node that it is pinned
-/// to, or one that it can still reach if a partition separates it from its default neighbour.
-fn anchor_node(frame: &StageFrame, at: usize) -> Option<NodeId> {
-    let client = &frame.clients[at];
-    let beside =
-        nearest_node_index(at, frame.clients.len(), frame.nodes.len()).and_then(|slot| frame.nodes.get(slot))?.id;
-    client
-        .pinned_node
-        .or_else(|| client.reachable_nodes.iter().next().filter(|_| !client.reachable_nodes.contains(beside)))
+/// The node beside which the client with index `at` sits, unless something ties it to another.
+fn default_home(at: usize, nodes: usize) -> NodeId {
+    NodeId::from_slot(nearest_node_index(at, 0, nodes).unwrap_or_default())
+}
+
+/// The node on whose side the card of the client with index `at` lies: the one that it is pinned to or prefers. If a
+/// partition separates it from that one, it is the nearest in the ring that the client can still reach.
+fn home_node(frame: &StageFrame, at: usize, contact: Option<&Contact>) -> NodeId {
+    let (client, count) = (&frame.clients[at], frame.nodes.len());
+    let preferred = match contact {
+        Some(Contact::Near(node) | Contact::ReadsNear(node)) => *node,
+        _ => default_home(at, count),
+    };
+    let steps = |node: &NodeId| {
+        let apart = usize::from(node.0.abs_diff(preferred.0));
+        apart.min(count.saturating_sub(apart))
+    };
+    client.pinned_node.or_else(|| client.reachable_nodes.iter().min_by_key(steps)).unwrap_or(preferred)
 }
 
 #[cfg(test)]

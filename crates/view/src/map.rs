@@ -4,12 +4,14 @@
 mod drop_target;
 mod estimate;
 mod labels;
+mod move_effects;
 mod projection;
 
 pub use drop_target::{DropTarget, drop_target_at, next_region};
 pub use estimate::format_whole_ms;
-pub use estimate::{QuorumKind, WriteQuorum, WriteTiming, describe_latency, quorum_latency};
-pub use labels::{PlaceLabel, place_labels};
+pub use estimate::{QuorumKind, WriteQuorum, describe_latency, quorum_latency};
+pub use labels::{LabelKind, MapLabel, place_name};
+pub use move_effects::MoveEffect;
 pub use projection::{COAST_UNITS_PER_DEGREE, REGIONS_BOUNDS, project, project_site};
 
 use netsplit_session::lesson::{current_sites, move_command};
@@ -58,25 +60,6 @@ impl MapFrame {
     #[must_use]
     pub fn move_command(&self, who: Endpoint, to: Site) -> Command {
         move_command(who, to, &self.sites)
-    }
-
-    /// The coordinating node, how long a write takes and why, for a client or for the first client by default.
-    #[must_use]
-    pub fn describe_write_latency(
-        &self,
-        client: Option<ClientId>,
-        trips: &RoundTrips,
-    ) -> Option<(NodeId, String, String)> {
-        let (awaited, client_rtt) = self.write_path(client, trips)?;
-        let (latency, why) = estimate::latency_phrases(awaited, trips, client_rtt);
-        Some((awaited.coordinator, latency, why))
-    }
-
-    /// The timing of a write by a client, or by the first client by default.
-    #[must_use]
-    pub fn write_timing(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<WriteTiming> {
-        let (awaited, client_rtt) = self.write_path(client, trips)?;
-        Some(WriteTiming::new(awaited, trips, client_rtt))
     }
 
     /// The responses that a client's write waits for, and the client's round-trip time to its contact node.

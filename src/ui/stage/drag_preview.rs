@@ -1,105 +1,75 @@
-//! The preview while a node or client is dragged over the map: where it would land, and how long a write would then
-//! take. One write is animated in a loop, to scale, and a bar fills until it is acknowledged.
+//! The preview while a node or client is dragged over the map: where it was, where it would land, and what that would
+//! change.
+
+use std::cmp::Ordering;
 
 use leptos::prelude::*;
 use netsplit_sim::base::SimDuration;
-use netsplit_view::layout::{Layout, Point, Rect};
-use netsplit_view::map::{WriteTiming, format_whole_ms, project};
+use netsplit_view::layout::{Point, Rect};
+use netsplit_view::map::{MoveEffect, format_whole_ms, place_name, project_site};
 
-use super::layout_state::LayoutState;
-use crate::ui::prefs::prefers_reduced_motion;
-use crate::ui::run_state::use_run_state;
+use super::layout_state::{LayoutState, MapDrag, contacts};
+use super::map::label_at;
+use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::text_width::Ruler;
 
-/// The height of the box that shows the estimated write latency during a drag over the map, in pixels.
-const ESTIMATE_HEIGHT: f32 = 76.0;
-
-/// The width reserved for the label next to a latency bar, in pixels.
-const BAR_LABEL_WIDTH: f32 = 96.0;
-
-/// The simulated time that one loop of the animation represents. It is constant, so that distances can be compared.
-const LOOP_SIM_DURATION: SimDuration = SimDuration::from_millis(600);
-
-/// How long one loop takes on screen. SVG animations follow the document's clock, so redrawing doesn't restart them.
-const LOOP_SCREEN_DURATION: &str = "3s";
-
-/// While a node or client is dragged over the map, shows where it would land and how long a write would then take.
+/// While a node or client is dragged over the map, marks where it came from and the region where it would land.
 #[component]
 pub(super) fn DragPreview() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    let aimed = move || {
-        let (held, layout) = (placing.map_drag.get()?, placing.layout.read());
+    let marks = move || {
+        let (drag, layout, frame) = (placing.map_drag.get()?, placing.layout.read(), run_state.frame.read());
         let map = layout.map.as_ref()?;
-        let ring = held.target.region.map(|region| {
-            let at = map.to_stage(project(region.north, region.east));
-            view! { <circle class="aim" cx=at.x cy=at.y r=2.6 * layout.font_size></circle> }
-        });
-        let up = Point::new(held.at.x.clamp(60.0, (layout.size.width - 60.0).max(60.0)), (held.at.y - 44.0).max(16.0));
-        Some(view! { {ring} <text class="aimed" x=up.x y=up.y>{held.target.site.name}</text> })
+        let from = map.to_stage(project_site(frame.map.as_ref()?.site(drag.endpoint)?));
+        let over = from.towards(drag.at, 0.5).minus(Point::new(0.0, 0.3 * from.distance(drag.at)));
+        let ring = |at: Point, r: f32| format!("M{:.1} {:.1}a{r} {r} 0 1 0 .1 0", at.x, at.y - r);
+        let trail = format!(
+            "M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}",
+            from.x,
+            from.y - 13.0,
+            over.x,
+            over.y.max(0.0),
+            drag.at.x,
+            drag.at.y - 34.0
+        );
+        let aim = drag.target.region.map(|_| ring(map.to_stage(project_site(&drag.target.site)), 36.0));
+        Some(ring(from, 13.0) + &trail + &aim.unwrap_or_default())
     };
-    let estimate = move || {
-        let (client, frame) = (placing.map_drag.get()?.endpoint.client(), run_state.frame.read());
-        let (map, trips, layout) = (frame.map.as_ref()?, placing.round_trips.read(), placing.layout.read());
-        let (node, first, why) = map.describe_write_latency(client, &trips)?;
-        let (round, before) = (map.write_timing(client, &trips)?, map.write_timing(client, &map.round_trips)?.latency);
-        let wide = Ruler(14.0).bold_width(&first).max(Ruler(12.0).plain_width(&why)).max(2.0 * BAR_LABEL_WIDTH) + 16.0;
-        let told = layout.free_rect_near(node, wide + 8.0, ESTIMATE_HEIGHT + 8.0).map(|room| {
-            let rect = room.grown(-4.0, -4.0);
-            let middle = rect.centre();
-            view! {
-                <rect x=rect.x y=rect.y width=rect.width height=rect.height rx="8"></rect>
-                <text class="takes" x=middle.x y=rect.y + 18.0>{first}</text>
-                <text x=middle.x y=rect.y + 35.0>{why}</text>
-                {latency_bars(rect, round.latency, before)}
-            }
-        });
-        Some(view! { {(!prefers_reduced_motion()).then(|| replication_animation(&round, &layout))} {told} })
-    };
-    view! { <g class="carried" aria-hidden="true">{aimed}{estimate}</g> }
+    view! { <path class="carried" d=marks></path> }
 }
 
-/// A simulated duration as a fraction of one loop of the write animation, at most 1.
-fn loop_fraction(time: SimDuration) -> f32 {
-    (time.0 as f32 / LOOP_SIM_DURATION.0 as f32).min(1.0)
-}
-
-/// Animates the write travelling to each replica and back.
-fn replication_animation(round: &WriteTiming, layout: &Layout) -> impl IntoView + use<> {
-    let one = |&(to, trip): &(_, SimDuration)| {
-        let link = layout.link(round.coordinator, to)?;
-        let points = if link.from == round.coordinator { "0;0;1;0;0" } else { "1;1;0;1;1" };
-        let [leaves, turns, is_back] =
-            [0, trip.0 / 2, trip.0].map(|after| loop_fraction(round.arrival + SimDuration(after)));
-        let motion = leptos::svg::animateMotion()
-            .attr("path", link.path())
-            .attr("keyPoints", points)
-            .attr("keyTimes", format!("0;{leaves:.3};{turns:.3};{is_back:.3};1"))
-            .attr("calcMode", "linear")
-            .attr("dur", LOOP_SCREEN_DURATION)
-            .attr("repeatCount", "indefinite");
-        Some(view! { <circle class="copy" r="7">{motion}</circle> })
+/// The card that says what dropping the dragged node or client would change.
+pub(super) fn move_card(run_state: RunState, placing: LayoutState, drag: &MapDrag) -> Option<AnyView> {
+    let (frame, layout) = (run_state.frame.read(), placing.layout.read());
+    let (map, who) = (frame.map.as_ref()?, drag.endpoint);
+    let client = frame.clients.iter().find(|client| who == client.id.into());
+    let name = client.map_or_else(|| who.to_string(), |client| client.name.clone());
+    let (from, to) = (place_name(&map.site(who)?.name), place_name(&drag.target.site.name));
+    let title =
+        if layout.is_tall { format!("Moving {name} to {to}") } else { format!("Moving {name} from {from} to {to}") };
+    let effects = map.move_effects(who, &placing.round_trips.read(), &frame.clients, &contacts(run_state));
+    let size = (Ruler(13.0).bold_width(&title).max(236.0) + 30.0, 42.0 + 22.0 * effects.len() as f32);
+    // At the bottom right. If nothing is free, it lies over the cards, which can't be used during a drag anyway.
+    let wish = Point::new(0.64 * layout.size.width, layout.size.height);
+    let last_resort = Rect::new((layout.size.width - size.0) / 2.0, layout.size.height - size.1 - 8.0, size.0, size.1);
+    let rect = layout.free_rect(wish, (size.0 + 24.0, size.1), &[]).unwrap_or(last_resort);
+    let row = |MoveEffect { subject, before, after }| {
+        let figure = |time: Option<SimDuration>| time.map_or_else(|| "never".to_owned(), format_whole_ms);
+        let tone = match after.map_or(u64::MAX, |it| it.0 / 1_000).cmp(&before.map_or(u64::MAX, |it| it.0 / 1_000)) {
+            Ordering::Less => "tone-ok",
+            Ordering::Equal => "tone-plain",
+            Ordering::Greater => "tone-wait",
+        };
+        view! { <span>{subject}</span><small>{figure(before) + " →"}</small><b class=tone>{figure(after)}</b> }
     };
-    round.round_trips.iter().filter_map(one).collect_view()
-}
-
-/// Two bars: the write latency after the move, and the current one below it.
-fn latency_bars(rect: Rect, takes: Option<SimDuration>, before: Option<SimDuration>) -> impl IntoView + use<> {
-    let longest = takes.max(before).map_or(1, |longest| longest.0.max(1)) as f32;
-    let bar = |class: &'static str, top: f32, time: SimDuration, when: &str| {
-        let (x, y, width) =
-            (rect.x + 8.0, rect.y + top, (rect.width - 16.0 - BAR_LABEL_WIDTH) * time.0 as f32 / longest);
-        let fills = (class == "wait" && !prefers_reduced_motion()).then(|| {
-            leptos::svg::animate()
-                .attr("attributeName", "width")
-                .attr("values", format!("0;{width:.1};{width:.1}"))
-                .attr("keyTimes", format!("0;{:.3};1", loop_fraction(time)))
-                .attr("dur", LOOP_SCREEN_DURATION)
-                .attr("repeatCount", "indefinite")
-        });
-        view! {
-            <rect class=class x=x y=y width=width height="8" rx="4">{fills}</rect>
-            <text class="beside" x=x + width + 6.0 y=y + 8.0>{format!("{}{when}", format_whole_ms(time))}</text>
-        }
+    let origin = layout.map.as_ref()?.to_stage(project_site(map.site(who)?));
+    let was = format!("{name} was in {from}");
+    let was_size = (Ruler(12.0).plain_width(&was), 16.0);
+    let was_rect = layout.free_rect(origin.minus(Point::new(20.0 + was_size.0 / 2.0, 10.0)), was_size, &[rect]);
+    let (left, top) = (format!("{:.0}px", rect.centre().x), format!("{:.0}px", rect.centre().y));
+    let card = view! {
+        {was_rect.filter(|_| from != to).map(|it| label_at("origin", it.centre(), String::new(), was))}
+        <div class="effect" style:left=left style:top=top><strong>{title}</strong>{effects.into_iter().map(row).collect_view()}</div>
     };
-    (takes.map(|time| bar("wait", 44.0, time, "")), before.map(|time| bar("before", 60.0, time, " before")))
+    Some(card.into_any())
 }

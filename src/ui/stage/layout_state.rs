@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use netsplit_sim::base::Endpoint;
+use netsplit_sim::base::{Endpoint, NodeId};
+use netsplit_sim::sim::Contact;
 use netsplit_view::layout::{Layout, Point, StageSize};
 use netsplit_view::layout_input::LayoutInput;
 use netsplit_view::map::{DropTarget, RoundTrips};
@@ -13,7 +14,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::ResizeObserver;
 
-use crate::ui::embed::{is_touch_device, use_scene};
+use super::clients::clients_with_form;
 use crate::ui::run_state::RunState;
 use crate::ui::time_slice;
 
@@ -54,8 +55,12 @@ pub(crate) struct LayoutState {
     pub(crate) is_dragging: StoredValue<bool>,
     /// The layout as it is shown, also in the middle of an animation.
     pub(crate) layout: RwSignal<SharedLayout>,
+    /// The node that is being dragged over the sheet, and where its centre is. The tears don't follow it.
+    pub(crate) held_node: RwSignal<Option<(NodeId, Point)>>,
     /// The drag over the map that is in progress.
     pub(crate) map_drag: RwSignal<Option<MapDrag>>,
+    /// Where the user has dropped nodes.
+    dropped: RwSignal<Vec<(NodeId, f32, f32)>>,
     /// The nodes and clients to lay out.
     participants: Memo<LayoutInput>,
     /// The layout that the animation is heading for.
@@ -72,11 +77,10 @@ impl LayoutState {
     pub(crate) fn new(run_state: RunState, ground: NodeRef<Div>) -> LayoutState {
         let size = RwSignal::new(StageSize::default());
         observe_size(ground, size);
-        let stacks = use_scene().is_some_and(|scene| !scene.has_tools()) && is_touch_device();
         let who = Memo::new(move |_| {
-            let who = LayoutInput::from_frame(&run_state.frame.read());
-            if stacks { who.stacked() } else { who }
+            LayoutInput::with_clients(&run_state.frame.read(), &contacts(run_state), &clients_with_form(run_state))
         });
+        let held_node = RwSignal::new(None::<(NodeId, Point)>);
         let held = RwSignal::new(None::<MapDrag>);
         let trips = Memo::new(move |_| {
             let (frame, held) = (run_state.frame.read(), held.read());
@@ -85,19 +89,18 @@ impl LayoutState {
             moves.map_or_else(|| map.round_trips.clone(), |command| map.round_trips.after_move(&command))
         });
         let target = Memo::new(move |_| {
-            let (size, who, places) = (size.get(), who.get(), run_state.node_positions.get());
-            SharedLayout(Arc::new(who.layout_while_dragging(
-                size,
-                &places,
-                held.read().as_ref().map(|held| (held.endpoint, held.at)),
-            )))
+            let on_map = held.read().as_ref().map(|held| (held.endpoint, held.at));
+            let held = on_map.or(held_node.get().map(|(node, at)| (node.into(), at)));
+            SharedLayout(Arc::new(who.read().layout_while_dragging(size.get(), &run_state.node_positions.read(), held)))
         });
         let layout = RwSignal::new(target.get_untracked());
         let placing = LayoutState {
             size,
             layout,
             is_dragging: StoredValue::new(false),
+            held_node,
             map_drag: held,
+            dropped: run_state.node_positions,
             participants: who,
             target,
             round_trips: trips,
@@ -105,12 +108,11 @@ impl LayoutState {
         let run = StoredValue::new(0_u32);
         Effect::watch(
             move || target.get(),
-            move |to, from, _| {
+            move |to, _, _| {
                 run.update_value(|run| *run = run.wrapping_add(1));
-                match from {
-                    Some(from) if !placing.is_dragging.get_value() && should_animate(from, to) => {
-                        placing.animate(run, placing.layout.get_untracked(), to.clone())
-                    }
+                let is_held = placing.is_dragging.get_value() || held_node.get_untracked().is_some();
+                match placing.current() {
+                    from if !is_held && should_animate(&from, to) => placing.animate(run, from, to.clone()),
                     _ => placing.layout.set(to.clone()),
                 }
             },
@@ -128,7 +130,7 @@ impl LayoutState {
     /// Shows the sides of a partition pushed together by a fraction from 0 to 1.
     pub(super) fn preview_heal(self, share: f32) {
         let torn = self.target.get_untracked();
-        let whole = self.participants.get_untracked().healed().layout(self.size.get_untracked(), &[]);
+        let whole = self.participants.get_untracked().healed().layout(torn.size, &self.dropped.read_untracked());
         let pushed = whole.interpolate_from(&torn, share.clamp(0.0, 0.97));
         self.layout.set(if share > 0.0 { SharedLayout(Arc::new(pushed)) } else { torn });
     }
@@ -160,9 +162,14 @@ impl LayoutState {
     }
 }
 
-/// Only a new arrangement of the same nodes at the same size is animated, and only if the user wants motion.
+/// How each client of the run chooses its node.
+pub(super) fn contacts(run_state: RunState) -> Vec<Contact> {
+    run_state.tracked_scenario().iter().flat_map(|it| &it.world.clients).map(|client| client.contact).collect()
+}
+
+/// Only a new arrangement at the same size is animated, and only if the user wants motion.
 fn should_animate(from: &SharedLayout, to: &SharedLayout) -> bool {
-    from.size == to.size && from.nodes.len() == to.nodes.len() && !crate::ui::prefs::prefers_reduced_motion()
+    from.size == to.size && !from.nodes.is_empty() && to.moves_from(from) && !crate::ui::prefs::prefers_reduced_motion()
 }
 
 /// Keeps `size` equal to the size of the element `ground`, using a `ResizeObserver`.

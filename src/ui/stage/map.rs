@@ -1,11 +1,13 @@
-//! The stage as a world map: land, named regions, and leader lines to nodes that had to be drawn away from their sites.
+//! The world map on the sheet: land, the names of places, round-trip times, and lines to nodes that had to be drawn away
+//! from their sites.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_view::layout::Rect;
-use netsplit_view::map::{COAST_UNITS_PER_DEGREE, place_labels};
+use netsplit_view::layout::{MapLayout, Point, polyline};
+use netsplit_view::map::{COAST_UNITS_PER_DEGREE, LabelKind, MapLabel};
 
-use super::layout_state::LayoutState;
+use super::drag_preview::move_card;
+use super::layout_state::{LayoutState, contacts};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::text_width::Ruler;
 use crate::ui::{fetch, new_window};
@@ -27,75 +29,83 @@ pub(crate) fn fetch_coast(run_state: RunState) {
     });
 }
 
-/// The world map behind the nodes; empty in a run without geographic locations.
 #[component]
-pub(super) fn MapLayer() -> impl IntoView {
-    let placing = expect_context::<LayoutState>();
-    let is_there = Memo::new(move |_| placing.layout.read().map.is_some());
-    move || is_there.get().then(|| view! { <WorldMap /> })
+pub(super) fn MapLayer() -> impl IntoView {}
+
+/// The land, and the lines to nodes that are drawn away from their sites.
+pub(super) fn land(run_state: RunState, map: &MapLayout) -> AnyView {
+    let at =
+        format!("translate({:.1} {:.1}) scale({:.4})", map.origin.x, map.origin.y, map.scale / COAST_UNITS_PER_DEGREE);
+    let leads: String = map.leader_lines.iter().map(|(from, to)| polyline(&[*from, *to])).collect();
+    view! { <g class="map"><path class="land" transform=at d=run_state.coast.get()></path><path class="lead" d=leads></path></g> }
+        .into_any()
 }
 
-/// Draws the world map: sea, land, named regions, and lines to nodes that are drawn away from their sites.
+/// A text with a lighter note after it, centred on a point of the stage.
+pub(super) fn label_at(class: &'static str, at: Point, text: String, note: String) -> AnyView {
+    let (left, top) = (format!("{:.1}px", at.x), format!("{:.1}px", at.y));
+    view! { <span class=class style:left=left style:top=top><b>{text}</b>{note}</span> }.into_any()
+}
+
+/// The labels on the map, and during a drag the card that says what the move would change. Empty without a map.
 #[component]
-fn WorldMap() -> impl IntoView {
+pub(super) fn MapLabels() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    fetch_coast(run_state);
-    let edge: &'static str = if run_state.id_prefix.is_empty() { "sea" } else { "twin-sea" };
-    let at = move || {
-        let layout = placing.layout.read();
-        let map = layout.map.clone().unwrap_or_default();
-        format!("translate({:.1} {:.1}) scale({:.4})", map.origin.x, map.origin.y, map.scale / COAST_UNITS_PER_DEGREE)
-    };
-    let leads = move || {
-        let layout = placing.layout.read();
-        let leads = layout.map.iter().flat_map(|map| &map.leader_lines);
-        leads.map(|(from, to)| format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)).collect::<String>()
-    };
-    let places = move || {
-        let (frame, layout) = (run_state.frame.read(), placing.layout.read());
-        let sites: Vec<_> = frame.map.iter().flat_map(|map| &map.sites).map(|(_, site)| site).collect();
-        let one = |place: netsplit_view::map::PlaceLabel| {
-            let class = if place.is_used { "used" } else { "" };
-            let name = place.name.clone();
-            let text = place.label_centre.map(|at| view! { <text x=at.x y=at.y + 4.0>{name}</text> });
-            view! { <g class=class data-place=place.name><circle cx=place.at.x cy=place.at.y r="2.5"></circle>{text}</g> }
-        };
-        // Names of places in use are bold.
-        place_labels(&layout, &sites, &|name| Ruler(12.0).bold_width(name)).into_iter().map(one).collect_view()
-    };
-    view! {
-        <g class="map" aria-hidden="true">
-            {move || placing.layout.read().map.as_ref().map(|map| {
-                let Rect { x, y, width, height } = map.bounds;
-                // A stage without a size, as in a hidden frame, can give the map a negative height.
-                let height = height.max(0.0);
-                let round = 1.75 * placing.layout.read().font_size;
-                view! {
-                    <rect class="sea" x=x y=y width=width height=height rx=round></rect>
-                    <clipPath id=edge><rect x=x y=y width=width height=height rx=round></rect></clipPath>
+    let map = Memo::new(move |before: Option<&Option<_>>| {
+        let map = run_state.frame.read().map.clone();
+        if map.is_some() && before.is_none_or(Option::is_none) {
+            fetch_coast(run_state);
+        }
+        map
+    });
+    let labels = move || {
+        let (mut map, layout, drag) = (map.get()?, placing.layout.read(), placing.map_drag.get());
+        let held = drag.as_ref().map(|drag| drag.endpoint);
+        for (who, site) in &mut map.sites {
+            if let Some(drag) = drag.as_ref().filter(|drag| drag.endpoint == *who) {
+                site.clone_from(&drag.target.site);
+            }
+        }
+        let width = |text: &str| Ruler(12.0).bold_width(text);
+        let labels = map.labels(&layout, (held, &placing.round_trips.read()), &contacts(run_state), &width);
+        let mut views = Vec::new();
+        for MapLabel { kind, text, note, rect } in labels {
+            let class = match kind {
+                LabelKind::Used => "place used",
+                LabelKind::RoundTrip => "trip",
+                LabelKind::Region(dot) => {
+                    views.push(label_at("dot", dot, String::new(), String::new()));
+                    "place"
                 }
-            })}
-            <g clip-path=format!("url(#{edge})")><path class="land" transform=at d=move || run_state.coast.get()></path></g>
-            <path class="lead" d=leads></path>
-            {places}
-        </g>
-    }
+            };
+            views.push(label_at(class, rect.centre(), text, note));
+        }
+        views.extend(drag.and_then(|drag| move_card(run_state, placing, &drag)));
+        Some(views)
+    };
+    view! { <div class="map-labels" aria-hidden="true">{labels}</div> }
 }
 
 /// A link to the source of the map's round-trip times; empty without a map.
 pub(super) fn latency_source_link(placing: LayoutState) -> impl IntoView {
     let run_state = use_run_state();
     // A shorter map has no room for it.
-    let is_there = Memo::new(move |_| placing.layout.read().map.as_ref().is_some_and(|map| map.bounds.height >= 180.0));
-    // In the southern Pacific, where nobody is.
-    let corner =
-        move || placing.layout.read().map.as_ref().map(|map| (map.bounds.x + 12.0, map.bounds.bottom() - 30.0));
-    let link = move || {
+    let place = Memo::new(move |_| {
+        let layout = placing.layout.read();
+        // In the southern ocean, where no region is.
+        let wish = Point::new(0.33 * layout.size.width, layout.size.height);
+        layout
+            .map
+            .as_ref()
+            .filter(|_| layout.size.height >= 300.0)
+            .and_then(|_| layout.free_rect(wish, (170.0, 24.0), &[]))
+    });
+    let link = move |rect: netsplit_view::layout::Rect| {
         view! {
             <a
                 class="source"
-                style:left=move || corner().map(|(left, _)| format!("{left:.0}px"))
-                style:top=move || corner().map(|(_, top)| format!("{top:.0}px"))
+                style:left=format!("{:.0}px", rect.x)
+                style:top=format!("{:.0}px", rect.y)
                 href="https://learn.microsoft.com/azure/networking/azure-network-latency"
                 target="_blank"
                 rel="noopener noreferrer"
@@ -108,5 +118,5 @@ pub(super) fn latency_source_link(placing: LayoutState) -> impl IntoView {
             </a>
         }
     };
-    move || is_there.get().then(link)
+    move || place.get().map(link)
 }

@@ -1,69 +1,77 @@
-//! The stage's background, drawn as a sheet of paper that a partition tears into pieces. Each piece has the colour of
-//! its nodes' value. Also the handle that heals the partition.
+//! The stage's background: a sheet of paper that a partition tears into pieces, or that shows a map. A piece takes a
+//! colour once its side has acknowledged a write. Also the handle that heals the partition.
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_view::layout::Layout;
-use netsplit_view::stage::{Hue, LinkState, StageFrame};
+use netsplit_view::layout::{Layout, Rect, SheetPiece};
+use netsplit_view::stage::{Hue, StageFrame};
 
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;
+use super::map::land;
 use crate::ui::run_state::use_run_state;
 
-/// The cluster diagram's background, drawn as a sheet of paper that a partition tears into one piece per side.
+/// The radius of the heal handle as it is drawn before scaling.
+const HANDLE_RADIUS: f32 = 18.0;
+
+/// The sheet of paper behind the cluster.
 #[component]
 pub(super) fn Sheet() -> impl IntoView {
-    let placing = expect_context::<LayoutState>();
-    // A new piece has its colour at once, and not that of the piece which was there before.
-    let pieces = Memo::new(move |_| placing.layout.read().pieces.iter().map(|piece| piece.nodes).collect::<Vec<_>>());
-    view! {
-        <g class="sheet" aria-hidden="true">
-            <For each=move || pieces.get() key=|nodes| *nodes children=|nodes| view! { <SheetPiece nodes /> } />
-            <path class="span" d=move || {
-                let spans = &placing.layout.read().bridge_lines;
-                spans.iter().map(|(from, to)| format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)).collect::<String>()
-            }></path>
-        </g>
-    }
-}
-
-/// The background of one side of a partition.
-#[component]
-fn SheetPiece(nodes: NodeSet) -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    let hue = Memo::new(move |_| common_hue(&run_state.frame.read(), nodes));
-    let path = move || placing.layout.read().pieces.iter().find(|piece| piece.nodes == nodes).map(|piece| piece.path());
-    view! { <path class=move || hue.get().class() d=path></path> }
+    let hues = Memo::new(move |_| {
+        let frame = run_state.frame.read();
+        frame.sides.iter().map(|side| (side.nodes, side_hue(&frame, side.nodes))).collect::<Vec<_>>()
+    });
+    // Everything is one closure, since all of it changes at once, and only when the layout or a colour does.
+    let paper = move || {
+        let (layout, hues) = (placing.layout.read(), hues.read());
+        let rect = |class: &'static str, inset: f32| {
+            let Rect { x, y, width, height } = layout.sheet().grown(-inset, -inset);
+            view! { <rect class=class x=x y=y width=width height=height rx=20.0 - inset></rect> }
+        };
+        let path = |class: String, d: String, width: f32| view! { <path class=class d=d stroke-width=width></path> };
+        let piece = |piece: &SheetPiece| {
+            let hue = hues.iter().find(|(nodes, _)| !nodes.intersection(piece.nodes).is_empty());
+            path(format!("piece {}", hue.map_or(Hue::Neutral, |it| it.1).class()), piece.path(), 0.0)
+        };
+        let (tear, clip) = (layout.tear_path(), format!("{}sheet-edge", run_state.id_prefix));
+        view! {
+            <clipPath id=clip.clone()>{rect("", 0.0)}</clipPath>
+            <g clip-path=format!("url(#{clip})")>
+                {rect("paper", 0.5)}
+                {layout.pieces.iter().map(piece).collect_view()}
+                {layout.map.as_ref().map(|map| land(run_state, map))}
+                {rect("edge", 0.5)}
+                {path("edge".to_owned(), tear.clone(), layout.gap + 2.0)}
+                {path("gap".to_owned(), tear, layout.gap)}
+            </g>
+        }
+    };
+    view! { <g class="sheet" aria-hidden="true">{paper}</g> }
 }
 
-/// The colour of the background under a node: that of the value shared by its side of the partition, or else neutral.
-pub(super) fn hue_under_node(layout: &Layout, frame: &StageFrame, node: NodeId) -> Hue {
-    let piece = layout.pieces.iter().find(|piece| piece.nodes.contains(node));
-    piece.map_or(Hue::Neutral, |piece| common_hue(frame, piece.nodes))
+pub(super) fn hue_under_node(_: &Layout, _: &StageFrame, _: NodeId) -> Hue {
+    Hue::Neutral
 }
 
-/// The value colour that all these nodes share, or the neutral one if they disagree.
-pub(super) fn common_hue(frame: &StageFrame, nodes: NodeSet) -> Hue {
-    let mut hues = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| node.disc.hue);
-    let first = hues.next().unwrap_or_default();
-    if hues.all(|hue| hue == first) { first } else { Hue::Neutral }
+fn side_hue(frame: &StageFrame, nodes: NodeSet) -> Hue {
+    let mut discs = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| &node.disc);
+    discs.find(|disc| disc.is_committed).map_or(Hue::Neutral, |disc| disc.hue)
 }
 
-/// The round handle between the two sides of a partition. Clicking or dragging it heals the partition.
+/// The round handle at the top of the tear. Clicking or dragging it heals the partition.
 #[component]
 pub(super) fn HealHandle() -> impl IntoView {
     let (run_state, placing, gestures) =
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let place = Memo::new(move |_| placing.layout.read().heal_handle.filter(|_| run_state.allows(Tool::Heal)));
-    let is_there = Memo::new(move |_| {
-        place.read().is_some() && run_state.frame.read().links.iter().any(|link| link.state == LinkState::Cut)
-    });
+    let is_there = Memo::new(move |_| place.read().is_some() && !run_state.frame.read().sides.is_empty());
     let at = move || {
-        place.get().map(|(at, radius)| format!("translate({:.1} {:.1}) scale({:.3})", at.x, at.y, radius / 22.0))
+        place
+            .get()
+            .map(|(at, radius)| format!("translate({:.1} {:.1}) scale({:.3})", at.x, at.y, radius / HANDLE_RADIUS))
     };
-    // Two arrows that meet: across the tear.
-    let turn = move || if placing.layout.read().is_tall { "rotate(90)" } else { "" };
     view! {
         <Show when=move || is_there.get()>
             <g
@@ -71,7 +79,7 @@ pub(super) fn HealHandle() -> impl IntoView {
                 id=format!("{}handle", run_state.id_prefix)
                 role="button"
                 tabindex="0"
-                aria-label="Mend the cable"
+                aria-label="Heal the partition"
                 transform=at
                 on:click=move |event| {
                     event.stop_propagation();
@@ -85,11 +93,12 @@ pub(super) fn HealHandle() -> impl IntoView {
                     }
                 }
             >
-                <title>"Mend the cable"</title>
-                <circle class="ring" r="28"></circle>
-                <circle class="ring-gap" r="25"></circle>
-                <circle class="knob" r="22"></circle>
-                <path transform=turn d="M-16 0h11m-5-5l5 5-5 5M16 0h-11m5-5l-5 5 5 5"></path>
+                <title>"Heal the partition"</title>
+                <circle class="ring" r="24"></circle>
+                <circle class="ring-gap" r="21"></circle>
+                <circle class="reach" r="22"></circle>
+                <circle class="knob" r="18"></circle>
+                <path d="M-10 0h8m-3.5-3.5L-2 0l-3.5 3.5M10 0H2m3.5-3.5L2 0l3.5 3.5"></path>
             </g>
         </Show>
     }

@@ -1,14 +1,19 @@
-//! Client cards. They go at the left and right edges of a wide stage, and on the sheet next to their nodes on a tall
-//! one.
+//! Client cards. They lie at the left and right edges of a wide sheet and along the bottom of a tall one, each on the
+//! side of its node.
 
-use netsplit_sim::base::{ClientId, NodeId};
+use netsplit_sim::base::{ClientId, NodeId, sort_by};
 
+use super::curve::CubicBezier;
 use super::geometry::{Point, Rect};
-use super::link_curves::CubicBezier;
-use super::torn_sheet::{SheetMetrics, SheetPiece};
-use super::{ClientAnchor, StageContents};
+use super::{Layout, StageContents};
 
-/// The position of a client's card and link.
+/// The narrowest stage that has room for full cards on both sides of the ring.
+pub(super) const MIN_WIDTH_FOR_FULL_CARDS: f32 = 640.0;
+
+/// The space between two cards, in pixels.
+const CARD_GAP: f32 = 8.0;
+
+/// The position of a client's card and connection.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ClientLayout {
     pub client: ClientId,
@@ -18,95 +23,86 @@ pub struct ClientLayout {
     pub card: Rect,
     /// The client's location on the map, if there is one and no node is drawn there.
     pub map_pin: Option<Point>,
-    /// The curve of the link to its contact node, if that node is on the stage.
+    /// The curve of the connection to its contact node, if that node is on the stage.
     pub curve: Option<CubicBezier>,
 }
 
-/// The index of the node that a client is placed next to. Nodes go clockwise from the top, so the first client is on
-/// the left and the last on the right.
-#[must_use]
-pub fn nearest_node_index(client: usize, clients: usize, nodes: usize) -> Option<usize> {
-    nodes.checked_sub(1)?.checked_sub(client * nodes / clients.max(1))
-}
-
-/// The client cards placed so far, each with its client's index.
-#[derive(Debug, Default)]
-pub(super) struct PlacedCards(Vec<(usize, Rect)>);
-
-impl PlacedCards {
-    /// Stacks the cards of the clients `who` in a column, each centred in an equal share of the height. `most` is a
-    /// card's maximum width and height.
-    fn stack(&mut self, column: Rect, who: &[usize], most: (f32, f32)) {
-        let share = column.height / who.len().max(1) as f32;
-        let (width, height) = (most.0.min(column.width), most.1.min(0.94 * share));
-        for (at, client) in who.iter().enumerate() {
-            let middle = Point::new(column.x + width / 2.0, column.y + share * (at as f32 + 0.5));
-            self.0.push((*client, Rect::around(middle, width, height)));
-        }
-    }
-
-    /// Places the cards of the clients `who` on the background of their side of the partition: on the left, or below
-    /// the nodes if it is narrow. `text` is the font size. Returns the area left for the nodes.
-    pub(super) fn place_on_piece(&mut self, piece: &SheetPiece, who: &[usize], text: f32) -> Rect {
-        let free = piece.node_area(text);
-        if who.is_empty() {
-            return free;
-        }
-        let (rect, pad) = (piece.rect(), 0.5 * text);
-        let least = piece.tooth_depth() + 2.0;
-        if rect.width >= 1.1 * rect.height || rect.width >= 18.0 * text {
-            let column = Rect::new(
-                rect.x + pad,
-                rect.y + least.min(0.1 * rect.height),
-                0.42 * rect.width,
-                rect.height - 2.0 * least.min(0.1 * rect.height),
-            );
-            self.stack(column, who, (10.6 * text, 7.7 * text));
-            let from = column.x + column.width.min(10.6 * text) + 1.2 * text;
-            return Rect::new(from.max(free.x), free.y, free.right() - from.max(free.x), free.height);
-        }
-        let height = (who.len() as f32 * 3.6 * text).min(0.45 * rect.height);
-        let top = free.bottom() - height;
-        self.stack(Rect::new(free.x, top, free.width, height), who, (free.width, 3.5 * text));
-        Rect { height: (top - free.y).max(0.0), ..free }
-    }
-
-    /// Places client cards at the left and right edges of a wide diagram, each next to its side of the partition.
-    /// Without a partition, half go on each side.
-    pub(super) fn place_at_edges(&mut self, sheet: &SheetMetrics, pieces: &[SheetPiece], cast: &StageContents<'_>) {
-        let count = cast.clients.len();
-        let middle = sheet.bounds(count).centre().x;
-        let piece = |caller: &ClientAnchor| pieces.iter().find(|piece| piece.nodes.contains(caller.home_node));
-        let is_left = |at: usize| match piece(&cast.clients[at]).filter(|_| pieces.len() > 1) {
-            Some(piece) => piece.rect().centre().x < middle,
-            None => 2 * at < count,
-        };
-        let mut who: Vec<usize> = (0..count).collect();
-        netsplit_sim::base::sort_by_key(&mut who, |at| {
-            let above = piece(&cast.clients[*at]).map_or(0.0, |piece| piece.rect().y);
-            (above as u32, *at)
+impl Layout {
+    /// Places the cards, and returns the room that they leave for the nodes. `homes` says where each client belongs:
+    /// at the left if x is negative, at the right if it is positive, and higher up the smaller y is.
+    pub(super) fn place_cards(&mut self, contents: &StageContents<'_>, homes: &[Point]) -> Rect {
+        let unplaced = contents.clients.iter().map(|it| ClientLayout {
+            client: it.client,
+            contact: it.contact,
+            card: Rect::default(),
+            map_pin: None,
+            curve: None,
         });
-        let (left, right): (Vec<usize>, Vec<usize>) = who.into_iter().partition(|at| is_left(*at));
-        for (column, who) in sheet.client_columns(count).into_iter().zip([left, right]) {
-            self.stack(column, &who, (column.width, 7.4 * sheet.font_size));
+        self.clients = unplaced.collect();
+        let mut columns = [Vec::new(), Vec::new()];
+        for (at, home) in homes.iter().enumerate() {
+            let wish = if home.x.abs() < 0.01 { at % 2 } else { usize::from(home.x > 0.0) };
+            let is_full = columns[wish].len() >= homes.len().div_ceil(2).max(if self.is_tall { 1 } else { 3 });
+            columns[if is_full { 1 - wish } else { wish }].push(at);
         }
-    }
-
-    /// Places the cards of `count` clients in a row. `text` is the font size.
-    pub(super) fn place_in_row(&mut self, row: Rect, count: usize, text: f32) {
-        let share = row.width / count.max(1) as f32;
-        for at in 0..count {
-            let column = Rect::new(row.x + share * at as f32, row.y, share - 0.5 * text, row.height);
-            self.stack(column, &[at], (column.width, 7.4 * text));
+        if self.is_tall {
+            // Of two clients that belong to the same half, the one further to the left lies at the left.
+            if let [[left], [right]] = columns.each_mut().map(Vec::as_mut_slice)
+                && homes[*left].x > homes[*right].x + 0.01
+            {
+                std::mem::swap(left, right);
+            }
+            return self.place_along_bottom(contents, &columns);
         }
-    }
-
-    /// The layout of each client, in input order.
-    pub(super) fn into_layouts(self, cast: &StageContents<'_>) -> Vec<ClientLayout> {
-        let place = |(at, caller): (usize, &ClientAnchor)| {
-            let card = self.0.iter().find(|(client, _)| *client == at).map_or_else(Rect::default, |(_, card)| *card);
-            ClientLayout { client: caller.client, contact: caller.contact, card, map_pin: None, curve: None }
+        let Rect { width, height, .. } = self.sheet();
+        let is_full_size = width >= MIN_WIDTH_FOR_FULL_CARDS && height >= 200.0;
+        // A slide is read from afar, and is the only stage that is this wide and yet this low.
+        let is_slide =
+            width >= 900.0 && (300.0..420.0).contains(&height) && !contents.clients.iter().any(|it| it.has_form);
+        let (margin, card_width, tiers): (f32, f32, &[(f32, f32)]) = match (is_slide, is_full_size) {
+            (true, _) => (14.0, 172.0, &[(106.0, 106.0), (88.0, 88.0), (56.0, 56.0)]),
+            (_, true) => (12.0, 148.0, &[(158.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)]),
+            _ => (8.0, 112.0, &[(68.0, 68.0), (56.0, 56.0)]),
         };
-        cast.clients.iter().enumerate().map(place).collect()
+        for (who, x) in columns.iter_mut().zip([margin, width - margin - card_width]) {
+            sort_by(who, |one, other| homes[*one].y.total_cmp(&homes[*other].y));
+            let column = Rect::new(x, margin, card_width, height - 2.0 * margin);
+            self.stack(contents, who, column, tiers);
+        }
+        self.sheet().grown(if homes.is_empty() { 0.0 } else { -margin - card_width }, 0.0)
+    }
+
+    /// Places two columns of cards at the bottom of the sheet, and returns the room above them.
+    fn place_along_bottom(&mut self, contents: &StageContents<'_>, columns: &[Vec<usize>; 2]) -> Rect {
+        let sheet = self.sheet();
+        let (width, height) = (((sheet.width - 3.0 * CARD_GAP) / 2.0).min(200.0), 0.43 * sheet.height);
+        for (who, x) in columns.iter().zip([CARD_GAP, sheet.width - CARD_GAP - width]) {
+            let column = Rect::new(x, sheet.height - CARD_GAP - height, width, height);
+            self.stack(contents, who, column, &[(106.0, 52.0), (52.0, 52.0)]);
+        }
+        Rect { height: self.clients.iter().fold(sheet.height, |top, it| top.min(it.card.y)), ..sheet }
+    }
+
+    /// Stacks the cards of the clients `who` in a column. `tiers` are the heights with and without a form, of which the
+    /// first that fits is used. On a map and a tall stage the cards sink to the bottom; elsewhere they spread out.
+    fn stack(&mut self, contents: &StageContents<'_>, who: &[usize], column: Rect, tiers: &[(f32, f32)]) {
+        let count = who.len() as f32;
+        let height = |tier: (f32, f32), at: usize| if contents.clients[at].has_form { tier.0 } else { tier.1 };
+        let spare = |tier: (f32, f32)| column.height - who.iter().map(|at| height(tier, *at)).sum::<f32>();
+        let gap = CARD_GAP.min(0.08 * column.height / count);
+        let share = (column.height - gap * (count - 1.0)) / count;
+        let tier = tiers.iter().copied().find(|tier| spare(*tier) >= gap * (count - 1.0)).unwrap_or((share, share));
+        let sinks = self.is_tall || contents.map.is_some();
+        let step = if sinks { gap } else { (spare(tier) / count).max(gap) };
+        let mut y = column.y + (spare(tier) - step * (count - 1.0)) * if sinks { 1.0 } else { 0.5 };
+        for at in who {
+            self.clients[*at].card = Rect::new(column.x, y, column.width, height(tier, *at));
+            y += height(tier, *at) + step;
+        }
+    }
+
+    /// The rectangles of all cards.
+    pub(super) fn card_rects(&self) -> Vec<Rect> {
+        self.clients.iter().map(|client| client.card).collect()
     }
 }

@@ -1,9 +1,9 @@
 //! Finds the links that a pointer stroke crosses. `src/ui/interventions.rs` decides which of them to cut.
 
-use netsplit_sim::base::Endpoint;
+use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 
 use super::geometry::{Point, segment_intersection};
-use super::{Layout, LinkLayout};
+use super::{CubicBezier, Layout, LinkLayout};
 
 impl Layout {
     /// The links that a stroke crosses, each once: those between nodes as (smaller, larger), then those of clients as
@@ -13,15 +13,11 @@ impl Layout {
         let crosses = |from: Point, to: Point| {
             stroke.windows(2).any(|piece| segment_intersection(from, to, piece[0], piece[1]).is_some())
         };
-        // No links are drawn inside a merged shape, so a stroke between two nodes' centres separates them.
-        let middles = |link: &LinkLayout| {
-            let joined = |node| self.node(node).filter(|place| place.is_merged).map(|place| place.centre);
-            joined(link.from).zip(joined(link.to)).unwrap_or((link.start, link.end))
+        let is_crossed = |link: &&LinkLayout| match link.loose_ends() {
+            Some(_) => crosses(link.start, link.end),
+            None => link.halves.iter().flat_map(CubicBezier::segments).any(|(from, to)| crosses(from, to)),
         };
-        let links = self.links.iter().filter(|link| {
-            let (from, to) = middles(link);
-            crosses(from, to)
-        });
+        let links = self.links.iter().filter(is_crossed);
         let mut crossed: Vec<_> = links.map(|link| (link.from.into(), link.to.into())).collect();
         for place in &self.clients {
             let Some(wire) = place.curve else { continue };
@@ -30,5 +26,16 @@ impl Layout {
             }
         }
         crossed
+    }
+
+    /// Whether a line that the user drew with the pointer separates a client's card from a node.
+    #[must_use]
+    pub fn separates(&self, stroke: &[Point], client: ClientId, node: NodeId) -> bool {
+        let Some((client, node)) = self.client(client).zip(self.node(node)) else { return false };
+        let (from, to) = (client.card.centre(), node.centre);
+        let crossed =
+            stroke.windows(2).filter(|piece| segment_intersection(from, to, piece[0], piece[1]).is_some()).count();
+        // If the stroke is crossed twice, the line has passed around it.
+        crossed % 2 == 1
     }
 }

@@ -1,5 +1,7 @@
 //! Geometry in CSS pixels: points, rectangles and lines, with the operations that the layout needs. Knows nothing of nodes.
 
+use std::fmt::Write;
+
 /// How much two rectangles may overlap before it counts: the rounding noise of 32-bit sums, far below a pixel.
 const OVERLAP_TOLERANCE: f32 = 0.05;
 
@@ -187,6 +189,17 @@ impl Rect {
     pub fn clamp(self, point: Point) -> Point {
         Point::new(point.x.min(self.right()).max(self.x), point.y.min(self.bottom()).max(self.y))
     }
+}
+
+/// The line through these points, as SVG path data.
+#[must_use]
+pub fn polyline(points: &[Point]) -> String {
+    let mut path = String::new();
+    for point in points {
+        let verb = if path.is_empty() { 'M' } else { 'L' };
+        let _ = write!(path, "{verb}{:.1} {:.1}", point.x, point.y);
+    }
+    path
 }
 
 /// Where the first line segment crosses the second, as a fraction of the first.

@@ -3,8 +3,7 @@
 use netsplit_sim::base::Endpoint;
 
 use super::geometry::Point;
-use super::link_curves::CubicBezier;
-use super::{Layout, LinkLayout};
+use super::{CubicBezier, Layout, LinkLayout};
 
 /// The distance of a message from the middle of its link, so that requests and replies do not overlap.
 const LANE_OFFSET: f32 = 5.0;
@@ -61,15 +60,8 @@ impl Layout {
     #[must_use]
     pub fn falling_message(&self, from: Endpoint, to: Endpoint, lost_at: f32, age: f32) -> Option<FallingMessage> {
         let start = self.message_at(from, to, if lost_at < 1.0 { 0.499 } else { 0.97 })?.point;
-        let link = from.node().zip(to.node()).and_then(|(from, to)| self.link(from, to)).filter(|_| lost_at < 1.0);
-        let (gap, falls) = link.map_or((start, Point::new(0.0, 1.0)), |link| (link.drop_point, link.fall_direction));
-        // Over the edge first, and then ever faster.
-        let over = 1.0 - (1.0 - age) * (1.0 - age);
-        let across = Point::new(gap.x - start.x, gap.y - start.y).times(over);
-        let across = if link.is_some_and(|link| link.loose_ends().is_some()) { across } else { Point::default() };
-        let point = start.plus(across).plus(falls.times(7.0 * self.font_size * age * age));
-        let side = if falls.x < 0.0 { -1.0 } else { 1.0 };
-        Some(FallingMessage { point, rotation: side * 120.0 * age, opacity: 1.0 - age * age })
+        let point = start.plus(Point::new(0.0, 5.0 * self.font_size * age * age));
+        Some(FallingMessage { point, rotation: 120.0 * age, opacity: 1.0 - age * age })
     }
 
     /// The length of a message's path in pixels. `None` if either endpoint isn't on the stage.

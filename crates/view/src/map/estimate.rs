@@ -41,34 +41,6 @@ pub fn quorum_latency(quorum: &WriteQuorum, trips: &RoundTrips) -> Option<SimDur
     quorum.required.checked_sub(1).map_or(Some(SimDuration(0)), |last| all.get(last).copied())
 }
 
-/// The estimated timing of one write, measured from when the client sends it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WriteTiming {
-    /// The node that takes it.
-    pub coordinator: NodeId,
-    /// When the write reaches the coordinator.
-    pub arrival: SimDuration,
-    /// The round-trip times from the coordinator to the reachable responders.
-    pub round_trips: Vec<(NodeId, SimDuration)>,
-    /// When the client gets the acknowledgement. `None` if it never does.
-    pub latency: Option<SimDuration>,
-}
-
-impl WriteTiming {
-    pub(super) fn new(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Option<SimDuration>) -> Self {
-        let client_rtt = client_rtt.filter(|client_rtt| *client_rtt >= MIN_CLIENT_RTT).unwrap_or_default();
-        let others = quorum.responders.without(quorum.coordinator).iter();
-        Self {
-            coordinator: quorum.coordinator,
-            arrival: SimDuration(client_rtt.0 / 2),
-            round_trips: others
-                .filter_map(|node| Some((node, trips.between(quorum.coordinator.into(), node.into())?)))
-                .collect(),
-            latency: quorum_latency(quorum, trips).map(|wait| client_rtt + wait),
-        }
-    }
-}
-
 /// Client round-trip times shorter than this are left out of write latency estimates.
 const MIN_CLIENT_RTT: SimDuration = SimDuration::from_millis(5);
 
@@ -80,11 +52,7 @@ pub fn describe_latency(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Op
 }
 
 /// The two parts of that description: how long a write takes, and why.
-pub(super) fn latency_phrases(
-    quorum: &WriteQuorum,
-    trips: &RoundTrips,
-    client_rtt: Option<SimDuration>,
-) -> (String, String) {
+fn latency_phrases(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Option<SimDuration>) -> (String, String) {
     let Some(wait) = quorum_latency(quorum, trips) else {
         let why = match quorum.kind {
             QuorumKind::Majority => "because no majority can be reached",
@@ -163,14 +131,5 @@ mod tests {
         let client_rtt = Some(SimDuration::from_millis(172));
         let told = describe_latency(&waits(1, QuorumKind::Majority), &trips(&[Some(95)]), client_rtt);
         assert_eq!(told, "a write: about 267 ms, 172 ms to n1 and 95 ms for the round trip to the nearest majority");
-    }
-
-    #[test]
-    fn write_goes_to_all_reachable_nodes_and_ends_with_the_majority() {
-        let ms = SimDuration::from_millis;
-        let round =
-            WriteTiming::new(&waits(1, QuorumKind::Majority), &trips(&[Some(236), None, Some(172)]), Some(ms(20)));
-        assert_eq!(round.round_trips, [(NodeId(2), ms(236)), (NodeId(4), ms(172))]);
-        assert_eq!((round.arrival, round.latency), (ms(10), Some(ms(192))));
     }
 }

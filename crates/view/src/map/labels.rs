@@ -1,74 +1,140 @@
-//! Place names on the map, positioned next to the node there or next to the dot. A label never covers a node, a client,
-//! another label or the end of a cut link.
+//! The labels on the map: the places of nodes and clients, round-trip times on links, and other regions where there is
+//! room. A label never covers a node, a card, another label or the end of a stub.
 
-use netsplit_session::lesson::Region;
-use netsplit_sim::sim::Site;
+use netsplit_sim::base::{Endpoint, NodeId};
+use netsplit_sim::sim::Contact;
 
 use super::projection::{project_site, region_positions};
-use crate::layout::{Layout, NodeLayout, Point, Rect};
+use super::{MapFrame, RoundTrips, format_whole_ms};
+use crate::layout::{Layout, Point, Rect};
 
-/// The height of a place name's label on the map, in pixels.
-const LINE_HEIGHT: f32 = 16.0;
+/// The height of a label that is drawn as a pill, in pixels.
+const PILL_HEIGHT: f32 = 22.0;
 
-/// The distance between a label and the place that it names, in pixels.
-const LABEL_GAP: f32 = 7.0;
+/// The padding and border of a pill, left and right together.
+const PILL_PADDING: f32 = 18.0;
 
-/// A place on the map, with its name.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PlaceLabel {
-    pub name: String,
-    /// The position of the place on the stage.
-    pub at: Point,
-    /// The centre of the name's label, if there is room for it.
-    pub label_centre: Option<Point>,
-    /// Whether a node or client is located there.
-    pub is_used: bool,
+/// With more nodes than this, only the links of one node show their round-trip times.
+const MAX_FULLY_TIMED_NODES: usize = 4;
+
+/// What a label on the map names.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum LabelKind {
+    /// A place with a node or client.
+    Used,
+    /// The round-trip time of a link.
+    RoundTrip,
+    /// A region that nothing is in, with the position of its dot.
+    Region(Point),
 }
 
-/// Labels for all regions and for any other place that has a node or client. Places in use are positioned first.
-/// `width` measures a name.
+/// A label on the map.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MapLabel {
+    pub kind: LabelKind,
+    pub text: String,
+    /// What follows the text in a lighter type, such as "86 ms behind".
+    pub note: String,
+    pub rect: Rect,
+}
+
+/// The name of a place as the map prints it. Beside Virginia, "Washington" alone would be taken for the capital.
 #[must_use]
-pub fn place_labels(layout: &Layout, used: &[&Site], width: &dyn Fn(&str) -> f32) -> Vec<PlaceLabel> {
-    let Some(map) = &layout.map else { return Vec::new() };
-    let mut all: Vec<(String, Point, bool)> = Vec::new();
-    for site in used {
-        if !all.iter().any(|(name, ..)| *name == site.name) {
-            all.push((site.name.clone(), map.to_stage(project_site(site)), true));
+pub fn place_name(name: &str) -> &str {
+    if name == "Washington" { "Washington State" } else { name }
+}
+
+/// The labels placed so far.
+struct Labels<'a> {
+    layout: &'a Layout,
+    placed: Vec<MapLabel>,
+}
+
+impl Labels<'_> {
+    /// Adds a label at the first of the `centres` that is free, and `margin` away from other labels.
+    fn add(&mut self, label: MapLabel, centres: &[Point], margin: f32) {
+        let rects = centres.iter().map(|centre| Rect::around(*centre, label.rect.width, label.rect.height));
+        let is_apart = |rect: &Rect| self.placed.iter().all(|other| !other.rect.grown(margin, margin).overlaps(*rect));
+        let free: Vec<Rect> = rects.filter(|rect| self.layout.is_free(*rect) && is_apart(rect)).collect();
+        let is_off_links = |rect: &&Rect| {
+            let [a, b, c, d] = rect.corners();
+            label.kind == LabelKind::RoundTrip || self.layout.links_crossed_by(&[a, b, c, d, a]).is_empty()
+        };
+        // A pill is opaque, so it can lie on a link if it must.
+        let best = free.iter().find(is_off_links).or(free.first().filter(|_| label.kind == LabelKind::Used));
+        if let Some(rect) = best {
+            self.placed.push(MapLabel { rect: *rect, ..label });
         }
     }
-    let others = region_positions().filter(|(region, _)| !used.iter().any(|site| Region::at(site) == Some(*region)));
-    all.extend(others.map(|(region, at)| (region.name.to_owned(), map.to_stage(at), false)));
-    let dots: Vec<Rect> = all.iter().map(|(_, at, _)| Rect::around(*at, 4.0, 4.0)).collect();
-    let mut taken: Vec<Rect> = Vec::new();
-    let mut named = Vec::with_capacity(all.len());
-    for (name, at, is_used) in all {
-        let (width, height) = (width(&name), LINE_HEIGHT);
-        let is_free =
-            |rect: &Rect| layout.is_free(*rect) && !taken.iter().chain(&dots).any(|other| other.overlaps(*rect));
-        let rect = candidate_rects(layout, at, is_used, width, height).into_iter().find(is_free);
-        taken.extend(rect);
-        named.push(PlaceLabel { name, at, label_centre: rect.map(Rect::centre), is_used });
-    }
-    named
 }
 
-/// The candidate positions for a place's label: around its dot `at` or, if a node covers the dot, around the node and a
-/// little further above or below it. `is_used` says whether a node or client is located there.
-fn candidate_rects(layout: &Layout, at: Point, is_used: bool, width: f32, height: f32) -> Vec<Rect> {
-    let stands = |node: &&NodeLayout| is_used && node.centre.distance(at) <= node.radius;
-    let on_it = layout.nodes.iter().find(stands).map(|node| node.outline);
-    let it = on_it.unwrap_or(Rect::around(at, 0.0, 0.0));
-    let (up, aside) = (height / 2.0 + if on_it.is_some() { 1.0 } else { LABEL_GAP }, width / 2.0 + LABEL_GAP);
-    let middle = it.centre();
-    let beside = [Point::new(it.right() + aside, at.y), Point::new(it.x - aside, at.y)];
-    let above = [Point::new(middle.x, it.y - up), Point::new(middle.x, it.bottom() + up)];
-    let farther = [1.0, 2.0].into_iter().flat_map(|lines| {
-        let [up, down] = above;
-        [Point::new(up.x, up.y - lines * height), Point::new(down.x, down.y + lines * height)]
-    });
-    let centres: Vec<Point> = match on_it {
-        Some(_) => above.into_iter().chain(beside).chain(farther).collect(),
-        None => beside.into_iter().chain(above).collect(),
-    };
-    centres.into_iter().map(|centre| Rect::around(centre, width, height)).collect()
+/// A label that has its size but no position yet.
+fn unplaced(kind: LabelKind, text: String, note: String, width: &dyn Fn(&str) -> f32) -> MapLabel {
+    let (padding, height) =
+        if matches!(kind, LabelKind::Region(_)) { (0.0, 16.0) } else { (PILL_PADDING, PILL_HEIGHT) };
+    let rect = Rect::new(0.0, 0.0, width(&text) + 0.95 * width(&note) + padding, height);
+    MapLabel { kind, text, note, rect }
+}
+
+/// The centres to try for a label of this size around `thing`: below, above, beside, and then further off.
+fn around(thing: Rect, Rect { width, height, .. }: Rect) -> Vec<Point> {
+    let (down, across) = ((thing.height + height) / 2.0 + 3.0, (thing.width + width) / 2.0 + 3.0);
+    let slide = (width - thing.width).max(0.0) / 2.0 + 8.0;
+    let (far, rows) = (down + height + 2.0, [0.0, -slide, slide]);
+    let row = |y: f32| rows.map(|x| Point::new(x, y));
+    let offsets = [row(down), row(-down), [across, -across, across].map(|x| Point::new(x, 0.0)), row(far), row(-far)];
+    offsets.as_flattened().iter().map(|by| thing.centre().plus(*by)).collect()
+}
+
+impl MapFrame {
+    /// The labels of this map in a layout. `held` is what is being dragged, `contacts` says how each client chooses its
+    /// node, and `width` measures a text.
+    #[must_use]
+    pub fn labels(
+        &self,
+        layout: &Layout,
+        (held, trips): (Option<Endpoint>, &RoundTrips),
+        contacts: &[Contact],
+        width: &dyn Fn(&str) -> f32,
+    ) -> Vec<MapLabel> {
+        let Some(map) = &layout.map else { return Vec::new() };
+        let mut labels = Labels { layout, placed: Vec::new() };
+        for (who, site) in &self.sites {
+            let name = place_name(&site.name);
+            let pin = || Some(Rect::around(layout.client(who.client()?)?.map_pin?, 26.0, 26.0));
+            let Some(thing) = who.node().and_then(|node| layout.node(node)).map(|it| it.outline).or_else(pin) else {
+                continue;
+            };
+            if labels.placed.iter().all(|label| label.text != name) {
+                let is_read = |node: &NodeId| contacts.contains(&Contact::ReadsNear(*node));
+                let lag =
+                    who.node().filter(is_read).and_then(|node| self.lag(node, trips)).filter(|lag| lag.0 >= 5_000);
+                let note = lag.filter(|_| !layout.is_tall).map(|lag| format!(" {} behind", format_whole_ms(lag)));
+                let label = unplaced(LabelKind::Used, name.to_owned(), note.unwrap_or_default(), width);
+                let centres = around(thing, label.rect);
+                labels.add(label, &centres, 2.0);
+            }
+        }
+        let focus = held.and_then(|it| it.node()).or(self.write_quorums.first().map(|it| it.2.coordinator));
+        for link in &layout.links {
+            let is_shown =
+                layout.nodes.len() <= MAX_FULLY_TIMED_NODES || [Some(link.from), Some(link.to)].contains(&focus);
+            if let Some(trip) = trips.between(link.from.into(), link.to.into()).filter(|_| is_shown) {
+                let along = [1.0, 0.8, 0.6, 0.4].map(|share| link.halves.map(|half| half.point_at(share)));
+                let label = unplaced(LabelKind::RoundTrip, format_whole_ms(trip), String::new(), width);
+                labels.add(label, along.as_flattened(), 2.0);
+            }
+        }
+        for (region, place) in region_positions() {
+            let dot = map.to_stage(place);
+            let is_used = self.sites.iter().any(|(_, site)| project_site(site).distance(place) < 1.0);
+            let is_covered = labels.placed.iter().any(|label| label.rect.grown(4.0, 4.0).contains(dot));
+            if !is_used && !is_covered && layout.is_free(Rect::around(dot, 36.0, 24.0)) {
+                let label = unplaced(LabelKind::Region(dot), place_name(region.name).to_owned(), String::new(), width);
+                let centres = around(Rect::around(dot, 4.0, 4.0), label.rect);
+                labels.add(label, &[centres[0], centres[6], centres[7]], 14.0);
+            }
+        }
+        labels.placed
+    }
 }

@@ -1,0 +1,146 @@
+//! Room on the sheet for what is drawn beside the cluster: tallies, labels, stamps, merge cards, texts and the heal
+//! handle. Sizes are width and height, and `taken` lists what the caller has already placed.
+
+use netsplit_sim::base::{NodeId, NodeSet};
+
+use super::free_space::nearest_free;
+use super::geometry::{Point, Rect};
+use super::{Layout, NodeLayout};
+
+/// The length of a tally's tail when the tally is directly above its node.
+const TAIL_LENGTH: f32 = 13.0;
+
+impl Layout {
+    /// The bounds of everything that overlays must not cover.
+    pub(super) fn occupied_rects(&self) -> Vec<Rect> {
+        let mut rects = self.card_rects();
+        rects.extend(self.nodes.iter().map(|node| node.outline));
+        rects.extend(self.text_areas.iter().map(|(_, area)| *area));
+        rects.extend(self.heal_handle.map(|(at, radius)| Rect::around(at, 2.0 * radius, 2.0 * radius)));
+        rects
+    }
+
+    /// The part of the sheet in which overlays may lie.
+    fn inner_sheet(&self) -> Rect {
+        let margin = if self.is_small() || self.is_tall { -6.0 } else { -12.0 };
+        self.sheet().grown(margin, margin)
+    }
+
+    /// The free rectangle whose centre is nearest to `wish`. It covers no node, card, text or handle.
+    #[must_use]
+    pub fn free_rect(&self, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let mut blocked = self.occupied_rects();
+        blocked.extend_from_slice(taken);
+        nearest_free(wish, size, self.inner_sheet(), &blocked).map(|centre| Rect::around(centre, size.0, size.1))
+    }
+
+    /// A free rectangle of this size, as close to the top of a node as possible.
+    #[must_use]
+    pub fn free_rect_near(&self, node: NodeId, width: f32, height: f32) -> Option<Rect> {
+        let place = self.node(node)?;
+        self.free_rect(Point::new(place.centre.x, place.outline.y - height / 2.0), (width, height), &[])
+    }
+
+    /// The free rectangle nearest to `wish` that lies on the paper of a side, clear of the tears. On whole paper, a side
+    /// has what is nearest to its nodes.
+    fn free_rect_on(&self, side: NodeSet, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let teeth = self.tear_lines().concat();
+        let mut blocked: Vec<Rect> = teeth.iter().map(|at| Rect::around(*at, self.gap, self.gap + 16.0)).collect();
+        blocked.extend_from_slice(taken);
+        self.free_rect(wish, size, &blocked).filter(|rect| {
+            let nearest = || Some(NodeSet::EMPTY.with(self.nearest_node(rect.centre())?.node));
+            self.side_at(rect.centre()).or_else(nearest).is_some_and(|it| !it.intersection(side).is_empty())
+        })
+    }
+
+    /// The place of a node's tally, and the tip of its tail. The tally is directly above the node, or else in the band
+    /// along the top, or else as near as there is room.
+    #[must_use]
+    pub fn tally_rect(&self, node: NodeId, size: (f32, f32), taken: &[Rect]) -> Option<(Rect, Point)> {
+        let (place, inner) = (self.node(node)?, self.inner_sheet());
+        let (x, tip) = (place.centre.x, place.outline.y - 3.0);
+        let side = self.side_at(place.centre).unwrap_or_else(|| self.nodes.iter().map(|it| it.node).collect());
+        let above = Point::new(x, tip - TAIL_LENGTH + 3.0 - size.1 / 2.0);
+        let corner = Point::new(if x < inner.centre().x { inner.x } else { inner.right() }, inner.y);
+        // The tail must start at the tally's lower edge, and reach the node without crossing another.
+        let points_at_node = |rect: &Rect| {
+            let tail = Rect::new(x - 1.0, rect.bottom(), 2.0, tip - rect.bottom());
+            rect.bottom() <= tip + 3.0
+                && (rect.x + 20.0..rect.right() - 20.0).contains(&x)
+                && !self.nodes.iter().any(|other| other.disc_rect().overlaps(tail))
+        };
+        let on_side = |wish: Point| self.free_rect_on(side, wish, size, taken);
+        let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
+        let rect = on_side(above)
+            .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && points_at_node(rect))
+            .or_else(|| on_side(corner).filter(points_at_node))
+            .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
+            .or_else(|| {
+                on_side(above).filter(|rect| rect.clamp(place.centre).distance(place.centre) < 3.0 * place.radius)
+            })
+            .or_else(|| self.free_rect(above, size, taken))?;
+        let towards = rect.clamp(place.centre).minus(place.centre).unit().times(place.halo_radius());
+        Some((rect, if points_at_node(&rect) { Point::new(x, tip) } else { place.centre.plus(towards) }))
+    }
+
+    /// The place of a side's label: the corner of the sheet that belongs to it, or the nearest free place on its paper.
+    #[must_use]
+    pub fn label_rect(&self, side: NodeSet, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let corners = self.inner_sheet().grown(-6.0 - size.0 / 2.0, -3.0 - size.1 / 2.0).corners();
+        let order = if self.is_crowded() || self.is_tall { [0, 1, 3, 2] } else { [3, 2, 0, 1] };
+        let near_corner = |(rank, at): (usize, usize)| {
+            let rect = self.free_rect_on(side, corners[at], size, taken)?;
+            Some((rect.centre().distance(corners[at]) + 12.0 * rank as f32, rect))
+        };
+        let best = order.into_iter().enumerate().filter_map(near_corner).min_by(|a, b| a.0.total_cmp(&b.0));
+        best.map(|(_, rect)| rect).or_else(|| {
+            let first = self.node(side.iter().next()?)?;
+            self.free_rect_on(side, Point::new(first.centre.x, first.outline.bottom() + size.1), size, taken)
+        })
+    }
+
+    /// The place of a stamp: on the first tear, or in the middle of whole paper.
+    #[must_use]
+    pub fn stamp_rect(&self, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        self.free_rect(self.tears.first().map_or_else(|| self.ring_centre(), |tear| tear.middle), size, taken)
+    }
+
+    /// The place of a card among the nodes, which covers links but no disc or client.
+    #[must_use]
+    pub fn middle_rect(&self, size: (f32, f32)) -> Option<Rect> {
+        let mut blocked = self.card_rects();
+        blocked.extend(self.nodes.iter().map(NodeLayout::disc_rect));
+        let centre = nearest_free(self.ring_centre(), size, self.inner_sheet(), &blocked)?;
+        Some(Rect::around(centre, size.0, size.1))
+    }
+
+    fn ring_centre(&self) -> Point {
+        self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).centre()
+    }
+
+    /// Puts the heal handle at the top of the tear, or at the top of the sheet if it is whole.
+    pub(super) fn place_heal_handle(&mut self) {
+        let radius = if self.is_small() { 12.0 } else { 18.0 };
+        let wish = self.tear_top().unwrap_or(Point::new(self.size.width / 2.0, radius + 8.0));
+        let size = (2.0 * radius, 2.0 * radius);
+        let centre = nearest_free(wish, size, self.sheet().grown(-4.0, -4.0), &self.occupied_rects());
+        self.heal_handle = Some((centre.unwrap_or(wish), radius));
+    }
+
+    /// Finds the largest area for a collaborative text above the nodes of each piece of paper.
+    pub(super) fn place_texts(&mut self) {
+        let mut sides: Vec<NodeSet> = self.pieces.iter().map(|piece| piece.nodes).collect();
+        if sides.is_empty() {
+            sides.push(self.nodes.iter().map(|place| place.node).collect());
+        }
+        let height = (0.17 * self.size.height).min(76.0);
+        for side in sides {
+            let own = self.nodes.iter().filter(|place| side.contains(place.node)).map(NodeLayout::disc_rect);
+            let wish = Point::new(own.fold(Rect::default(), Rect::union).centre().x, 0.0);
+            let widths = [560.0, 440.0, 360.0, 300.0, 240.0, 180.0, 130.0].into_iter();
+            let mut areas = widths.filter_map(|width| self.free_rect_on(side, wish, (width, height), &[]));
+            let area = areas.find(|area| area.y < 0.2 * self.size.height);
+            self.text_areas.extend(area.map(|area| (side, area)));
+        }
+    }
+}
