@@ -1,4 +1,4 @@
-//! The apps at the edge of the stage: text boxes at replicas, and the small apps of clients. Owns the elements; `view` decides
+//! The apps beside the cluster: text boxes at replicas, and the small apps of clients. Owns the elements; `view` decides
 //! what they show, and what the user does in them becomes commands.
 
 mod client;
@@ -16,7 +16,7 @@ use text_box::TextCard;
 /// How many editors of the replicated text are shown: enough to type on both sides of a partition.
 const TEXT_BOX_COUNT: usize = 2;
 
-/// The row of demo apps (text editors, carts, feeds) that use the simulated database, once deferred parts are mounted.
+/// The demo apps (text editors, carts, feeds) that use the simulated database, once deferred parts are mounted.
 #[component]
 pub(crate) fn Apps() -> impl IntoView {
     let mount = use_deferred_mount();

@@ -55,9 +55,9 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
     });
     let pins = row.timestamps.iter().map(|TimestampMarker { at, key, kind }| {
         let (class, text) = match kind {
-            TimestampKind::PendingWrite => ("stamp open", thing(key)),
-            TimestampKind::AcknowledgedWrite => ("stamp", format!("{} ok", thing(key))),
-            TimestampKind::Read => ("stamp read", "read".to_owned()),
+            TimestampKind::PendingWrite => ("flag open", thing(key)),
+            TimestampKind::AcknowledgedWrite => ("flag", format!("{} ok", thing(key))),
+            TimestampKind::Read => ("flag read", "read".to_owned()),
         };
         axis_segment(class, (board.axis_percent(*at), board.axis_percent(*at)), text)
     });

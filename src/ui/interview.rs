@@ -21,6 +21,7 @@ use leptos::prelude::*;
 use netsplit_interview::{INTERVIEW_FORMAT, Interview, InterviewPhase, Interviews};
 use netsplit_session::lesson::Panel;
 
+use crate::ui::details::LessonDetails;
 use crate::ui::fetch;
 use crate::ui::run_state::use_run_state;
 use state::{InterviewState, use_interview};
@@ -45,7 +46,8 @@ pub(crate) fn InterviewPanel(questions: Arc<Vec<Interview>>, first: Option<usize
     run_state.guided.readings.set(Some(Vec::new()));
     let interview = InterviewState::new(run_state, questions);
     provide_context(interview);
-    interview.open(first);
+    interview.show(first, false);
+    interview.follow_history();
     // The child components are rebuilt for each question, so each can assume that its question never changes.
     let here = Memo::new(move |_| interview.current_question.get());
     view! {
@@ -70,11 +72,13 @@ fn QuestionView() -> impl IntoView {
         }
     });
     view! {
-        <div class="title">
-            <h1 id="step-title" tabindex="-1" node_ref=interview.heading>{question.title.clone()}</h1>
+        <header class="so-far">
+            // Without a run, the page has no headline above a stage.
+            <h1 class="unseen" hidden=move || interview.shown_run.read().is_some()>"Interview"</h1>
+            <h2 id="step-title" tabindex="-1" node_ref=interview.heading>{question.title.clone()}</h2>
             {(!question.is_exercise).then(|| view! { <nav class="parts-of-talk" aria-label="Parts of the question">{ways.collect_view()}</nav> })}
-        </div>
-        <div class="talk" class:no-stage=move || interview.shown_run.read().is_none() tabindex="0" role="group" aria-label=move || part.get().title()>
+        </header>
+        <div class="lesson-column talk" class:no-stage=move || interview.shown_run.read().is_none() tabindex="0" role="group" aria-label=move || part.get().title()>
             {move || match part.get() {
                 InterviewPhase::Ask => view! { <requirements::Requirements /> }.into_any(),
                 InterviewPhase::Design | InterviewPhase::FollowUps => view! { <design::Design /> }.into_any(),
@@ -82,9 +86,10 @@ fn QuestionView() -> impl IntoView {
                 InterviewPhase::Model => view! { <rubric::ModelAnswer /> }.into_any(),
                 InterviewPhase::Keep => view! { <summary::SummaryPart /> }.into_any(),
             }}
+            <pacelc::ResultingClass />
+            <LessonDetails />
         </div>
         <outcome::Outcomes />
-        <pacelc::ResultingClass />
         {(!question.is_exercise).then(|| view! { <AnswerEditor /> })}
         <back_and_next::BackAndNext />
     }

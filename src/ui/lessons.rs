@@ -2,7 +2,6 @@
 //! `session::walk`; how it looks on the stage is up to the stage.
 
 mod back_and_next;
-mod button_labels;
 mod catalogue;
 mod comparison;
 mod compute;
@@ -11,8 +10,10 @@ mod for_teachers;
 mod highlights;
 mod homework;
 mod navigation;
+mod outline;
 mod own_database;
 mod panel;
+mod playground;
 mod predictions;
 mod projector_remote;
 mod prose;
@@ -33,6 +34,7 @@ pub(crate) use for_teachers::TeachersPage;
 pub(crate) use highlights::{is_link_marked, is_marked};
 pub(crate) use homework::HandIn;
 pub(crate) use panel::{LessonPanel, scroll_text_to_top};
+pub(crate) use playground::playground_link;
 pub(crate) use prose::{blocks, line};
 pub(crate) use remote_control::LearnerActivity;
 pub(crate) use shared_run::SharedRun;

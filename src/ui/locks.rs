@@ -1,5 +1,5 @@
-//! The lock board above the stage, with the clients on either side of the lock service and the storage. Also the main
-//! setting of a run with a lock.
+//! The lock board beside the cluster: who believes that they hold the lock, the lock service and the storage. Also the
+//! main setting of a run with a lock.
 
 use leptos::prelude::*;
 use netsplit_sim::base::SimDuration;
@@ -29,35 +29,29 @@ pub(crate) fn LockBoard() -> impl IntoView {
     view! {
         <Show when=move || is_there.get()>
             <div class="board lock" class:rivals=has_two role="group" aria-label="The lock">
-                {move || holders.get().map(|(all, terms)| all.into_iter().map(|it| holder_view(run_state, it, terms)).collect_view())}
-                <div class="between">
-                    {move || service.get().map(|(it, terms)| lock_service(run_state, it, terms))}
-                    {move || storage.get().map(|(it, terms)| storage_view(&it, terms))}
+                <div class="holders">
+                    {move || holders.get().map(|(all, terms)| all.into_iter().filter_map(|it| holder_view(run_state, it, terms)).collect_view())}
+                    <p class="nobody">"No client believes that it holds the lock."</p>
                 </div>
+                {move || service.get().map(|(it, terms)| lock_service(run_state, it, terms))}
+                {move || storage.get().map(|(it, terms)| storage_view(&it, terms))}
             </div>
         </Show>
     }
 }
 
-/// One client's card in the lock panel: whether it believes that it holds the lock, its token, and the lease time left.
-fn holder_view(run_state: RunState, it: LockContender, terms: LockPolicy) -> impl IntoView {
-    let believes = if it.believed_lease.is_some() { " believes" } else { "" };
-    let class = format!(
-        "holder {}{believes}{}",
-        contender_hue(it.client).class(),
-        if it.is_mistaken { " mistaken" } else { "" }
-    );
-    let key = it.believed_lease.map(|(token, lease)| {
-        let clock = if matches!(lease, Countdown::Stopped(left) if !left.is_zero()) { "clock stands" } else { "own clock" };
-        view! { <p class="token"><span class="unseen">"token "</span><b>{token}</b></p> {lease_countdown(run_state, lease, terms.lease, clock)} }
-    });
-    view! {
+/// A client's belief that it holds the lock, with its token and the lease time left. `None` if it has no such belief.
+fn holder_view(run_state: RunState, it: LockContender, terms: LockPolicy) -> Option<impl IntoView> {
+    let (token, lease) = it.believed_lease?;
+    let class = format!("holder {}{}", contender_hue(it.client).class(), if it.is_mistaken { " mistaken" } else { "" });
+    let clock = if matches!(lease, Countdown::Stopped(left) if !left.is_zero()) { "clock stands" } else { "own clock" };
+    Some(view! {
         <div class=class>
-            <p class="whose">{it.name} {it.is_asleep.then(|| view! { <i>" sleeps"</i> })}</p>
-            <p class="says">{if it.believed_lease.is_some() { "“The lock is mine.”" } else { "has no lock" }}</p>
-            {key}
+            <p><b>{it.name}</b> {it.is_asleep.then_some(" sleeps")} <span class="says">" “The lock is mine.”"</span></p>
+            <p class="token"><span class="unseen">"token "</span><b>{token}</b></p>
+            {lease_countdown(run_state, lease, terms.lease, clock)}
         </div>
-    }
+    })
 }
 
 /// The time left on a lease of length `whole`, as a bar and in words. `clock` names the clock that measures it.

@@ -40,9 +40,9 @@ pub(crate) fn LogBoardView() -> impl IntoView {
                 (board.first_index..).take(longest).map(|index| view! { <span>{index}</span> }).collect_view();
             let log = view! { <th scope="col"><div>{numbers}<span class="unseen">"log"</span></div></th> }.into_any();
             let indexes = ["next", "match"].into_iter().filter(|_| has_indexes.get()).map(named);
-            [named("log entry no."), log].into_iter().chain(indexes).collect()
+            [named("log index"), log].into_iter().chain(indexes).collect()
         } else {
-            ["server", "term", "voted for", "timeout"].map(named).into()
+            ["node", "term", "voted for", "timeout"].map(named).into()
         };
         let row = |it: &LogBoardRow| node_row(it, board.first_index, has_logs.get(), has_indexes.get());
         Some(view! {
@@ -54,7 +54,7 @@ pub(crate) fn LogBoardView() -> impl IntoView {
     };
     view! {
         <Show when=move || is_there.get()>
-            <div class="logs">
+            <div class="board logs">
                 {table}
                 <label hidden=move || !has_logs.get()>
                     <input type="checkbox" prop:checked=has_indexes on:change=move |event| has_indexes.set(event_target_checked(&event)) />

@@ -45,8 +45,7 @@ pub(super) fn ClientCard(apps: Memo<Vec<ClientApp>>) -> impl IntoView {
     view! {
         <section class="app client-app" aria-label=title>
             <header>
-                <h3>{owner} {word}</h3>
-                <p class=move || format!("status {}", status(&app.read()).0)>{move || status(&app.read()).1}</p>
+                <h3>{owner} {word} <small>"as last read"</small></h3>
                 <button
                     type="button"
                     class="link"
@@ -58,8 +57,9 @@ pub(super) fn ClientCard(apps: Memo<Vec<ClientApp>>) -> impl IntoView {
             </header>
             <div class="content">
                 {body}
-                <div class="deeds">{foot}</div>
+                <div class="app-controls">{foot}</div>
             </div>
+            <p class=move || format!("status {}", status(&app.read()).0)>{move || status(&app.read()).1}</p>
         </section>
     }
 }
@@ -96,7 +96,7 @@ fn status(app: &Option<ClientApp>) -> (&'static str, String) {
 /// allowed.
 fn read_result_view(kind: AppKind, read: &AppContent, act: Callback<AppAction>, may: Signal<bool>) -> AnyView {
     match (read, kind) {
-        (AppContent::NotRead, _) => view! { <p class="none">"Not loaded yet"</p> }.into_any(),
+        (AppContent::NotRead, _) => view! { <p class="none">"Not read yet"</p> }.into_any(),
         (AppContent::Siblings(all), _) => {
             let versions = all.iter().map(|one| view! { <li>{one.clone()}</li> });
             view! { <p class="none">{all.len()} " conflicting versions"</p> <ul>{versions.collect_view()}</ul> }

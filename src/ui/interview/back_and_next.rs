@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use netsplit_interview::{InterviewPhase, RunId};
 
 use super::use_interview;
+use crate::ui::icon::Icon;
 use crate::ui::misclick_guard::MisclickGuard;
 
 /// What pressing Next does.
@@ -72,7 +73,7 @@ pub(super) fn BackAndNext() -> impl IntoView {
         <footer class="lesson-foot">
             <p class="why-not" id="why-not" role="status">{move || (next.get() == NextAction::Nothing).then_some("Make each choice first.")}</p>
             <div class="go-keys">
-                <button type="button" class="go plain" id="back" on:click=move |_| take(untrack(|| step(-1)))>"Back"</button>
+                <button type="button" class="go quiet" id="back" on:click=move |_| take(untrack(|| step(-1)))>"Back"</button>
                 <button
                     type="button"
                     class="go"
@@ -81,7 +82,8 @@ pub(super) fn BackAndNext() -> impl IntoView {
                     aria-describedby="why-not"
                     on:click=move |_| if !untrack(|| rest.is_blocking()) { take(next.get_untracked()) }
                 >
-                    {says}
+                    <span>{says}</span>
+                    <Icon name="right" />
                 </button>
             </div>
         </footer>

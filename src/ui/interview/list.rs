@@ -23,8 +23,8 @@ pub(super) fn QuestionList() -> impl IntoView {
             };
             view! {
                 <li>
-                    <button type="button" class="choice" on:click=move |_| interview.open(Some(at))>
-                        <span>{question.title.clone()}</span> <span class="quiet">{note}</span>
+                    <button type="button" class="answer" on:click=move |_| interview.open(Some(at))>
+                        <span>{question.title.clone()}</span> <small>{note}</small>
                     </button>
                 </li>
             }
@@ -32,8 +32,8 @@ pub(super) fn QuestionList() -> impl IntoView {
         view! { <ul class="questions">{items.collect_view()}</ul> }
     };
     view! {
-        <div class="title"><h1 id="step-title" tabindex="-1" node_ref=interview.heading>"Interview"</h1></div>
-        <div class="talk all">
+        <header class="so-far"><h1 id="step-title">"Interview"</h1></header>
+        <div class="lesson-column talk all">
             <p>"Design a system as you would in an interview. Then your design is run: see who was sold what twice, who was turned away, and how long they waited."</p>
             {items(false)}
             <h2>"To warm up"</h2>

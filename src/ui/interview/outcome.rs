@@ -9,7 +9,6 @@ use netsplit_sim::base::SimTime;
 use netsplit_view::stage::values_on_discs::displayed_key;
 
 use super::prices::dollars;
-use super::state::scroll_to;
 use super::use_interview;
 use crate::ui::lessons::line;
 
@@ -46,7 +45,7 @@ pub(super) fn Outcomes() -> impl IntoView {
     };
     view! {
         <section class="outcomes" aria-label="What came of it" tabindex="0">
-            {move || key.get().map(|key| view! { <p class="quiet key-shown">"Each circle is a server, with its copy of " <code>{key.to_string()}</code> ", which was asked for last."</p> })}
+            {move || key.get().map(|key| view! { <p class="quiet key-shown">"Each node shows its copy of " <code>{key.to_string()}</code> ", which was asked for last."</p> })}
             <div class="both">
                 {move || before.get().map(|id| view! { <OutcomeCard id when="Before: " is_before=true now=Signal::stored(SimTime(u64::MAX)) /> })}
                 {move || match shown.get() {
@@ -62,9 +61,8 @@ pub(super) fn Outcomes() -> impl IntoView {
     }
 }
 
-/// Scrolls to the design decisions and focuses an alternative that is not selected.
+/// Focuses an alternative that is not selected, which also scrolls to it.
 fn focus_choices() {
-    scroll_to(".decision");
     if let Ok(Some(other)) = document().query_selector(".alternative[aria-pressed=false]") {
         let _ = wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(other).focus();
     }

@@ -27,6 +27,6 @@ pub(super) fn ResultingClass() -> impl IntoView {
             .map(|it| format!(" {it}."));
         let lines = [when_cut, otherwise].map(|(letter, means)| view! { <p><b>{letter}</b> <span>{means}</span></p> });
         let name = format!("PACELC, which adds “Else” to CAP, calls that {class}.{}", alike.unwrap_or_default());
-        Some(view! { <div class="follows">{lines} <p class="quiet" title=name.clone()>{name.clone()}</p></div> })
+        Some(view! { <div class="follows">{lines} <p class="quiet">{name}</p></div> })
     }
 }

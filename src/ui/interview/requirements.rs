@@ -32,7 +32,7 @@ fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView 
     let ClarifyingQuestion { ask, answer, is_worth } = it;
     view! {
         <li>
-            <button type="button" class="choice" aria-pressed=move || is_asked.get().to_string() on:click=move |_| interview.update_attempt(|it| _ = it.asked.insert(at))>
+            <button type="button" class="answer" aria-pressed=move || is_asked.get().to_string() on:click=move |_| interview.update_attempt(|it| _ = it.asked.insert(at))>
                 <span>{line(&ask)}</span>
             </button>
             <div role="status">
@@ -75,7 +75,7 @@ fn EstimateField(at: usize, it: Estimate) -> impl IntoView {
             <p>
                 <input id=id type="text" inputmode="decimal" autocomplete="off" node_ref=field prop:value=guess.get_untracked().unwrap_or_default()
                     on:keydown=move |event| if event.key() == "Enter" { compare() } />
-                <button type="button" class="quiet-key edged" on:click=move |_| compare()>"Compare"</button>
+                <button type="button" class="go quiet" on:click=move |_| compare()>"Compare"</button>
             </p>
             <div role="status">{told}</div>
         </div>

@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
-use leptos::html::H1;
+use leptos::html::H2;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_interview::{Attempt, CountedRun, Interview, InterviewPhase, RunId};
 use netsplit_session::lesson::{MeasuredSystem, Tool};
 use netsplit_session::session::Session;
 use wasm_bindgen::JsValue;
+use web_sys::History;
 
 use super::storage;
 use crate::ui::catalogue;
@@ -39,7 +40,7 @@ pub(super) struct InterviewState {
     /// The results of this question's runs that have been simulated so far.
     results_cache: StoredValue<Vec<(RunId, Arc<CountedRun>)>>,
     /// The page heading, which receives the focus after navigation.
-    pub(super) heading: NodeRef<H1>,
+    pub(super) heading: NodeRef<H2>,
 }
 
 /// The interview page's state, from the Leptos context. Panics outside that page.
@@ -113,6 +114,20 @@ impl InterviewState {
 
     /// Opens a question where the candidate left off, or the list if `at` is `None`.
     pub(super) fn open(self, at: Option<usize>) {
+        self.show(at, true);
+    }
+
+    /// Follows the browser's Back and Forward between the list and the questions.
+    pub(super) fn follow_history(self) {
+        let listener = window_event_listener(leptos::ev::popstate, move |_| {
+            let id = Query::read().question;
+            self.show(self.questions.with_value(|all| all.iter().position(|it| Some(&it.id) == id.as_ref())), false);
+        });
+        on_cleanup(move || listener.remove());
+    }
+
+    /// Shows a question or the list, and puts it into the URL: as a new entry in the browser's history if `is_new`.
+    pub(super) fn show(self, at: Option<usize>, is_new: bool) {
         self.clear_stage();
         self.current_question.set(at);
         let (mut name, mut title) = (String::new(), "Interview".to_owned());
@@ -130,7 +145,8 @@ impl InterviewState {
         let own = Query::read().system.map(|word| format!("&system={}", js_sys::encode_uri_component(&word)));
         let address = format!("?page=interview{name}{}", own.unwrap_or_default());
         if let Ok(history) = window().history() {
-            let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+            let record = if is_new { History::push_state_with_url } else { History::replace_state_with_url };
+            let _ = record(&history, &JsValue::NULL, "", Some(&address));
         }
     }
 
@@ -257,8 +273,12 @@ impl InterviewState {
     pub(super) fn play(self, id: RunId) {
         self.show_run(id, false);
         self.run_state.play();
-        // On a phone the stage is below the choices.
-        request_animation_frame(|| scroll_to(".stages"));
+        // On a phone the outcome is below the choices.
+        request_animation_frame(|| {
+            if let Ok(Some(outcomes)) = document().query_selector(".outcomes") {
+                outcomes.scroll_into_view();
+            }
+        });
     }
 
     /// Pauses the displayed run and seeks to its end.
@@ -266,12 +286,5 @@ impl InterviewState {
         let Some(id) = self.shown_run.get_untracked() else { return };
         self.run_state.pause();
         self.run_state.update(|playback| playback.seek(self.run_results(id).playback_range().1));
-    }
-}
-
-/// Scrolls the first element that matches `selector` to the top of the window, if the page scrolls at all.
-pub(super) fn scroll_to(selector: &str) {
-    if let Ok(Some(element)) = document().query_selector(selector) {
-        window().scroll_by_with_x_and_y(0.0, element.get_bounding_client_rect().top());
     }
 }

@@ -38,9 +38,9 @@ pub(super) fn SummaryPart() -> impl IntoView {
             <p class="quiet">"Your answer and that day are kept in this browser only. Safari deletes both after seven days without a visit: what you take along here stays."</p>
         </Show>
         <div class="keys-to-keep">
-            <button type="button" class="quiet-key edged" id="print" on:click=|_| drop(window().print())>"Print the sheet"</button>
-            <button type="button" class="quiet-key edged" id="anki" on:click=save_cards>"Cards for Anki"</button>
-            <button type="button" class="quiet-key edged" id="again" on:click=again>"Clear choices and grades"</button>
+            <button type="button" class="go quiet" id="print" on:click=|_| drop(window().print())>"Print the sheet"</button>
+            <button type="button" class="go quiet" id="anki" on:click=save_cards>"Cards for Anki"</button>
+            <button type="button" class="go quiet" id="again" on:click=again>"Clear choices and grades"</button>
         </div>
         <p role="status">{move || told.get()}</p>
         <PrintableSummary />

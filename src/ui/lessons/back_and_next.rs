@@ -1,10 +1,12 @@
 //! The Back and Next buttons, which are always in the same place. Next says what it does now, or why it does nothing.
 
 use leptos::prelude::*;
+use netsplit_session::lesson::LessonStep;
+use netsplit_view::lessons::outline::next_label;
 
-use super::button_labels::{blocked_reason, label_leading_to};
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::embed::use_scene;
+use crate::ui::icon::Icon;
 use crate::ui::misclick_guard::MisclickGuard;
 
 /// What the Next button does.
@@ -45,7 +47,7 @@ impl LessonPlayer {
             NextButton { note: about, ..open("Next", NextAction::Nothing) }
         };
         let onward = || match (self.is_last(here), self.next_lesson.get()) {
-            (false, _) => open(self.with_step(here + 1, label_leading_to), NextAction::NextStep),
+            (false, _) => open(&next_label(&self.lesson(), here + 1), NextAction::NextStep),
             (true, _) if self.is_homework() => open("Hand in", NextAction::Leave),
             (true, None) => open("All lessons", NextAction::Leave),
             (true, Some(next)) => NextButton {
@@ -122,8 +124,9 @@ pub(super) fn LessonFooter() -> impl IntoView {
             <div class="go-keys">
                 <button
                     type="button"
-                    class="go plain"
+                    class="go quiet"
                     id="back"
+                    hidden=player.is_exploring
                     aria-disabled=move || if is_first() { "true" } else { "false" }
                     on:click=move |_| player.go_back()
                 >
@@ -133,7 +136,7 @@ pub(super) fn LessonFooter() -> impl IntoView {
                     type="button"
                     class="go"
                     class:pulse=pulses
-                    class:plain=move || next.read().action == NextAction::Skip
+                    class:quiet=move || next.read().action == NextAction::Skip
                     id="next"
                     aria-disabled=move || if is_shut() { "true" } else { "false" }
                     aria-describedby="why-not"
@@ -146,10 +149,20 @@ pub(super) fn LessonFooter() -> impl IntoView {
                         }
                     }
                 >
-                    {move || if slide.is_some() && next.read().action == NextAction::NextStep { "Next".to_owned() } else { next.read().label.clone() }}
+                    <span>{move || if slide.is_some() && next.read().action == NextAction::NextStep { "Next".to_owned() } else { next.read().label.clone() }}</span>
+                    <Icon name="right" />
                 </button>
             </div>
         </footer>
+    }
+}
+
+/// The note above the disabled Next button that says why a lesson step cannot be left yet.
+fn blocked_reason(step: &LessonStep, phase: &StepPhase) -> &'static str {
+    match phase {
+        StepPhase::Computing => "One moment: preparing the run.",
+        StepPhase::Failed(_) => "This step cannot be shown.",
+        StepPhase::Ready | StepPhase::Running | StepPhase::Done => step.kind.word().properties().first,
     }
 }
 

@@ -47,8 +47,8 @@ impl LessonPlayer {
         let lesson = Some(start);
         run_state.set_comparison(Some(ComparisonRun {
             run_state: comparison,
-            main_label: Some(format!("First: {own}")),
-            label: Some(format!("Second: {difference}")),
+            main_label: Some(own),
+            label: Some(difference),
             lesson_start: lesson,
             stores: None,
             remedy: None,

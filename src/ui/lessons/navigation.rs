@@ -5,20 +5,19 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::walk::{self, LessonCursor};
-use netsplit_sim::base::SimTime;
 use netsplit_view::decisive::{MomentSubject, describe_moment};
 use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
-use netsplit_view::timeline::LessonStepMarker;
 use wasm_bindgen::JsValue;
-use web_sys::UrlSearchParams;
+use web_sys::{History, UrlSearchParams};
 
 use super::compute::{ComputedStep, StepRequest};
 use super::remote_control::LearnerActivity;
 use super::state::{LessonPlayer, StepPhase};
 use crate::ui::run_state::{RunState, Selected};
 use crate::ui::time_slice;
+use crate::ui::url_parameters::Query;
 
 impl LessonPlayer {
     /// Goes to the next step. If the learner has been there, and has changed nothing since, it is restored as it was.
@@ -75,7 +74,7 @@ impl LessonPlayer {
         self.is_exploring.set(true);
         run_state.pause();
         lift_restrictions(run_state);
-        run_state.announcement.set("You can use all tools. The lesson waits for you.".to_owned());
+        run_state.announcement.set("Everything is allowed now. The lesson waits for you.".to_owned());
     }
 
     /// Leaves the lesson for the next one, or for the list of lessons.
@@ -207,7 +206,6 @@ impl LessonPlayer {
             self.show_run(place.shown().clone(), self.end_time(0), place.since().records);
         }
         self.with_step(step, |step| self.apply_step_guidance(step));
-        self.mark_steps(&place);
         self.phase.set(self.first_phase(step));
         // Without a question, show the deciding moment at once.
         let is_shown_at_once =
@@ -222,16 +220,14 @@ impl LessonPlayer {
         }
     }
 
-    /// Marks the lesson's steps on the timeline, each visited one at the time when it began according to the lesson
-    /// state `place`.
-    fn mark_steps(self, place: &LessonCursor) {
-        let mut at = SimTime::ZERO;
-        let mark = |(step, it): (usize, &LessonStep)| {
-            at = place.trail.entry(step).map_or(at, |entry| entry.moment.time.max(at));
-            LessonStepMarker { number: step + 1, title: it.title.clone(), at: (step <= place.step).then_some(at) }
-        };
-        self.run_state.guided.steps.set(self.lesson().steps.iter().enumerate().map(mark).collect());
-        self.run_state.guided.go_to_step.set_value(Some(Callback::new(move |step| self.go_to(step))));
+    /// Follows the browser's Back and Forward from step to step.
+    pub(super) fn follow_history(self) {
+        let listener = window_event_listener(leptos::ev::popstate, move |_| {
+            if let Some(step) = Query::read().step.and_then(|step| self.find_step(&step)) {
+                self.go_to(step);
+            }
+        });
+        on_cleanup(move || listener.remove());
     }
 
     /// Applies a step's own playback speed, if it has one. The step after it returns to the default story pace, unless
@@ -337,7 +333,8 @@ impl LessonPlayer {
         self.run_state.guided.lesson_query.set(format!("?lesson={lesson}&step={id}{option}{homework}"));
     }
 
-    /// Puts the step into the page's URL, so that it can be bookmarked and reloaded.
+    /// Puts the step into the page's URL, so that it can be bookmarked and reloaded. Each step is an entry in the
+    /// browser's history, except in an embed, whose history is its host's.
     fn update_url(self, step: usize) {
         let location = window().location();
         let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
@@ -349,12 +346,16 @@ impl LessonPlayer {
             // Keep the link that was opened: it still leads here.
             return;
         }
+        let is_new_entry = self.steps_entered.get_untracked() > 1
+            && words.get("step").as_deref() != Some(&id)
+            && !Query::read().is_scene;
         words.delete("option");
         words.set("lesson", &lesson);
         words.set("step", &id);
         let address = format!("?{}", String::from(words.to_string()));
         if let Ok(history) = window().history() {
-            let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+            let record = if is_new_entry { History::push_state_with_url } else { History::replace_state_with_url };
+            let _ = record(&history, &JsValue::NULL, "", Some(&address));
         }
     }
 }

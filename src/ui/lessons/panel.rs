@@ -1,28 +1,30 @@
-//! The panel that guides through a lesson: progress, text, the step's controls, and the footer.
+//! The panel that guides through a lesson: its progress, one scrolling column with the step's text, question and
+//! feedback, and a fixed footer.
 
 use std::sync::Arc;
 
-use leptos::html::H1;
+use leptos::html::H2;
 use leptos::prelude::*;
 use netsplit_session::lesson::text::TextSpan;
 use netsplit_session::lesson::{Lesson, StepKind};
 use netsplit_session::session::homework::Homework;
-use netsplit_view::stage::SeenBy;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
 use super::back_and_next::LessonFooter;
-use super::homework::{AskName, HandInButton, load_homework, progress_name};
+use super::homework::{AskName, load_homework, progress_name};
+use super::outline::{lesson_header, step_list};
 use super::own_database::UserDatabase;
+use super::playground::open_in_playground;
 use super::predictions::PredictionRecap;
 use super::prose::{line, sources, step_text};
 use super::saved_progress;
 use super::shared_run::SharedRun;
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use super::steps::controls;
+use crate::ui::details::LessonDetails;
 use crate::ui::embed::{Scene, use_scene};
 use crate::ui::run_state::use_run_state;
-use crate::ui::story::NarrationPanel;
 use crate::ui::url_parameters::Query;
 
 /// The panel that guides through a lesson from `step` on, as homework if the URL says so. `linked` is the run of a
@@ -60,10 +62,11 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
         scene.attach_player(player);
     }
     player.start(linked);
+    player.follow_history();
     Effect::new(move |_| player.check_progress(run_state.status.get()));
     Effect::new(move |_| run_state.guided.predictions.set(player.predicted_responses()));
     on_cleanup(move || _ = run_state.guided.predictions.try_set(Vec::new()));
-    let heading = NodeRef::<H1>::new();
+    let heading = NodeRef::<H2>::new();
     Effect::new(move |_| {
         if player.steps_entered.get() > 1 && !use_scene().is_some_and(Scene::is_slide) {
             // Wait until the step is rendered: it has another heading element.
@@ -83,32 +86,39 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
         request_animation_frame(if before == Some(arrivals) { scroll_to_new_feedback } else { scroll_text_to_top });
         arrivals
     });
+    let is_listed = RwSignal::new(false);
     view! {
         <section class="lesson" aria-labelledby="step-title">
-            {move || {
-                let here = player.current_step.get();
-                view! { <StepText here heading /> <StepControls here /> }
-            }}
+            {lesson_header(player, is_listed)}
+            <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
+                {move || is_listed.get().then(|| step_list(player, is_listed))}
+                {move || {
+                    let here = player.current_step.get();
+                    view! { <StepText here heading /> <StepControls here /> }
+                }}
+                <LessonDetails />
+                <SecondaryActions />
+            </div>
+            <LessonFooter />
         </section>
     }
 }
 
-/// The last element that matches a selector.
-fn last_matching(selector: &str) -> Option<HtmlElement> {
-    let all = document().query_selector_all(selector).ok()?;
-    all.item(all.length().checked_sub(1)?)?.dyn_into::<HtmlElement>().ok()
+/// The panel's scrolling column.
+fn column() -> Option<Element> {
+    document().query_selector(".lesson-column").ok()?
 }
 
-/// Scrolls the lesson's text and feedback areas back to their top.
+/// Scrolls the panel's column back to its top.
 pub(crate) fn scroll_text_to_top() {
-    for scrolled in [last_matching(".lesson-news"), last_matching(".lesson-text, .talk")].into_iter().flatten() {
-        scrolled.set_scroll_top(0);
+    if let Some(column) = column() {
+        column.set_scroll_top(0);
     }
 }
 
 /// Scrolls the lesson's text, but never the page, so that new feedback is visible from its start.
 pub(super) fn scroll_to_new_feedback() {
-    let Some(scrolled) = last_matching(".lesson-news") else { return };
+    let Some(scrolled) = column() else { return };
     let Ok(all) = scrolled.query_selector_all(".news:not([data-read])") else { return };
     let fresh: Vec<Element> = (0..all.length()).filter_map(|at| all.item(at)?.dyn_into().ok()).collect();
     let (Some(first), Some(last)) = (fresh.first(), fresh.last()) else { return };
@@ -123,66 +133,51 @@ pub(super) fn scroll_to_new_feedback() {
     }
 }
 
-/// The title and introductory text of the step at index `here`, above the cluster diagram. `heading` receives the title
-/// element, for focusing.
+/// The title and introductory text of the step at index `here`. `heading` receives the title element, for
+/// focusing.
 #[component]
-fn StepText(here: usize, heading: NodeRef<H1>) -> impl IntoView {
+fn StepText(here: usize, heading: NodeRef<H2>) -> impl IntoView {
     let player = use_lesson_player();
     let lesson = player.lesson();
     let step = &lesson.steps[here];
     view! {
         <div class="title">
-            <h1 id="step-title" tabindex="-1" node_ref=heading aria-describedby="step-line">{step.title.clone()}</h1>
-            <div class="so-far">
-                <p id="step-line"><span class="wide">{lesson.title.clone()} ", "</span> "step " <b>{here + 1}</b> " of " {lesson.steps.len()}</p>
-                {player.is_homework().then(|| view! { <HandInButton /> })}
-            </div>
-            <div class="lesson-text" tabindex="0">
+            <h2 id="step-title" tabindex="-1" node_ref=heading aria-describedby="step-line">{step.title.clone()}</h2>
+            <div class="lesson-text">
                 {step_text(player, &step.say)}
-                {sources(&lesson.sources, &step.sources)}
             </div>
         </div>
     }
 }
 
-/// The controls and closing explanation of the step at index `here`, below the cluster diagram.
+/// The controls and closing explanation of the step at index `here`.
 #[component]
 fn StepControls(here: usize) -> impl IntoView {
     let player = use_lesson_player();
     let lesson = player.lesson();
     let step = &lesson.steps[here];
-    let is_explore = matches!(step.kind, StepKind::Explore);
-    // An embedded view has its own narration below the stage.
-    let is_framed = use_scene().is_some();
-    let tells = Memo::new(move |_| {
-        let is_faded = player.run_state.seen_by.get() != SeenBy::Observer;
-        !is_framed && (is_faded || player.phase.get() == StepPhase::Running)
-    });
+    // A step's own question or runs come first; the earlier prediction is the subject only of a step that has neither.
+    let is_recap_first = matches!(step.kind, StepKind::Run { .. } | StepKind::Twin { .. });
+    let recap = |is_here: bool| is_here.then(|| view! { <PredictionRecap /> });
     view! {
-        <div class="lesson-does">
-            <div class="lesson-news">
-                {move || match player.phase.get() {
-                    StepPhase::Failed(reason) => Some(view! {
-                        <div class="trouble" role="alert">
-                            <p>"This step cannot be shown: " {reason} "."</p>
-                            <button type="button" class="link" on:click=move |_| player.restart_step()>"Try again"</button>
-                        </div>
-                    }),
-                    _ => None,
-                }}
-                <Show when=move || tells.get()><NarrationPanel /></Show>
-                <PredictionRecap />
-                {controls(step)}
-                {player.is_last(here).then(|| view! { <Takeaways /> })}
-                {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
-                {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}
-                <PreparingNotice />
-            </div>
-            <div class="lesson-ways">
-                <LessonFooter />
-                <SecondaryActions is_explore />
-            </div>
+        <div class="lesson-news">
+            {move || match player.phase.get() {
+                StepPhase::Failed(reason) => Some(view! {
+                    <div class="trouble" role="alert">
+                        <p>"This step cannot be shown: " {reason} "."</p>
+                        <button type="button" class="link" on:click=move |_| player.restart_step()>"Try again"</button>
+                    </div>
+                }),
+                _ => None,
+            }}
+            {recap(is_recap_first)}
+            {controls(step)}
+            {recap(!is_recap_first)}
+            {player.is_last(here).then(|| view! { <Takeaways /> })}
+            {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
+            {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}
         </div>
+        {sources(&lesson.sources, &step.sources)}
     }
 }
 
@@ -191,7 +186,7 @@ fn StepControls(here: usize) -> impl IntoView {
 fn ChangedRunNotice() -> impl IntoView {
     let player = use_lesson_player();
     view! {
-        <div class="card changed news" role="status">
+        <div class="feedback changed news" role="status">
             <p>"You have changed this run. The rest of the lesson's script still runs, but it may end differently."</p>
             <button type="button" class="link" id="untangle" on:click=move |_| player.revert_changes()>"Back to the lesson's run"</button>
         </div>
@@ -203,41 +198,28 @@ fn ChangedRunNotice() -> impl IntoView {
 fn UnexpectedEndNotice() -> impl IntoView {
     let player = use_lesson_player();
     view! {
-        <div class="card changed news" role="status">
+        <div class="feedback changed news" role="status">
             <p>"This run ended differently from what the text says: you changed more than the lesson asked for."</p>
             <button type="button" class="link" id="own-run" on:click=move |_| player.reset_to_authored_run()>"Use the lesson's run"</button>
         </div>
     }
 }
 
-/// Shown while the run is being computed.
+/// The less common ways on: restarting the step, and taking its run to the playground or to another database.
 #[component]
-fn PreparingNotice() -> impl IntoView {
-    let player = use_lesson_player();
-    let walks = Memo::new(move |_| player.phase.get() == StepPhase::Computing);
-    move || walks.get().then(|| view! { <p class="quiet" role="status">"Preparing the run …"</p> })
-}
-
-/// The buttons to restart the step or explore freely. A step that is free exploration already (`is_explore`) has
-/// neither.
-#[component]
-fn SecondaryActions(is_explore: bool) -> impl IntoView {
+fn SecondaryActions() -> impl IntoView {
     let player = use_lesson_player();
     let own = expect_context::<UserDatabase>();
     move || {
         if player.is_exploring.get() {
-            return view! { <p class="card" role="status">"You are on your own now, with all tools. The lesson waits for you."</p> }
-                .into_any();
-        }
-        if is_explore {
-            return own.button(player).into_any();
+            return view! { <p class="feedback" role="status">"You are on your own now. The lesson waits for you."</p> }.into_any();
         }
         view! {
             <p class="asides">
                 <button type="button" class="link" id="again" on:click=move |_| player.restart_step()>"Restart this step"</button>
-                {move || own.button(player).unwrap_or_else(|| {
-                    view! { <button type="button" class="link" id="roam" on:click=move |_| player.explore_freely()>"Explore from here"</button> }.into_any()
-                })}
+                {own.button(player)}
+                // A phone has no room for this button above the stage.
+                <button type="button" class="link on-phones" on:click=move |_| open_in_playground(player.run_state)>"Open in Playground"</button>
             </p>
         }
         .into_any()
@@ -253,7 +235,7 @@ fn Takeaways() -> impl IntoView {
             let lesson = player.lesson();
             let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
             view! {
-                <section class="card learnt" aria-label="What you have learnt">
+                <section class="feedback learnt" aria-label="What you have learnt">
                     <p><strong>"You have just disproved:"</strong></p>
                     <ul class="disproved">{items(&lesson.misconceptions)}</ul>
                     <p><strong>"Now you can:"</strong></p>

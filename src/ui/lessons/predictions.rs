@@ -1,15 +1,16 @@
 //! The learner's prediction beside what happened. It stays visible after the run that decides it.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::{AnswerChoice, DecidingRecord, Lesson, MultipleChoice, StageHighlight, StepKind};
+use netsplit_session::lesson::{DecidingRecord, Lesson, MultipleChoice, StageHighlight, StepKind};
 use netsplit_session::session::walk;
 use netsplit_sim::base::{ClientId, Endpoint};
 use netsplit_view::decisive::{MomentSubject, describe_moment};
+use netsplit_view::lessons::answers::AnswerMark;
 use netsplit_view::lessons::prediction::{CardPrediction, QuestionPhase, card_predictions};
 use netsplit_view::stage::SeenBy;
 
 use super::prose::line;
-use super::questions::{choice_text, without_yes};
+use super::questions::{answer_content, choice_feedback, choice_text, correct_choice, feedback};
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::run_state::Selected;
 
@@ -152,66 +153,54 @@ pub(super) fn PredictionRecap() -> impl IntoView {
             return ().into_any();
         }
         question.with_value(|question| {
-            let seen = seen.unwrap_or_else(|| question.choices.iter().position(|choice| choice.is_right));
-            recap_card(question, answer, is_decided.then_some(seen), is_news).into_any()
+            let seen = seen.unwrap_or_else(|| correct_choice(question));
+            recap_card(question, answer, is_decided.then_some(seen), is_news)
         })
     })
 }
 
-/// A card with the learner's predicted `answer` and its verdict. `decided` is set once the run is over, and holds the
-/// choice that came true, if any. Unless `is_news`, the verdict is collapsed.
+/// The question with the learner's predicted `answer` and its verdict. `decided` is set once the run is over, and holds
+/// the choice that came true, if any. Unless `is_news`, it is collapsed.
 fn recap_card(
     question: &MultipleChoice,
     answer: Option<usize>,
     decided: Option<Option<usize>>,
     is_news: bool,
-) -> impl IntoView + use<> {
-    let chosen = answer.and_then(|at| question.choices.get(at));
-    let said =
-        chosen.map_or("You made no prediction.".to_owned(), |choice| format!("You said: {}", choice_text(choice)));
-    let Some(seen) = decided else {
-        if chosen.is_none() {
-            return ().into_any();
-        }
-        return view! { <section class="card recall" aria-label="Your prediction"><p><strong>{said}</strong></p></section> }.into_any();
-    };
-    let verdict = verdict(question, chosen, seen.and_then(|at| question.choices.get(at)));
+) -> AnyView {
+    if answer.is_none() && decided.is_none() {
+        return ().into_any();
+    }
+    let rows = question.choices.iter().enumerate().map(|(at, choice)| {
+        let mark = AnswerMark::new(answer == Some(at), decided.map(|seen| seen == Some(at)));
+        view! { <p class=mark.class()>{answer_content(&choice.text, mark)}</p> }
+    });
+    let content = view! {
+        <h3>{line(&question.text)}</h3>
+        <div class="answers">{rows.collect_view()}</div>
+        {decided.map(|seen| verdict(question, answer, seen))}
+    }
+    .into_any();
     if is_news {
-        view! { <section class="card recall news" aria-label="Your prediction" role="status"><p><strong>{said}</strong></p>{verdict}</section> }
+        view! { <section class="recall" class:news=decided.is_some() aria-label="Your prediction">{content}</section> }
             .into_any()
     } else {
-        view! { <details class="card recall"><summary><strong>{said}</strong></summary>{verdict}</details> }.into_any()
+        view! { <details class="recall"><summary>"Your prediction"</summary>{content}</details> }.into_any()
     }
 }
 
-/// Explains how the choice that came true (`seen`) compares with the learner's prediction (`chosen`).
-fn verdict(question: &MultipleChoice, chosen: Option<&AnswerChoice>, seen: Option<&AnswerChoice>) -> AnyView {
-    let right = question.choices.iter().find(|choice| choice.is_right);
-    let because = |choice: Option<&AnswerChoice>| choice.map(|choice| line(&without_yes(&choice.why)).into_any());
-    if !seen.is_some_and(|seen| seen.is_right) {
+/// Explains how the choice that came true (`seen`) compares with the learner's prediction (`answer`).
+fn verdict(question: &MultipleChoice, answer: Option<usize>, seen: Option<usize>) -> AnyView {
+    let Some(right) = correct_choice(question) else { return ().into_any() };
+    let expected = &question.choices[right];
+    match answer.and_then(|at| question.choices.get(at)) {
         // The lesson's explanations are about its own run.
-        let here = seen.map_or("None of these happened in your run.".to_owned(), |seen| {
-            format!("In your run: {}", choice_text(seen))
-        });
-        return view! {
-            <p>{here}</p>
-            <p>"In the lesson's run: " <strong>{right.map(choice_text)}</strong> " " {because(right)}</p>
-        }
-        .into_any();
-    }
-    match chosen {
-        Some(chosen) if chosen.is_right => view! {
-            <p><span class="promised">"That is what happened. "</span>{because(Some(chosen))}</p>
+        _ if seen != Some(right) => view! {
+            <p class="feedback why" role="status">
+                <strong>"Your run ended differently."</strong> " In the lesson's run: " {choice_text(expected)}
+            </p>
         }
         .into_any(),
-        // A wrong answer has a reason of its own, which is not about what happened.
-        Some(chosen) => view! {
-            <p>"What happened: " <strong>{right.map(choice_text)}</strong></p>
-            <p>"Why not what you said: " {because(Some(chosen))}</p>
-        }
-        .into_any(),
-        None => {
-            view! { <p>"What happened: " <strong>{right.map(choice_text)}</strong> " " {because(right)}</p> }.into_any()
-        }
+        Some(chosen) => choice_feedback(chosen),
+        None => feedback("You made no prediction.", expected),
     }
 }

@@ -3,11 +3,48 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::text::{TextSpan, plain_text};
 use netsplit_session::lesson::{AnswerChoice, MultipleChoice, StepKind};
+use netsplit_view::lessons::answers::AnswerMark;
 
 use super::prose::line;
 use super::remote_control::LearnerActivity;
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::embed::{Scene, use_scene};
+use crate::ui::icon::Icon;
+
+/// The inside of an answer's row: its mark, its text, and "Your pick" or "Correct".
+pub(super) fn answer_content(text: &[TextSpan], mark: AnswerMark) -> AnyView {
+    let (icon, label) = mark.icon_and_label();
+    view! { <i class="mark">{icon.map(|name| view! { <Icon name /> })}</i> <span>{line(text)}</span> " " <small>{label}</small> }
+        .into_any()
+}
+
+/// A question and a button for each answer. `state` says of an answer whether it was picked and, once that may be
+/// shown, whether it is correct.
+fn question_view(
+    question: &MultipleChoice,
+    state: Callback<usize, (bool, Option<bool>)>,
+    pick: Callback<usize>,
+) -> AnyView {
+    let button = |(at, choice): (usize, &AnswerChoice)| {
+        let (text, state) = (choice.text.clone(), Memo::new(move |_| state.run(at)));
+        let mark = move || AnswerMark::new(state.get().0, state.get().1);
+        view! {
+            <button type="button" class=move || mark().class() aria-pressed=move || state.get().0.to_string() on:click=move |_| pick.run(at)>
+                {move || answer_content(&text, mark())}
+            </button>
+        }
+    };
+    view! {
+        <h3 id="question">{line(&question.text)}</h3>
+        <div class="answers" role="group" aria-labelledby="question">{question.choices.iter().enumerate().map(button).collect_view()}</div>
+    }
+    .into_any()
+}
+
+/// The index of the answer that is correct in the lesson's own run.
+pub(super) fn correct_choice(question: &MultipleChoice) -> Option<usize> {
+    question.choices.iter().position(|choice| choice.is_right)
+}
 
 /// A multiple-choice question that asks the learner to predict what the simulation will show. It is judged later.
 #[component]
@@ -15,34 +52,17 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
     let answer = Memo::new(move |_| player.answer(step));
-    let shows_answers = use_scene().is_some_and(Scene::shows_answers);
-    let heading = line(&question.text).into_any();
-    let choices = question.choices.iter().enumerate().map(|(at, choice)| {
-        let (text, is_right) = (line(&choice.text).into_any(), shows_answers && choice.is_right);
-        let is_chosen = move || answer.get() == Some(Some(at));
-        view! {
-            <button
-                type="button"
-                class="choice"
-                class:right=is_right
-                aria-pressed=move || if is_chosen() { "true" } else { "false" }
-                on:click=move |_| player.predict(step, Some(at))
-            >
-                <span>{text}</span>
-            </button>
-        }
-    });
-    let choices = choices.collect_view();
+    let revealed = correct_choice(&question).filter(|_| use_scene().is_some_and(Scene::shows_answers));
+    let state = Callback::new(move |at| (answer.get() == Some(Some(at)), revealed.map(|right| right == at)));
     view! {
         <section class="question" aria-labelledby="question">
-            <p id="question"><strong>{heading}</strong></p>
-            <div class="choices" role="group" aria-labelledby="question">{choices}</div>
+            {question_view(&question, state, Callback::new(move |at| player.predict(step, Some(at))))}
             {move || match answer.get() {
                 None => view! {
                     <button type="button" class="link" on:click=move |_| player.predict(step, None)>"Skip the question"</button>
                 }
                 .into_any(),
-                Some(Some(_)) => view! { <p class="quiet">"Noted. You can still change your answer."</p> }.into_any(),
+                Some(Some(_)) => view! { <p class="quiet">"You can still change your answer."</p> }.into_any(),
                 Some(None) => view! { <p class="quiet">"Skipped. You can still answer."</p> }.into_any(),
             }}
         </section>
@@ -54,34 +74,23 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
 pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
-    let heading = line(&question.text).into_any();
-    let right = question.choices.iter().position(|choice| choice.is_right);
+    let right = correct_choice(&question);
     let shows_answers = use_scene().is_some_and(Scene::shows_answers);
     let is_wall = use_scene().is_some_and(Scene::is_projector);
-    let choices = question.choices.into_iter().enumerate().map(|(at, choice)| {
-        let was_tried = Memo::new(move |_| player.tried_choices.read().contains(&(step, at)));
-        let is_found = move || was_tried.get() && Some(at) == right;
-        let text = line(&choice.text).into_any();
-        let why = StoredValue::new(choice);
-        view! {
-            <button
-                type="button"
-                class="choice"
-                class:right=move || (shows_answers || is_wall && player.deciding_moment.get().is_some()) && Some(at) == right
-                class:was-wrong=move || was_tried.get() && !is_found()
-                aria-pressed=move || if was_tried.get() { "true" } else { "false" }
-                on:click=move |_| player.observe(step, at, Some(at) == right)
-            >
-                <span>{text}</span>
-            </button>
-            {move || was_tried.get().then(|| why.with_value(choice_feedback))}
-        }
+    let state = Callback::new(move |at| {
+        let was_tried = player.tried_choices.read().contains(&(step, at));
+        let is_revealed = was_tried || shows_answers || is_wall && player.deciding_moment.read().is_some();
+        (was_tried, is_revealed.then_some(right == Some(at)))
     });
-    let choices = choices.collect_view();
+    let asked = question_view(&question, state, Callback::new(move |at| player.observe(step, at, right == Some(at))));
+    let feedback = move || {
+        let (_, latest) = *player.tried_choices.read().iter().rfind(|(of, _)| *of == step)?;
+        question.choices.get(latest).map(choice_feedback)
+    };
     view! {
         <section class="question" aria-labelledby="question">
-            <p id="question"><strong>{heading}</strong></p>
-            <div class="choices" role="group" aria-labelledby="question">{choices}</div>
+            {asked}
+            {feedback}
             {move || player.deciding_moment.get().is_none().then(|| view! {
                 <button type="button" class="link" on:click=move |_| player.skip_observation(step)>"Show me the moment"</button>
             })}
@@ -90,16 +99,19 @@ pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     }
 }
 
-/// The feedback under a chosen answer: "Right." or "No.", and why.
-fn choice_feedback(choice: &AnswerChoice) -> impl IntoView + use<> {
-    let is_right = choice.is_right;
-    let why = line(&without_yes(&choice.why)).into_any();
-    view! {
-        <p class="why news" role="status">
-            <strong class:promised=is_right>{if is_right { "Right. " } else { "No. " }}</strong>
-            {why}
-        </p>
-    }
+/// The feedback on a picked answer: whether it is correct, and why.
+pub(super) fn choice_feedback(choice: &AnswerChoice) -> AnyView {
+    feedback(verdict_word(choice.is_right), choice)
+}
+
+/// How feedback begins.
+fn verdict_word(is_right: bool) -> &'static str {
+    if is_right { "Correct." } else { "Not quite." }
+}
+
+/// The explanation of an answer, after a bold `lead`.
+pub(super) fn feedback(lead: &'static str, choice: &AnswerChoice) -> AnyView {
+    view! { <p class="feedback why news" role="status"><strong>{lead}</strong> " " {line(&without_yes(&choice.why))}</p> }.into_any()
 }
 
 /// A card that describes the event that decided the run's outcome, once that event is highlighted.
@@ -109,9 +121,8 @@ pub(super) fn DecidingMoment() -> impl IntoView {
     move || {
         player.deciding_moment.get().map(|words| {
             view! {
-                <div class="card lit news" role="status">
-                    <p><strong>"The deciding moment"</strong></p>
-                    <p>{player.run_state.with_key_names(&words)}</p>
+                <div class="lit" role="status">
+                    <p><strong>"The deciding moment. "</strong> {player.run_state.with_key_names(&words)}</p>
                     {player.is_observing().then(|| view! {
                         <button type="button" class="link" on:click=move |_| player.show_deciding_moment()>"Show it on the stage"</button>
                     })}
@@ -162,7 +173,7 @@ impl LessonPlayer {
         }
         self.show_deciding_moment();
         self.complete_step();
-        self.run_state.announcement.set(if is_right { "Right." } else { "No." }.to_owned());
+        self.run_state.announcement.set(verdict_word(is_right).to_owned());
     }
 
     /// Whether the current step asks about an earlier run. If a run has just ended instead, its deciding event is on

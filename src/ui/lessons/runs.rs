@@ -62,11 +62,10 @@ impl LessonPlayer {
         })
     }
 
-    /// Plays the run that is shown, with the cluster diagram scrolled into view.
+    /// Plays the run that is shown.
     pub(super) fn play(self) {
         self.phase.set(StepPhase::Running);
         self.run_state.guided.cued_tool.set(None);
-        scroll_stage_into_view();
         self.run_state.play();
     }
 
@@ -237,7 +236,6 @@ impl LessonPlayer {
             if progress == StepProgress::Reached && prefs::prefers_reduced_motion() {
                 self.run_state.update(|playback| playback.replace(run));
             } else {
-                scroll_stage_into_view();
                 self.run_state.play();
             }
         });
@@ -377,14 +375,4 @@ impl LessonPlayer {
 pub(super) fn command_version(run: &Session) -> (BranchId, usize) {
     let branch = run.active_branch();
     (branch.id(), branch.commands().len())
-}
-
-/// Scrolls the cluster diagram into view if it is above the text and was scrolled away, since there is something to
-/// watch.
-fn scroll_stage_into_view() {
-    let Ok(Some(stage)) = document().query_selector(".stages") else { return };
-    let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
-    if stage.get_bounding_client_rect().bottom() < 0.4 * height {
-        stage.scroll_into_view();
-    }
 }

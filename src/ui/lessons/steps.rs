@@ -42,7 +42,7 @@ fn ClosingText(after: Vec<Block>) -> impl IntoView {
     let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
     move || {
         (is_done.get() && !after.is_empty())
-            .then(|| view! { <div class="meant news" role="status">{blocks(&after)}</div> })
+            .then(|| view! { <div class="feedback meant news" role="status">{blocks(&after)}</div> })
     }
 }
 
@@ -63,7 +63,7 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
     view! {
         <Show when=move || is_done.get()>
             {reached.with_value(|(first, rest)| view! {
-                <div class="reached meant news" role="status">
+                <div class="feedback reached meant news" role="status">
                     <p><strong class="promised">{if first.is_empty() { "Done." } else { "Done: " }}</strong> {line(first)}</p>
                     {blocks(rest)}
                 </div>
@@ -76,7 +76,7 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
             <p class="help">
                 <button
                     type="button"
-                    class="quiet-key edged"
+                    class="go quiet"
                     id="hint"
                     disabled=move || { player.hints_shown.get() >= count }
                     on:click=move |_| {
@@ -90,7 +90,7 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
                         _ => "No more hints".to_owned(),
                     }}
                 </button>
-                <button type="button" class="quiet-key edged" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
+                <button type="button" class="go quiet" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
                 {player.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>"Skip this goal"</button> })}
             </p>
         </Show>
@@ -109,14 +109,14 @@ fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
         let say = StoredValue::new(option.say);
         view! {
             <li class:shown=move || is_shown.get()>
-                <button type="button" class="choice option" aria-pressed=move || if is_shown.get() { "true" } else { "false" } on:click=move |_| player.choose(at)>
+                <button type="button" class="answer option" aria-pressed=move || if is_shown.get() { "true" } else { "false" } on:click=move |_| player.choose(at)>
                     <span>{option.label}</span>
-                    <span class="state">
-                        {move || if runs() { "runs …" } else if came.get().is_some() { "run again" } else { "run" }}
-                    </span>
+                    <small class="state">
+                        {move || if runs() { "Running …" } else if came.get().is_some() { "Run again" } else { "Run" }}
+                    </small>
                 </button>
                 {move || came.get().map(|is_as_meant| view! {
-                    <p class="came" class:news=move || is_shown.get()>{if is_as_meant { line(&say.get_value()).into_any() } else { CHANGED_RUN_TEXT.into_any() }}</p>
+                    <p class="feedback came" class:news=move || is_shown.get()>{if is_as_meant { line(&say.get_value()).into_any() } else { CHANGED_RUN_TEXT.into_any() }}</p>
                 })}
             </li>
         }
@@ -124,32 +124,27 @@ fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
     view! { <ul class="options" aria-label="Runs to compare">{items.collect_view()}</ul> }
 }
 
-/// Two runs side by side: what they are, where they diverge, and how each ended.
+/// Two runs side by side: where they diverge, and how each ended.
 #[component]
 fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
-    let sides = [(0, "First", first), (1, "Second", second)].map(|(at, name, side)| {
-        let came = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
-        let say = StoredValue::new(side.say);
-        view! {
-            <li>
-                <p><b>{name} ": "</b> {side.label}</p>
-                {move || came.get().map(|_| view! { <p class="came news">{line(&say.get_value())}</p> })}
-            </li>
+    let sides = [first, second].into_iter().enumerate().map(|(at, side)| {
+        let has_ended = Memo::new(move |_| player.watched.read().contains_key(&(step, at)));
+        move || {
+            has_ended.get().then(
+                || view! { <li class="came news"><strong>{side.label.clone()} ": "</strong> {line(&side.say)}</li> },
+            )
         }
     });
     let parting = Memo::new(move |_| {
         player.divergence.get().filter(|_| player.has_diverged.get()).map(|parting| parting.description)
     });
     view! {
-        <ul class="options pair" aria-label="Two runs">{sides.into_iter().collect_view()}</ul>
         {move || parting.get().map(|words| view! {
-            <div class="card parting news" role="status">
-                <p><strong>"Where they diverge"</strong></p>
-                <p>{words}</p>
-            </div>
+            <p class="parting news" role="status"><strong>"Where they diverge. "</strong> {words}</p>
         })}
+        <ul class="feedback options pair" aria-label="Two runs">{sides.collect_view()}</ul>
     }
 }
 
@@ -176,7 +171,7 @@ fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
         <Show
             when=move || is_open.get()
             fallback=move || view! {
-                <button type="button" class="quiet-key edged" id="compare" on:click=move |_| {
+                <button type="button" class="go quiet" id="compare" on:click=move |_| {
                     is_open.set(true);
                     player.complete_step();
                 }>
@@ -184,7 +179,7 @@ fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
                 </button>
             }
         >
-            <section class="card model news" aria-label="A model answer" role="status">{answer.with_value(|model| blocks(model))}</section>
+            <section class="feedback model news" aria-label="A model answer" role="status">{answer.with_value(|model| blocks(model))}</section>
         </Show>
     }
 }

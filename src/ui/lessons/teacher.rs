@@ -60,7 +60,7 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
                 {is_local().then(|| view! { <p class="quiet">"Phones cannot open this page: it is on your computer only. For the QR code, present from a host that they reach."</p> })}
             </aside>
             <footer>
-                <button type="button" class="go plain" id="back" on:click=move |_| remote.press("PageUp")>"Back"</button>
+                <button type="button" class="go quiet" id="back" on:click=move |_| remote.press("PageUp")>"Back"</button>
                 <button
                     type="button"
                     class="go"

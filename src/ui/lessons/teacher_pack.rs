@@ -34,8 +34,8 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
                 <p class="line">{lesson.summary.clone()}</p>
                 <p class="ways">
                     <a class="go" href=format!("?page=teacher&lesson={id}")>"Present"</a>
-                    <button type="button" class="go plain" on:click=|_| drop(window().print())>"Print, or save as PDF"</button>
-                    <a class="go plain" href=format!("?lesson={id}")>"Take the lesson"</a>
+                    <button type="button" class="go quiet" on:click=|_| drop(window().print())>"Print, or save as PDF"</button>
+                    <a class="go quiet" href=format!("?lesson={id}")>"Take the lesson"</a>
                 </p>
                 {objectives_section(&lesson)}
                 <h2>"As homework"</h2>

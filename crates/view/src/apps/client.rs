@@ -119,6 +119,10 @@ pub fn client_apps(scenario: &Scenario, trace_index: &TraceIndex, seen: u64, see
         SeenBy::Node(_) => false,
     });
     netsplit_sim::base::sort(&mut uses);
+    // A like counter alone would only repeat the client's card on the stage.
+    let has_more =
+        |client: ClientId| uses.iter().any(|(of, key)| *of == client && AppKind::of(key) != Some(AppKind::Likes));
+    let uses: Vec<(ClientId, Key)> = uses.iter().filter(|(client, _)| has_more(*client)).cloned().collect();
     let app = |(client, key): (ClientId, Key)| {
         let kind = AppKind::of(&key)?;
         let own_ops: Vec<&OperationSpan> =

@@ -1,0 +1,197 @@
+//! What the card of one of two compared runs says below its stage: the requests with their outcomes, and a verdict.
+
+use netsplit_sim::base::{OpId, SimTime};
+use netsplit_sim::sim::{Command, Outcome};
+
+use crate::client_cards::lost_writes;
+use crate::describe::{Names, describe_action, short_outcome, unquoted};
+use crate::locks::wording::is_background;
+use crate::playback::Playback;
+use crate::readings::{LinearizabilityResult, Readings};
+use crate::trace_index::OperationSpan;
+
+/// How many requests a card lists.
+pub const MAX_ROWS: usize = 4;
+
+/// How many of the latest requests are considered for the list.
+const REQUESTS_SEARCHED: usize = 64;
+
+/// The requests of a run up to the playback position, and the verdict on them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ledger {
+    /// The latest request and the most notable ones before it, oldest first.
+    pub rows: Vec<LedgerRow>,
+    /// The verdict in a few words.
+    pub verdict: &'static str,
+    /// Whether the history is linearizable; `None` if it is empty or the checker can't decide.
+    pub is_linearizable: Option<bool>,
+    /// How many requests were answered, stale and lost, as a sentence.
+    pub counts: String,
+    /// What the worst of the listed outcomes means for its client. Empty if all went well.
+    pub consequence: String,
+}
+
+/// One request and what became of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LedgerRow {
+    /// "Alice adds 5 to the price".
+    pub request: String,
+    /// "acknowledged, later lost".
+    pub outcome: String,
+    pub fate: Fate,
+}
+
+/// What became of a request, from the least to the most serious.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Fate {
+    Answered,
+    Waiting,
+    Rejected,
+    TimedOut,
+    /// A response that no linearizable store could have given, although it isn't a stale read.
+    Inconsistent,
+    Stale,
+    /// An acknowledged write that was lost or undone.
+    Lost,
+}
+
+impl Fate {
+    /// The CSS class of its colour.
+    #[must_use]
+    pub fn tone(self) -> &'static str {
+        match self {
+            Self::Answered => "tone-ok",
+            Self::Waiting => "tone-plain",
+            Self::Rejected | Self::TimedOut => "tone-wait",
+            Self::Inconsistent | Self::Stale | Self::Lost => "tone-bad",
+        }
+    }
+
+    /// What it means for the client, to follow the client's name.
+    fn consequence(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Answered | Self::Waiting => return None,
+            Self::Rejected => "knows that the request failed, and can retry.",
+            Self::TimedOut => "can’t tell whether the request took effect.",
+            Self::Inconsistent => "got an answer that no single copy could give.",
+            Self::Stale => "read a stale value, and can’t tell.",
+            Self::Lost => "believes that the write is safe, but it’s gone.",
+        })
+    }
+}
+
+impl Ledger {
+    /// The ledger of the requests that were open or still to come at `since`, as of the playback position. `readings`
+    /// are the same run's.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback, since: SimTime, readings: &Readings) -> Self {
+        let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
+        let lost = lost_writes(playback);
+        let is_relevant = |it: &&OperationSpan| {
+            let is_current = it.ended.as_ref().is_none_or(|(end, _)| end.at > since);
+            it.record.0 < seen && !is_background(it) && (is_current || lost.contains(&it.op))
+        };
+        let requests: Vec<&OperationSpan> = index.operations().iter().filter(is_relevant).collect();
+        let outcomes = || requests.iter().filter_map(|it| outcome_seen(it, seen));
+        let (ended, answered) = (outcomes().count(), outcomes().filter(|it| matches!(it, Outcome::Ok { .. })).count());
+        let stale = readings.stale_reads.iter().filter_map(|op| index.operation(*op)).filter(is_relevant).count();
+        let lost_count = requests.iter().filter(|it| lost.contains(&it.op)).count();
+        let is_linearizable = match readings.consistency.verdict {
+            LinearizabilityResult::Linearizable if ended > 0 => Some(true),
+            LinearizabilityResult::NotLinearizable(_) => Some(false),
+            _ => None,
+        };
+        let recent = &requests[requests.len().saturating_sub(REQUESTS_SEARCHED)..];
+        let mut listed: Vec<_> = recent.iter().map(|it| (*it, fate(it, seen, &lost, readings))).collect();
+        while listed.len() > MAX_ROWS {
+            let dullest = (0..listed.len() - 1).min_by_key(|at| listed[*at].1);
+            listed.remove(dullest.unwrap_or(0));
+        }
+        let names = Names::new(playback.session().cluster().config());
+        let worst = listed.iter().max_by_key(|(_, fate)| *fate);
+        let consequence =
+            worst.and_then(|(it, fate)| Some(format!("{} {}", names.client(it.client), fate.consequence()?)));
+        let things = &playback.session().scenario().story.things;
+        let row = |(it, fate): &(&OperationSpan, Fate)| LedgerRow {
+            request: format!("{} {}", names.client(it.client), unquoted(&describe_action(&it.operation, things))),
+            outcome: describe_fate(it, *fate),
+            fate: *fate,
+        };
+        let verdict = match (is_linearizable, answered == ended) {
+            _ if ended == 0 => "No responses yet",
+            (Some(false), true) => "Available, but not consistent",
+            (Some(false), false) => "Not consistent or available",
+            _ if lost_count > 0 => "Acknowledged, but lost",
+            (Some(true), false) if was_partitioned(playback) => "Consistent, but not available",
+            (_, false) => "Not every request answered",
+            (_, true) => "Every request answered",
+        };
+        Self {
+            rows: listed.iter().map(row).collect(),
+            verdict,
+            is_linearizable,
+            counts: describe_counts(answered, ended, stale, lost_count),
+            consequence: consequence.unwrap_or_default(),
+        }
+    }
+}
+
+/// A request's outcome, if it is among the first `seen` trace records.
+fn outcome_seen(request: &OperationSpan, seen: u64) -> Option<&Outcome> {
+    request.ended.as_ref().filter(|(end, _)| end.record.0 < seen).map(|(_, outcome)| outcome)
+}
+
+/// What has become of a request within the first `seen` trace records.
+fn fate(request: &OperationSpan, seen: u64, lost: &[OpId], readings: &Readings) -> Fate {
+    let offends =
+        matches!(&readings.consistency.verdict, LinearizabilityResult::NotLinearizable(it) if it.op == request.op);
+    match outcome_seen(request, seen) {
+        None => Fate::Waiting,
+        Some(Outcome::Failed(_)) => Fate::Rejected,
+        Some(Outcome::Unknown) => Fate::TimedOut,
+        Some(_) if lost.contains(&request.op) => Fate::Lost,
+        Some(_) if readings.stale_reads.contains(&request.op) => Fate::Stale,
+        Some(_) if offends => Fate::Inconsistent,
+        Some(_) => Fate::Answered,
+    }
+}
+
+/// A request's outcome in a few words: "rejected", "1, stale".
+fn describe_fate(request: &OperationSpan, fate: Fate) -> String {
+    let update = &request.operation.update;
+    let response = match &request.ended {
+        Some((_, Outcome::Ok { swapped: true, .. })) if !update.is_read() && update.lock().is_none() => {
+            "acknowledged".to_owned()
+        }
+        Some((_, outcome)) => unquoted(&short_outcome(&request.operation, outcome)),
+        None => String::new(),
+    };
+    match fate {
+        Fate::Answered => response,
+        Fate::Waiting => "waiting".to_owned(),
+        Fate::Rejected => "rejected".to_owned(),
+        Fate::TimedOut => "timed out".to_owned(),
+        Fate::Inconsistent => response + ", inconsistent",
+        Fate::Stale => response + ", stale",
+        Fate::Lost => response + ", later lost",
+    }
+}
+
+/// "3 of 4 requests answered, none stale, no write lost." Empty before the first response.
+fn describe_counts(answered: usize, ended: usize, stale: usize, lost: usize) -> String {
+    if ended == 0 {
+        return String::new();
+    }
+    let plural = |count: usize| if count == 1 { "" } else { "s" };
+    let stale = if stale == 0 { "none stale".to_owned() } else { format!("{stale} stale read{}", plural(stale)) };
+    let lost = if lost == 0 { "no write".to_owned() } else { format!("{lost} write{}", plural(lost)) };
+    format!("{answered} of {ended} request{} answered, {stale}, {lost} lost.", plural(ended))
+}
+
+/// Whether any link has been cut so far. Only then do unanswered requests show the trade-off that CAP is about.
+fn was_partitioned(playback: &Playback) -> bool {
+    let (session, now) = (playback.session(), playback.session().now());
+    let planned = session.scenario().world.schedule.iter().filter(|(at, _)| *at <= now.time).map(|(_, it)| it);
+    let given = session.active_branch().commands().iter().filter(|(at, _)| *at <= now).map(|(_, it)| it);
+    planned.chain(given).any(|it| matches!(it, Command::Cut(_) | Command::Partition { .. } | Command::Isolate(_)))
+}

@@ -1,0 +1,28 @@
+//! How the steps of a lesson are named before the learner gets there: in the list of steps, and on the Next button.
+//! A step's title often states its outcome, so it must not appear before the prediction about it.
+
+use netsplit_session::lesson::{Lesson, StepKeyword};
+
+/// The longest title that fits on the Next button, in characters.
+const MAX_TITLE_ON_BUTTON: usize = 19;
+
+/// The name of step `step` in the list of steps, for a learner who is at step `here`. A step ahead that plays or
+/// examines a predicted run is named after its task, unless it `is_done`.
+#[must_use]
+pub fn name_in_list(lesson: &Lesson, step: usize, here: usize, is_done: bool) -> &str {
+    let is_predicted = step > here && lesson.steps[here..step].iter().any(|it| it.kind.word() == StepKeyword::Predict);
+    match lesson.steps[step].kind.word() {
+        StepKeyword::Run if is_predicted && !is_done => "Watch what happens",
+        StepKeyword::Observe if is_predicted && !is_done => "Look closer",
+        _ => &lesson.steps[step].title,
+    }
+}
+
+/// The label of the Next button that leads to step `step`: its title if that fits on one line, otherwise its task.
+/// A run is always announced as one, because it starts playing at once.
+#[must_use]
+pub fn next_label(lesson: &Lesson, step: usize) -> String {
+    let (title, word) = (&lesson.steps[step].title, lesson.steps[step].kind.word());
+    let is_named = word != StepKeyword::Run && title.chars().count() <= MAX_TITLE_ON_BUTTON;
+    if is_named { format!("Next: {title}") } else { word.properties().leads_to.to_owned() }
+}
