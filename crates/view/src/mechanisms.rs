@@ -4,6 +4,7 @@
 mod logs;
 mod merge;
 mod merge_words;
+mod placement;
 mod rivalry;
 mod side_notes;
 mod tallies;
@@ -11,6 +12,7 @@ mod tally_words;
 
 pub use logs::{LogCell, NodeLog, log_tails};
 pub use merge::{MergeCard, MergeColumn, MergeRule, MergedVersion, Timestamps};
+pub use placement::{Measure, Overlay};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
 pub use tallies::{NodeTag, Tally, TallyState, TallySubject};

@@ -1,0 +1,176 @@
+//! Finds room on the stage for each mechanism, in its full form or a smaller one. What fits nowhere is left out, rather
+//! than cover a node or a client.
+
+use netsplit_sim::base::NodeId;
+
+use super::{Mechanisms, MergeCard, NodeLog, NodeTag, RivalryKind, SideNote, Tally};
+use crate::layout::{Layout, Point, Rect};
+
+/// Measures a text in pixels, given its font size and whether it is bold.
+pub type Measure<'a> = &'a dyn Fn(&str, f32, bool) -> f32;
+
+/// The size of a merge card in its full form.
+const CARD_SIZE: (f32, f32) = (296.0, 192.0);
+
+/// The most columns for which a merge card has room.
+const CARD_COLUMNS: usize = 7;
+
+/// How far a tag or log may be pushed from its place beside a node before it would seem to belong to another.
+const MAX_SHIFT: f32 = 30.0;
+
+/// One thing that is drawn above the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Overlay<'a> {
+    /// A merge card, and whether it is in its brief form.
+    Merge(&'a MergeCard, bool),
+    /// A tally, the tip of its tail, and whether it is in its small form.
+    Tally(&'a Tally, Point, bool),
+    /// The verdict on two leaders, its reason (empty if there is no room), and whether it is split brain.
+    Stamp(&'static str, &'static str, bool),
+    Log(&'a NodeLog),
+    Tag(&'a NodeTag),
+    /// A side's note, as the bold and the plain part that fit.
+    Note(&'a SideNote, &'a str, &'a str),
+    /// The label on the seam of a partition that has healed.
+    Healed,
+}
+
+/// The overlays that have been placed so far.
+struct Placer<'a, 'b> {
+    layout: &'b Layout,
+    measure: Measure<'b>,
+    taken: Vec<Rect>,
+    placed: Vec<(Rect, Overlay<'a>)>,
+}
+
+impl Mechanisms {
+    /// Places everything that is on show, the most important first. `seam_top` is where a healed tear began.
+    #[must_use]
+    pub fn place<'a>(
+        &'a self,
+        layout: &Layout,
+        seam_top: Option<Point>,
+        measure: Measure<'_>,
+    ) -> Vec<(Rect, Overlay<'a>)> {
+        let mut placer = Placer { layout, measure, taken: Vec::new(), placed: Vec::new() };
+        let is_small = layout.is_small();
+        self.merge.iter().for_each(|card| placer.add_merge(card));
+        if let Some((rivalry, (name, reason))) = self.rivalry.and_then(|rivalry| Some((rivalry, rivalry.stamp()?))) {
+            let is_split = rivalry.kind == RivalryKind::SplitBrain;
+            if is_split || !is_small {
+                placer.add_stamp(name, reason, is_split);
+            }
+        }
+        // On a small stage, the notes say what a side's tally would.
+        if !is_small || self.side_notes.is_empty() {
+            self.tallies.iter().for_each(|tally| placer.add_tally(tally));
+        }
+        if !is_small {
+            placer.add_logs(&self.logs);
+            if self.logs.is_empty() {
+                self.tags.iter().for_each(|tag| placer.add_tag(tag));
+            }
+        }
+        self.side_notes.iter().for_each(|note| placer.add_note(note));
+        let healed = seam_top.and_then(|top| placer.free_near(top, (measure("Healed", 12.0, false) + 42.0, 22.0)));
+        placer.add(healed, Overlay::Healed);
+        placer.placed
+    }
+}
+
+impl<'a> Placer<'a, '_> {
+    /// Adds an overlay if it has a place. Returns whether it has.
+    fn add(&mut self, rect: Option<Rect>, overlay: Overlay<'a>) -> bool {
+        let Some(rect) = rect else { return false };
+        self.taken.push(rect);
+        self.placed.push((rect, overlay));
+        true
+    }
+
+    /// A free place of this size whose centre is close to `wish`.
+    fn free_near(&self, wish: Point, size: (f32, f32)) -> Option<Rect> {
+        self.layout.free_rect(wish, size, &self.taken).filter(|rect| rect.centre().distance(wish) <= MAX_SHIFT)
+    }
+
+    /// A free place next to a node, in the first of these directions that has one.
+    fn beside(&self, node: NodeId, size: (f32, f32), directions: [(f32, f32); 4]) -> Option<Rect> {
+        let place = self.layout.node(node)?;
+        let (across, down) = (place.radius + 10.0 + size.0 / 2.0, place.radius + 10.0 + size.1 / 2.0);
+        directions
+            .into_iter()
+            .find_map(|(x, y)| self.free_near(place.centre.plus(Point::new(x * across, y * down)), size))
+    }
+
+    fn add_merge(&mut self, card: &'a MergeCard) {
+        let middle = Point::new(self.layout.size.width / 2.0, self.layout.size.height / 2.0);
+        let layout = self.layout;
+        let room = |size| layout.middle_rect(size).or_else(|| layout.free_rect(middle, size, &[]));
+        if card.columns().len() <= CARD_COLUMNS && self.add(room(CARD_SIZE), Overlay::Merge(card, false)) {
+            return;
+        }
+        let lines = card.brief();
+        let width = lines.iter().map(|line| (self.measure)(line, 12.0, true)).fold(0.0, f32::max).min(180.0);
+        let height = 19.0 * lines.iter().filter(|line| !line.is_empty()).count() as f32;
+        self.add(room((width + 20.0, height + 12.0)), Overlay::Merge(card, true));
+    }
+
+    fn add_stamp(&mut self, name: &'static str, reason: &'static str, is_split: bool) {
+        let width = (self.measure)(name, if is_split { 20.0 } else { 15.0 }, true) + 26.0;
+        let full = self.layout.stamp_rect((width.max(138.0), if is_split { 80.0 } else { 72.0 }), &self.taken);
+        if !self.add(
+            full.filter(|_| !self.layout.is_tall && !self.layout.is_small()),
+            Overlay::Stamp(name, reason, is_split),
+        ) {
+            let size = ((self.measure)(name, 14.0, true) + 22.0, 28.0);
+            self.add(self.layout.stamp_rect(size, &self.taken), Overlay::Stamp(name, "", is_split));
+        }
+    }
+
+    fn add_tally(&mut self, tally: &'a Tally) {
+        let (title, detail, _) = tally.words();
+        let pips = f32::from(tally.members);
+        // The width doesn't follow every change of the words, or the card would twitch with each acknowledgement.
+        let words = (self.measure)(&title, 14.0, true).max((self.measure)(&detail, 12.0, false)).max(138.0);
+        let full = (28.0 * pips + 42.0 + words, 60.0);
+        let small = (13.0 * pips + 32.0 + (self.measure)(&title, 12.0, true).max(108.0), 30.0);
+        for (size, is_small) in [(full, false), (small, true)] {
+            let fits = is_small || !(self.layout.is_tall || self.layout.is_small());
+            if let Some((rect, tip)) = self.layout.tally_rect(tally.node, size, &self.taken).filter(|_| fits) {
+                self.add(Some(rect), Overlay::Tally(tally, tip, is_small));
+                return;
+            }
+        }
+    }
+
+    fn add_logs(&mut self, logs: &'a [NodeLog]) {
+        for log in logs {
+            let size = (30.0 * log.entries.len() as f32 - 2.0, 32.0);
+            let rect = self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]);
+            self.add(rect, Overlay::Log(log));
+        }
+    }
+
+    /// Places a tag on the side of its node that faces away from the links.
+    fn add_tag(&mut self, tag: &'a NodeTag) {
+        let Some(centre) = self.layout.node(tag.node).map(|place| place.centre) else { return };
+        let width = (self.measure)(tag.text, 12.0, false) + (self.measure)(&tag.strong, 13.0, true) + 18.0;
+        let out = if centre.x < self.layout.size.width / 2.0 { -1.0 } else { 1.0 };
+        let directions = match (centre.y < 0.4 * self.layout.size.height, tag.hue) {
+            (true, None) => [(out, 0.0), (0.0, -1.0), (0.0, 1.0), (-out, 0.0)],
+            (true, Some(_)) => [(0.0, -0.85), (out, 0.0), (0.0, 1.0), (-out, 0.0)],
+            (false, _) => [(0.0, 1.0), (out, 0.0), (-out, 0.0), (0.0, -1.0)],
+        };
+        self.add(self.beside(tag.node, (width, 22.0), directions), Overlay::Tag(tag));
+    }
+
+    fn add_note(&mut self, note: &'a SideNote) {
+        let long = (!self.layout.is_small()).then_some((note.strong.as_str(), note.text.as_str()));
+        for (strong, text) in long.into_iter().chain(note.short.as_ref().map(|(strong, text)| (strong.as_str(), *text)))
+        {
+            let size = ((self.measure)(strong, 13.0, true) + (self.measure)(text, 13.0, false), 19.0);
+            if self.add(self.layout.label_rect(note.nodes, size, &self.taken), Overlay::Note(note, strong, text)) {
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! The inside of a merge card: two versions side by side, or a table of counts or elements.
+
+use leptos::prelude::*;
+use netsplit_view::mechanisms::{MergeCard, MergeRule};
+
+use super::{group, icon, text};
+
+/// The card in full.
+pub(super) fn full(card: &MergeCard) -> Vec<AnyView> {
+    let title = text("strong title", &card.title());
+    let winner = match card.rule {
+        MergeRule::Counter { .. } | MergeRule::Set { .. } => {
+            let is_counter = matches!(card.rule, MergeRule::Counter { .. });
+            let conclusion = card.conclusion() + if is_counter { ", nothing lost" } else { "" };
+            return vec![title, table(card, is_counter), verdict(&conclusion, true)];
+        }
+        MergeRule::Lww { .. } if card.versions[0].is_discarded => "<",
+        MergeRule::Lww { .. } => ">",
+        MergeRule::Siblings => "&",
+    };
+    vec![title, group("merge-versions", vec![version(card, 0), text("strong sign", winner), version(card, 1)])]
+}
+
+/// The card for a small stage.
+pub(super) fn brief(card: &MergeCard) -> Vec<AnyView> {
+    let [title, one, other, result] = card.brief();
+    let line = |side: usize, line: &str| text(&version_class(card, side), line);
+    vec![text("strong", &title), line(0, &one), line(1, &other), text("strong", &result)]
+}
+
+fn version_class(card: &MergeCard, side: usize) -> String {
+    let version = &card.versions[side];
+    format!("version {}{}", version.hue.class(), if version.is_discarded { " loser" } else { "" })
+}
+
+/// One version, with its writer, value, timestamp and fate.
+fn version(card: &MergeCard, side: usize) -> AnyView {
+    let version = &card.versions[side];
+    let parts = vec![
+        text("strong", &version.writer),
+        text("detail", &version.action),
+        text(if version.value.chars().count() > 3 { "strong amount long" } else { "strong amount" }, &version.value),
+        text("timestamp", &card.timestamp(side)),
+        verdict(card.fate(side), !version.is_discarded),
+    ];
+    group(&version_class(card, side), parts)
+}
+
+fn verdict(words: &str, is_good: bool) -> AnyView {
+    let (class, name) = if is_good { ("verdict-pill tone-ok", "check") } else { ("verdict-pill tone-bad", "cross") };
+    group(class, vec![icon(name), text("", words)])
+}
+
+/// The two versions and the result as rows, under the replicas of a counter or the elements of a set.
+fn table(card: &MergeCard, is_counter: bool) -> AnyView {
+    let hue = |side: usize| card.versions[side].hue.class();
+    let column = |class: &str, head: &str, cells: [(String, &str); 3]| {
+        let cells = cells.iter().map(|(class, words)| text(class, words));
+        group(class, std::iter::once(text("detail", head)).chain(cells).collect())
+    };
+    let (names, last) = ([card.side_name(0), card.side_name(1)], if is_counter { "Max" } else { "Merged" });
+    let edge_column = |class: &str, head: &str, [one, other, merged]: [&str; 3]| {
+        column(class, head, [(hue(0).to_owned(), one), (hue(1).to_owned(), other), ("total".to_owned(), merged)])
+    };
+    let mut columns = vec![edge_column("rows", "", [&names[0], &names[1], last])];
+    for it in card.columns() {
+        let words =
+            it.cells.map(|count| if is_counter { count.to_string() } else { ["–", "✓"][count as usize].to_owned() });
+        let class = |row: usize| match (row, it.winner()) {
+            (2, winner) => format!("kept {}", winner.map_or("old", hue)),
+            (_, winner) => format!("{}{}", if winner == Some(row) { "kept " } else { "" }, hue(row)),
+        };
+        columns.push(column("cells", &it.label, [0, 1, 2].map(|row| (class(row), words[row].as_str()))));
+    }
+    if is_counter {
+        let [one, other, merged] =
+            [&card.versions[0].value, &card.versions[1].value, &card.result].map(|it| format!("= {it}"));
+        columns.push(edge_column("sums", "Sum", [&one, &other, &merged]));
+    }
+    group("merge-table", columns)
+}
