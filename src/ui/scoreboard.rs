@@ -1,9 +1,110 @@
-//! The live scoreboard.
+//! The live scoreboard. A bad figure is a button that leads to the event that made it so.
 
 use leptos::prelude::*;
+use netsplit_sim::base::{OpId, SimTime};
+use netsplit_view::describe::format_duration;
+use netsplit_view::scoreboard::{Incidents, Score, Verdict};
+use netsplit_view::stage::SeenBy;
 
-#[component]
-pub(crate) fn Scoreboard() -> impl IntoView {}
+use super::details::{SharedMetrics, pause_at};
+use super::icon::Icon;
+use super::run_state::{RunState, Selected, use_run_state};
 
+/// The score, as often as the metrics are updated, or the reason why it is hidden.
+fn use_score(run_state: RunState) -> Memo<Result<Score, &'static str>> {
+    let readings = expect_context::<SharedMetrics>().readings.main;
+    Memo::new(move |_| {
+        if run_state.guided.hides_outcomes.get() || run_state.hides_after().is_some() {
+            return Err("The score is hidden until you have answered.");
+        }
+        if run_state.seen_by.get() != SeenBy::Observer {
+            return Err("Only the observer knows the score.");
+        }
+        let readings = readings.read();
+        let score = run_state.with_playback(|playback| Some(Score::at_cursor(playback, readings.as_ref()?)));
+        Ok(score.flatten().unwrap_or_default())
+    })
+}
+
+/// The verdict and the four figures of the run.
 #[component]
-pub(crate) fn ScoreSummary() -> impl IntoView {}
+pub(crate) fn Scoreboard() -> impl IntoView {
+    let run_state = use_run_state();
+    let score = use_score(run_state);
+    let content = move || {
+        let score = match score.get() {
+            Ok(score) => score,
+            Err(reason) => return view! { <p>{reason}</p> }.into_any(),
+        };
+        let title = if run_state.comparison.read().is_some() { "First run" } else { "This run" };
+        let note = match score {
+            Score { writes_at_risk: 1, .. } => " · 1 write at risk".to_owned(),
+            Score { writes_at_risk: writes @ 2.., .. } => format!(" · {writes} writes at risk"),
+            Score { waiting: waiting @ 1.., .. } => format!(" · {waiting} waiting"),
+            _ => String::new(),
+        };
+        let latency = score.latency.map(format_duration).unwrap_or_else(|| "– ms".to_owned());
+        let bad = |it: Incidents, name| figure(run_state, &it.count.to_string(), name, "tone-bad", it.latest);
+        let answered = format!("{} of {}", score.answered, score.ended());
+        view! {
+            <header><h2>{title} <small>{note}</small></h2> {verdict(run_state, score.verdict)}</header>
+            <div class="score-figures">
+                {figure(run_state, &answered, "Requests\nanswered", "tone-wait", score.unanswered.latest)}
+                {bad(score.stale_reads, "Stale\nreads")}
+                {bad(score.lost_writes, "Lost\nwrites")}
+                {figure(run_state, &latency, "Median\nlatency", "", None)}
+            </div>
+        }
+        .into_any()
+    };
+    view! { <section class="scoreboard" aria-label="Scoreboard">{content}</section> }
+}
+
+/// The scoreboard in one line, for phones.
+#[component]
+pub(crate) fn ScoreSummary() -> impl IntoView {
+    let run_state = use_run_state();
+    let score = use_score(run_state);
+    let content = move || {
+        let score = score.get().ok()?;
+        let answered = format!("{} of {} answered", score.answered, score.ended());
+        Some(view! { {verdict(run_state, score.verdict)} <small>{answered}</small> })
+    };
+    view! { <div class="score-summary">{content}</div> }
+}
+
+/// A figure above its name. Whatever follows the first word of `value` is small. `tone` applies if it has a `cause`.
+fn figure(
+    run_state: RunState,
+    value: &str,
+    name: &'static str,
+    tone: &'static str,
+    cause: Option<(SimTime, OpId)>,
+) -> AnyView {
+    let (number, rest) = value.split_at(value.find(' ').unwrap_or(value.len()));
+    let content = view! { <b>{number.to_owned()} <span>{rest.to_owned()}</span></b> " " <small>{name}</small> };
+    leading_to(run_state, if cause.is_some() { tone } else { "" }, cause, content.into_any())
+}
+
+fn verdict(run_state: RunState, verdict: Verdict) -> AnyView {
+    let (class, icon, words, cause) = match verdict {
+        Verdict::NoRequests => ("verdict-pill tone-plain", None, "No requests yet", None),
+        Verdict::Undecided => ("verdict-pill tone-plain", None, "Undecided", None),
+        Verdict::Linearizable => ("verdict-pill tone-ok", Some("check"), "Linearizable", None),
+        Verdict::NotLinearizable(at, op) => {
+            ("verdict-pill tone-bad", Some("cross"), "Not linearizable", Some((at, op)))
+        }
+    };
+    leading_to(run_state, class, cause, view! { {icon.map(|name| view! { <Icon name /> })} {words} }.into_any())
+}
+
+/// A button that pauses at `cause` and selects its request, or plain text if there is no cause.
+fn leading_to(run_state: RunState, class: &'static str, cause: Option<(SimTime, OpId)>, content: AnyView) -> AnyView {
+    let Some((at, op)) = cause else { return view! { <span class=class>{content}</span> }.into_any() };
+    let show = move |_| {
+        pause_at(run_state, at);
+        run_state.selected.set(Some(Selected::Operation(op)));
+    };
+    view! { <button type="button" class=class title="Show when it happened" on:click=show>{content}</button> }
+        .into_any()
+}

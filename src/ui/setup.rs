@@ -1,11 +1,115 @@
-//! The CP | AP | PACELC switch and the Setup tab.
+//! The CP | AP | PACELC switch and the Setup tab. Each control stands for one [`Change`], which replays the run.
+
+mod controls;
+mod protocol_menu;
+mod widgets;
 
 use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_session::lesson::Scenario;
+use netsplit_view::setup::{Change, Mode, Setup, prepare_change};
 
-#[component]
-pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
-    let _ = is_compact;
+use super::icon::Icon;
+use super::run_state::{RunState, use_run_state};
+use super::settings::run_again::{report_problems, run_again};
+pub(crate) use protocol_menu::ProtocolMenu;
+use widgets::{button, stepper};
+
+/// How many replaced scenarios are kept for switching back, besides the first.
+const REMEMBERED_SCENARIOS: usize = 32;
+
+/// Replays the run with a change. Undo takes it back.
+pub(crate) fn change_setup(run_state: RunState, change: Change) {
+    spawn_local(change_setup_now(run_state, change));
 }
 
+/// Replays the run with a change, and returns once the new run is shown.
+pub(crate) async fn change_setup_now(run_state: RunState, change: Change) {
+    let run_state = run_state.main();
+    let earlier = run_state.scenarios_by_class;
+    let prepared = run_state.with_playback(|playback| {
+        let session = playback.session();
+        (session.scenario_shared(), earlier.with_value(|earlier| prepare_change(session, &change, earlier)))
+    });
+    match prepared {
+        Some((before, Ok(prepared)))
+            if prepared.scenario.system != before.system || prepared.scenario.world != before.world =>
+        {
+            earlier.update_value(|earlier| {
+                earlier.retain(|other| other.id == before.id);
+                if earlier.len() > REMEMBERED_SCENARIOS {
+                    earlier.remove(1);
+                }
+                earlier.push(before);
+            });
+            run_again(run_state, prepared, &[]).await;
+        }
+        Some((_, Err(problems))) => report_problems(run_state, &problems),
+        _ => {}
+    }
+}
+
+/// Whether the user may add and remove clients.
+pub(crate) fn can_change_clients(run_state: RunState) -> bool {
+    run_state.guided.allowed_tools.read_untracked().is_none()
+        && untrack(|| current_setup(run_state)).is_some_and(|setup| !setup.is_fixed)
+}
+
+/// The state of the controls. Tracked.
+fn current_setup(run_state: RunState) -> Option<Setup> {
+    let mut setup = Setup::of(&*run_state.tracked_scenario()?);
+    setup.is_fixed |= run_state.comparison.read().as_ref().is_some_and(|other| other.is_second_store());
+    Some(setup)
+}
+
+/// CP | AP | PACELC, with a sentence on what the settings do. The compact form, for embeds, has no PACELC.
 #[component]
-pub(crate) fn SetupTab() -> impl IntoView {}
+pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
+    let run_state = use_run_state();
+    let content = move || {
+        let setup = current_setup(run_state);
+        let selected = setup.and_then(|setup| if is_compact { setup.cap.mode } else { setup.mode });
+        let all =
+            [(Mode::Cp, "CP", "consistent"), (Mode::Ap, "AP", "available"), (Mode::Pacelc, "PACELC", "plus latency")];
+        let buttons = all[..if is_compact { 2 } else { 3 }].iter().map(|&(mode, name, meaning)| {
+            let is_selected = selected == Some(mode);
+            let change = setup.filter(|setup| !setup.is_fixed).map(|_| Change::Mode(mode));
+            button(run_state, name, if is_compact { "" } else { meaning }, Some(is_selected), change)
+        });
+        let (qualifier, sentence) = match setup {
+            None => ("", ""),
+            Some(setup) if is_compact => ("", setup.cap.summary()),
+            Some(_) if selected == Some(Mode::Pacelc) => {
+                ("", "Even without a partition, you have to choose between low latency and consistency.")
+            }
+            Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
+        };
+        view! {
+            <div class="modes" role="group" aria-label="Trade-off">{buttons.collect_view()}</div>
+            <p aria-live="polite"><b>{qualifier}</b> " " {sentence}</p>
+        }
+    };
+    view! { <div class=if is_compact { "mode-switch compact" } else { "mode-switch" }>{content}</div> }
+}
+
+/// The Setup tab: the protocol, the nodes and clients, and the protocol's most important settings.
+#[component]
+pub(crate) fn SetupTab() -> impl IntoView {
+    let run_state = use_run_state();
+    let content = move || {
+        let setup = current_setup(run_state)?;
+        let add_client = move |_| change_setup(run_state, Change::AddClient);
+        Some(view! {
+            <div class="setup-row">
+                "Nodes"
+                {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}
+                <button type="button" class="go quiet" disabled={setup.is_fixed || !setup.can_add_client} on:click=add_client>
+                    <Icon name="plus" />
+                    "Add client"
+                </button>
+            </div>
+            {controls::render(run_state, setup)}
+        })
+    };
+    view! { <div class="setup"><ProtocolMenu /> {content}</div> }
+}

@@ -5,6 +5,7 @@
 
 mod availability;
 mod costs;
+mod counter_reads;
 mod duration_stats;
 mod guarantees;
 mod headline;
@@ -120,7 +121,7 @@ impl ReadingsTracker {
         Readings {
             now: run.now,
             headline: headline::choose_headline(&run, &parts),
-            stale_reads: headline::collect_stale_reads(&parts),
+            stale_reads: [headline::collect_stale_reads(&parts), counter_reads::stale_counter_reads(&run)].concat(),
             read_coverage: readers,
             availability: availability::measure_availability(&run),
             unresolved: untold,

@@ -1,1 +1,110 @@
-//! The scoreboard.
+//! The scoreboard: how many requests were answered, how many reads were stale and writes lost, the median latency, and
+//! whether the history is linearizable. It counts only what happened before the cursor.
+
+use netsplit_protocols::backup::node::Backup;
+use netsplit_session::session::Cluster;
+use netsplit_sim::base::{OpId, SimDuration, SimTime};
+use netsplit_sim::sim::Outcome;
+
+use crate::playback::Playback;
+use crate::readings::{DurationStats, LinearizabilityResult, Readings};
+
+/// How often something went wrong.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Incidents {
+    pub count: usize,
+    /// When it last happened, and to which request.
+    pub latest: Option<(SimTime, OpId)>,
+}
+
+impl Incidents {
+    fn add(&mut self, at: SimTime, op: OpId) {
+        self.count += 1;
+        self.latest = self.latest.max(Some((at, op)));
+    }
+}
+
+/// Whether the history is linearizable.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Verdict {
+    #[default]
+    NoRequests,
+    Linearizable,
+    /// No order of the requests explains the response that this one got at this time.
+    NotLinearizable(SimTime, OpId),
+    /// The checker gave up.
+    Undecided,
+}
+
+/// The figures of a run at the cursor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Score {
+    pub answered: usize,
+    /// The requests that were rejected or timed out.
+    pub unanswered: Incidents,
+    /// The requests that haven't ended yet.
+    pub waiting: usize,
+    pub stale_reads: Incidents,
+    pub lost_writes: Incidents,
+    /// The writes that a deposed primary acknowledged and its successor lacks.
+    pub writes_at_risk: usize,
+    /// The median latency of the answered requests.
+    pub latency: Option<SimDuration>,
+    pub verdict: Verdict,
+}
+
+impl Score {
+    /// The score at the cursor, where `readings` were taken.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback, readings: &Readings) -> Self {
+        let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
+        let (mut score, mut latencies) = (Self::default(), Vec::new());
+        for request in index.operations().iter().take_while(|request| request.record.0 < seen) {
+            match request.ended.as_ref().filter(|(end, _)| end.record.0 < seen) {
+                Some((end, Outcome::Ok { .. })) => latencies.push(end.at.since(request.invoked_at)),
+                Some((end, _)) => score.unanswered.add(end.at, request.op),
+                None => score.waiting += 1,
+            }
+        }
+        score.answered = latencies.len();
+        score.latency = DurationStats::from_samples(&mut latencies).median;
+        for read in readings.stale_reads.iter().filter_map(|op| index.operation(*op)) {
+            score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op);
+        }
+        let merged_away = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
+        for write in readings.violations.lost_writes.iter().chain(merged_away) {
+            score.lost_writes.add(write.at, write.op);
+        }
+        score.writes_at_risk = writes_at_risk(playback);
+        score.verdict = match &readings.consistency.verdict {
+            LinearizabilityResult::NoOperations => Verdict::NoRequests,
+            LinearizabilityResult::Linearizable => Verdict::Linearizable,
+            LinearizabilityResult::NotLinearizable(wrong) => Verdict::NotLinearizable(wrong.at, wrong.op),
+            LinearizabilityResult::Undecided(_) => Verdict::Undecided,
+        };
+        score
+    }
+
+    /// The number of requests that have ended, one way or another.
+    #[must_use]
+    pub fn ended(&self) -> usize {
+        self.answered + self.unanswered.count
+    }
+}
+
+/// Counts the acknowledged writes that an older primary holds and the newest one doesn't.
+fn writes_at_risk(playback: &Playback) -> usize {
+    let Cluster::Backup(world) = playback.session().cluster() else { return 0 };
+    let primaries = || world.nodes().filter_map(|(_, slot)| slot.process()).filter(|node| node.leadership().is_some());
+    let Some(newest) = primaries().max_by_key(|node| node.epoch()) else { return 0 };
+    let is_acknowledged = |op: &OpId| {
+        let end = playback.trace_index().operation(*op).and_then(|write| write.ended.as_ref());
+        matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
+    };
+    let diverged = |old: &Backup| {
+        let common =
+            old.log().iter().zip(newest.log().iter()).take_while(|(one, other)| one.epoch == other.epoch).count();
+        old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)).filter(is_acknowledged).count()
+    };
+    primaries().filter(|node| node.epoch() < newest.epoch()).map(diverged).sum()
+}

@@ -9,10 +9,12 @@ mod swap_system;
 mod value;
 mod world;
 
+pub(crate) use class::raft_system_for;
 pub use class::{class_obstacle, comparison_class, describe_implementation, reassign_cut_off_clients, with_class};
 pub use networks::{NetworkPreset, presets};
-pub(crate) use rerun::is_changed;
+pub(crate) use on_map::{TEACHING_DELAY, clear_regions, place_in_regions, spans_the_globe, spread_over_the_globe};
 pub use rerun::{Rerun, prepare_rerun};
+pub(crate) use rerun::{is_changed, prepare_rerun_with};
 pub use swap_system::with_system;
 
 use std::fmt;

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{KnownSystem, LinkTarget, Scenario};
+use netsplit_session::lesson::{KnownSystem, LinkTarget, Scenario, ScenarioError};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
 use netsplit_view::settings::{Rerun, prepare_rerun, with_system};
 use netsplit_view::story::url_for;
@@ -94,10 +94,13 @@ pub(crate) fn rerun_with(run_state: RunState, changed: Option<String>, change: i
         Some(Ok(prepared)) => {
             spawn_local(async move { run_again(run_state, prepared, changed.as_slice()).await });
         }
-        Some(Err(problems)) => {
-            let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
-            run_state.notice.set(Some(format!("Nothing changed: {}", words.join("; "))));
-        }
+        Some(Err(problems)) => report_problems(run_state, &problems),
         None => {}
     }
+}
+
+/// Tells the user why a change was rejected.
+pub(crate) fn report_problems(run_state: RunState, problems: &[ScenarioError]) {
+    let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    run_state.notice.set(Some(format!("Nothing changed: {}", words.join("; "))));
 }

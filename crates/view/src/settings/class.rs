@@ -154,7 +154,7 @@ fn cuts_link(command: &Command, one: Endpoint, other: Endpoint) -> bool {
 
 /// Raft with timeouts that suit the links: those of the slowest preset whose delays don't exceed the scenario's slowest
 /// link. Its state machine supports the apps that ran on the previous system.
-fn raft_system_for(scenario: &Scenario) -> System {
+pub(crate) fn raft_system_for(scenario: &Scenario) -> System {
     let apps = Some(AppFeatures { text: shared_text_key(scenario) });
     let usual = Scenario { system: System::Raft(RaftConfig { apps, ..RaftConfig::default() }), ..scenario.clone() };
     let nodes = || (1..=scenario.world.nodes).map(NodeId);

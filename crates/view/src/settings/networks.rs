@@ -48,7 +48,7 @@ impl NetworkPreset {
         }
         scenario.world.network.to_clients.delay = scenario.world.network.between_nodes.delay;
         if self.is_map {
-            on_map::assign_regions(scenario);
+            on_map::place_in_regions(scenario, &[]);
         } else {
             on_map::clear_regions(scenario);
         }

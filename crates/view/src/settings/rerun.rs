@@ -35,6 +35,16 @@ pub struct Rerun {
 /// # Errors
 /// If that scenario is invalid.
 pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
+    prepare_rerun_with(session, scenario, session.active_branch().commands(), session.now().time)
+}
+
+/// Prepares a replay of the commands `given`, in place of the session's, with the cursor at `now`.
+pub(crate) fn prepare_rerun_with(
+    session: &Session,
+    scenario: Scenario,
+    given: &[(Moment, Command)],
+    now: SimTime,
+) -> Result<Rerun, Vec<ScenarioError>> {
     let (mut scenario, mut left_out) = drop_inapplicable(scenario);
     // A title such as "Like Cassandra" no longer describes the changed system.
     if scenario.system != session.scenario().system && !is_changed(&scenario) {
@@ -48,7 +58,7 @@ pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec
     let mut nodes = scenario.world.nodes;
     let mut scheduled = scenario.world.schedule.iter().peekable();
     let mut commands = Vec::new();
-    for (moment, it) in session.active_branch().commands() {
+    for (moment, it) in given {
         while scheduled.next_if(|(at, _)| *at <= moment.time).is_some_and(|(_, it)| adds_node(it)) {
             nodes += 1;
         }
@@ -60,7 +70,6 @@ pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec
         // Other settings produce other events, so only the time carries over.
         commands.push((Moment { time: moment.time, events: u64::MAX }, it.clone()));
     }
-    let now = session.now().time;
     let last = commands.last().map_or(now, |(moment, _)| moment.time.max(now));
     let record = RunRecord {
         engine: env!("CARGO_PKG_VERSION").to_owned(),

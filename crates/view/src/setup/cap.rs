@@ -1,0 +1,124 @@
+//! Whether a scenario's settings are CP, AP or neither, and why. This is stricter than the PACELC class, which has no
+//! "neither": CP needs linearizability, and AP needs a minority that serves both reads and writes and merges afterwards.
+
+use netsplit_protocols::backup::node::{BackupConfig, ReadRouting};
+use netsplit_protocols::leaderless::node::LeaderlessConfig;
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_sim::protocol::pacelc::minority;
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+
+use crate::settings::spans_the_globe;
+
+/// A position of the CP | AP | PACELC switch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    Cp,
+    Ap,
+    /// The cluster spans the globe, so that latency matters too.
+    Pacelc,
+}
+
+/// What a cluster keeps up during a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cap {
+    /// CP or AP; `None` if it is neither.
+    pub mode: Option<Mode>,
+    /// The verdict, if the switch alone would mislead: "CP for writes." Otherwise empty.
+    pub qualifier: &'static str,
+    pub explanation: &'static str,
+}
+
+impl Cap {
+    const MAJORITY: Self = Self::cp("In a partition, only the majority answers, so no client ever reads stale data.");
+    const STALE_READS: Self =
+        Self::cp_for_writes("In a partition, only one side takes writes, but reads can be stale.");
+
+    const fn cp(explanation: &'static str) -> Self {
+        Self { mode: Some(Mode::Cp), qualifier: "", explanation }
+    }
+
+    const fn cp_for_writes(explanation: &'static str) -> Self {
+        Self { mode: Some(Mode::Cp), qualifier: "CP for writes.", explanation }
+    }
+
+    const fn ap(explanation: &'static str) -> Self {
+        Self { mode: Some(Mode::Ap), qualifier: "", explanation }
+    }
+
+    const fn neither(explanation: &'static str) -> Self {
+        Self { mode: None, qualifier: "Neither CP nor AP.", explanation }
+    }
+
+    /// The verdict in a few words, for embeds.
+    #[must_use]
+    pub fn summary(self) -> &'static str {
+        match self.mode {
+            _ if !self.qualifier.is_empty() => self.qualifier.trim_end_matches('.'),
+            Some(Mode::Ap) => "Available during a partition",
+            _ => "Consistent during a partition",
+        }
+    }
+}
+
+/// The position of the switch that describes a scenario; `None` if none does.
+#[must_use]
+pub fn mode(scenario: &Scenario) -> Option<Mode> {
+    if spans_the_globe(scenario) { Some(Mode::Pacelc) } else { cap(scenario).mode }
+}
+
+/// Whether a scenario's settings are CP, AP or neither.
+#[must_use]
+pub fn cap(scenario: &Scenario) -> Cap {
+    let nodes = scenario.world.nodes;
+    match (&scenario.system, scenario.system.class(nodes)) {
+        _ if nodes < 2 => Cap::neither("A single node has no replicas to be partitioned from."),
+        (system, _) if !system.switched_off().is_empty() => {
+            Cap::neither("A safety rule is switched off, so nothing is guaranteed.")
+        }
+        (System::Redlock(_), _) | (_, None) => {
+            Cap::neither("A lock needs a majority, and is only as safe as the clocks.")
+        }
+        (System::Backup(config), _) => backup_cap(config, nodes),
+        (System::Leaderless(config), Some(class)) => leaderless_cap(config, nodes, class),
+        (_, Some(Class { otherwise: Otherwise::Wait, .. })) => Cap::MAJORITY,
+        (_, Some(_)) => Cap::STALE_READS,
+    }
+}
+
+fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
+    let is_unfenced = config.has_failover() && !config.fencing;
+    if !config.preserves_acked_writes(nodes) {
+        return Cap::neither(match (is_unfenced, config.has_failover()) {
+            (true, _) => "Failover without fencing isn’t consistent, and it can’t merge.",
+            (false, true) => "A failover can discard writes that the old primary acknowledged.",
+            (false, false) => "Only the primary takes writes, and a restart erases them.",
+        });
+    }
+    if is_unfenced || config.reads != ReadRouting::Primary {
+        Cap::STALE_READS
+    } else if config.shows_unconfirmed {
+        Cap::cp_for_writes("Only one side takes writes, but reads can see uncommitted ones.")
+    } else {
+        Cap::cp("In a partition, at most one primary answers, so no client ever reads stale data.")
+    }
+}
+
+fn leaderless_cap(config: &LeaderlessConfig, nodes: u8, class: Class) -> Cap {
+    let has_fallbacks = config.sloppy && config.n < nodes;
+    let minority_reads = config.r <= minority(nodes) && (has_fallbacks || 2 * config.r <= config.n);
+    if class.when_cut == OnPartition::Answer && minority_reads {
+        Cap::ap(if config.r.max(config.w) == 1 && (has_fallbacks || config.n == nodes) {
+            "In a partition, every side answers, so replicas diverge and have to merge later."
+        } else {
+            "Every side with enough replicas answers, so they diverge and have to merge later."
+        })
+    } else if config.is_linearizable() && !has_fallbacks {
+        Cap::cp("In a partition, a request needs a quorum, so no client ever reads stale data.")
+    } else if config.one_owner {
+        Cap::STALE_READS
+    } else if config.quorums_overlap() {
+        Cap::neither("R + W > N makes quorums overlap, but that isn’t linearizability.")
+    } else {
+        Cap::neither("A minority can’t reach these quorums, and reads can be stale.")
+    }
+}
