@@ -1,7 +1,6 @@
-//! The 2D context of a canvas, and the few shapes that are drawn with it. Knows nothing of what they stand for.
+//! The 2D context of a canvas, and the lines that are drawn with it. Knows nothing of what they stand for.
 
-use std::f64::consts::TAU;
-
+use netsplit_view::layout::Point;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -22,21 +21,11 @@ pub(crate) fn prepare_context(
     Some(pen)
 }
 
-/// Draws a straight line.
-pub(crate) fn stroke_line(pen: &CanvasRenderingContext2d, from: (f64, f64), to: (f64, f64)) {
+/// Draws a line through some points, with round ends. A short, wide one is a dot or a pill.
+pub(crate) fn stroke_through(pen: &CanvasRenderingContext2d, points: &[Point], width: f32, colour: &str) {
+    pen.set_stroke_style_str(colour);
+    pen.set_line_width(f64::from(width));
     pen.begin_path();
-    pen.move_to(from.0, from.1);
-    pen.line_to(to.0, to.1);
+    points.iter().for_each(|point| pen.line_to(f64::from(point.x), f64::from(point.y)));
     pen.stroke();
-}
-
-/// Begins a path around a rectangle with rounded corners.
-pub(crate) fn round_rect(pen: &CanvasRenderingContext2d, (x, y): (f64, f64), (width, height): (f64, f64), radius: f64) {
-    let r = radius.min(width / 2.0).min(height / 2.0).max(0.0);
-    pen.begin_path();
-    let _ = pen.arc(x + r, y + r, r, TAU / 2.0, TAU * 0.75);
-    let _ = pen.arc(x + width - r, y + r, r, TAU * 0.75, TAU);
-    let _ = pen.arc(x + width - r, y + height - r, r, 0.0, TAU / 4.0);
-    let _ = pen.arc(x + r, y + height - r, r, TAU / 4.0, TAU / 2.0);
-    pen.close_path();
 }

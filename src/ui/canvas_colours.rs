@@ -49,8 +49,12 @@ pub(crate) struct Palette {
     /// The text colour.
     pub(crate) ink: String,
     pub(crate) line: String,
-    /// The background colour.
-    pub(crate) paper: String,
+    /// The background colour of the stage.
+    pub(crate) card: String,
+    /// The colour of an acknowledgement or a vote.
+    pub(crate) promised: String,
+    /// The colour of a rejection.
+    pub(crate) broken: String,
     /// The fill colour and text colour for each of `HUES`.
     hues: Vec<(String, String)>,
     /// The font family of the page's text.
@@ -80,7 +84,9 @@ impl Palette {
         Palette {
             ink: colour("--ink", "CanvasText"),
             line: colour("--line", "CanvasText"),
-            paper: colour("--paper", "Canvas"),
+            card: colour("--card", "Canvas"),
+            promised: colour("--promised", "CanvasText"),
+            broken: colour("--broken", "CanvasText"),
             hues: HUES
                 .map(|hue| {
                     let name = format!("--{}", hue.class());

@@ -1,6 +1,47 @@
-//! The legend under the stage.
+//! The legend under the stage: one line that explains the marks on it.
 
 use leptos::prelude::*;
+use netsplit_view::legend::{self, LegendEntry, Mark, legend_entries};
+use netsplit_view::messages_in_flight::LabelTone;
 
+use super::icon::Icon;
+use super::run_state::{Selected, use_run_state};
+use super::time_slice::now;
+
+/// The legend. Screen readers skip it, because the stage tells them the same in words.
 #[component]
-pub(crate) fn Legend() -> impl IntoView {}
+pub(crate) fn Legend() -> impl IntoView {
+    let run_state = use_run_state();
+    let held = StoredValue::new(legend::Legend::default());
+    let is_playing = Memo::new(move |_| run_state.status.read().is_playing);
+    let entries = Memo::new(move |_| {
+        let (frame, is_playing) = (run_state.frame.read(), is_playing.get());
+        let is_selected = matches!(run_state.selected.get(), Some(Selected::Node(_)));
+        let has_ack = run_state.traffic.read_untracked().labels.iter().any(|label| label.tone == LabelTone::Ack);
+        let current = run_state.scenario().map(|it| legend_entries(&frame, &it.system, is_selected, has_ack));
+        held.write_value().update(current.unwrap_or_default(), now(), is_playing)
+    });
+    view! { <div class="stage-legend" aria-hidden="true">{move || entries.read().iter().map(entry).collect_view()}</div> }
+}
+
+/// One entry: an icon, or a sample that the style sheet draws, and its meaning.
+fn entry(entry: &LegendEntry) -> AnyView {
+    let (class, icon) = match entry.mark {
+        Mark::Value(hue) => (hue.class(), None),
+        Mark::Merged => ("is-merged", None),
+        Mark::Uncommitted => ("is-uncommitted", None),
+        Mark::Leader => ("", Some("crown")),
+        Mark::Zombie => ("", Some("ghost")),
+        Mark::Term => ("is-term", None),
+        Mark::NoOp => ("is-no-op", None),
+        Mark::Ack => ("", Some("check")),
+        Mark::CutLink => ("is-cut", None),
+        Mark::Seam => ("is-seam", None),
+        Mark::Selected => ("is-selection", Some("selected")),
+        Mark::Message => ("is-message", None),
+        Mark::Link => ("is-link", None),
+        Mark::Connection => ("is-connection", None),
+        Mark::Remark => ("is-remark", None),
+    };
+    view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
+}

@@ -1,37 +1,77 @@
-//! Client cards: each client's name, its last request in plain language, and the response.
+//! Client cards: each client's name, its last request and the outcome.
 
 mod causes;
 mod counters;
+mod form;
 mod stale_and_lost;
+pub(crate) mod wording;
 
 pub use causes::{ExplanationStep, explain_bad_response};
 pub use counters::{ResponseCounter, response_counters};
+pub use form::{WriteKind, form_key};
 pub use stale_and_lost::is_stale_read;
 pub(crate) use stale_and_lost::{is_still_served, lost_writes, lost_writes_since};
 
+use netsplit_session::session::Visit;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
-use netsplit_sim::protocol::Update;
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::{Command, Outcome, World};
 
-use crate::describe::{Names, describe_action, format_tenths, possessive, short_outcome, unquoted};
+use crate::describe::Names;
 use crate::locks::wording::is_background;
 use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy, WriteColours};
 use crate::trace_index::OperationSpan;
 
-/// The content of the card that shows a client in the cluster diagram: its name, last request and response, as in
-/// "Alice", "sets the price to 7", "ok".
+/// What a client's card shows: "Alice", "Write 7", "acknowledged".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientCardContent {
     pub client: ClientId,
     pub name: String,
     /// The colour of the value that this client last wrote.
     pub hue: Hue,
-    /// The client's last request, in plain language.
+    /// The client's last request, or its last acknowledged write if that was lost.
     pub request: String,
-    /// The response to that request, in plain language.
+    /// The outcome of that request.
     pub response: String,
+    /// The outcome where there is little room: "ok" for "acknowledged".
+    pub short_response: String,
     pub status: ResponseStatus,
+    /// The card for a request that the user has made since the write on this card was lost.
+    pub after_loss: Option<Box<Self>>,
+    /// How the card's form changes the key.
+    pub write_kind: WriteKind,
+    /// Whether the client's workload is running. `None` if it has none.
+    pub is_automatic: Option<bool>,
+}
+
+impl ClientCardContent {
+    /// The card of a client that has made no request, or none that the viewpoint can see.
+    #[must_use]
+    pub fn blank(client: ClientId, name: String) -> Self {
+        Self {
+            client,
+            name,
+            hue: Hue::Neutral,
+            request: String::new(),
+            response: String::new(),
+            short_response: String::new(),
+            status: ResponseStatus::Idle,
+            after_loss: None,
+            write_kind: WriteKind::Replace,
+            is_automatic: None,
+        }
+    }
+
+    /// Replaces the outcome with `words`, so that the card doesn't give away the answer to a question. A finished
+    /// request goes too, since the question is about the next one.
+    pub fn hide_outcome(&mut self, words: &str) {
+        if !matches!(self.status, ResponseStatus::Overdue | ResponseStatus::Idle) {
+            self.request.clear();
+        }
+        (self.response, self.short_response) = (words.to_owned(), words.to_owned());
+        self.status = ResponseStatus::Unknown;
+    }
 }
 
 /// How a client's request turned out, which determines the colour of its response.
@@ -71,20 +111,42 @@ impl ResponseStatus {
 /// How long a request can be pending before it is shown as having no response. A response usually takes about 100 ms.
 pub const OVERDUE_AFTER: SimDuration = SimDuration::from_millis(250);
 
-/// The response on the card of an overdue request, without the waiting time.
-pub const OVERDUE_LABEL: &str = "no answer";
+/// How many recent operations are searched for a second key, which makes the cards name their keys.
+const OPERATIONS_SEARCHED: usize = 64;
 
 /// The cards that show each client's last request and response at the playback position, from the viewpoint `seen_by`:
 /// a client sees only its own, and a node sees none.
 #[must_use]
 pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: SeenBy) -> Vec<ClientCardContent> {
-    let lost = if seen_by == SeenBy::Observer { lost_writes(playback) } else { Vec::new() };
-    let run = CardBuilder { playback, colours, lost_writes: lost, is_observer: seen_by == SeenBy::Observer };
-    let all = (0..playback.session().cluster().config().clients.len()).map(|slot| ClientId(slot as u8));
-    all.filter(|client| seen_by.can_see((*client).into())).map(|client| run.card(client)).collect()
+    let is_observer = seen_by == SeenBy::Observer;
+    let lost = if is_observer { lost_writes(playback) } else { Vec::new() };
+    let (run, key) = (CardBuilder { playback, lost_writes: lost, is_observer }, form_key(playback));
+    let names = Names::new(playback.session().cluster().config());
+    let card = |(client, is_automatic): (ClientId, Option<bool>)| {
+        let last_write = requests_of(playback, client).find(|op_span| !op_span.operation.update.is_read());
+        run.card(ClientCardContent {
+            hue: last_write.filter(|_| is_observer).map_or(Hue::Neutral, |op_span| colours.hue_of(op_span.op)),
+            write_kind: WriteKind::of(playback, client, &key),
+            is_automatic,
+            ..ClientCardContent::blank(client, names.client(client))
+        })
+    };
+    let all = playback.session().cluster().visit(ListWorkloads).into_iter();
+    all.filter(|(client, _)| seen_by.can_see((*client).into())).map(card).collect()
 }
 
-/// A client's request and its outcome, in a word each, for a list of recent requests: "7", "gone".
+/// Lists the clients, each with whether its workload is running if it has one.
+struct ListWorkloads;
+
+impl Visit for ListWorkloads {
+    type Out = Vec<(ClientId, Option<bool>)>;
+
+    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
+        world.clients().map(|(id, client)| (id, client.config.workload.as_ref().map(|_| client.is_running))).collect()
+    }
+}
+
+/// A client's request and its outcome, in a word each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestSummary {
     pub request: String,
@@ -92,40 +154,19 @@ pub struct RequestSummary {
     pub status: ResponseStatus,
 }
 
-/// How many of a client's recent requests are listed, which is as many as fit on one line.
-const MAX_SUMMARIES: usize = 4;
-
 /// Summaries of a client's last few requests before the playback position, oldest first.
 #[must_use]
 pub fn recent_requests(playback: &Playback, client: ClientId) -> Vec<RequestSummary> {
-    let run = CardBuilder {
-        playback,
-        colours: &WriteColours::default(),
-        lost_writes: lost_writes(playback),
-        is_observer: true,
-    };
-    let receipt = |op_span: &OperationSpan| {
-        let (told, status) = match run.response(op_span) {
-            _ if run.lost_writes.contains(&op_span.op) => ("gone".to_owned(), ResponseStatus::Lost),
-            (_, ResponseStatus::Overdue) => ("waits".to_owned(), ResponseStatus::Overdue),
-            told => told,
-        };
-        let update = &op_span.operation.update;
-        RequestSummary {
-            request: update.written().map_or_else(|| update.word().to_owned(), unquoted),
-            outcome: told,
-            status,
-        }
-    };
-    let mut all: Vec<RequestSummary> = requests_of(playback, client).take(MAX_SUMMARIES).map(receipt).collect();
-    all.reverse();
-    all
+    let run = CardBuilder { playback, lost_writes: lost_writes(playback), is_observer: true };
+    let card = |op_span| run.with_request(ClientCardContent::blank(client, String::new()), op_span);
+    let summary =
+        |it: ClientCardContent| RequestSummary { request: it.request, outcome: it.response, status: it.status };
+    requests_of(playback, client).take(4).map(card).map(summary).collect()
 }
 
-/// Builds the cards that show each client's last request and response, from the run at the playback position.
+/// Builds the cards from the run at the playback position.
 struct CardBuilder<'a> {
     playback: &'a Playback,
-    colours: &'a WriteColours,
     /// The acknowledged writes that were lost or undone.
     lost_writes: Vec<OpId>,
     /// Whether the viewpoint is the omniscient observer.
@@ -140,96 +181,71 @@ fn requests_of(playback: &Playback, client: ClientId) -> impl Iterator<Item = &O
 }
 
 impl CardBuilder<'_> {
-    /// Builds the card that shows a client's last request and response, or its last acknowledged write if that was
-    /// lost.
-    fn card(&self, client: ClientId) -> ClientCardContent {
-        let name = Names::new(self.playback.session().cluster().config()).client(client);
-        let last_write = requests_of(self.playback, client).find(|op_span| !op_span.operation.update.is_read());
-        let hue =
-            last_write.filter(|_| self.is_observer).map_or(Hue::Neutral, |op_span| self.colours.hue_of(op_span.op));
-        if self.playback.session().cluster().is_asleep(client) {
-            return ClientCardContent {
-                client,
-                name,
-                hue,
-                request: "sleeps".to_owned(),
-                response: "z z z".to_owned(),
-                status: ResponseStatus::Idle,
-            };
+    /// Fills a blank card with its client's last request, or with its last acknowledged write if that was lost.
+    fn card(&self, blank: ClientCardContent) -> ClientCardContent {
+        let (playback, client) = (self.playback, blank.client);
+        if playback.session().cluster().is_asleep(client) {
+            let (response, short_response) = ("paused".to_owned(), "paused".to_owned());
+            return ClientCardContent { request: "Process".to_owned(), response, short_response, ..blank };
         }
-        // A lost write matters more than anything that the client has read since.
-        let seen = self.playback.records_at_cursor();
+        let Some(latest) = requests_of(playback, client).next() else { return blank };
         let is_acked_write = |op_span: &&OperationSpan| {
-            let end = op_span.ended.as_ref().filter(|(end, _)| end.record.0 < seen);
+            let end = op_span.ended.as_ref().filter(|(end, _)| end.record.0 < playback.records_at_cursor());
             !op_span.operation.update.is_read() && matches!(end, Some((_, Outcome::Ok { swapped: true, .. })))
         };
-        let broken = requests_of(self.playback, client)
-            .find(is_acked_write)
-            .filter(|op_span| self.lost_writes.contains(&op_span.op));
-        let Some(op_span) = broken.or_else(|| requests_of(self.playback, client).next()) else {
-            return ClientCardContent {
-                client,
-                name,
-                hue,
-                request: String::new(),
-                response: String::new(),
-                status: ResponseStatus::Idle,
-            };
+        // A lost write matters more than anything that the client has read since.
+        let Some(lost) = requests_of(playback, client).find(is_acked_write).filter(|write| self.is_lost(write)) else {
+            return self.with_request(blank, latest);
         };
-        let action = unquoted(&describe_action(&op_span.operation, &self.playback.session().scenario().story.things));
-        let (told, status) = match broken {
-            Some(op_span) if is_still_served(self.playback, op_span) => {
-                ("ok, for now".to_owned(), ResponseStatus::Unknown)
+        let commands = playback.session().active_branch().commands();
+        let is_by_user = commands.iter().any(|(moment, command)| {
+            moment.time == latest.invoked_at && matches!(command, Command::Invoke { client: by, .. } if *by == client)
+        });
+        let is_after =
+            is_by_user && latest.op != lost.op && !lost_writes_since(playback, latest.record).contains(&lost.op);
+        let after_loss = is_after.then(|| Box::new(self.with_request(blank.clone(), latest)));
+        self.with_request(ClientCardContent { after_loss, ..blank }, lost)
+    }
+
+    /// Whether an acknowledged write is lost, and no replica serves its value any more.
+    fn is_lost(&self, write: &OperationSpan) -> bool {
+        self.lost_writes.contains(&write.op) && !is_still_served(self.playback, write)
+    }
+
+    /// The name of a request's key, if the run has several keys to tell apart.
+    fn key_name(&self, op_span: &OperationSpan) -> Option<String> {
+        let (key, scenario) = (&op_span.operation.key, self.playback.session().scenario());
+        let all = self.playback.trace_index().operations();
+        let before = &all[..all.partition_point(|other| other.record.0 < self.playback.records_at_cursor())];
+        let has_others = scenario.story.things.len() > 1
+            || before.iter().rev().take(OPERATIONS_SEARCHED).any(|other| other.operation.key != *key);
+        let label = scenario.story.things.iter().find(|(named, _)| named == key);
+        has_others.then(|| label.map_or_else(|| key.to_string(), |(_, label)| label.clone()))
+    }
+
+    /// Puts a request on a card, with its outcome as of the playback position.
+    fn with_request(&self, card: ClientCardContent, op_span: &OperationSpan) -> ClientCardContent {
+        let (playback, update) = (self.playback, &op_span.operation.update);
+        let mut request = wording::request_words(update, self.key_name(op_span).as_deref());
+        request[..1].make_ascii_uppercase();
+        let ended = op_span.ended.as_ref().filter(|(end, _)| end.record.0 < playback.records_at_cursor());
+        let status = match ended.map(|(_, outcome)| outcome) {
+            None if playback.session().now().time.since(op_span.invoked_at) > OVERDUE_AFTER => ResponseStatus::Overdue,
+            None => ResponseStatus::Idle,
+            Some(Outcome::Ok { swapped: false, .. } | Outcome::Failed(_)) => ResponseStatus::Rejected,
+            Some(Outcome::Unknown) => ResponseStatus::Unknown,
+            Some(Outcome::Ok { .. }) if self.is_lost(op_span) => ResponseStatus::Lost,
+            Some(Outcome::Ok { .. }) if self.is_observer && is_stale_read(playback, op_span) => ResponseStatus::Stale,
+            Some(Outcome::Ok { .. }) => ResponseStatus::Ok,
+        };
+        let [response, short_response] = match ended {
+            None => ["waiting…".to_owned(), "waiting…".to_owned()],
+            Some((end, outcome)) => {
+                let is_on_map = !playback.trace_index().sites_at(op_span.record).is_empty();
+                wording::card_outcome(update, outcome, status, is_on_map.then(|| end.at.since(op_span.invoked_at)))
             }
-            Some(op_span) => (describe_lost_write(&op_span.operation.update, &name), ResponseStatus::Lost),
-            None => self.response(op_span),
         };
-        ClientCardContent { client, name, hue, request: action, response: told, status }
-    }
-
-    /// Whether this write competed with others, and some write has been lost since it was issued. Only then is it worth
-    /// saying that this one survived.
-    fn survived_conflict(&self, op_span: &OperationSpan) -> bool {
-        let competed = !self.lost_writes.is_empty() && self.colours.hue_of(op_span.op) != Hue::Neutral;
-        competed && !lost_writes_since(self.playback, op_span.record).is_empty()
-    }
-
-    /// The text and status of an operation's response, as of the playback position.
-    fn response(&self, op_span: &OperationSpan) -> (String, ResponseStatus) {
-        let seen = self.playback.records_at_cursor();
-        let Some((_, outcome)) = op_span.ended.as_ref().filter(|(point, _)| point.record.0 < seen) else {
-            let waits = self.playback.session().now().time.since(op_span.invoked_at);
-            let is_due = waits > OVERDUE_AFTER;
-            return if is_due {
-                (format!("{OVERDUE_LABEL}, {}", format_tenths(waits)), ResponseStatus::Overdue)
-            } else {
-                ("…".to_owned(), ResponseStatus::Idle)
-            };
-        };
-        let words = unquoted(&short_outcome(&op_span.operation, outcome));
-        match outcome {
-            Outcome::Ok { swapped: false, .. } | Outcome::Failed(_) => (words, ResponseStatus::Rejected),
-            Outcome::Unknown => (words, ResponseStatus::Unknown),
-            Outcome::Ok { .. } if self.is_observer && is_stale_read(self.playback, op_span) => {
-                (format!("{words}, old"), ResponseStatus::Stale)
-            }
-            Outcome::Ok { .. } if self.survived_conflict(op_span) => ("kept".to_owned(), ResponseStatus::Ok),
-            Outcome::Ok { .. } => (words, ResponseStatus::Ok),
-        }
-    }
-}
-
-/// Describes an acknowledged write that was lost or undone: "her 7 is gone", "the book is back".
-fn describe_lost_write(update: &Update, name: &str) -> String {
-    let whose = possessive(name);
-    match update {
-        Update::Write(value) | Update::CompareAndSet { value, .. } => format!("{whose} {} is gone", unquoted(value)),
-        Update::Add(amount) => format!("{whose} {amount} is gone"),
-        Update::Append(thing) | Update::Include(thing) => format!("{whose} {} is gone", unquoted(thing)),
-        Update::Exclude(thing) => format!("the {} is back", unquoted(thing)),
-        Update::Delete => "it is back".to_owned(),
-        Update::Read | Update::ReadAt(_) => "it is gone".to_owned(),
-        Update::Lock(_) => "overwritten".to_owned(),
+        ClientCardContent { request, response, short_response, status, ..card }
     }
 }
 

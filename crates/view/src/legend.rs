@@ -1,1 +1,184 @@
-//! The legend.
+//! The legend: which of the stage's marks need explaining at the moment, and in which words.
+
+use netsplit_session::lesson::System;
+
+use crate::stage::{DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
+
+/// How long an entry stays after its mark has left the stage during playback, in milliseconds. Marks that come and go
+/// with every request would otherwise make the legend flicker.
+const HOLD_MS: f64 = 8_000.0;
+
+/// With more entries than this, the plain lines and dots go without saying.
+const MAX_ENTRIES_WITH_BASICS: usize = 3;
+
+/// From this many nodes, the links across a partition are counted instead of drawn.
+const CROWDED_NODES: usize = 7;
+
+/// A mark on the stage, in the order of the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Mark {
+    /// A filled node of this colour.
+    Value(Hue),
+    /// A node with a two-colour ring.
+    Merged,
+    /// A dashed node.
+    Uncommitted,
+    Leader,
+    Zombie,
+    /// The term on a log entry.
+    Term,
+    /// A log entry without a value.
+    NoOp,
+    /// An acknowledgement in flight.
+    Ack,
+    CutLink,
+    /// The line that a healed partition leaves.
+    Seam,
+    Selected,
+    /// A message without a label.
+    Message,
+    Link,
+    /// The line from a client to its node.
+    Connection,
+    /// No mark: a sentence at the end of the line.
+    Remark,
+}
+
+/// A mark and what it means.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LegendEntry {
+    pub mark: Mark,
+    pub text: String,
+}
+
+/// The entries on show, and when each one's mark was last on the stage.
+#[derive(Clone, Debug, Default)]
+pub struct Legend {
+    entries: Vec<(LegendEntry, f64)>,
+}
+
+impl Legend {
+    /// Takes the entries for what is on the stage at the real time `now_ms`, and returns those to show.
+    pub fn update(&mut self, current: Vec<LegendEntry>, now_ms: f64, is_playing: bool) -> Vec<LegendEntry> {
+        self.entries.retain(|(held, seen_ms)| {
+            is_playing
+                && held.mark.comes_and_goes()
+                && now_ms - seen_ms < HOLD_MS
+                && current.iter().all(|it| it.mark != held.mark)
+        });
+        for entry in current {
+            let at = self.entries.partition_point(|(other, _)| other.mark < entry.mark);
+            self.entries.insert(at, (entry, now_ms));
+        }
+        let is_basic = |mark: Mark| matches!(mark, Mark::Message | Mark::Link | Mark::Connection);
+        let all = self.entries.iter().map(|(entry, _)| entry);
+        let has_room = all.clone().filter(|entry| !is_basic(entry.mark)).count() <= MAX_ENTRIES_WITH_BASICS;
+        all.filter(|entry| has_room || !is_basic(entry.mark)).cloned().collect()
+    }
+}
+
+impl Mark {
+    /// Whether ordinary traffic makes it appear and disappear.
+    fn comes_and_goes(self) -> bool {
+        matches!(self, Self::Value(_) | Self::Uncommitted | Self::Term | Self::NoOp | Self::Ack | Self::CutLink)
+    }
+}
+
+/// What the nodes of one colour hold.
+fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
+    let version = frame.mechanisms.merge.iter().flat_map(|merge| &merge.versions).find(|version| version.hue == hue);
+    let writer = frame.cards.iter().find(|card| card.hue == hue);
+    match (hue, version, writer) {
+        (Hue::Neutral, ..) if frame.lock.is_some() => "No token".to_owned(),
+        (Hue::Neutral, ..) if system.has_elections() => "Committed value".to_owned(),
+        (Hue::Neutral, ..) => "Stored value".to_owned(),
+        (Hue::Stale, ..) => "Stale value".to_owned(),
+        (_, Some(version), _) if version.client.is_some() => format!("{}’s version", version.writer),
+        (_, _, Some(card)) if frame.lock.is_some() => format!("{}’s token", card.name),
+        (_, _, Some(card)) => format!("{}’s write", card.name),
+        _ => "Conflicting write".to_owned(),
+    }
+}
+
+/// The entries for the marks in a frame. The frame doesn't say whether a node `is_selected`, or whether the stage
+/// `has_ack` in flight.
+#[must_use]
+pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, has_ack: bool) -> Vec<LegendEntry> {
+    let (mechanisms, mut entries) = (&frame.mechanisms, Vec::new());
+    let mut add = |mark: Mark, is_there: bool, text: &str| {
+        entries.extend(is_there.then(|| LegendEntry { mark, text: text.to_owned() }));
+    };
+    let any = |test: &dyn Fn(&NodeFrame) -> bool| frame.nodes.iter().any(|node| !node.is_hidden && test(node));
+    for hue in [Hue::Neutral, Hue::Stale, Hue::First, Hue::Second, Hue::Third] {
+        let is_held = any(&|NodeFrame { disc, .. }| {
+            let has_hue = disc.hue == hue || hue != Hue::Neutral && disc.items.iter().any(|item| item.hue == hue);
+            has_hue && disc.is_committed && disc.merged_hues.is_none() && !disc.items.is_empty()
+        });
+        let is_merging =
+            hue != Hue::Neutral && mechanisms.merge.iter().flat_map(|it| &it.versions).any(|it| it.hue == hue);
+        if is_held || is_merging {
+            add(Mark::Value(hue), true, &value_words(frame, system, hue));
+        }
+    }
+    add(Mark::Merged, any(&|node| node.disc.merged_hues.is_some()), "Merged from both");
+    add(
+        Mark::Uncommitted,
+        any(&|node| !node.disc.is_committed && !node.disc.items.is_empty()),
+        "Stored, not committed",
+    );
+    let is_zombie = |node: &NodeFrame| node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id);
+    let leader = if system.has_primary() { "Primary; the other nodes are backups" } else { "Leader" };
+    // A zombie's own label explains the ghost, and the logs need the room.
+    let has_logs = !mechanisms.logs.is_empty();
+    add(
+        Mark::Leader,
+        !has_logs && any(&|node| node.role == DisplayRole::Leader || mechanisms.keeps_crown(node.id)),
+        leader,
+    );
+    add(Mark::Zombie, !has_logs && any(&is_zombie), "Replaced, but doesn’t know it");
+    add(Mark::Term, has_logs, "Term of a log entry");
+    add(Mark::NoOp, mechanisms.logs.iter().flat_map(|log| &log.entries).any(|it| it.is_noop), "New leader’s no-op");
+    add(Mark::Ack, has_ack, "ack: a replica has stored the write");
+    let cut = frame.links.iter().filter(|link| link.state == LinkState::Cut).count();
+    let is_counted = frame.nodes.len() >= CROWDED_NODES && !frame.sides.is_empty();
+    add(Mark::CutLink, cut > 0 && !is_counted, "Cut link");
+    add(Mark::Seam, mechanisms.merge.as_ref().is_some_and(|it| !it.former_sides.is_empty()), "Where the partition was");
+    add(Mark::Selected, is_selected, "Selected");
+    let is_plain = !is_counted && frame.map.is_none() && mechanisms.merge.is_none();
+    add(Mark::Message, !is_counted && !frame.links.is_empty(), "Message");
+    add(Mark::Link, is_plain && cut == 0 && !frame.links.is_empty(), "Network link");
+    add(Mark::Connection, is_plain && !frame.clients.is_empty(), "Client connection");
+    if is_counted {
+        add(Mark::Remark, true, &format!("{cut} of {} links are cut.", frame.links.len()));
+    } else {
+        add(Mark::Remark, frame.map.is_some(), "Links show round-trip times.");
+    }
+    entries
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn entries(marks: &[Mark]) -> Vec<LegendEntry> {
+        marks.iter().map(|mark| LegendEntry { mark: *mark, text: String::new() }).collect()
+    }
+
+    #[test]
+    fn a_passing_mark_stays_listed_for_a_while_but_not_when_paused() {
+        let (both, leader) = (entries(&[Mark::Uncommitted, Mark::Leader]), entries(&[Mark::Leader]));
+        let mut legend = Legend::default();
+        assert_eq!(legend.update(both.clone(), 0.0, true), both);
+        assert_eq!(legend.update(leader.clone(), 1_000.0, true), both);
+        assert_eq!(legend.clone().update(leader.clone(), 1_001.0, false), leader);
+        assert_eq!(legend.update(leader.clone(), 9_000.0, true), leader);
+    }
+
+    #[test]
+    fn plain_lines_make_room_for_rarer_marks() {
+        let rare = [Mark::Uncommitted, Mark::Term, Mark::NoOp, Mark::CutLink];
+        let mut all = entries(&[Mark::Connection]);
+        all.extend(entries(&rare));
+        assert_eq!(Legend::default().update(all, 0.0, true), entries(&rare));
+    }
+}

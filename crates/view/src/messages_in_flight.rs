@@ -1,6 +1,10 @@
 //! What moves on the stage at one moment: messages in flight, messages that were just dropped, and messages too fast to
 //! see. This module computes how far along its path a message is, but not its position on screen.
 
+mod labels;
+
+pub use labels::{LabelTone, MessageLabel};
+
 use netsplit_session::session::Visit;
 use netsplit_sim::base::{Endpoint, OpId, RecordId, SimTime};
 use netsplit_sim::sim::{DropReason, Flight, World};
@@ -9,7 +13,6 @@ use crate::layout::Layout;
 use crate::pace::{MAX_PIXELS_PER_SECOND, ScreenTime};
 use crate::playback::Playback;
 use crate::stage::SeenBy;
-use crate::stage::nodes::short_operation;
 use crate::trace_index::{MessageKind, MessageOutcome, MessageSpan};
 
 impl FlyingMessage {
@@ -30,7 +33,8 @@ pub struct MessageAnimations {
     pub dropped: Vec<DroppedMessage>,
     /// Messages whose flight was too short to be seen: they leave a streak.
     pub streaks: Vec<Streak>,
-    /// A short label for each write that these messages carry.
+    /// The labels of the messages that are worth following. All others are drawn as small dots.
+    pub labels: Vec<MessageLabel>,
     pub payload_labels: Vec<(OpId, String)>,
 }
 
@@ -112,16 +116,10 @@ impl MessageAnimations {
         let movers = movers.filter(|mover| !is_streak(mover) && is_visible_to(mover, seen_by)).collect();
         let mut traffic = Self { in_flight: movers, ..Self::default() };
         traffic.add_recently_ended(playback, seen_by);
-        let brought = traffic
-            .in_flight
-            .iter()
-            .map(|it| it.carried_write)
-            .chain(traffic.dropped.iter().map(|it| it.carried_write));
-        let mut brought: Vec<OpId> = brought.flatten().collect();
-        netsplit_sim::base::sort_by_key(&mut brought, |op| *op);
-        brought.dedup();
-        let value = |op: OpId| Some((op, short_operation(&trace_index.operation(op)?.operation)));
-        traffic.payload_labels = brought.into_iter().filter_map(value).collect();
+        let flying = traffic.in_flight.iter().map(|it| it.message);
+        // Of the messages that a cut link drops, only those with a value matter.
+        let dropped = traffic.dropped.iter().filter(|it| it.carried_write.is_some()).map(|it| it.message);
+        traffic.labels = flying.chain(dropped).filter_map(|message| labels::label(playback, message)).collect();
         traffic
     }
 

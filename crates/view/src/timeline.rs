@@ -4,20 +4,20 @@
 
 mod bundle;
 mod groups;
-mod labels_below;
+mod notes;
 mod response_labels;
 mod scale;
 mod strand_colours;
 
 pub use bundle::StrandPath;
 pub use groups::{ConnectivityPeriod, connectivity_periods};
-pub use labels_below::{AxisLabel, LessonStepMarker, slider_value_text};
+pub use notes::{AxisLabel, LessonStepMarker, Note, slider_value_text};
 pub(crate) use response_labels::place_labels as place_answers;
 pub use response_labels::{ResponseMarker, client_rows, find_bad_responses};
 pub use scale::TimeScale;
 pub use strand_colours::{ColourStop, StrandColours};
 
-use netsplit_sim::base::{OpId, SimTime};
+use netsplit_sim::base::{ClientId, OpId, SimTime};
 use netsplit_sim::protocol::{Key, Value};
 
 use crate::describe::Names;
@@ -48,8 +48,19 @@ pub struct TimelineInput<'a> {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct TimelineSize {
     pub width: f64,
-    /// Whether to use the compact layout for phones.
-    pub is_compact: bool,
+    pub shape: TimelineShape,
+}
+
+/// How much a timeline has room to show.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TimelineShape {
+    /// The strands, with a row of responses above and below.
+    #[default]
+    Full,
+    /// One of two runs that share the height. Only notable responses are shown, on top of the strands.
+    Half,
+    /// Only the strands, for phones.
+    Compact,
 }
 
 /// The timeline, laid out for drawing.
@@ -60,18 +71,13 @@ pub struct Timeline {
     pub strands: Vec<StrandPath>,
     /// The thickness of a strand.
     pub thickness: f64,
-    /// The SVG path of the strands after the question mark, where the outcome is still open.
-    pub tail_path: String,
-    /// For each response label, the top and bottom edge of the strand bundle at its position.
-    pub response_anchors: Vec<[f64; 2]>,
-    /// The x coordinate of the question mark that shows that a conflict is still unresolved.
-    pub question_mark_x: Option<f64>,
     /// The x ranges during which the network is partitioned.
     pub partitions: Vec<(f64, f64)>,
     pub responses: Vec<ResponseMarker>,
-    /// The names of the clients whose responses are above the timeline, and of those below.
+    /// The notes, each after the y coordinate of its middle.
+    pub notes: Vec<(f64, Note)>,
+    /// The names of the rows of responses, above the strands and below.
     pub row_names: [String; 2],
-    pub axis_labels: Vec<AxisLabel>,
 }
 
 impl<'a> TimelineInput<'a> {
@@ -105,15 +111,21 @@ impl<'a> TimelineInput<'a> {
 }
 
 impl TimelineSize {
-    /// The height without the axis labels.
+    /// The height in pixels.
     #[must_use]
     pub fn height(self) -> f64 {
-        if self.is_compact { 104.0 } else { 108.0 }
+        match self.shape {
+            TimelineShape::Full => 104.0,
+            TimelineShape::Half => 50.0,
+            TimelineShape::Compact => 56.0,
+        }
     }
 
-    /// The y coordinate of the timeline's centre line, in pixels.
-    pub fn centre_y(self) -> f64 {
-        if self.is_compact { 52.0 } else { 54.0 }
+    /// The y coordinate of the middle of the upper (0) or lower (1) row of responses.
+    #[must_use]
+    pub fn row_y(self, row: usize) -> f64 {
+        let inset = if self.shape == TimelineShape::Full { 15.0 } else { 12.0 };
+        if row == 0 { inset } else { self.height() - inset }
     }
 }
 
@@ -121,55 +133,59 @@ impl Timeline {
     /// Lays out the timeline and returns it with its time scale, which also positions the cursor. `measure` returns the
     /// width of a text in the label font.
     #[must_use]
-    pub fn lay_out(
+    pub fn lay_out(input: &TimelineInput<'_>, size: TimelineSize, measure: &dyn Fn(&str) -> f64) -> (Self, TimeScale) {
+        let scale = TimeScale::new(input, &connectivity_periods(input));
+        (Self::on_scale(input, size, &scale, measure), scale)
+    }
+
+    /// Lays out the timeline on a given scale, so that two runs can share one playhead.
+    #[must_use]
+    pub fn on_scale(
         input: &TimelineInput<'_>,
         size: TimelineSize,
-        steps: &[LessonStepMarker],
+        scale: &TimeScale,
         measure: &dyn Fn(&str) -> f64,
-    ) -> (Self, TimeScale) {
+    ) -> Self {
         let periods = connectivity_periods(input);
         if periods[0].groups.is_empty() {
-            return Default::default();
+            return Self { size, ..Self::default() };
         }
-        let scale = TimeScale::new(input, &periods);
         let colours = StrandColours::compute(input, &periods);
         let x = |time: SimTime| scale.fraction_at(time) * size.width;
-        let question = question_mark_position(&periods, &colours, x(input.end_time), size);
-        let bundle = StrandBundle::new(&periods, &x, question, size);
-        let cuts = periods.iter().enumerate().filter(|(_, it)| it.is_partitioned()).map(|(at, it)| {
-            let end = periods.get(at + 1).map_or(question.unwrap_or(size.width), |next| x(next.from));
-            (x(it.from), end)
-        });
-        let client_names = response_labels::client_names_by_row(input, &periods);
-        // On a phone, there is no room for names.
-        let named = client_names.each_ref().map(|name| if size.is_compact { 0.0 } else { measure(name) });
-        let answers =
-            response_labels::place_labels(input, &colours, &client_rows(&periods), named, size.width, &x, measure);
-        let timeline = Self {
+        let bundle = StrandBundle::new(&periods, &x, size);
+        let cuts = periods.iter().enumerate().filter(|(_, it)| it.is_partitioned());
+        let cuts = cuts.map(|(at, it)| (x(it.from), periods.get(at + 1).map_or(size.width, |next| x(next.from))));
+        let clients = periods[0].client_groups.len();
+        let (mut responses, mut notes) = (Vec::new(), Vec::new());
+        if size.shape != TimelineShape::Compact {
+            let is_full = size.shape == TimelineShape::Full;
+            let rows: Vec<usize> = (0..clients).map(|client| client.min(1)).collect();
+            responses = response_labels::place_labels(input, &colours, &rows, [0.0; 2], size.width, &x, measure);
+            responses.retain(|response| is_full || !response.is_routine());
+            notes =
+                notes::place_notes(input, &periods, (&bundle, 1 + usize::from(is_full)), &mut responses, &x, measure);
+        }
+        for response in &mut responses {
+            let period = periods.iter().rfind(|period| x(period.from) <= response.x).unwrap_or(&periods[0]);
+            let client = input.trace_index.operation(response.op).map_or(0, |op_span| op_span.client.slot());
+            response.stem_end = bundle.edges(period.groups[period.client_groups[client]], response.x)[response.row];
+        }
+        let note_y = |note: &Note| match note.row {
+            // Without a row of its own, a note has to clear the strands.
+            Some(_) if size.shape == TimelineShape::Half => 8.0,
+            Some(row) => size.row_y(row),
+            None => bundle.gap_y(note.left).unwrap_or_default(),
+        };
+        let name =
+            |slot: u8| if usize::from(slot) < clients { input.names.client(ClientId(slot)) } else { String::new() };
+        Self {
             size,
             strands: bundle.coloured_paths(&colours, &x),
             thickness: bundle.thickness,
-            tail_path: bundle.tail_path(),
-            question_mark_x: question,
             partitions: cuts.collect(),
-            response_anchors: answers.iter().map(|answer| bundle.edges(answer.x)).collect(),
-            responses: answers,
-            row_names: client_names,
-            axis_labels: labels_below::place_axis_labels(input, &periods, steps, size, &x, measure),
-        };
-        (timeline, scale)
+            responses,
+            notes: notes.into_iter().map(|note| (note_y(&note), note)).collect(),
+            row_names: [name(0), if clients > 2 { "Others".to_owned() } else { name(1) }],
+        }
     }
-}
-
-/// The x coordinate of the question mark, if the run ends partitioned with conflicting values, so that it isn't known
-/// yet which will survive.
-fn question_mark_position(
-    periods: &[ConnectivityPeriod],
-    colours: &StrandColours,
-    end: f64,
-    size: TimelineSize,
-) -> Option<f64> {
-    let is_open = periods.last().is_some_and(ConnectivityPeriod::is_partitioned) && colours.ends_in_conflict();
-    let margin = if size.is_compact { 45.0 } else { 128.0 };
-    is_open.then(|| (size.width - margin).max(end + 24.0).min(size.width - 17.0))
 }

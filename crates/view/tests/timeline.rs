@@ -10,7 +10,7 @@ use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
 use netsplit_view::timeline::{
-    ResponseMarker, Timeline, TimelineInput, TimelineSize, connectivity_periods, slider_value_text,
+    ResponseMarker, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods, slider_value_text,
 };
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
@@ -20,8 +20,10 @@ fn measure(text: &str) -> f64 {
     text.chars().count() as f64 * 7.4
 }
 
-const SIZES: [TimelineSize; 2] =
-    [TimelineSize { width: 1_150.0, is_compact: false }, TimelineSize { width: 358.0, is_compact: true }];
+const SIZES: [TimelineSize; 2] = [
+    TimelineSize { width: 1_150.0, shape: TimelineShape::Full },
+    TimelineSize { width: 500.0, shape: TimelineShape::Half },
+];
 
 fn playback(scenario: &Scenario, time: SimTime) -> Playback {
     let session = Session::new(scenario, scenario.seed).expect("the scenario is sound");
@@ -46,7 +48,7 @@ fn responses_do_not_overlap_and_fit_on_the_timeline() {
         let playback = playback(&scenario, scenario.until);
         let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
         for size in SIZES {
-            let (cable, _) = Timeline::lay_out(&sight, size, &[], &measure);
+            let (cable, _) = Timeline::lay_out(&sight, size, &measure);
             assert_no_overlap(&cable.responses, &scenario.id);
             for answer in &cable.responses {
                 assert!(answer.left >= 0.0 && answer.left + answer.width <= size.width, "{}: {answer:?}", scenario.id);
@@ -62,13 +64,12 @@ fn a_partition_after_twenty_quiet_seconds_gets_half_of_the_timeline() {
     let scenario = scenario("like-cassandra");
     let playback = playback(&scenario, SimTime::from_millis(44_000));
     let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
-    let (cable, _) = Timeline::lay_out(&sight, SIZES[0], &[], &measure);
+    let (cable, _) = Timeline::lay_out(&sight, SIZES[0], &measure);
     let [(from, until)] = cable.partitions[..] else { panic!("{:?}", cable.partitions) };
     assert!(from < 0.4 * SIZES[0].width && until - from > 0.4 * SIZES[0].width, "{from} to {until}");
     let groups: Vec<usize> = connectivity_periods(&sight).iter().map(|it| it.groups.len()).collect();
     assert_eq!(groups, [1, 2]);
     assert_eq!(cable.row_names, ["Alice".to_owned(), "Bob".to_owned()]);
-    assert!(cable.question_mark_x.is_some(), "both sides took writes, and nobody knows which stay");
 }
 
 #[test]
@@ -79,7 +80,7 @@ fn while_an_outcome_is_hidden_the_future_makes_no_difference() {
         let mut seeing = playback(&scenario, scenario.until);
         seeing.seek(time);
         let cable = |playback: &Playback, hides| {
-            Timeline::lay_out(&TimelineInput::from_playback(playback, SeenBy::Observer, hides), SIZES[0], &[], &measure)
+            Timeline::lay_out(&TimelineInput::from_playback(playback, SeenBy::Observer, hides), SIZES[0], &measure)
         };
         assert_eq!(cable(&blind, true), cable(&seeing, true), "{}", scenario.id);
         // A trace index that has read ahead reveals no more than one that ends here.
@@ -88,7 +89,7 @@ fn while_an_outcome_is_hidden_the_future_makes_no_difference() {
         let short = build_index(&cluster);
         let sight = TimelineInput::from_playback(&blind, SeenBy::Observer, true);
         assert_eq!(
-            Timeline::lay_out(&TimelineInput { trace_index: &short, ..sight }, SIZES[0], &[], &measure),
+            Timeline::lay_out(&TimelineInput { trace_index: &short, ..sight }, SIZES[0], &measure),
             cable(&blind, true)
         );
     }
@@ -103,7 +104,7 @@ fn during_playback_the_cursor_advances_without_jumps() {
     for _ in 0..900 {
         playback.tick(16_667);
         let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
-        let (_, scale) = Timeline::lay_out(&sight, SIZES[0], &[], &measure);
+        let (_, scale) = Timeline::lay_out(&sight, SIZES[0], &measure);
         let x = scale.fraction_at(playback.session().now().time) * SIZES[0].width;
         let (before, drawn) = last.unwrap_or((x, scale.clone()));
         // Occasionally the whole timeline is rescaled, which moves the cursor too.

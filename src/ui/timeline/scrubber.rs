@@ -52,6 +52,7 @@ pub(crate) struct Slider {
     /// The cursor's position, as a fraction of the timeline.
     pub(crate) cursor: RwSignal<f64>,
     pub(crate) width: RwSignal<f64>,
+    pub(super) height: RwSignal<f64>,
     pub(crate) viewport: RwSignal<Viewport>,
     pub(crate) aria: RwSignal<AriaValues>,
 }
@@ -59,10 +60,12 @@ pub(crate) struct Slider {
 impl Slider {
     pub(crate) fn new(run_state: RunState) -> Self {
         let element = NodeRef::new();
+        let [width, height] = use_size(element);
         Self {
             run_state,
             element,
-            width: use_width(element),
+            width,
+            height,
             viewport: RwSignal::new(Viewport { name_column_width: 0.0, zoom: 1.0, scroll_left: 0.0 }),
             scale: StoredValue::new(TimeScale::default()),
             cursor: RwSignal::new(0.0),
@@ -194,16 +197,17 @@ impl Slider {
     }
 }
 
-/// The width of an element, kept current.
-fn use_width(element: NodeRef<Div>) -> RwSignal<f64> {
-    let width = RwSignal::new(0.0);
+/// The width and height of an element, kept current.
+fn use_size(element: NodeRef<Div>) -> [RwSignal<f64>; 2] {
+    let size = [RwSignal::new(0.0), RwSignal::new(0.0)];
     Effect::new(move |_| {
         let Some(element) = element.get() else { return };
         let measured = element.clone();
         let measure = move || {
-            let new = f64::from(measured.client_width());
-            if width.try_get_untracked().is_some_and(|old| old != new) {
-                width.try_set(new);
+            for (length, new) in size.iter().zip([measured.client_width(), measured.client_height()].map(f64::from)) {
+                if length.try_get_untracked().is_some_and(|old| old != new) {
+                    length.try_set(new);
+                }
             }
         };
         measure();
@@ -214,5 +218,5 @@ fn use_width(element: NodeRef<Div>) -> RwSignal<f64> {
         }
         on_resize.forget();
     });
-    width
+    size
 }

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
-use super::{ConnectivityPeriod, StrandColours, TimelineSize};
+use super::{ConnectivityPeriod, StrandColours, TimelineShape, TimelineSize};
 use crate::stage::Hue;
 
 /// All stretches of the nodes' lines (strands) on the timeline that have one colour, as an SVG path.
@@ -18,6 +18,9 @@ pub struct StrandPath {
     pub path: String,
 }
 
+/// The least gap between two sides that a note fits into, in pixels.
+const NOTE_HEIGHT: f64 = 14.0;
+
 /// The number of straight lines used to approximate a curve.
 const CURVE_SEGMENTS: usize = 12;
 
@@ -27,80 +30,80 @@ struct BundleSegment {
     /// The width of the curve from the previous segment's positions to these.
     transition_width: f64,
     strand_ys: Vec<f64>,
+    /// The y coordinate of the middle of the gap between two sides, if a note fits into it.
+    gap_y: Option<f64>,
 }
 
 /// The geometry of the nodes' lines (strands) along the timeline, which run together and split during a partition.
 pub(super) struct StrandBundle {
     segments: Vec<BundleSegment>,
-    /// Where the coloured strands end.
-    coloured_end_x: f64,
-    width: f64,
+    pub(super) width: f64,
     pub(super) thickness: f64,
 }
 
 impl StrandBundle {
-    /// Lays out one line per node. `x` maps times to x coordinates, and `question` is the x coordinate of the question
-    /// mark that stands for a still unresolved write conflict.
-    pub(super) fn new(
-        periods: &[ConnectivityPeriod],
-        x: &dyn Fn(SimTime) -> f64,
-        question: Option<f64>,
-        size: TimelineSize,
-    ) -> Self {
+    /// Lays out one line per node. `x` maps times to x coordinates.
+    pub(super) fn new(periods: &[ConnectivityPeriod], x: &dyn Fn(SimTime) -> f64, size: TimelineSize) -> Self {
         let count = periods[0].groups.iter().map(|group| group.len()).sum::<usize>();
-        let (room, widest, gap, bend) =
-            if size.is_compact { (45.0, 7.5, 14.5, 29.0) } else { (60.0, 10.5, 21.5, 64.0) };
-        let pitch = f64::min(widest, (room - gap) / count as f64);
-        // While the strands are bundled, order them by the next partition so that none has to cross another.
+        let (room, widest, widest_gap, bend) = match size.shape {
+            TimelineShape::Full => (50.0, 7.2, 19.0, 34.0),
+            TimelineShape::Half => (40.0, 5.2, 17.0, 34.0),
+            TimelineShape::Compact => (44.0, 7.2, 12.0, 20.0),
+        };
+        let pitch = f64::min(widest, f64::max(26.0, 3.5 * count as f64).min(room - 10.0) / count as f64);
+        // While the strands are bundled, order them by the first partition so that none has to cross another.
         let order = periods.iter().find(|it| it.is_partitioned()).unwrap_or(&periods[0]);
-        let heights = |partition: Option<&ConnectivityPeriod>| {
-            let groups = &partition.unwrap_or(order).groups;
-            let gaps = if partition.is_some() { (groups.len() - 1) as f64 } else { 0.0 };
-            let gap = if gaps > 0.0 { f64::min(gap, (room - pitch * count as f64) / gaps) } else { 0.0 };
-            let mut heights = vec![0.0; count];
-            let mut y = size.centre_y() - (pitch * (count - 1) as f64 + gap * gaps) / 2.0;
-            for group in groups {
+        let segment = |period: &ConnectivityPeriod| {
+            let (groups, gaps) = (if period.is_partitioned() { period } else { order }, period.groups.len() - 1);
+            let gap = if gaps > 0 { f64::min(widest_gap, (room - pitch * count as f64) / gaps as f64) } else { 0.0 };
+            let (mut strand_ys, mut gap_y) = (vec![0.0; count], None);
+            let mut y = size.height() / 2.0 - (pitch * (count - 1) as f64 + gap * gaps as f64) / 2.0;
+            for group in &groups.groups {
                 for node in group.iter() {
-                    heights[node.slot()] = y;
+                    strand_ys[node.slot()] = y;
                     y += pitch;
                 }
+                gap_y = gap_y.or((gap >= NOTE_HEIGHT).then_some(y + (gap - pitch) / 2.0));
                 y += gap;
             }
-            heights
-        };
-        let segment = |it: &ConnectivityPeriod| BundleSegment {
-            x: x(it.from),
-            transition_width: bend,
-            strand_ys: heights(Some(it).filter(|it| it.is_partitioned())),
+            BundleSegment { x: x(period.from), transition_width: bend, strand_ys, gap_y }
         };
         let mut segments: Vec<BundleSegment> = periods.iter().map(segment).collect();
-        if let Some(question) = question {
-            let last = segments.last().map_or(0.0, |segment| segment.x + segment.transition_width);
-            segments.push(BundleSegment {
-                x: (question - 16.0 - bend).max(last),
-                transition_width: bend,
-                strand_ys: heights(None),
-            });
-        }
         for at in 1..segments.len() {
             let next = segments.get(at + 1).map_or(size.width, |next| next.x);
             segments[at].transition_width = f64::min(bend, next - segments[at].x).max(0.1);
         }
-        Self { segments, coloured_end_x: question.unwrap_or(size.width), width: size.width, thickness: pitch * 0.86 }
+        Self { segments, width: size.width, thickness: pitch * 0.81 }
+    }
+
+    /// The index of the segment at `x`.
+    fn segment_at(&self, x: f64) -> usize {
+        self.segments.partition_point(|segment| segment.x <= x).max(1) - 1
+    }
+
+    /// The y coordinate of the middle of the gap between two sides at `x`, if a note fits into it.
+    pub(super) fn gap_y(&self, x: f64) -> Option<f64> {
+        self.segments[self.segment_at(x)].gap_y
+    }
+
+    /// Whether the partition at `start` leaves a gap for a note from `left` to `right`.
+    pub(super) fn is_open_between(&self, start: f64, left: f64, right: f64) -> bool {
+        let (at, segment) = (self.segment_at(start), &self.segments[self.segment_at(start)]);
+        segment.gap_y.is_some() && left >= segment.x + segment.transition_width && self.segment_at(right) == at
     }
 
     /// The y coordinate at `x` of the line for the node with index `strand`.
     pub(super) fn strand_y(&self, strand: usize, x: f64) -> f64 {
-        let at = self.segments.partition_point(|segment| segment.x <= x).max(1) - 1;
+        let at = self.segment_at(x);
         let (here, before) = (&self.segments[at], &self.segments[at.max(1) - 1]);
         let share = ((x - here.x) / here.transition_width).clamp(0.0, 1.0);
         let smooth = share * share * (3.0 - 2.0 * share);
         before.strand_ys[strand] + (here.strand_ys[strand] - before.strand_ys[strand]) * smooth
     }
 
-    /// The top and bottom edge of all nodes' lines together at `x`.
-    pub(super) fn edges(&self, x: f64) -> [f64; 2] {
-        let heights = (0..self.segments[0].strand_ys.len()).map(|strand| self.strand_y(strand, x));
+    /// The top and bottom edge of some nodes' lines together at `x`.
+    pub(super) fn edges(&self, nodes: NodeSet, x: f64) -> [f64; 2] {
+        let heights = nodes.iter().map(|node| self.strand_y(node.slot(), x));
         let (top, bottom) = heights.fold((f64::MAX, f64::MIN), |(top, bottom), y| (top.min(y), bottom.max(y)));
         [top - self.thickness / 2.0, bottom + self.thickness / 2.0]
     }
@@ -130,8 +133,7 @@ impl StrandBundle {
         for strand in 0..self.segments[0].strand_ys.len() {
             let colours = colours.stops_of(NodeId::from_slot(strand));
             for (at, tint) in colours.iter().enumerate() {
-                let until =
-                    colours.get(at + 1).map_or(self.coloured_end_x, |next| x(next.from).min(self.coloured_end_x));
+                let until = colours.get(at + 1).map_or(self.width, |next| x(next.from).min(self.width));
                 let from = x(tint.from);
                 if until - from > 0.2 {
                     self.append_strand(paths.entry((tint.hue, tint.is_acknowledged)).or_default(), strand, from, until);
@@ -139,16 +141,5 @@ impl StrandBundle {
             }
         }
         paths.into_iter().map(|((hue, is_firm), path)| StrandPath { hue, is_acknowledged: is_firm, path }).collect()
-    }
-
-    /// The SVG path of the nodes' lines after the question mark that stands for an unresolved write conflict, where
-    /// their values aren't known yet.
-    pub(super) fn tail_path(&self) -> String {
-        let mut path = String::new();
-        if self.coloured_end_x < self.width {
-            (0..self.segments[0].strand_ys.len())
-                .for_each(|strand| self.append_strand(&mut path, strand, self.coloured_end_x, self.width));
-        }
-        path
     }
 }

@@ -1,13 +1,13 @@
-//! Client responses as labels. On the timeline they go above for the first side of a partition and below for the
-//! others. On the lanes they go next to each client. If they don't all fit, routine responses are dropped first.
+//! Client responses as labels. On the timeline the first client's go above the nodes, and the
+//! others' below. On the lanes they go next to each client. If they don't all fit, routine responses are dropped first.
 
-use netsplit_sim::base::{ClientId, OpId, SimTime};
-use netsplit_sim::protocol::{LockOp, Update};
+use netsplit_sim::base::{OpId, SimTime};
+use netsplit_sim::protocol::LockOp;
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, StrandColours, TimelineInput};
+use crate::client_cards::wording::chip_words;
 use crate::client_cards::{OVERDUE_AFTER, ResponseStatus, is_stale_read, is_still_served, lost_writes};
-use crate::describe::{format_values, unquoted};
 use crate::locks::{self, wording};
 use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy};
@@ -25,20 +25,32 @@ pub struct ResponseMarker {
     /// The index of the row or lane that the label is in.
     pub row: usize,
     pub text: String,
+    /// How many bytes at the start of the text are struck out, because the write was lost.
+    pub struck_len: usize,
     pub status: ResponseStatus,
     pub hue: Hue,
+    /// The y coordinate at which the label's stem meets the strands of its client's side.
+    pub stem_end: f64,
+}
+
+impl ResponseMarker {
+    /// Whether it is a success that conflicts with nothing.
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        self.status == ResponseStatus::Ok && self.hue == Hue::Neutral
+    }
 }
 
 /// The padding on each side of a label's text, in pixels.
-const PADDING: f64 = 11.0;
+const PADDING: f64 = 6.0;
 /// The minimum space between two labels, in pixels.
 const LABEL_GAP: f64 = 6.0;
 
 /// The minimum width of a label, in pixels.
-const MIN_LABEL_WIDTH: f64 = 34.0;
+const MIN_LABEL_WIDTH: f64 = 48.0;
 
-/// The maximum length of a value in a label.
-const MAX_VALUE_CHARS: usize = 14;
+/// The space that a routine label keeps free around itself, in pixels, so that a busy run stays calm.
+const ROUTINE_GAP: f64 = 24.0;
 
 /// How many recent operations are searched for stale reads.
 const OPERATIONS_SEARCHED: usize = 256;
@@ -58,16 +70,6 @@ pub fn find_bad_responses(playback: &Playback) -> Vec<OpId> {
     let is_shown =
         |op: &OpId| playback.trace_index().operation(*op).is_some_and(|op_span| is_still_served(playback, op_span));
     recent.chain(lost_writes(playback).into_iter().filter(|op| !is_shown(op))).collect()
-}
-
-/// The names of the clients whose responses go above the timeline, and of those below.
-pub(super) fn client_names_by_row(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> [String; 2] {
-    let rows = client_rows(periods);
-    [0, 1].map(|row| {
-        let there = (0..rows.len()).filter(|client| rows[*client] == row);
-        let names: Vec<String> = there.map(|client| input.names.client(ClientId(client as u8))).collect();
-        names.join(", ")
-    })
 }
 
 /// The row for each client's responses: 0 (above) for clients on the first client's side of the first partition, and 1
@@ -118,14 +120,17 @@ pub(crate) fn place_labels(
         };
         all.push((status == ResponseStatus::Ok && hue == Hue::Neutral, at, status, hue, op_span));
     }
-    netsplit_sim::base::sort_by_key(&mut all, |(is_routine, at, ..)| (*is_routine, *at));
+    // A lost write is the rarest and worst outcome, so nothing takes its room.
+    netsplit_sim::base::sort_by_key(&mut all, |(is_routine, at, status, ..)| {
+        (*is_routine, *status != ResponseStatus::Lost, *at)
+    });
     let count = rows.iter().max().map_or(0, |last| last + 1);
     let mut taken: Vec<Vec<(f64, f64)>> =
         (0..count).map(|row| named.get(row).map(|end| (0.0, *end)).into_iter().collect()).collect();
     let mut labels = Vec::new();
     // In a long run, dozens of responses share a position. It is enough to format and measure one of them.
     let mut tried = vec![f64::MIN; count];
-    for (_, at, status, hue, op_span) in all {
+    for (is_routine, at, status, hue, op_span) in all {
         let (x, Some(&row)) = (x(at), rows.get(op_span.client.slot())) else { continue };
         if (x - tried[row]).abs() < LABEL_GAP {
             continue;
@@ -133,89 +138,52 @@ pub(crate) fn place_labels(
         tried[row] = x;
         let room = |wanted: f64| {
             let left = (x - wanted / 2.0).clamp(0.0, (width - wanted).max(0.0));
-            let is_free = |(from, until): &(f64, f64)| left + wanted + LABEL_GAP <= *from || *until + LABEL_GAP <= left;
+            let gap = if is_routine && !op_span.is_scheduled { ROUTINE_GAP } else { LABEL_GAP };
+            let is_free = |(from, until): &(f64, f64)| left + wanted + gap <= *from || *until + gap <= left;
             taken[row].iter().all(is_free).then_some(left)
         };
         if !(0.0..=width).contains(&x) || room(MIN_LABEL_WIDTH).is_none() {
             continue;
         }
         let is_shared = rows.iter().filter(|other| **other == row).count() > 1;
-        let text = label_text(input, op_span, status, is_shared);
+        let mut text = if is_shared { input.names.client(op_span.client) + ": " } else { String::new() };
+        text += &chip_words(op_span, status, !input.trace_index.sites_at(op_span.record).is_empty());
+        let struck_len = if status == ResponseStatus::Lost { text.len() } else { 0 };
+        text += if struck_len > 0 { " lost" } else { "" };
         let wanted = (measure(&text) + 2.0 * PADDING).max(MIN_LABEL_WIDTH);
         if let Some(left) = room(wanted) {
             taken[row].push((left, left + wanted));
-            labels.push(ResponseMarker { op: op_span.op, x, left, width: wanted, row, text, status, hue });
+            let op = op_span.op;
+            labels.push(ResponseMarker {
+                op,
+                x,
+                left,
+                width: wanted,
+                row,
+                text,
+                struck_len,
+                status,
+                hue,
+                stem_end: 0.0,
+            });
         }
     }
     labels
 }
 
-/// The time and status of an operation's response. For an overdue request, the time is that of its invocation.
+/// The time and status of an operation's response. A request that has none is marked where it was made.
 fn response_time_and_status(input: &TimelineInput<'_>, op_span: &OperationSpan) -> Option<(SimTime, ResponseStatus)> {
     let Some((point, outcome)) = op_span.ended.as_ref().filter(|(point, _)| input.is_visible(point)) else {
-        let waits = input.end_time.since(op_span.invoked_at) >= OVERDUE_AFTER;
+        let waits = input.end_time.since(op_span.invoked_at) >= OVERDUE_AFTER || op_span.is_scheduled;
         return waits.then_some((op_span.invoked_at, ResponseStatus::Overdue));
     };
     let status = match outcome {
+        Outcome::Ok { swapped: false, .. } => ResponseStatus::Rejected,
         Outcome::Ok { .. } if !input.bad_responses.contains(&op_span.op) => ResponseStatus::Ok,
         Outcome::Ok { .. } if op_span.operation.update.is_read() => ResponseStatus::Stale,
         Outcome::Ok { .. } => ResponseStatus::Lost,
         Outcome::Failed(_) => ResponseStatus::Rejected,
-        Outcome::Unknown => ResponseStatus::Unknown,
+        Outcome::Unknown => return Some((op_span.invoked_at, ResponseStatus::Unknown)),
     };
     Some((point.at, status))
-}
-
-/// The text of a response label: "7 ok", "reads 6, old", "8 refused", "7 ?". It includes the client's name if several
-/// clients share the row.
-fn label_text(input: &TimelineInput<'_>, op_span: &OperationSpan, status: ResponseStatus, is_named: bool) -> String {
-    let value = match &op_span.operation.update {
-        Update::Read | Update::ReadAt(_) => String::new(),
-        Update::Write(value) | Update::CompareAndSet { value, .. } => unquoted(value),
-        Update::Append(value) | Update::Include(value) => format!("+ {}", unquoted(value)),
-        Update::Exclude(value) => format!("− {}", unquoted(value)),
-        Update::Add(amount) if *amount < 0 => format!("− {}", amount.unsigned_abs()),
-        Update::Add(amount) => format!("+ {amount}"),
-        Update::Delete => "delete".to_owned(),
-        Update::Lock(LockOp::Save(token)) => format!("saves {token}"),
-        Update::Lock(act) => act.word().to_owned(),
-    };
-    let found = match &op_span.ended {
-        Some((_, Outcome::Ok { values, swapped })) if value.is_empty() || !swapped => {
-            truncate_value(&unquoted(&format_values(values)))
-        }
-        _ => String::new(),
-    };
-    let value = truncate_value(&value);
-    let words = match status {
-        ResponseStatus::Ok
-            if let (Update::Lock(LockOp::Acquire), Some((_, outcome))) =
-                (&op_span.operation.update, &op_span.ended) =>
-        {
-            crate::describe::short_outcome(&op_span.operation, outcome)
-        }
-        ResponseStatus::Ok if op_span.operation.update.is_save() => value,
-        ResponseStatus::Ok if op_span.operation.update.lock().is_some() => "releases".to_owned(),
-        ResponseStatus::Stale => format!("reads {found}, old"),
-        ResponseStatus::Rejected => format!("{value} refused"),
-        ResponseStatus::Overdue | ResponseStatus::Unknown if value.is_empty() => "no answer".to_owned(),
-        ResponseStatus::Overdue | ResponseStatus::Unknown => format!("{value} ?"),
-        ResponseStatus::Lost if matches!(op_span.operation.update, Update::Exclude(_) | Update::Delete) => {
-            format!("{value} undone")
-        }
-        ResponseStatus::Lost => format!("{value} gone"),
-        ResponseStatus::Idle | ResponseStatus::Ok if value.is_empty() => format!("reads {found}"),
-        ResponseStatus::Idle | ResponseStatus::Ok if !found.is_empty() => format!("{value}: found {found}"),
-        ResponseStatus::Idle | ResponseStatus::Ok => format!("{value} ok"),
-    };
-    let name = if is_named { input.names.client(op_span.client) } else { String::new() };
-    format!("{name} {}", words.trim_start()).trim_start().to_owned()
-}
-
-/// Shortens a value to `MAX_VALUE_CHARS` characters, adding an ellipsis if it was longer.
-fn truncate_value(text: &str) -> String {
-    match text.char_indices().nth(MAX_VALUE_CHARS) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
 }

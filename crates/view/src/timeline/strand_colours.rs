@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::base::{NodeId, NodeSet, OpId, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, TimelineInput};
-use crate::stage::{Hue, WriteColours};
+use crate::stage::{Hue, SeenBy, WriteColours};
+use crate::trace_index::{MessageKind, MessageOutcome, MessageSpan, OperationSpan};
 
 /// The colour of a node's strand (its line along the timeline) from one time onwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,73 +25,114 @@ pub struct StrandColours {
     writes: BTreeMap<OpId, Hue>,
 }
 
-/// Only this many recent partitions are coloured, because a flapping link causes hundreds.
-const MAX_PARTITIONS: usize = 8;
+/// Only this many recent periods are coloured, because a flapping link causes hundreds.
+const MAX_PERIODS: usize = 10;
+
+/// How many of the messages that follow a write are searched for those that replicate it.
+const MESSAGES_SEARCHED: usize = 400;
 
 impl StrandColours {
-    /// Colours each node's timeline line by the writes that its side accepted in the partitioned `periods`.
+    /// Colours each node's strand by the writes that it stored in the `periods`. Only the observer sees colours.
     #[must_use]
     pub fn compute(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Self {
         let (nodes, _) = input.trace_index.participants();
         let neutral = ColourStop { from: SimTime::ZERO, hue: Hue::Neutral, is_acknowledged: true };
         let mut colours = Self { nodes: vec![vec![neutral]; usize::from(nodes)], writes: BTreeMap::new() };
-        let partitions = (0..periods.len()).filter(|at| periods[*at].is_partitioned()).rev().take(MAX_PARTITIONS);
-        // Only the observer sees conflicts. From other viewpoints, the network is never partitioned.
-        for at in partitions.collect::<Vec<usize>>().into_iter().rev() {
-            let next = periods.get(at + 1);
-            colours.colour_partition(input, &periods[at], next);
-            for strand in &mut colours.nodes {
-                let is_coloured = strand.last().is_some_and(|last| last.hue != Hue::Neutral);
-                strand.extend(next.filter(|_| is_coloured).map(|next| ColourStop { from: next.from, ..neutral }));
+        // The last write that each side of the previous period acknowledged.
+        let mut rivals = Vec::new();
+        for at in
+            (periods.len().saturating_sub(MAX_PERIODS)..periods.len()).filter(|_| input.seen_by == SeenBy::Observer)
+        {
+            let (period, end) = (&periods[at], periods.get(at + 1).map_or(input.record_count, |next| next.record.0));
+            if at > 0 && !period.is_partitioned() {
+                colours.reconcile(input, &periods[at - 1], &rivals, (period.record, end));
             }
+            rivals = colours.colour_writes(input, period, end);
         }
         colours
     }
 
-    /// Colours the writes that each side accepts during the partition `period`, which lasts until `next`, in the colour
-    /// that the cluster diagram gives that side's last write.
-    fn colour_partition(
+    /// Gives a node's strand a colour from one time on, in place of any later one.
+    fn paint(&mut self, node: NodeId, from: SimTime, hue: Hue, is_acknowledged: bool) {
+        let strand = &mut self.nodes[node.slot()];
+        strand.truncate(strand.partition_point(|stop| stop.from <= from));
+        if strand.last().is_none_or(|last| (last.hue, last.is_acknowledged) != (hue, is_acknowledged)) {
+            strand.push(ColourStop { from, hue, is_acknowledged });
+        }
+    }
+
+    /// Colours the writes made in a `period` that lasts until the record `end`, as the stage does. Returns the last
+    /// write that each side acknowledged.
+    fn colour_writes(&mut self, input: &TimelineInput<'_>, period: &ConnectivityPeriod, end: u64) -> Vec<Option<OpId>> {
+        let all = input.trace_index.operations();
+        let made = all[all.partition_point(|op_span| op_span.record < period.record)..].iter();
+        let made = made.take_while(|op_span| op_span.record.0 < end);
+        let mut writes: Vec<(usize, &OperationSpan, Option<SimTime>)> = Vec::new();
+        for op_span in made.filter(|it| !it.operation.update.is_read() && it.operation.update.lock().is_none()) {
+            let acked_at = match op_span.ended.as_ref().filter(|(point, _)| input.is_visible(point)) {
+                Some((point, Outcome::Ok { swapped: true, .. })) => Some(point.at),
+                Some((_, Outcome::Failed(_) | Outcome::Ok { .. })) => continue,
+                Some((_, Outcome::Unknown)) | None => None,
+            };
+            let node = input.trace_index.last_reachable_contact(op_span, end);
+            let side = node.and_then(|node| period.groups.iter().position(|group| group.contains(node)));
+            writes.extend(side.map(|side| (side, op_span, acked_at)));
+        }
+        let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
+        // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
+        let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
+        let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();
+        let has_commits = !input.trace_index.leadership_spans().is_empty();
+        let (mut acked, mut painted) = (vec![None; lasts.len()], vec![None; lasts.len()]);
+        for &(side, op_span, acked_at) in &writes {
+            let hue = stage.hue_of(lasts[side].filter(|_| period.is_partitioned()).unwrap_or(op_span.op));
+            if hue != Hue::Neutral {
+                self.writes.insert(op_span.op, hue);
+            }
+            acked[side] = acked_at.map(|_| op_span.op).or(acked[side]);
+            // Tracing a write's messages is only worth it if the strands change.
+            if painted[side].replace((hue, acked_at.is_some())) == Some((hue, acked_at.is_some())) {
+                continue;
+            }
+            for node in period.groups[side].iter() {
+                let stored_at = stored_at(input, op_span, node, end).filter(|_| hue != Hue::Neutral);
+                stored_at.into_iter().for_each(|from| self.paint(node, from, hue, !has_commits));
+                acked_at.into_iter().for_each(|from| self.paint(node, from.max(stored_at.unwrap_or(from)), hue, true));
+            }
+        }
+        acked
+    }
+
+    /// Colours the strands after the `partition` has healed, between two records. A node keeps its colour until data
+    /// from another side reaches it. It then takes the colour of the only one of the `rivals` that survives, if there
+    /// is one, and otherwise none.
+    fn reconcile(
         &mut self,
         input: &TimelineInput<'_>,
-        period: &ConnectivityPeriod,
-        next: Option<&ConnectivityPeriod>,
+        partition: &ConnectivityPeriod,
+        rivals: &[Option<OpId>],
+        (from, end): (RecordId, u64),
     ) {
-        let end = next.map_or(input.record_count, |next| next.record.0);
-        let all = input.trace_index.operations();
-        let asked = &all[all.partition_point(|op_span| op_span.record < period.record)..];
-        let mut writes: Vec<(usize, NodeId, OpId, SimTime, bool)> = Vec::new();
-        for op_span in asked
-            .iter()
-            .take_while(|op_span| op_span.record.0 < end)
-            .filter(|op_span| !op_span.operation.update.is_read() && op_span.operation.update.lock().is_none())
-        {
-            let Some(node) = input.trace_index.last_reachable_contact(op_span, end) else { continue };
-            let (from, is_acked) = match op_span.ended.as_ref().filter(|(point, _)| point.record.0 < end) {
-                Some((point, Outcome::Ok { swapped: true, .. })) => (point.at, true),
-                Some((_, Outcome::Failed(_) | Outcome::Ok { .. })) => continue,
-                Some((_, Outcome::Unknown)) | None => (op_span.invoked_at, false),
-            };
-            let group = period.groups.iter().position(|group| group.contains(node));
-            writes.extend(group.map(|group| (group, node, op_span.op, from, is_acked)));
-        }
-        let write_colours = WriteColours::compute(input.trace_index, input.initial_data, end);
-        let hue = |group: usize| {
-            writes
-                .iter()
-                .rfind(|change| change.0 == group)
-                .map_or(Hue::Neutral, |(_, _, op, ..)| write_colours.hue_of(*op))
+        let is_lost = |op: OpId| {
+            let mut merges = input.trace_index.merges().iter().take_while(|merge| merge.when.record.0 < end);
+            let losses = input.trace_index.losses().iter().filter(|loss| loss.when.record.0 < end);
+            let mut dropped = losses.flat_map(|loss| loss.entries.iter()).filter_map(|lost| lost.entry.request);
+            merges.any(|merge| merge.undoes.contains(&op)) || dropped.any(|request| request.op == op)
         };
-        let hues: Vec<Hue> = (0..period.groups.len()).map(hue).collect();
-        for (group, node, op, from, is_acked) in writes {
-            let hue = hues[group];
-            self.writes.insert(op, hue);
-            // An unacknowledged write is only shown on the node that accepted it.
-            let holders = if is_acked { period.groups[group] } else { NodeSet::EMPTY.with(node) };
-            for holder in holders.iter() {
-                let strand = &mut self.nodes[holder.slot()];
-                if strand.last().is_none_or(|last| (last.hue, last.is_acknowledged) != (hue, is_acked)) {
-                    strand.push(ColourStop { from, hue, is_acknowledged: is_acked });
-                }
+        let mut survivors = rivals.iter().zip(&partition.groups).filter(|(op, _)| op.is_some_and(|op| !is_lost(op)));
+        let (hue, mut settled) = match (survivors.next(), survivors.next()) {
+            (Some((Some(op), side)), None) => (self.hue_of_write(*op), *side),
+            _ => (Hue::Neutral, NodeSet::EMPTY),
+        };
+        for (sender, receiver, message) in replication(input, from, end) {
+            let is_other_side = !partition.groups.iter().any(|side| side.contains(sender) && side.contains(receiver));
+            let is_news = settled.contains(sender) || (is_other_side && hue == Hue::Neutral);
+            if let Some(at) = arrival(message, end).filter(|_| is_news && !settled.contains(receiver)) {
+                settled.insert(receiver);
+                self.paint(receiver, at, hue, true);
+            }
+            if settled.len() == self.nodes.len() {
+                break;
             }
         }
     }
@@ -106,11 +148,29 @@ impl StrandColours {
     pub fn hue_of_write(&self, op: OpId) -> Hue {
         self.writes.get(&op).copied().unwrap_or_default()
     }
+}
 
-    /// Whether the nodes end up holding conflicting values.
-    #[must_use]
-    pub fn ends_in_conflict(&self) -> bool {
-        let mut last = self.nodes.iter().filter_map(|strand| strand.last()).map(|tint| tint.hue);
-        last.next().is_some_and(|first| last.any(|other| other != first))
-    }
+/// The messages that carry data from one node to another, sent between two records, with their sender and receiver.
+fn replication<'a>(
+    input: &TimelineInput<'a>,
+    from: RecordId,
+    end: u64,
+) -> impl Iterator<Item = (NodeId, NodeId, &'a MessageSpan)> {
+    let all = input.trace_index.messages();
+    let sent = all[all.partition_point(|it| it.message < from)..].iter().take_while(move |it| it.message.0 < end);
+    let data = sent.filter(|it| matches!(it.kind, MessageKind::Append | MessageKind::Version | MessageKind::Snapshot));
+    data.filter_map(|it| Some((it.from.node()?, it.to.node()?, it)))
+}
+
+/// When a message was delivered, if that was before the record `end`.
+fn arrival(message: &MessageSpan, end: u64) -> Option<SimTime> {
+    message.end.filter(|it| it.how == MessageOutcome::Delivered && it.record.0 < end).map(|it| it.at)
+}
+
+/// When a node received a write from another node, or first sent it on, if that was before the record `end`.
+fn stored_at(input: &TimelineInput<'_>, write: &OperationSpan, node: NodeId, end: u64) -> Option<SimTime> {
+    let carriers = replication(input, write.record, end).take(MESSAGES_SEARCHED);
+    carriers.filter(|(.., it)| it.carried_write == Some(write.op)).find_map(|(sender, receiver, it)| {
+        if sender == node { Some(it.sent_at) } else { arrival(it, end).filter(|_| receiver == node) }
+    })
 }

@@ -1,0 +1,74 @@
+//! The form on a client's card: a value to write, a read, and the switch for automatic traffic.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Tool;
+use netsplit_sim::base::ClientId;
+use netsplit_sim::protocol::{Operation, Update};
+use netsplit_sim::sim::Command;
+use netsplit_view::client_cards::form_key;
+
+use super::Shown;
+use crate::ui::run_state::{RunState, use_run_state};
+
+/// The values that the clients' fields start with. They differ, so that two writes can be told apart.
+const SUGGESTIONS: [&str; 6] = ["5", "7", "2", "8", "3", "6"];
+
+/// Applies a command, and resumes playback so that its effect can be seen.
+fn apply_and_play(run_state: RunState, command: &Command) {
+    run_state.apply(command);
+    let main = run_state.main();
+    if !main.status.get_untracked().is_playing && untrack(|| main.allows(Tool::Play)) {
+        main.play();
+    }
+}
+
+/// Makes a client send a request to the node that it talks to.
+fn send(run_state: RunState, client: ClientId, update: Update) {
+    if let Some(key) = run_state.with_playback(form_key) {
+        apply_and_play(run_state, &Command::Invoke { client, operation: Operation { key, update }, contact: None });
+    }
+}
+
+/// The form of a client's card. Enter in the field writes its value.
+pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
+    let run_state = use_run_state();
+    let suggestion = SUGGESTIONS[client.slot() % SUGGESTIONS.len()];
+    let typed = StoredValue::new(suggestion.to_owned());
+    let problem = RwSignal::new("");
+    let write = move |event: leptos::ev::SubmitEvent| {
+        event.prevent_default();
+        let parsed = shown.read_untracked().card.write_kind.parse(&typed.read_value());
+        problem.set(parsed.as_ref().err().copied().unwrap_or_default());
+        if let Ok(update) = parsed {
+            send(run_state, client, update);
+        }
+    };
+    let edit = move |event| {
+        typed.set_value(event_target_value(&event));
+        problem.set("");
+    };
+    let switch = move |event| match event_target_checked(&event) {
+        true => apply_and_play(run_state, &Command::SetWorkload { client, on: true }),
+        false => run_state.apply(&Command::SetWorkload { client, on: false }),
+    };
+    // Follows every change of the run, so that the switch springs back if the workload has nothing left to do.
+    let is_automatic = move || {
+        run_state.frame.track();
+        shown.read().card.is_automatic == Some(true)
+    };
+    view! {
+        <form on:submit=write on:focusout=move |_| problem.set("")>
+            <input type="text" aria-label="Value" autocomplete="off" value=suggestion on:input=edit />
+            <button type="submit">{move || shown.read().card.write_kind.label()}</button>
+            <button type="button" disabled=move || !run_state.allows(Tool::Read) on:click=move |_| send(run_state, client, Update::Read)>
+                "Read"
+            </button>
+            <label>
+                <input type="checkbox" role="switch" disabled=move || shown.read().card.is_automatic.is_none() prop:checked=is_automatic on:change=switch />
+                "Auto"
+            </label>
+            <p role="alert">{move || problem.get()}</p>
+        </form>
+    }
+    .into_any()
+}
