@@ -1,5 +1,7 @@
 //! Exports the stage as a standalone SVG or PNG image, for slides and pages that can't show an iframe.
 
+mod overlays;
+
 use std::fmt::Write;
 
 use leptos::prelude::*;
@@ -34,15 +36,17 @@ fn descendants(root: &Element) -> Vec<Element> {
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()
 }
 
+/// The computed value of an element's CSS property.
+fn value(element: &Element, name: &str) -> String {
+    let style = window().get_computed_style(element).ok().flatten();
+    style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
+}
+
 /// The current stage (the cluster diagram) as a standalone SVG document; `None` if there is no stage.
 pub(crate) fn svg() -> Option<String> {
     let ground = document().query_selector(".ground").ok().flatten()?;
-    let stage = ground.query_selector("svg").ok().flatten()?;
+    let stage = ground.query_selector(":scope > svg").ok().flatten()?;
     let copy: Element = stage.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-    let style_of = |element: &Element| window().get_computed_style(element).ok().flatten();
-    let value = |element: &Element, name: &str| {
-        style_of(element).and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
-    };
     for (shown, copied) in descendants(&stage).iter().zip(descendants(&copy)) {
         if value(shown, "visibility") == "hidden" || value(shown, "display") == "none" {
             copied.remove();
@@ -63,6 +67,7 @@ pub(crate) fn svg() -> Option<String> {
     if let Some(messages) = canvas.and_then(|canvas| canvas.to_data_url().ok()) {
         let _ = write!(around, r#"<image width="{width}" height="{height}" href="{messages}"/>"#);
     }
+    around += &overlays::as_svg(&ground);
     let inside = XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()?;
     Some(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">\

@@ -1,22 +1,26 @@
 //! The inspector: the details of what is selected. The text comes from `view`; every name in it is a link.
 
+mod node;
 mod overview;
 mod ring;
 mod trees;
 
 use leptos::prelude::*;
+use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
 use netsplit_view::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
 use netsplit_view::stage::SeenBy;
 
-use crate::ui::details::{RenderTick, pause_at};
+use crate::ui::details::{RenderTick, focus, pause_at};
+use crate::ui::icon::Icon;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::time_labels;
+use node::NodeSummary;
 use overview::Overview;
 use ring::RingDiagram;
 use trees::MerkleDiagram;
 
-/// The panel with the details of what is selected in the run, or an overview if nothing is. It refreshes when `beat`
+/// The panel with the details of what is selected in the run, or an overview if nothing is. It refreshes when `tick`
 /// changes.
 #[component]
 pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
@@ -31,18 +35,13 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     });
     let is_gone = Memo::new(move |_| run_state.selected.read().is_some() && sheet.read().is_none());
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
-    // Explain the story's names for keys: the stage's "price" may be `x` to the nodes.
-    let names = move || {
-        let things = run_state.scenario()?.story.things.clone();
-        // Of two stores, each has data of its own.
-        let comparison = run_state.main().comparison.get_untracked();
-        let is_store = comparison.is_some_and(|comparison| comparison.is_second_store());
-        let data = run_state.scenario()?.world.data.clone();
-        let is_here = |key: &Key| !is_store || data.iter().any(|(held, _)| held == key);
-        let called = things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
-        let called: Vec<String> = called.map(|(key, thing)| format!("{key} is the {thing}")).collect();
-        (!called.is_empty()).then(|| view! { <p class="detail">{called.join(", ")} "."</p> })
+    let node =
+        Memo::new(move |_| if let Some(Selected::Node(node)) = run_state.selected.get() { Some(node) } else { None });
+    let deselect = move |_| {
+        run_state.selected.set(None);
+        focus("panel");
     };
+    let names = move || key_names(run_state);
     let switch = move |(party, name): (SeenBy, String)| {
         view! {
             <label class="knows">
@@ -64,11 +63,13 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     view! {
         <Show when=move || !is_free.get() fallback=move || view! { <Overview tick /> {names} }>
             <div class="inspected">
-                {move || sheet.read().as_ref().map(|sheet| view! { <h2 id="inspected">{sheet.title.clone()}</h2> })}
-                {move || perspective_of(run_state.selected.get()?).map(switch)}
-                {names}
-                <button type="button" class="link" on:click=move |_| run_state.selected.set(None)>"Everything on the stage"</button>
+                <Icon name="selected" />
+                {move || sheet.read().as_ref().map(|sheet| heading(&sheet.title, node.get()))}
+                <button type="button" aria-label="Everything on the stage" title="Everything on the stage" on:click=deselect><Icon name="cross" /></button>
             </div>
+            {move || node.get().map(|node| view! { <NodeSummary node tick /> })}
+            {move || perspective_of(run_state.selected.get()?).map(switch)}
+            {names}
         </Show>
         <Show when=move || is_gone.get()>
             <p class="empty">
@@ -86,6 +87,25 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
             {move || groups(GROUPS_BEFORE_CAUSES, usize::MAX)}
         </div>
     }
+}
+
+/// Explains the story's names for keys: the stage's "price" may be `x` to the nodes.
+fn key_names(run_state: RunState) -> Option<impl IntoView> {
+    let scenario = run_state.scenario()?;
+    // Of two stores, each has data of its own.
+    let comparison = run_state.main().comparison.get_untracked();
+    let is_store = comparison.is_some_and(|comparison| comparison.is_second_store());
+    let is_here = |key: &Key| !is_store || scenario.world.data.iter().any(|(held, _)| held == key);
+    let called = scenario.story.things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
+    let called: Vec<String> = called.map(|(key, thing)| format!("{key} is the {thing}")).collect();
+    (!called.is_empty()).then(|| view! { <p class="detail">{called.join(", ")} "."</p> })
+}
+
+/// The inspector's heading. If it starts with the name of the selected `node`, that is set apart.
+fn heading(title: &str, node: Option<NodeId>) -> impl IntoView + use<> {
+    let split = title.split_once(", ").filter(|_| node.is_some());
+    let (name, rest) = split.map_or((title, String::new()), |(name, rest)| (name, format!(" {rest}")));
+    view! { <h2 id="inspected"><b>{name.to_owned()}</b>{rest}</h2> }
 }
 
 /// The viewpoint that shows only what the selected node or client knows, with its name. `None` for other selections.

@@ -1,4 +1,4 @@
-//! The lanes in *Details*: a space-time diagram that replaces the timeline. It shares the timeline's slider, and adds
+//! The message diagram in the Log tab: a space-time diagram with a lane for each node and client. It shares the timeline's slider, and adds
 //! selectable messages and responses. Owns the pointer handling for those.
 
 pub(crate) mod reasons;
@@ -20,7 +20,7 @@ use crate::ui::timeline::{Slider, Viewport, pill};
 const REDRAW_INTERVAL_MS: f64 = 250.0;
 
 /// The width of the column of node and client names at the left of the space-time diagram, in pixels.
-const NAME_COLUMN_WIDTH: f64 = 60.0;
+const NAME_COLUMN_WIDTH: f64 = 44.0;
 /// The height of one node's or client's row in the space-time diagram, in pixels.
 const LANE_HEIGHT: f64 = 24.0;
 /// The thickness of the band that shows a node's value, in pixels.
@@ -71,7 +71,7 @@ pub(crate) fn LanesView() -> impl IntoView {
             node_ref=slider.element
             role="slider"
             tabindex="0"
-            aria-label="Moment of the run"
+            aria-label="Moment in the message diagram"
             aria-valuemin="0"
             aria-valuemax=move || slider.aria.read().max_ms.to_string()
             aria-valuenow=move || slider.aria.read().now_ms.to_string()

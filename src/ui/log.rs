@@ -9,7 +9,7 @@ use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{Selected, use_run_state};
 use crate::ui::time_labels;
 
-/// The event log, newest first, with its filters. `beat` signals when to refresh it.
+/// The event log, newest first, with its filters. `tick` signals when to refresh it.
 #[component]
 pub(crate) fn LogPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();

@@ -151,7 +151,7 @@ pub(crate) struct MetricsPair {
     pub(crate) comparison: Memo<Option<Readings>>,
 }
 
-/// Recomputes both runs' metrics with the calculators in `taken` on each render tick (`beat`), whichever tab is open,
+/// Recomputes both runs' metrics with the calculators in `taken` on each render tick, whichever tab is open,
 /// because the cluster diagram also marks clients that got a wrong response.
 pub(crate) fn track_metrics(run_state: RunState, tick: RwSignal<RenderTick>, taken: Meters) -> MetricsPair {
     let mount = use_deferred_mount();
@@ -182,7 +182,7 @@ pub(crate) fn track_metrics(run_state: RunState, tick: RwSignal<RenderTick>, tak
     MetricsPair { main: own, comparison: beside }
 }
 
-/// The metrics panel. `both` holds the two runs' metrics, `taken` their calculators, and `beat` triggers updates.
+/// The metrics panel. `both` holds the two runs' metrics, `taken` their calculators, and `tick` triggers updates.
 #[component]
 pub(crate) fn ReadingsPanel(tick: RwSignal<RenderTick>, taken: Meters, both: MetricsPair) -> impl IntoView {
     let run_state = use_run_state();
@@ -197,12 +197,12 @@ pub(crate) fn ReadingsPanel(tick: RwSignal<RenderTick>, taken: Meters, both: Met
     });
     let is_whole = move || taken.shows_details.get();
     view! {
-        <div class="readings" class:whole=is_whole tabindex="0">
+        <div class="readings" class:whole=is_whole>
             {ALL_METRICS.map(|reading| view! { <MetricSection reading shown beside /> }).into_iter().collect_view()}
             <Show when=is_whole><ConsistencyModels tick taken /></Show>
             <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until you have answered."</p>
             <p class="quiet" hidden=move || run_state.guided.hides_outcomes.get() || run_state.seen_by.get() == SeenBy::Observer>
-                "Only the observer sees readings. Nobody in the run can know them."
+                "Only the observer sees metrics. No node or client can know them."
             </p>
             <button
                 type="button"

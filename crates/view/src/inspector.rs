@@ -6,6 +6,7 @@
 mod client;
 pub(crate) mod context;
 mod link;
+mod logs;
 pub(crate) mod machine;
 pub(crate) mod message;
 mod operation;
@@ -19,6 +20,7 @@ use crate::ProtocolView;
 use crate::stage::SeenBy;
 use crate::trace_index::TraceIndex;
 pub(crate) use context::InspectContext;
+pub use logs::{LogSlot, LogTable, LogTableRow};
 
 /// What can be inspected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,8 +4,10 @@
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
-use netsplit_view::inspector::{Inline, InspectTarget, InspectorPage, inspect, inspect_as};
+use netsplit_view::inspector::{Inline, InspectTarget, InspectorPage, LogSlot, LogTable, inspect, inspect_as};
 use netsplit_view::log::{EventLog, LogCategory, LogFilter};
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
 use netsplit_view::stage::{DisplayedVersion, SeenBy, StageFrame};
 use netsplit_view::trace_index::TraceIndex;
 
@@ -199,4 +201,34 @@ fn merges_are_listed_with_the_acknowledged_writes_they_discard() {
     let all = rows(&sheet, "Versions received, and what happened to them");
     let broken = all.iter().find(|row| row.contains(" Lost: ")).expect("the loss is told");
     assert!(broken.contains("dropped") && broken.ends_with("although it was confirmed."), "{all:?}");
+}
+
+/// The table of logs for a node of a scenario, at a time.
+fn log_table(id: &str, ms: u64, node: u8, seen_by: SeenBy) -> Option<LogTable> {
+    let playback = Playback::new(at(&scenario(id), ms), Speed::Story { skip_quiet: true });
+    LogTable::at_cursor(&playback, &StageFrame::at_cursor(&playback, seen_by), NodeId(node))
+}
+
+#[test]
+fn log_table_shows_the_entries_that_a_zombies_follower_will_lose() {
+    let table = log_table("show-zombie-leader", 3_150, 2, SeenBy::Observer).expect("Raft has logs");
+    assert_eq!(table.note, "Entries 3 and 4 aren’t committed. When the partition heals, n4’s entries overwrite them.");
+    assert_eq!(table.indexes, [2, 3, 4]);
+    let row = |at: usize| {
+        let cell = |slot: &LogSlot| match slot {
+            LogSlot::Entry(it) => format!("{} t{}{}", it.text, it.term, if it.is_committed { "" } else { "?" }),
+            other => format!("{other:?}"),
+        };
+        format!("{}: {}", table.rows[at].role, table.rows[at].slots.iter().map(cell).collect::<Vec<_>>().join(", "))
+    };
+    assert_eq!(row(0), "zombie, term 1: 4 t1, 8 t1?, 9 t1?");
+    assert_eq!(row(3), "leader, term 2: 4 t1, – t2, 7 t2");
+}
+
+#[test]
+fn log_table_tells_a_node_nothing_of_other_logs() {
+    let table = log_table("show-zombie-leader", 3_150, 2, SeenBy::Node(NodeId(2))).expect("it sees its own log");
+    assert_eq!(table.rows.len(), 1);
+    assert_eq!(table.note, "Entries 3 and 4 are stored but, as far as n2 knows, not committed.");
+    assert_eq!(log_table("lww-concurrent", 2_000, 1, SeenBy::Observer), None, "leaderless replicas have no log");
 }

@@ -25,8 +25,8 @@ pub(super) fn BranchesPanel() -> impl IntoView {
         list_branches(run_state)
     });
     view! {
-        <p class="detail">"When you go back and do something else, a new branch starts. The old one stays listed here. \
-                           Undo starts one too."</p>
+        <p class="detail">"A new branch starts when you undo, or go back in time and do something else. Your earlier \
+                           tries stay listed here."</p>
         {move || branches.get().into_iter().map(|branch| view! { <BranchRow branch /> }).collect_view()}
     }
 }

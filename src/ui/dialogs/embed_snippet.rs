@@ -52,7 +52,8 @@ impl EmbedTarget {
     }
 }
 
-fn escape_html(text: &str) -> String {
+/// Escapes a text for HTML or XML, as content or in a quoted attribute.
+pub(crate) fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 

@@ -20,7 +20,7 @@ type FrameSnapshot = Memo<Arc<StageFrame>>;
 const MAX_NODES: usize = 9;
 
 /// Lists all nodes, clients and links with their states and actions, while nothing is selected. It refreshes when
-/// `beat` changes.
+/// `tick` changes.
 #[component]
 pub(super) fn Overview(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();
@@ -32,6 +32,7 @@ pub(super) fn Overview(tick: RwSignal<RenderTick>) -> impl IntoView {
     let links = Memo::new(move |_| shown.read().links.iter().map(|link| (link.from, link.to)).collect::<Vec<_>>());
     let clients = Memo::new(move |_| shown.read().clients.iter().map(|client| client.id).collect::<Vec<_>>());
     view! {
+        <p class="detail">"Select a node, client or link, here or on the stage, to see its state."</p>
         <section class="sheet overview" aria-label="Everything on the stage">
             <div>
                 <h3 id="all-nodes">"Nodes"</h3>
@@ -90,7 +91,7 @@ fn node_row(run_state: RunState, shown: FrameSnapshot, node: NodeId) -> impl Int
             None => format!("{}, holds {held}", frame.role_label),
         }
     };
-    let action = move || if is_down.get() { "Start" } else { "Crash" };
+    let action = move || if is_down.get() { "Restart" } else { "Crash" };
     let is_allowed = move || run_state.allows(if is_down.get() { Tool::Restart } else { Tool::Crash });
     view! {
         <li>
@@ -114,7 +115,7 @@ fn client_row(run_state: RunState, shown: FrameSnapshot, client: ClientId) -> im
     let frame = move || shown.read().clients.iter().find(|frame| frame.id == client).cloned();
     let called = frame().map_or_else(|| client.to_string(), |frame| frame.name);
     let does = move || match frame().and_then(|frame| frame.oldest_pending) {
-        Some((asked, _)) => format!("{asked}, no answer yet"),
+        Some((asked, _)) => format!("{asked}, waiting"),
         None => "idle".to_owned(),
     };
     let label = format!("Write as {called}");
@@ -189,7 +190,7 @@ fn AddNode(nodes: Memo<Vec<NodeId>>) -> impl IntoView {
     let can_join = move || run_state.tracked_scenario().is_some_and(|scenario| scenario.system.changes_members());
     view! {
         <p hidden=move || !(can_join() && run_state.allows(Tool::Nodes))>
-            <button type="button" class="chip" disabled=is_full on:click=move |_| run_state.apply(&Command::AddNode)>"Start another server"</button>
+            <button type="button" class="chip" disabled=is_full on:click=move |_| run_state.apply(&Command::AddNode)>"Start another node"</button>
             <span class="detail">{move || if is_full() { " Nine is the most." } else { " It is empty, and not a member until you add it to the cluster." }}</span>
         </p>
     }

@@ -12,7 +12,7 @@ use crate::ui::run_state::RunState;
 
 /// The metrics panel's availability section: the share of requests that succeeded within a second.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Done within 1 s",
+    title: "Succeeded within 1 s",
     selectors: &[(Asked::Availability, any_system)],
     has_value: |all| all.availability.since_start.success_percent().is_some(),
     view: |shown| shown.render(|run_state, all| render(run_state, &all.availability)),
@@ -49,7 +49,7 @@ fn side_share(name: &str, share: OutcomeCounts) -> String {
     match share.success_percent() {
         Some(per_cent) => format!("{name}: {per_cent} %"),
         None if share.pending > 0 => format!("{name}: still waiting"),
-        None => format!("{name}: nobody asked then"),
+        None => format!("{name}: no requests"),
     }
 }
 

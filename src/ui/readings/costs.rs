@@ -15,7 +15,7 @@ use rows::{CostCell, CostRow, RowLevel, cost_rows};
 
 /// The metrics panel's section on request latency, stale reads, rejections and timeouts.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "How fast, how fresh",
+    title: "Latency and staleness",
     // A lesson that asks for consistency gets only the stale reads, and only in leaderless systems.
     selectors: &[(Asked::Latency, any_system), (Asked::Consistency, is_leaderless)],
     has_value: |all| all.availability.since_start.ok > 0,

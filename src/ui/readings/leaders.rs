@@ -36,9 +36,9 @@ fn render(run_state: RunState, it: &Leaders) -> AnyView {
         }
     });
     let rows = rows.collect_view();
-    let nobody = it.current.is_empty().then(|| view! { <li>"Nobody leads."</li> });
+    let nobody = it.current.is_empty().then(|| view! { <li>"There is no leader."</li> });
     let wanted = it.failover_candidate.map(
-        |to| view! { <li>"Failover is by hand: make " {to.to_string()} " the leader, which has the latest log."</li> },
+        |to| view! { <li>"Failover is manual: make " {to.to_string()} " the leader, which has the latest log."</li> },
     );
     view! { {figure("", it.changes.to_string())} <ul class="detail">{rows} {nobody} {wanted}</ul> }.into_any()
 }

@@ -9,7 +9,7 @@ use super::{MetricSpec, is_leaderless};
 
 /// The metrics panel's section on how many replicas are up to date, for leaderless systems.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Copies up to date",
+    title: "Replicas up to date",
     selectors: &[(Asked::Consistency, is_leaderless)],
     has_value: |all| all.convergence.as_ref().is_some_and(|replicas| replicas.least_converged.is_some()),
     view: |shown| shown.render(|_, all| render(all.convergence.as_ref())),
@@ -25,12 +25,12 @@ fn render(it: Option<&ReplicaConvergence>) -> AnyView {
     };
     let hints = match it.hints {
         0 => String::new(),
-        1 => " 1 hint is waiting to be handed over.".to_owned(),
-        several => format!(" {several} hints are waiting to be handed over."),
+        1 => " 1 hint is waiting to be handed off.".to_owned(),
+        several => format!(" {several} hints are waiting to be handed off."),
     };
     let versions = match worst.version_count {
         0 | 1 => String::new(),
-        several => format!(", with {several} versions side by side"),
+        several => format!(", with {several} siblings"),
     };
     let keys = if it.compared_keys == 1 {
         format!("of {}{versions}.", worst.key)

@@ -9,7 +9,7 @@ use super::{MetricSpec, any_system};
 
 /// The metrics panel's section on network traffic: messages and bytes in the last simulated second.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Traffic",
+    title: "Traffic per second",
     selectors: &[(Asked::Messages, any_system)],
     has_value: |all| all.traffic.messages > 0,
     view: |shown| shown.render(|_, all| render(all.traffic)),

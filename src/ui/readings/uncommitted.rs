@@ -8,7 +8,7 @@ use super::parts::figure;
 
 /// The metrics panel's section that counts log entries stored on fewer than a majority of disks.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Entries without a majority",
+    title: "Log entries without a quorum",
     selectors: &[(Asked::Short, System::has_elections)],
     has_value: |_| true,
     view: |shown| shown.render(|_, all| render(all.under_replicated)),

@@ -10,20 +10,20 @@ use super::{MetricSpec, any_system};
 use crate::ui::run_state::RunState;
 use crate::ui::time_labels::format_duration;
 
-/// The metrics panel's section that counts clients with an unknown outcome or a pending request.
+/// The metrics panel's section that counts requests whose outcome their client never learned.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "People without a clear answer",
+    title: "Requests with an unknown outcome",
     selectors: &[(Asked::Availability, any_system)],
     has_value: Readings::has_operations,
     view: |shown| shown.render(render),
 };
 
-/// Renders how many clients have an unknown outcome or are still waiting, who they are, and the longest wait.
+/// Renders how many requests have an unknown outcome, whose they are, who is still waiting, and the longest wait.
 fn render(run_state: RunState, all: &Readings) -> AnyView {
     let it = &all.unresolved;
-    let people = it.client_count();
-    if people == 0 {
-        return view! { {figure("", "0")} <p class="detail">"Everybody who asked got a clear answer."</p> }.into_any();
+    if it.client_count() == 0 {
+        return view! { {figure("", "0")} <p class="detail">"Every request was acknowledged or rejected."</p> }
+            .into_any();
     }
     let who = run_state.with_playback(|playback| {
         let names = Names::new(playback.session().cluster().config());
@@ -41,7 +41,10 @@ fn render(run_state: RunState, all: &Readings) -> AnyView {
     let longest = it.longest.map(|(op, span)| {
         view! { " · longest " {select_button(run_state, format_duration(span), op)} }
     });
-    view! { {figure("unknown", people.to_string())} <p class="detail">{who} {longest}</p> }.into_any()
+    // A request that is still waiting is named, but not counted: on a healthy cluster there always is one.
+    let count: u32 = it.unknown.iter().map(|(_, count)| count).sum();
+    view! { {figure(if count > 0 { "unknown" } else { "" }, count.to_string())} <p class="detail">{who} {longest}</p> }
+        .into_any()
 }
 
 /// Formats how often something happened: "once", "twice", "3 times".

@@ -10,7 +10,7 @@ use crate::ui::run_state::RunState;
 
 /// The metrics panel's section on violated guarantees: lost writes, wrong responses and broken invariants.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Its own promises broken",
+    title: "Guarantees violated",
     selectors: &[(Asked::Consistency, any_system)],
     has_value: |all| all.has_operations() || !all.violations.is_empty(),
     view: |shown| shown.render(render),
@@ -28,10 +28,10 @@ fn render(run_state: RunState, all: &Readings) -> AnyView {
     });
     let rules = it.invariants.iter().map(|rule| {
         let said = format!("{}: {}", rule.name, rule.evidence);
-        view! { <li class="broken">"Rule broken: " {seek_button(run_state, said, rule.at, None)} <span class="detail">{rule.meaning}</span></li> }
+        view! { <li class="broken">"Invariant violated: " {seek_button(run_state, said, rule.at, None)} <span class="detail">{rule.meaning}</span></li> }
     });
-    let wrong = it.breaks_linearizability.then(|| view! { <li>"Somebody got a wrong answer: see Consistency."</li> });
-    let none = is_empty.then(|| view! { <p class="detail">"No confirmed write was lost."</p> });
+    let wrong = it.breaks_linearizability.then(|| view! { <li>"A client got a wrong response: see Consistency."</li> });
+    let none = is_empty.then(|| view! { <p class="detail">"No acknowledged write was lost."</p> });
     let list = (!is_empty).then(|| {
         view! { <ul class="detail">{lost.collect_view()} {wrong} {rules.collect_view()}</ul> }
     });
