@@ -2,24 +2,23 @@
 //! same cluster, seed and commands up to the same time; undo returns to the run before.
 
 pub(crate) mod classes;
-mod pacelc_map;
+mod measure_class;
 mod presets;
 pub(crate) mod run_again;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
-use netsplit_view::settings::{InputKind, Rerun, SettingField, differences, prepare_rerun, rules, sections};
+use netsplit_view::settings::{
+    InputKind, Rerun, SettingField, differences, prepare_rerun, rules, sections, strip_markup,
+};
+use netsplit_view::setup::Change;
 
-use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
-use classes::ClassSwitches;
-use pacelc_map::PacelcMap;
-use presets::Presets;
+use crate::ui::run_state::{RunState, use_run_state};
+use crate::ui::setup::{ProtocolMenu, change_setup};
+use measure_class::MeasureClass;
+use presets::NetworkPresets;
 use run_again::run_again;
-
-/// How many sections of the settings panel precede the PACELC controls, which puts those in the third column of a wide
-/// window.
-const SECTIONS_BEFORE_CLASS: usize = 2;
 
 /// The settings as entered, with their errors.
 #[derive(Clone, Copy)]
@@ -65,6 +64,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
             .map(|now| (sections(&now.system), rules(&now.system)))
             .unwrap_or_default()
     };
+    // The first section has the number of nodes, which comes before the protocol.
     let sections = move |skip: usize, take: usize| {
         let section = move |(title, settings)| view! { <SettingsSection title settings draft /> };
         move || of_system().0.into_iter().skip(skip).take(take).map(section).collect_view()
@@ -77,29 +77,28 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
         (!whole.is_empty())
             .then(|| view! { <p class="wrong" role="alert">"Nothing changed" {whole.join("; ")} "."</p> })
     };
+    let quorum_hint = move || {
+        let words = "N, R and W are settings of leaderless replication. Choose AP or Leaderless to get them.";
+        run_state.tracked_scenario().filter(|scenario| scenario.system.has_leaders()).map(|_| words)
+    };
     view! {
-        <div class="setting whole">{whole}</div>
-        <div class="sheet">
-            {sections(0, SECTIONS_BEFORE_CLASS)}
-            <div>
-                <PacelcMap />
-                <Show when=move || !run_state.comparison.read().as_ref().is_some_and(ComparisonRun::is_second_store)>
-                    <p><ClassSwitches is_whole=true /></p>
-                </Show>
-                <p class="detail">
-                    "A change replays the run up to this moment, with the same seed and everything you did. Undo brings back \
-                     the run before."
-                </p>
-                <p class="detail" role="status">{move || draft.is_replaying.get().then_some("Replaying …")}</p>
-            </div>
-            {sections(SECTIONS_BEFORE_CLASS, usize::MAX)}
-            <div><h3>"Take over"</h3> <Presets draft /></div>
+        <div class="all-settings">
+            <div class="setting whole">{whole}</div>
+            {sections(0, 1)}
+            <ProtocolMenu />
+            <p class="detail">{quorum_hint}</p>
+            {sections(1, usize::MAX)}
+            <NetworkPresets draft />
+            <MeasureClass />
+            <section class="rules">
+                <h3>"Break a rule on purpose"</h3>
+                <p class="detail">"Each switch turns off one rule that keeps data safe."</p>
+                {breaks}
+            </section>
+            <p class="detail" role="status">
+                {move || if draft.is_replaying.get() { "Replaying …" } else { "Each change replays the run. Undo takes it back." }}
+            </p>
         </div>
-        <section class="rules">
-            <h3>"Break a rule on purpose"</h3>
-            <p class="detail">"Each switch turns off one rule that keeps data safe."</p>
-            <div class="sheet">{breaks}</div>
-        </section>
     }
 }
 
@@ -140,13 +139,13 @@ fn SettingRow(all: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
     let help = format!("{}-help", element_id(it));
     let parts = all.iter().map(|part| {
         let (before, after) = part.phrase();
-        view! { {before} {control(*part, draft, help.clone())} {after.replace('_', " ")} }
+        view! { {before} {control(*part, draft, help.clone())} {after} }
     });
     let parts = parts.collect_view();
     let wrong = move || {
         let (part, words) =
             draft.errors.get().into_iter().find(|(part, _)| part.is_some_and(|it| all.contains(&it)))?;
-        Some(view! { <p class="wrong" role="alert">{part.map(display_name)} {words} ". Nothing changed."</p> })
+        Some(view! { <p class="wrong" role="alert">{part.map(SettingField::name)} {words} ". Nothing changed."</p> })
     };
     let more = move || {
         let (InputKind::Choice(all), value) = (it.input_kind(), draft.value(it)) else { return None };
@@ -157,7 +156,7 @@ fn SettingRow(all: Vec<SettingField>, draft: SettingsDraft) -> impl IntoView {
         <div class="setting">
             <label>{parts}</label>
             <p class="leads-to">{leads_to}</p>
-            <p class="detail" id=help>{strip_markup(it.help_text())} {more}</p>
+            <p class="detail" id=help>{it.explanation()} {more}</p>
             {wrong}
         </div>
     }
@@ -168,19 +167,6 @@ fn element_id(it: SettingField) -> String {
     format!("set-{}", it.name().to_lowercase().replace([' ', ','], "-"))
 }
 
-/// The name of a setting or safety rule, with spaces for underscores.
-fn display_name(it: SettingField) -> String {
-    it.name().replace('_', " ")
-}
-
-/// A sentence without code markup.
-fn strip_markup(sentence: &str) -> String {
-    sentence
-        .replace("`leader_stickiness = true`", "leader stickiness")
-        .replace('`', "")
-        .replace("leader_stickiness", "leader stickiness")
-}
-
 /// The checkbox, number field or dropdown for a setting. `help` is the DOM ID of its help text.
 fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
     let (id, value) = (element_id(it), Memo::new(move |_| draft.value(it)));
@@ -189,6 +175,7 @@ fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
         InputKind::Switch => view! {
             <input
                 type="checkbox"
+                role="switch"
                 id=id
                 aria-describedby=help
                 prop:checked=move || value.get() == "on"
@@ -241,6 +228,10 @@ impl SettingsDraft {
             self.errors.set(vec![(setting, format!(" {words}"))]);
             return;
         }
+        if self.run_state.scenario().is_some_and(|now| now.world.nodes != next.world.nodes) {
+            // Quorums, contacts and faults have to follow.
+            return change_setup(self.run_state, Change::Nodes(next.world.nodes));
+        }
         self.scenario.set(Some(next.clone()));
         let next_system = next.system.clone();
         let prepared = self.run_state.with_playback(|playback| {
@@ -281,9 +272,7 @@ impl SettingsDraft {
 fn problem_text(problem: &netsplit_session::lesson::ScenarioError) -> String {
     match problem {
         netsplit_session::lesson::ScenarioError::Value { problem, .. }
-        | netsplit_session::lesson::ScenarioError::Setting { problem, .. } => {
-            strip_markup(&format!(": {problem}")).replace(['`'], "")
-        }
+        | netsplit_session::lesson::ScenarioError::Setting { problem, .. } => strip_markup(&format!(": {problem}")),
         other => format!(": {other}"),
     }
 }

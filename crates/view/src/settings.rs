@@ -26,6 +26,8 @@ use netsplit_sim::protocol::settings::{
     self as described, ChoiceOption, NumberLimits, Section, SettingType, Settings, Unit,
 };
 
+use crate::disabled_rules::rule_name;
+
 /// One input field of the settings panel: a setting, or one end of a range setting.
 #[derive(Clone, Copy)]
 pub struct SettingField {
@@ -58,8 +60,9 @@ pub type SettingGroup = (&'static str, Vec<SettingField>);
 /// The settings of a system by group, in the order of the page.
 #[must_use]
 pub fn sections(system: &System) -> Vec<SettingGroup> {
-    let mut all = protocol_sections(system);
-    all.extend(world::SECTIONS.iter().map(to_group));
+    let mut all = vec![to_group(&world::CLUSTER_SECTION)];
+    all.extend(protocol_sections(system));
+    all.push(to_group(&world::NETWORK_SECTION));
     if system.has_sessions() {
         all.push(to_group(&world::CLIENTS_SECTION));
     }
@@ -125,7 +128,7 @@ impl SettingField {
         let mut parts = self.setting.phrase().split("{}");
         let [first, second, third] = [(); 3].map(|()| parts.next().unwrap_or_default());
         match self.input_kind() {
-            InputKind::Switch => ("", first),
+            InputKind::Switch => ("", rule_name(first)),
             _ if self.continues_phrase() => ("", third),
             _ => (first, second),
         }
@@ -157,10 +160,7 @@ impl SettingField {
         let found: Vec<(Class, String)> = self.setting.possible_values().iter().filter_map(with).collect();
         let told = Class::ALL.into_iter().filter_map(|class| {
             let values: Vec<&str> = found.iter().filter(|(to, _)| *to == class).map(|(_, it)| it.as_str()).collect();
-            (!values.is_empty()).then(|| {
-                let (when_cut, otherwise) = class.phrases();
-                format!("If set to {}, the system {when_cut} and otherwise {otherwise} ({class}).", values.join(" or "))
-            })
+            (!values.is_empty()).then(|| format!("If set to {}, the class becomes {class}.", values.join(" or ")))
         });
         told.collect::<Vec<_>>().join(" ")
     }
@@ -172,6 +172,12 @@ impl SettingField {
         } else {
             self.setting.help_text()
         }
+    }
+
+    /// The help text as the page shows it: without markup, and with its source named.
+    #[must_use]
+    pub fn explanation(self) -> String {
+        SOURCES.iter().fold(strip_markup(self.help_text()), |text, (short, named)| text.replace(short, named))
     }
 
     #[must_use]
@@ -230,6 +236,24 @@ impl fmt::Debug for SettingField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.name())
     }
+}
+
+/// How the protocols' help texts abbreviate their sources, and the same for readers who don't know them.
+const SOURCES: [(&str, &str); 5] = [
+    ("(figure", "(Raft paper, figure"),
+    ("(section", "(Raft paper, section"),
+    ("(thesis,", "(Ongaro’s Raft thesis, section"),
+    (", thesis", "; Ongaro’s Raft thesis, section"),
+    ("(the paper", "(Dynamo paper"),
+];
+
+/// A sentence without code markup.
+#[must_use]
+pub fn strip_markup(sentence: &str) -> String {
+    sentence
+        .replace("`leader_stickiness = true`", "leader stickiness")
+        .replace('`', "")
+        .replace("leader_stickiness", "leader stickiness")
 }
 
 /// What differs between two scenarios, in words: "Pre-vote: on".

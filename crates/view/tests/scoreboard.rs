@@ -1,1 +1,77 @@
-//! The scoreboard.
+//! The scoreboard's figures, on runs of the playground.
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::{Operation, Update};
+use netsplit_sim::sim::Command;
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
+use netsplit_view::readings::ReadingsTracker;
+use netsplit_view::scoreboard::{Score, Verdict};
+use netsplit_view::setup::{Change, Mode, Protocol};
+
+use super::setup::{ALICE, BOB, Run, write};
+
+fn score_at(run: &Run, time: SimTime) -> Score {
+    let mut playback = Playback::new(run.session.clone(), Speed::Story { skip_quiet: true });
+    playback.seek(time);
+    Score::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback))
+}
+
+fn score(run: &Run) -> Score {
+    score_at(run, run.session.now().time)
+}
+
+#[test]
+fn a_waiting_request_counts_once_it_has_timed_out() {
+    let mut run = Run::quiet();
+    assert_eq!(score(&run), Score::default());
+    run.ask(ALICE, write(4));
+    run.partition();
+    run.apply(Command::Invoke {
+        client: ALICE,
+        operation: Operation { key: "x".into(), update: write(9) },
+        contact: None,
+    });
+    run.wait(100);
+    let waiting = score(&run);
+    assert_eq!((waiting.answered, waiting.ended(), waiting.waiting), (1, 1, 1));
+    run.wait(3_000);
+    let ended = score(&run);
+    assert_eq!((ended.answered, ended.ended(), ended.waiting), (1, 2, 0));
+    assert_eq!((ended.latency, ended.verdict), (waiting.latency, Verdict::Linearizable));
+}
+
+#[test]
+fn split_brain_puts_a_write_at_risk_until_healing_loses_it() {
+    let mut run = Run::quiet();
+    run.change(Change::Protocol(Protocol::Backup)).partition();
+    run.ask(ALICE, write(9));
+    run.wait(3_000);
+    run.ask(BOB, Update::Read);
+    let split = score(&run);
+    assert_eq!((split.writes_at_risk, split.stale_reads.count, split.lost_writes.count), (1, 1, 0));
+    assert!(matches!(split.verdict, Verdict::NotLinearizable(at, op) if Some((at, op)) == split.stale_reads.latest));
+    run.apply(Command::HealAll);
+    run.wait(1_000);
+    let healed = score(&run);
+    assert_eq!((healed.writes_at_risk, healed.lost_writes.count), (0, 1));
+    let (lost_at, _) = healed.lost_writes.latest.expect("one is lost");
+    assert_eq!([lost_at.0 - 1, lost_at.0].map(|at| score_at(&run, SimTime(at)).lost_writes.count), [0, 1]);
+}
+
+#[test]
+fn a_counter_can_be_read_stale_but_loses_nothing() {
+    let mut run = Run::quiet();
+    run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Counter)).partition();
+    run.ask(ALICE, Update::Add(5));
+    run.ask(ALICE, Update::Read);
+    run.ask(BOB, Update::Read);
+    run.ask(BOB, Update::Add(-3));
+    run.ask(ALICE, Update::Read);
+    run.apply(Command::HealAll);
+    run.wait(2_000);
+    run.ask(BOB, Update::Read);
+    let score = score(&run);
+    assert_eq!((score.answered, score.stale_reads.count, score.lost_writes.count), (6, 2, 0));
+}

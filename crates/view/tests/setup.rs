@@ -1,1 +1,233 @@
-//! The setup.
+//! The changes of the Setup tab, on the playground: each leads to a run that works, and that is what the switch says.
+
+use std::sync::Arc;
+
+use netsplit_check::Facts;
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::{Replay, Session};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
+use netsplit_sim::protocol::{Class, Operation, Update, Value};
+use netsplit_sim::sim::{Command, Outcome};
+use netsplit_test_assets::known_systems;
+use netsplit_view::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
+
+use super::runs::scenario;
+
+pub(crate) const ALICE: ClientId = ClientId(0);
+pub(crate) const BOB: ClientId = ClientId(1);
+
+/// A run that remembers its earlier scenarios, as the page does.
+#[derive(Clone)]
+pub(crate) struct Run {
+    pub(crate) session: Session,
+    earlier: Vec<Arc<Scenario>>,
+}
+
+impl Run {
+    fn open(id: &str) -> Self {
+        let scenario = scenario(id);
+        Self { session: Session::new(&scenario, scenario.seed).expect("it can run"), earlier: Vec::new() }
+    }
+
+    /// The playground with a leader, and with clients that only act when asked.
+    pub(crate) fn quiet() -> Self {
+        let mut run = Self::open("playground");
+        for client in [ALICE, BOB] {
+            run.apply(Command::SetWorkload { client, on: false });
+        }
+        run.wait(1_500);
+        run
+    }
+
+    pub(crate) fn change(&mut self, change: Change) -> &mut Self {
+        let rerun =
+            prepare_change(&self.session, &change, &self.earlier).unwrap_or_else(|it| panic!("{change:?}: {it:?}"));
+        self.earlier.push(self.session.scenario_shared());
+        self.session = Replay::new(&rerun.scenario, rerun.record).and_then(Replay::finish).expect("it replays");
+        self.session.seek(rerun.cursor_time);
+        self
+    }
+
+    pub(crate) fn apply(&mut self, command: Command) {
+        self.session.apply(&command).expect("the command is valid");
+    }
+
+    pub(crate) fn wait(&mut self, ms: u64) {
+        self.session.advance(self.session.now().time + SimDuration::from_millis(ms));
+    }
+
+    /// Sends a request and waits for its outcome.
+    pub(crate) fn ask(&mut self, client: ClientId, update: Update) -> Outcome {
+        let ended = |run: &Self| {
+            let tally = run.session.cluster().tally(Some(client));
+            tally.ok + tally.failed + tally.unknown
+        };
+        let before = ended(self);
+        self.apply(Command::Invoke { client, operation: Operation { key: "x".into(), update }, contact: None });
+        while ended(self) == before {
+            self.wait(50);
+        }
+        self.session.cluster().last_outcome(client).expect("it has ended").clone()
+    }
+
+    /// Puts n1, n2 and Alice on one side, and the rest on the other.
+    pub(crate) fn partition(&mut self) {
+        let [n1, n2, n3, n4, n5] = [1, 2, 3, 4, 5].map(|id| Endpoint::from(NodeId(id)));
+        self.apply(Command::Partition { groups: vec![vec![n1, n2, ALICE.into()], vec![n3, n4, n5, BOB.into()]] });
+    }
+
+    fn scenario(&self) -> &Scenario {
+        self.session.scenario()
+    }
+
+    fn value(&self, node: u8) -> Vec<Value> {
+        self.session.cluster().values(NodeId(node), &"x".into()).unwrap_or_default()
+    }
+
+    /// Checks that Bob reads what Alice has written, once it has had time to spread.
+    fn assert_works(&mut self, what: &str) {
+        assert!(matches!(self.ask(ALICE, write(7)), Outcome::Ok { .. }), "{what}: the write");
+        self.wait(700);
+        assert_eq!(self.ask(BOB, Update::Read), Outcome::Ok { values: vec![Value::Int(7)], swapped: true }, "{what}");
+    }
+}
+
+pub(crate) fn write(value: i64) -> Update {
+    Update::Write(Value::Int(value))
+}
+
+#[test]
+fn every_protocol_works_with_any_number_of_nodes() {
+    for protocol in Protocol::ALL {
+        for nodes in [1, 2, 4, 9] {
+            let mut run = Run::quiet();
+            run.change(Change::Protocol(protocol)).change(Change::Nodes(nodes));
+            assert_eq!((Setup::of(run.scenario()).protocol, run.scenario().world.nodes), (Some(protocol), nodes));
+            run.assert_works(&format!("{protocol:?} on {nodes} nodes"));
+        }
+    }
+}
+
+#[test]
+fn every_database_works_at_once_and_is_recognised() {
+    for known in known_systems() {
+        let mut run = Run::quiet();
+        run.change(Change::Database(Box::new(known.clone())));
+        assert!(Setup::runs_database(run.scenario(), &known), "{}", known.id);
+        run.assert_works(&known.id);
+    }
+}
+
+#[test]
+fn every_class_works_around_the_globe() {
+    for class in Class::ALL {
+        for nodes in [3, 5] {
+            let mut run = Run::quiet();
+            run.change(Change::Nodes(nodes)).change(Change::Mode(Mode::Pacelc)).change(Change::Class(class));
+            assert_eq!((mode(run.scenario()), run.scenario().system.class(nodes)), (Some(Mode::Pacelc), Some(class)));
+            run.assert_works(&format!("{class} on {nodes} nodes"));
+        }
+    }
+}
+
+#[test]
+fn the_playground_answers_every_request_around_the_globe() {
+    let mut run = Run::open("playground");
+    run.change(Change::Mode(Mode::Pacelc)).wait(6_000);
+    let tally = run.session.cluster().tally(None);
+    assert!(tally.ok >= 8 && tally.failed + tally.unknown == 0, "{tally:?}");
+}
+
+#[test]
+fn switching_back_restores_the_settings_and_leaves_the_map() {
+    let mut run = Run::quiet();
+    run.change(Change::CheckQuorum(true));
+    let cp = run.scenario().clone();
+    run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Counter));
+    let ap = run.scenario().clone();
+    run.change(Change::Mode(Mode::Pacelc)).change(Change::Class(Class::ALL[1]));
+    for (to, before) in [(Mode::Cp, cp), (Mode::Ap, ap)] {
+        run.change(Change::Mode(to));
+        assert_eq!((&run.scenario().system, &run.scenario().world), (&before.system, &before.world), "{to:?}");
+    }
+}
+
+#[test]
+fn a_map_that_the_scenario_came_with_stays() {
+    let mut run = Run::open("across-oceans");
+    let regions = run.scenario().world.regions.clone();
+    assert_eq!(mode(run.scenario()), Some(Mode::Cp));
+    for to in [Mode::Pacelc, Mode::Ap] {
+        run.change(Change::Mode(to));
+        assert_eq!((mode(run.scenario()), &run.scenario().world.regions), (Some(to), &regions));
+    }
+}
+
+#[test]
+fn the_switch_selects_only_what_the_settings_guarantee() {
+    let verdict = |run: &mut Run, change| {
+        let cap = cap(run.change(change).scenario());
+        (cap.mode, cap.qualifier)
+    };
+    let (neither, for_writes) = ((None, "Neither CP nor AP."), (Some(Mode::Cp), "CP for writes."));
+    let run = &mut Run::open("playground");
+    assert_eq!(verdict(run, Change::Class(Class::ALL[1])), for_writes);
+    assert_eq!(verdict(run, Change::Protocol(Protocol::Backup)), neither);
+    assert_eq!(verdict(run, Change::Fencing(true)), neither, "a failover still loses writes");
+    assert_eq!(verdict(run, Change::Synchronous(true)), for_writes);
+    assert_eq!(verdict(run, Change::Nodes(9)), for_writes, "a majority stays a majority");
+    assert_eq!(verdict(run, Change::Mode(Mode::Ap)), (Some(Mode::Ap), ""));
+    for (r, w) in [(5, 5), (9, 1), (1, 5)] {
+        assert_eq!(verdict(run, Change::Quorums { n: 9, r, w }), neither, "R = {r}, W = {w}");
+    }
+    assert_eq!(verdict(run, Change::Mode(Mode::Ap)), (Some(Mode::Ap), ""));
+    assert_eq!(verdict(run, Change::Nodes(1)), neither);
+}
+
+#[test]
+fn a_counter_keeps_both_of_the_writes_of_which_lww_keeps_one() {
+    let mut run = Run::quiet();
+    run.change(Change::Mode(Mode::Ap)).ask(ALICE, write(4));
+    run.wait(200);
+    run.partition();
+    run.ask(ALICE, write(9));
+    run.ask(BOB, write(7));
+    run.apply(Command::HealAll);
+    run.wait(2_000);
+    assert_eq!(run.value(1), [Value::Int(7)]);
+    assert_eq!(run.change(Change::Conflicts(Conflicts::Counter)).value(1), [Value::Int(12)]);
+    assert_eq!(run.change(Change::Conflicts(Conflicts::LastWriterWins)).value(1), [Value::Int(7)]);
+    let values = run.change(Change::Conflicts(Conflicts::Siblings)).value(1);
+    assert!(values.contains(&Value::Int(7)) && values.contains(&Value::Int(9)), "{values:?}");
+}
+
+#[test]
+fn newcomers_join_a_side_of_the_partition() {
+    let mut run = Run::quiet();
+    run.partition();
+    run.change(Change::Nodes(6)).change(Change::AddClient).wait(2_000);
+    let carol = ClientId(2);
+    for end in [Endpoint::from(NodeId(6)), carol.into()] {
+        let reaches = |node| run.session.cluster().passes(end, NodeId(node).into());
+        assert_ne!(reaches(1), reaches(4), "{end}");
+    }
+    assert_eq!(run.session.cluster().tally(Some(carol)).invoked, 0, "nobody asked her to");
+    run.apply(Command::SetWorkload { client: carol, on: true });
+    run.wait(1_500);
+    assert_eq!(run.session.cluster().tally(Some(carol)).invoked, 1);
+}
+
+#[test]
+fn removing_a_client_drops_its_commands_and_renumbers_the_rest() {
+    let mut run = Run::quiet();
+    run.change(Change::Mode(Mode::Pacelc));
+    run.ask(BOB, write(7));
+    run.ask(ALICE, write(9));
+    run.partition();
+    run.change(Change::RemoveClient(ALICE));
+    let (world, cluster) = (&run.scenario().world, run.session.cluster());
+    assert_eq!((world.clients.len(), world.clients[0].name.as_str(), world.regions.len()), (1, "Bob", 6));
+    assert_eq!((run.value(1), cluster.tally(None).invoked), (vec![Value::Int(7)], 1));
+    assert_eq!([1, 4].map(|node| cluster.passes(ClientId(0).into(), NodeId(node).into())), [false, true]);
+}

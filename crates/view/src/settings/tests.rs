@@ -261,12 +261,9 @@ fn a_setting_says_which_of_its_values_lead_to_another_class() {
     let leads_to = |name| named(&at_one, name).class_change_hint(&at_one);
     assert_eq!(
         leads_to("A write waits for, W"),
-        "If set to 2 or 3, the system refuses during a cut and otherwise is fast (PC/EL).",
+        "If set to 2 or 3, the class becomes PC/EL.",
         "more than N cannot run"
     );
-    assert_eq!(
-        leads_to("One owner for each key"),
-        "If set to on, the system refuses during a cut and otherwise is fast (PC/EL)."
-    );
+    assert_eq!(leads_to("One owner for each key"), "If set to on, the class becomes PC/EL.");
     assert_eq!(leads_to("Hints"), "");
 }

@@ -17,25 +17,28 @@ impl SettingsHolder for Scenario {
     }
 }
 
-/// The setting sections that all systems share.
-pub(super) const SECTIONS: &[Section<Scenario>] =
-    &[Section { name: "Cluster and network", settings: &NETWORK_SETTINGS }];
+/// The section that comes before those of the protocol.
+pub(super) const CLUSTER_SECTION: Section<Scenario> = Section { name: "Cluster", settings: &[NODES_SETTING] };
 
-/// The settings for the node count, message delay and message loss.
-const NETWORK_SETTINGS: [Setting<Scenario>; 3] = [
-    Setting {
-        key: "nodes",
-        name: "Nodes",
-        phrase: "There are {} nodes.",
-        sentence: "How many nodes there are.",
-        value: SettingType::Number(
-            NumberLimits::count(1, Scenario::NODES_MAX as u64, ""),
-            Field {
-                get: |it| Some(it.world.nodes.into()),
-                set: |it, nodes| it.world.nodes = nodes.map_or(it.world.nodes, |nodes| nodes as u8),
-            },
-        ),
-    },
+/// The section that comes after those of the protocol.
+pub(super) const NETWORK_SECTION: Section<Scenario> = Section { name: "Network", settings: &NETWORK_SETTINGS };
+
+const NODES_SETTING: Setting<Scenario> = Setting {
+    key: "nodes",
+    name: "Nodes",
+    phrase: "There are {} nodes.",
+    sentence: "How many nodes there are.",
+    value: SettingType::Number(
+        NumberLimits::count(1, Scenario::NODES_MAX as u64, ""),
+        Field {
+            get: |it| Some(it.world.nodes.into()),
+            set: |it, nodes| it.world.nodes = nodes.map_or(it.world.nodes, |nodes| nodes as u8),
+        },
+    ),
+};
+
+/// The settings for message delay and message loss.
+const NETWORK_SETTINGS: [Setting<Scenario>; 2] = [
     Setting {
         key: "network.between_nodes",
         name: "Delay",
@@ -76,7 +79,7 @@ pub(super) const CLIENTS_SECTION: Section<Scenario> = Section { name: "Clients",
 const RETRY_SETTING: Setting<Scenario> = Setting {
     key: "",
     name: "Without an answer",
-    phrase: "Without an answer, people {}.",
+    phrase: "After a timeout, clients {}.",
     sentence: "What clients do when no answer comes in time.",
     value: SettingType::Choice(
         &[
@@ -93,7 +96,7 @@ const RETRY_SETTING: Setting<Scenario> = Setting {
             ChoiceOption {
                 key: "named",
                 name: "retry with an ID",
-                sentence: "Each write has an ID, so servers recognize a retry and make the write once.",
+                sentence: "Each write has an ID, so nodes recognize a retry and make the write once.",
             },
         ],
         Field { get: retry_choice, set: set_retry_choice },
