@@ -12,7 +12,7 @@ use netsplit_view::describe::format_duration;
 
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
-use crate::ui::header::ListHeader;
+use crate::ui::header::Header;
 
 /// The profiles of real-world databases, each with its measured PACELC class and latencies.
 type Databases = Arc<Vec<MeasuredSystem>>;
@@ -26,9 +26,9 @@ fn fetch_databases() -> RwSignal<Option<Result<Databases, FetchError>>> {
     all
 }
 
-/// Asks which database the user works with, with links to popular ones, once the home page's intro is over.
+/// Links to popular databases, as answers to the question that ends the first minute.
 #[component]
-pub(crate) fn WhichDatabase() -> impl IntoView {
+pub(crate) fn PopularDatabases() -> impl IntoView {
     let all = fetch_databases();
     let buttons = move || {
         let Some(Ok(all)) = all.get() else { return ().into_any() };
@@ -36,18 +36,13 @@ pub(crate) fn WhichDatabase() -> impl IntoView {
             all.iter().filter_map(|it| Some((it.system.button?, it.system.clone()))).collect();
         netsplit_sim::base::sort_by_key(&mut first, |(place, _)| *place);
         let button = |(_, it): (u8, KnownSystem)| {
-            // A button has room for the first word of "MySQL, semi-synchronous".
+            // A link has room for the first word of "MySQL, semi-synchronous".
             let name = it.name.split([',', ' ']).next().unwrap_or_default().to_owned();
-            view! { <a class="go quiet" href=format!("?system={}", it.id)>{name}</a> }
+            view! { <a href=format!("?system={}", it.id)>{name}</a> }
         };
         first.into_iter().map(button).collect_view().into_any()
     };
-    view! {
-        <section class="which" aria-labelledby="which">
-            <h2 id="which">"Which database do you use?"</h2>
-            <p>{buttons} <a class="link-like" href="?page=databases">"Another one"</a></p>
-        </section>
-    }
+    view! { <p class="which">{buttons} <a href="?page=databases">"Another one"</a></p> }
 }
 
 /// The page that compares real-world databases by PACELC class and by their behaviour in a partition.
@@ -57,7 +52,7 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
     document().set_title("All databases – Netsplit");
     view! {
         <div class="catalogue gallery databases">
-            <ListHeader here="?page=explore" />
+            <Header />
             <main class="page">
                 <h1>"All databases, one cut"</h1>
                 <p class="line">"Cut in two, a database answers (PA) or refuses (PC). Otherwise, it waits for the latest value (EC) or is fast (EL). Long timeouts are shortened here."</p>

@@ -1,4 +1,4 @@
-//! The first screen: its setup, the hint on its stage, and the actions that advance its story.
+//! The playground's first minute: how it begins, and the actions that advance it.
 
 pub(crate) mod home;
 pub(crate) mod story;

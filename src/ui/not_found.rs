@@ -11,6 +11,7 @@ pub(crate) fn problem(loaded: &LoadState) -> Option<AnyView> {
         LoadState::Failed(reason) => message("unlisted", "This run can’t be shown", reason, None),
         LoadState::Unreadable(reason) => message("unreadable", "This link can’t be opened", reason, Some(SCENARIOS)),
         LoadState::NoLesson(reason) => message("no-lesson", "Lesson not found", reason, Some(LESSONS)),
+        LoadState::NotFound(reason) => message("not-found", "Not found", reason, Some(SCENARIOS)),
         _ => return None,
     })
 }

@@ -19,7 +19,7 @@ use netsplit_view::messages_in_flight::{MessageAnimations, Streak};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::story::StoryProgress;
+use netsplit_view::story::{HOME_SCENARIO, StoryProgress, is_playground};
 
 use super::animation_loop::{AnimationLoop, NextFrame};
 use super::deferred::{DeferredMount, use_deferred_mount};
@@ -46,8 +46,12 @@ pub(crate) struct RunState {
     main_run: StoredValue<Option<RunState>>,
     /// For each undone intervention, which of the two runs took part. Redo pops the last.
     redo_participants: StoredValue<Vec<AffectedRuns>>,
-    /// Whether this is the first screen's run, which is narrated by the home story.
+    /// Whether this is the playground's run: the home scenario or a demonstration, with any changes.
     pub(crate) is_home: RwSignal<bool>,
+    /// Whether the run is kept in the browser's history entry.
+    pub(crate) is_saved: StoredValue<bool>,
+    /// Whether the page shows invariants, so that they are checked in every run from now on.
+    shows_invariants: StoredValue<bool>,
     /// The operations whose responses the metrics have flagged as wrong.
     pub(crate) anomalous_ops: RwSignal<Vec<OpId>>,
     /// The causes of the latest bad response, while the timeline shows them.
@@ -128,6 +132,8 @@ impl RunState {
             main_run: StoredValue::new(None),
             redo_participants: StoredValue::new(Vec::new()),
             is_home: RwSignal::new(false),
+            is_saved: StoredValue::new(false),
+            shows_invariants: StoredValue::new(false),
             anomalous_ops: RwSignal::new(Vec::new()),
             reasons: RwSignal::new(Vec::new()),
             owner: StoredValue::new(Owner::current()),
@@ -217,7 +223,8 @@ impl RunState {
     /// Loads a session, paused at its current position, without captions for the trace records before `from`.
     fn load_with_captions_from(self, session: Session, scenario: ScenarioRef, from: u64) {
         let speed = self.speed.get_untracked();
-        let is_watched = untrack(|| self.mount.is_mounted() && !self.is_home.get());
+        let is_watched = self.shows_invariants.get_value()
+            || untrack(|| self.mount.is_mounted()) && !is_playground(session.scenario());
         let mut playback =
             if is_watched { Playback::new(session, speed) } else { Playback::without_invariants(session, speed) };
         if from > 0 {
@@ -228,6 +235,7 @@ impl RunState {
 
     /// Monitors every invariant from now on, and checks what has been run so far.
     pub(crate) fn watch_invariants(self) {
+        self.shows_invariants.set_value(true);
         self.playback.update_value(|playback| {
             if let Some(playback) = playback {
                 playback.enable_invariants();
@@ -237,7 +245,9 @@ impl RunState {
 
     /// Replaces this run with a prepared playback, paused at its current position, and clears the selection. Opening
     /// the playback may have taken several time slices.
-    pub(crate) fn load_playback(self, playback: Playback, scenario: ScenarioRef) {
+    pub(crate) fn load_playback(self, mut playback: Playback, scenario: ScenarioRef) {
+        self.set_home(is_playground(playback.session().scenario()));
+        playback.set_speed(self.speed.get_untracked());
         self.scenario.set(Some(Arc::new(playback.session().scenario().clone())));
         self.scenario_ref.set_value(Some(scenario));
         self.crash_report_version.set_value(None);
@@ -246,6 +256,24 @@ impl RunState {
         self.selected.set(None);
         self.hovered.set(None);
         self.publish_change();
+    }
+
+    /// Notes whether the run is the playground's, which has a pace of its own. A speed that the user chose stays.
+    pub(crate) fn set_home(self, is_home: bool) {
+        let usual = |is_home: bool| if is_home { Speed::Requests } else { Speed::Story { skip_quiet: true } };
+        if self.is_home.get_untracked() != is_home {
+            self.is_home.set(is_home);
+            if self.speed.get_untracked() == usual(!is_home) {
+                self.speed.set(usual(is_home));
+            }
+        }
+    }
+
+    /// Whether this is the home run, and the user has changed nothing in it.
+    pub(crate) fn is_untouched_home(self) -> bool {
+        let is_home = |scenario: &ScenarioRef| matches!(scenario, ScenarioRef::Named(id) if id == HOME_SCENARIO);
+        self.record().is_some_and(|record| is_home(&record.scenario) && record.commands.is_empty())
+            && self.node_positions.read_untracked().is_empty()
     }
 
     /// Loads a session that comes from no scenario file, as a lesson's does. Captions start at record `tells_from`.

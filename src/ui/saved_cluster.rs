@@ -1,1 +1,79 @@
-//! Keeps the cluster across a reload.
+//! Keeps the user's cluster in the browser's history entry, so that a reload or Back finds it as it was, while a fresh
+//! visit starts fresh. Nothing is written to storage.
+
+use std::time::Duration;
+
+use js_sys::Reflect;
+use leptos::prelude::*;
+use netsplit_session::session::link;
+use netsplit_view::playback::SavedView;
+use wasm_bindgen::JsValue;
+
+use crate::ui::dialogs::page_url;
+use crate::ui::run_state::RunState;
+
+/// How long after a change the cluster is saved. Browsers limit how often a history entry may be replaced.
+const SAVE_DELAY: Duration = Duration::from_millis(400);
+
+/// The cluster in the current history entry.
+pub(crate) fn read() -> Option<SavedView> {
+    SavedView::decode(&window().history().ok()?.state().ok()?.as_string()?)
+}
+
+/// Whether the page was reloaded or returned to. Following a link to the same address keeps the history entry too.
+pub(crate) fn is_return_visit() -> bool {
+    let entry = window().performance().map(|performance| performance.get_entries_by_type("navigation").get(0));
+    let kind = entry.and_then(|entry| Reflect::get(&entry, &"type".into()).ok()?.as_string());
+    kind.is_some_and(|kind| kind != "navigate")
+}
+
+/// Saves the run in the current history entry.
+fn save(run_state: RunState) {
+    let record = run_state.record().filter(|_| run_state.is_saved.get_value());
+    let (Some(record), Ok(history)) = (record, window().history()) else { return };
+    let view = SavedView {
+        is_playing: run_state.status.get_untracked().is_playing,
+        positions: run_state.node_positions.get_untracked(),
+        fragment: link::encode_whole(&record),
+    };
+    let _ = history.replace_state(&view.encode().into(), "");
+}
+
+/// Saves the run and starts a new history entry, for a run that is about to replace it. An embedded view leaves its
+/// host's history alone.
+pub(crate) fn start_new_entry(run_state: RunState) {
+    if run_state.is_saved.get_value() {
+        save(run_state);
+        let _ = window().history().and_then(|history| history.push_state_with_url(&"".into(), "", Some(&page_url())));
+    }
+}
+
+/// Keeps the run, which was just loaded, saved from the user's first change on.
+pub(crate) fn keep_saved(run_state: RunState, was_restored: bool) {
+    run_state.is_saved.set_value(true);
+    if !was_restored {
+        let _ = window().history().and_then(|history| history.replace_state(&JsValue::NULL, ""));
+    }
+    let opened = run_state.record().map(|record| (record.scenario, record.commands));
+    let is_changed = StoredValue::new(was_restored);
+    let opened = StoredValue::new(opened);
+    // An untouched run is better opened anew, with its story.
+    let save_changes = move || {
+        let now = || run_state.record().map(|record| (record.scenario, record.commands));
+        if is_changed.get_value()
+            || !run_state.node_positions.read_untracked().is_empty()
+            || *opened.read_value() != now()
+        {
+            is_changed.set_value(true);
+            save(run_state);
+        }
+    };
+    let revision = Memo::new(move |_| run_state.status.read().revision);
+    Effect::new(move |pending: Option<Option<TimeoutHandle>>| {
+        revision.track();
+        run_state.node_positions.track();
+        pending.flatten().inspect(|timeout| timeout.clear());
+        set_timeout_with_handle(save_changes, SAVE_DELAY).ok()
+    });
+    let _ = window_event_listener_untyped("beforeunload", move |_| save_changes());
+}

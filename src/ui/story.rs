@@ -1,25 +1,19 @@
-//! The narration under the stage: one sentence, a second line, and the user's choices.
+//! The head above the stage: the page's headline, a line under it, and the user's choices. Also steers a run that is
+//! played as a story.
 
-use std::time::Duration;
+mod head;
 
 use leptos::prelude::*;
-use netsplit_sim::base::{ClientId, SimTime};
-use netsplit_view::first_screen::IntroStory;
+use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::SeenBy;
-use netsplit_view::story::{
-    StoryChoice, StoryPanel as Told, StoryProgress, StorySchedule, commands_after_answer, correct_answer, heal_commands,
-};
+use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, heal_commands};
 
-use crate::ui::first_screen::story::action_button;
 use crate::ui::prefs;
-use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
-
-/// How long the first screen waits before offering to cut the links for the user.
-const OFFER_CUT_DELAY: Duration = Duration::from_secs(6);
+use crate::ui::run_state::RunState;
+pub(crate) use head::NarrationPanel;
 
 /// Starts narrating a run that was just opened, following the schedule `course`. It plays if `plays` is set; under
-/// reduced motion it pauses at the main event.
+/// reduced motion it pauses at the main event, or at the point of a demonstration.
 pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: bool) {
     // Don't caption anything from before the story's start.
     run_state.update(|playback| playback.start_captions_at(playback.records_at_cursor()));
@@ -27,7 +21,7 @@ pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: boo
     let is_pair = run_state.comparison.get_untracked().is_some_and(|comparison| !comparison.is_second_store());
     set_story(run_state, course, is_pair.then_some(None));
     if prefs::prefers_reduced_motion() {
-        run_state.update(|playback| playback.seek(course.main_event));
+        run_state.update(|playback| playback.seek(if course.demo.is_some() { course.end } else { course.main_event }));
     } else if plays {
         run_state.play();
     }
@@ -38,6 +32,16 @@ pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: boo
 pub(crate) fn restore_story(run_state: RunState, reader: Option<StoryProgress>) {
     let Some(StoryProgress { schedule: course, answer, .. }) = reader else { return };
     set_story(run_state, course, Some(answer.flatten()));
+}
+
+/// Lets a demonstration that was saved or shared before its end go on at its own pace, and stop at its point.
+pub(crate) fn resume_demo(run_state: RunState) {
+    let now = run_state.status.get_untracked().time;
+    let is_on_script = run_state.with_playback(|playback| playback.session().active_branch().commands().is_empty());
+    let schedule = run_state.scenario().and_then(|scenario| Demo::schedule(&scenario));
+    if let Some(schedule) = schedule.filter(|schedule| now <= schedule.end && is_on_script == Some(true)) {
+        set_story(run_state, schedule, None);
+    }
 }
 
 /// Rewinds a narrated run to the start of its story and replays the main event, as after a change of settings.
@@ -62,150 +66,6 @@ fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<u
         .set(run_state.with_playback(|playback| StoryProgress { answer, ..StoryProgress::new(course, playback) }));
 }
 
-/// The narration below the cluster diagram: a headline, a second line, what led to it, and the user's choices.
-#[component]
-pub(crate) fn NarrationPanel() -> impl IntoView {
-    let run_state = use_run_state();
-    let told = narration_memo(run_state);
-    let choices = Memo::new(move |_| told.read().choices.clone());
-    let is_due = RwSignal::new(false);
-    set_timeout(
-        move || {
-            is_due.try_set(true);
-        },
-        OFFER_CUT_DELAY,
-    );
-    // Pause when the story ends, but only once, so that the user can play on.
-    Effect::new(move |was_over: Option<bool>| {
-        let (is_over, is_broken) = (told.read().is_finished, told.read().shows_violation);
-        let was_over = was_over == Some(true) && is_broken;
-        if is_over && !was_over && run_state.is_home.get_untracked() {
-            run_state.pause();
-        }
-        is_over || was_over
-    });
-    Effect::new(move |_| track_story_progress(run_state));
-    view! {
-        <section
-            class="telling story"
-            class:broken=move || told.read().shows_violation
-            class:due=move || is_due.get()
-            class:over=move || told.read().is_finished && !run_state.status.get().is_playing
-            id=format!("{}story", run_state.id_prefix)
-            aria-label="What happened"
-        >
-            <div role="status">
-                <p class="happened">{move || told.read().headline.clone()}</p>
-                <p class="matters">{move || told.read().detail.clone()}</p>
-            </div>
-            {move || {
-                let steps: Vec<_> = run_state.reasons.get().into_iter().map(|it| view! { <li>{it.text}</li> }).collect();
-                (!steps.is_empty()).then(|| view! { <ol class="reasons" aria-label="What led to it">{steps}</ol> })
-            }}
-            <p class="deeds">
-                <For each=move || choices.get() key=StoryChoice::clone children=move |choice| choice_button(run_state, choice) />
-            </p>
-        </section>
-    }
-}
-
-/// A memo of the narration (headline, detail and choices) for the current playback position and perspective.
-fn narration_memo(run_state: RunState) -> Memo<Told> {
-    let first = Memo::new(move |before: Option<&IntroStory>| {
-        let frame = run_state.frame.get();
-        let story = run_state
-            .is_home
-            .get()
-            .then(|| run_state.with_playback(|playback| IntroStory::at_cursor(playback, &frame)));
-        story.flatten().unwrap_or_default().following(before)
-    });
-    // Which of the story's key moments have passed. Memoized, since the clock changes far more often.
-    let passed = Memo::new(move |_| passed_moments(run_state));
-    let is_untouched = Memo::new(move |_| {
-        let is_free = run_state.guided.lesson_query.read().is_empty() && run_state.id_prefix.is_empty();
-        let clock = run_state.status.read();
-        let has_acted =
-            || run_state.with_playback(|playback| !playback.session().active_branch().commands().is_empty());
-        is_free && clock.time == SimTime::ZERO && !clock.is_playing && has_acted() == Some(false)
-    });
-    // Measured once, when the run has come so far.
-    let right = Memo::new(move |_| {
-        let [.., is_over] = passed.get()?;
-        let bet = run_state.scenario()?.story.bet.clone().filter(|_| is_over)?;
-        run_state.store(bet.store)?.with_playback(|playback| correct_answer(playback.session(), &bet)).flatten()
-    });
-    Memo::new(move |_| {
-        let sees = |who: String| Told {
-            headline: format!("You see only what {who} can know."),
-            detail: "The rest is faded.".to_owned(),
-            ..Told::default()
-        };
-        match run_state.seen_by.get() {
-            SeenBy::Node(node) => return sees(node.to_string()),
-            SeenBy::Client(client) => return sees(client_name(run_state, client)),
-            SeenBy::Observer if run_state.is_home.get() => return first.get().into(),
-            SeenBy::Observer if run_state.guided.hides_outcomes.get() => return Told::default(),
-            SeenBy::Observer => {}
-        }
-        if is_untouched.get() {
-            return Told { detail: INVITATION.to_owned(), ..Told::default() };
-        }
-        run_state.caption.track();
-        passed.track();
-        let (frame, reader) = (run_state.frame.get(), run_state.reader.get());
-        let mut told = run_state
-            .with_playback(|playback| Told::at_cursor(playback, &frame, reader.as_ref(), right.get()))
-            .unwrap_or_default();
-        // The narration for one of two databases may be false for the other.
-        let is_of_database = || run_state.scenario().is_some_and(|scenario| scenario.story.is_of_database());
-        if let Some(comparison) =
-            run_state.comparison.read().as_ref().filter(|comparison| !comparison.is_second_store() && is_of_database())
-        {
-            let both = match comparison.remedy {
-                Some(_) => "The same cut, twice. One setting differs.",
-                None => "The same cut, on two databases.",
-            };
-            told = Told {
-                headline: both.to_owned(),
-                detail: "The cable below shows the first.".to_owned(),
-                shows_violation: false,
-                ..told
-            };
-        }
-        // A partition affects two stores differently, so drop the second line.
-        let is_of_one =
-            run_state.comparison.read().as_ref().is_some_and(ComparisonRun::is_second_store) && told.choices.is_empty();
-        if is_of_one { Told { detail: String::new(), ..told } } else { told }
-    })
-}
-
-/// The narration for a run that hasn't been played yet.
-const INVITATION: &str = "Press Play. Then drag across the wires to cut them.";
-
-fn client_name(run_state: RunState, client: ClientId) -> String {
-    let frame = run_state.frame.read();
-    frame.clients.iter().find(|it| it.id == client).map_or_else(|| client.to_string(), |client| client.name.clone())
-}
-
-/// The button or link for a choice that the narration offers, such as predicting, skipping ahead or healing.
-fn choice_button(run_state: RunState, choice: StoryChoice) -> AnyView {
-    match choice {
-        StoryChoice::Intro(action) => action_button(run_state, action),
-        StoryChoice::Skip { label: say, to } => {
-            view! { <button type="button" class="go" id="skip" on:click=move |_| skip_to(run_state, to)>{say}</button> }.into_any()
-        }
-        StoryChoice::Answer { index: at, label: say, value } => {
-            let value = value.map(|(hue, value)| view! { <b class=hue.class()>{value}</b> });
-            view! { <button type="button" class="bet" on:click=move |_| answer_prediction(run_state, Some(at))>{value} {say}</button> }.into_any()
-        }
-        StoryChoice::Continue(words) => {
-            view! { <button type="button" class="link" id="just-go-on" on:click=move |_| answer_prediction(run_state, None)>{words}</button> }.into_any()
-        }
-        StoryChoice::Heal => view! { <button type="button" class="go" id="mend" on:click=move |_| heal_and_continue(run_state)>"Mend the cable"</button> }.into_any(),
-        StoryChoice::Open { label: say, address } => view! { <a class="go" href=address>{say}</a> }.into_any(),
-    }
-}
-
 /// Seeks to a time in a narrated run, and pauses there if the user is asked to predict the outcome.
 fn skip_to(run_state: RunState, to: SimTime) {
     run_state.update(|playback| playback.seek(to));
@@ -225,11 +85,11 @@ fn answer_prediction(run_state: RunState, answer: Option<usize>) {
 }
 
 /// Heals the partition in a narrated run, extends the narration to cover that, and resumes playback.
-fn heal_and_continue(run_state: RunState) {
+pub(crate) fn heal_and_continue(run_state: RunState) {
     let (people, reader) = (run_state.frame.read_untracked().clients.len(), run_state.reader.get_untracked());
     heal_commands(people).iter().for_each(|command| run_state.apply(command));
     if let Some(reader) = reader {
-        set_story(run_state, reader.schedule.extended_for_heal(), reader.answer);
+        set_story(run_state, reader.schedule.extended_for_heal(run_state.status.get_untracked().time), reader.answer);
     }
     continue_story(run_state);
 }
@@ -259,14 +119,4 @@ fn track_story_progress(run_state: RunState) {
     {
         answer_prediction(run_state, None);
     }
-}
-
-/// Whether the story's main event, its prediction and its end have passed.
-fn passed_moments(run_state: RunState) -> Option<[bool; 3]> {
-    let (reader, time) = (run_state.reader.read(), run_state.status.read().time);
-    let schedule = reader.as_ref()?.schedule;
-    Some(
-        [Some(schedule.main_event), schedule.prediction_at, Some(schedule.end)]
-            .map(|moment| moment.is_some_and(|moment| time >= moment)),
-    )
 }

@@ -29,7 +29,7 @@ for (const id of runs) {
     await page.clock.pauseAt(1_000);
     await page.goto(`./?scenario=${id}`);
     await until(page, "#skip");
-    await details(page, "What happened");
+    await details(page, "Overview");
     const readings = await page.locator(".reading:visible").allInnerTexts();
     expect.soft(readings.filter((text) => /nobody has|^–$/im.test(text)), "readings without a value").toEqual([]);
     await closeDetails(page);

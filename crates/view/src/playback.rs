@@ -7,13 +7,14 @@
 mod interventions;
 mod loader;
 mod lookahead;
+mod saved_view;
 mod side_by_side;
 
 use netsplit_check::InvariantBroken;
 use netsplit_session::lesson::{Scenario, WaitUntil};
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::{self, EntryPoint, StepProgress};
-use netsplit_sim::base::SimTime;
+use netsplit_sim::base::{SimDuration, SimTime};
 
 use crate::caption::{self, Caption, CaptionScheduler};
 use crate::describe::Names;
@@ -21,6 +22,7 @@ use crate::pace::{Pace, ScreenTime, Speed, TimedSegment};
 use crate::trace_index::TraceIndex;
 pub use loader::PlaybackLoader;
 use lookahead::Lookahead;
+pub use saved_view::{SavedView, decode_positions, encode_positions};
 
 /// Plays a simulation session like a video: tracks the position shown (the cursor), the speed and the captions.
 #[derive(Debug)]
@@ -72,6 +74,9 @@ const TICK_MAX: u64 = 250_000;
 
 /// How much screen time is planned ahead at adaptive speeds. A fixed speed needs no plan.
 const PLAN_AHEAD: ScreenTime = ScreenTime(1_500_000);
+
+/// How far ahead [`Playback::step_to_next_message`] looks.
+const NEXT_MESSAGE_WITHIN: SimDuration = SimDuration::from_secs(1);
 
 /// The number of events processed and of commands applied so far. Commands do not count as events.
 #[must_use]
@@ -308,6 +313,19 @@ impl Playback {
         let stepped = self.session.step();
         self.reset_at_cursor();
         stepped
+    }
+
+    /// Pauses where the next message that isn't routine traffic arrives or is dropped. Without one in flight, it only
+    /// pauses.
+    pub fn step_to_next_message(&mut self) {
+        self.is_playing = false;
+        let now = self.session.now().time;
+        while self.lookahead.known_through() < now + NEXT_MESSAGE_WITHIN && self.lookahead.advance() {}
+        let foreground = self.trace_index().messages().iter().filter(|message| message.is_foreground());
+        let ends = foreground.filter_map(|message| Some(message.end?.at)).filter(|end| *end > now);
+        if let Some(next) = ends.min() {
+            self.seek(next);
+        }
     }
 
     /// Steps back by one event. Returns whether there was one.

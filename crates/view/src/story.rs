@@ -1,12 +1,22 @@
-//! A run presented as a story: where it opens, the narration under the stage, the prediction asked before the outcome,
-//! and where it ends. All of it is a function of the run and the user's answer.
+//! The narration above the stage: a headline, one line under it and the buttons beside it. One function tells every run,
+//! whether it is the playground, a demonstration, an author's scenario or a lesson. It depends only on the run and on the
+//! user's answer to a prediction.
 
+mod comparison;
+mod demo;
 mod narration;
+mod panel;
+mod phenomena;
 mod prediction;
 mod schedule;
 mod sentence;
+mod situation;
+mod state;
 mod verdict;
 
-pub use narration::{StoryChoice, StoryPanel, StoryProgress, url_for};
+pub use comparison::ComparedRun;
+pub use demo::{Demo, HOME_SCENARIO, is_playground};
+pub use narration::{Audience, StoryProgress, url_for};
+pub use panel::{HEADLINE_MAX, StoryAction, StoryChoice, StoryPanel};
 pub use prediction::{commands_after_answer, correct_answer, heal_commands};
 pub use schedule::{MainEventSearch, StorySchedule};

@@ -1,25 +1,27 @@
-//! Measures how long the first screen takes in screen time, using the same playback as the page.
+//! The playground's first minute: what it says, and how long it takes in screen time with the page's playback.
 
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
-use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::Command;
-use netsplit_view::first_screen::{
-    FIRST_LESSON, IntroAction, IntroStory, START_TIME, partition_command, replay_as_available,
-};
+use netsplit_view::first_screen::{FIRST_LESSON, START_TIME, partition_command, replay_as_available};
 use netsplit_view::pace::Speed;
+use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
+use netsplit_view::settings::Rerun;
+use netsplit_view::setup::{Change, Mode, mode, prepare_change};
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::story::{Audience, HEADLINE_MAX, HOME_SCENARIO, StoryAction, StoryPanel};
 use netsplit_view::trace_index::OperationSpan;
 
 use super::runs::scenario;
 
 /// The length of a frame, in microseconds.
-const FRAME: u64 = 50_000;
+const FRAME: u64 = 100_000;
 /// How long a reader takes to press a button.
 const PRESS: u64 = 3_000_000;
 
-/// Every way to cut two of five servers away.
+/// Every way to cut two of five nodes away.
 fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
     let all = NodeSet::first(5);
     let pairs = (1..=5).flat_map(|one| (one + 1..=5).map(move |other| [NodeId(one), NodeId(other)]));
@@ -30,8 +32,8 @@ fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
 }
 
 /// The page's run at each tenth of a second of its first 20 s on the screen.
-fn first_seconds(seed: u32) -> Vec<Session> {
-    let mut session = Session::new(&scenario("pull-the-cable"), seed).expect("it is sound");
+fn first_seconds() -> Vec<Session> {
+    let mut session = Session::new(&scenario(HOME_SCENARIO), scenario(HOME_SCENARIO).seed).expect("it is sound");
     session.seek(START_TIME);
     let mut page = Playback::without_invariants(session, Speed::Requests);
     page.play();
@@ -45,7 +47,7 @@ fn first_seconds(seed: u32) -> Vec<Session> {
 /// Plays until the condition holds. Returns the screen time taken, or `None` if it exceeds 20 s.
 fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Option<u64> {
     playback.play();
-    (0..400).map(|frame| frame * FRAME).find(|_| {
+    (0..200).map(|frame| frame * FRAME).find(|_| {
         is_so(playback) || {
             playback.tick(FRAME);
             false
@@ -59,8 +61,41 @@ fn cut(session: &Session, sides: &[NodeSet]) -> Playback {
     playback
 }
 
-fn story(playback: &Playback) -> IntroStory {
-    IntroStory::at_cursor(playback, &StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer))
+fn story(playback: &Playback) -> StoryPanel {
+    let told = StoryPanel::at_cursor(playback, &StageFrame::at_cursor(playback, SeenBy::Observer), Audience::Driver);
+    assert!((1..=HEADLINE_MAX).contains(&told.headline.chars().count()), "{told:?}");
+    told
+}
+
+fn offers(action: StoryAction) -> impl Fn(&Playback) -> bool {
+    move |playback| story(playback).main_action() == Some(action)
+}
+
+/// The number on each node.
+fn numbers(playback: &Playback) -> Vec<Option<i64>> {
+    StageFrame::at_cursor(playback, SeenBy::Observer).nodes.iter().map(|node| node.number).collect()
+}
+
+/// The playback of a rerun, as the page makes it.
+pub(crate) fn replayed(prepared: Rerun) -> Playback {
+    let mut replay = Replay::new(&prepared.scenario, prepared.record).expect("it is sound");
+    while !replay.advance_some(u64::MAX).expect("it runs") {}
+    let mut session = replay.finish().expect("it runs");
+    session.seek(prepared.cursor_time);
+    Playback::without_invariants(session, Speed::Requests)
+}
+
+/// The home run after some changes of its setup.
+fn changed(changes: &[Change]) -> Playback {
+    let home = Playback::without_invariants(first_seconds().swap_remove(0), Speed::Requests);
+    let change = |run: Playback, change| replayed(prepare_change(run.session(), change, &[]).expect("it can run"));
+    changes.iter().fold(home, change)
+}
+
+/// Presses "Cut it for me".
+fn cut_for_me(playback: &mut Playback) {
+    let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+    playback.apply(&partition_command(&suggested_sides(&frame), frame.clients.len())).expect("it can be cut");
 }
 
 /// The percentage of `times` that are at most `most`.
@@ -85,7 +120,7 @@ fn differ(playback: &Playback, since: SimTime) -> bool {
 #[test]
 fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
     let mut times = Vec::new();
-    for session in first_seconds(scenario("pull-the-cable").seed) {
+    for session in first_seconds() {
         for sides in cuts() {
             let since = session.now().time;
             times.push(play_until(&mut cut(&session, &sides), |playback| differ(playback, since)));
@@ -98,24 +133,18 @@ fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
 /// The screen time from a partition to the end of the story, including two button presses, and the playback at that
 /// point.
 fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
-    let offers = |action| move |playback: &Playback| story(playback).next_actions.contains(&action);
     let press = |playback: &mut Playback| {
         (0..PRESS / FRAME).for_each(|_| {
             playback.tick(FRAME);
         });
     };
     let mut playback = cut(session, sides);
-    let first = play_until(&mut playback, offers(IntroAction::ReplayAsAvailable))?;
+    let first = play_until(&mut playback, offers(StoryAction::ReplayAsAvailable))?;
     press(&mut playback);
-    let prepared = replay_as_available(&playback, &[]).expect("it can run so");
-    let mut replay = Replay::new(&prepared.scenario, prepared.record).expect("it is sound");
-    while !replay.advance_some(u64::MAX).expect("it runs") {}
-    let mut session = replay.finish().expect("it runs");
-    session.seek(prepared.cursor_time);
-    let mut playback = Playback::without_invariants(session, Speed::Requests);
-    let second = play_until(&mut playback, offers(IntroAction::Heal))?;
+    let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+    let second = play_until(&mut playback, offers(StoryAction::Heal))?;
     press(&mut playback);
-    playback.apply(&Command::HealAll).expect("it can be mended");
+    playback.apply(&Command::HealAll).expect("it can be healed");
     let third = play_until(&mut playback, |playback| story(playback).shows_violation)?;
     Some((first + PRESS + second + PRESS + third, playback))
 }
@@ -123,7 +152,7 @@ fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
 #[test]
 fn the_lost_write_shows_within_thirty_seconds() {
     let mut times = Vec::new();
-    for session in first_seconds(scenario("pull-the-cable").seed).iter().step_by(10) {
+    for session in first_seconds().iter().step_by(23) {
         for sides in cuts() {
             times.push(to_the_end(session, &sides).map(|(time, _)| time));
         }
@@ -133,33 +162,78 @@ fn the_lost_write_shows_within_thirty_seconds() {
 
 #[test]
 fn a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
-    let mut seen = 0;
-    for session in first_seconds(scenario("pull-the-cable").seed).iter().step_by(40) {
-        let ends = cuts().filter_map(|sides| to_the_end(session, &sides));
-        for (_, mut playback) in ends {
-            play_until(&mut playback, |playback| story(playback).is_finished).expect("the copies become the same");
-            let people = StageFrame::at_cursor(&playback, SeenBy::Observer).cards;
-            let added = |told: &str| {
-                let person = people.iter().find(|it| it.response.contains(told)).expect("one is kept, one is not");
-                let amount = person.request.trim_start_matches("adds ").trim_end_matches(" to the number");
-                amount.parse::<i64>().expect("each has added a number")
-            };
-            let (_, Value::Int(before)) = &playback.session().scenario().world.data[0] else { panic!("a number") };
-            let (is, should_be) = (before + added("kept"), before + added("kept") + added("is gone"));
-            let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
-            let copies: Vec<&str> = frame.nodes.iter().map(|node| node.value.as_str()).collect();
-            assert_eq!(copies, [is.to_string().as_str(); 5], "{people:?}");
-            let more = story(&playback).detail;
-            assert!(more.starts_with(&format!("{before} + 5 + 3 is {should_be}, but every copy says {is}.")), "{more}");
-            // Nobody writes over it while a reader looks.
-            (0..100).for_each(|_| {
-                playback.tick(FRAME);
-            });
-            assert!(story(&playback).is_finished);
-            seen += 1;
+    for session in first_seconds().iter().step_by(70) {
+        for sides in cuts() {
+            let (_, mut playback) = to_the_end(session, &sides).expect("the story ends");
+            let before = playback.session().scenario().world.data[0].1.to_string().parse::<i64>().expect("a number");
+            for _ in 0..2 {
+                assert_eq!(numbers(&playback), [Some(before + 3); 5]);
+                let told = story(&playback);
+                let total = format!("The total should be {}, but Alice’s acknowledged +5 is gone.", before + 5 + 3);
+                assert!(told.is_finished && told.detail.ends_with(&total), "{told:?}");
+                (0..30).for_each(|_| drop(playback.tick(FRAME)));
+            }
         }
     }
-    assert!(seen > 45, "{seen} of 50 stories end");
+}
+
+#[test]
+fn the_first_minute_carries_its_number_from_cp_to_ap() {
+    let mut playback = changed(&[]);
+    let start = story(&playback);
+    assert_eq!((start.headline.as_str(), start.main_action()), (StoryPanel::INVITATION, Some(StoryAction::Partition)));
+    assert_eq!(start.detail, "Five nodes each hold a replica of one number. Alice writes it and Bob reads it.");
+    cut_for_me(&mut playback);
+    play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
+    let told = story(&playback);
+    assert_eq!(told.headline, "The majority goes on, and the minority waits.");
+    assert!(told.detail.contains("n1 is now a zombie leader"), "{told:?}");
+    assert_eq!(mode(playback.session().scenario()), Some(Mode::Cp));
+    let number = numbers(&playback)[3];
+
+    let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+    assert_eq!(mode(playback.session().scenario()), Some(Mode::Ap));
+    assert_eq!(numbers(&playback), [number; 5]);
+    play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
+    assert_eq!(story(&playback).headline, "Both sides acknowledge, so replicas diverge.");
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    play_until(&mut playback, offers(StoryAction::AskDatabase)).expect("the replicas merge");
+    assert_eq!(story(&playback).headline, "LWW merge: Alice’s acknowledged write is lost.");
+}
+
+#[test]
+fn the_first_minute_follows_the_settings() {
+    let end = |changes: &[Change], first: StoryAction| {
+        let mut playback = changed(changes);
+        cut_for_me(&mut playback);
+        play_until(&mut playback, offers(first)).unwrap_or_else(|| panic!("{changes:?}: {:?}", story(&playback)));
+        let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+        play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
+        playback.apply(&Command::HealAll).expect("it can be healed");
+        play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas merge");
+        story(&playback).headline
+    };
+    let lost = "LWW merge: Alice’s acknowledged write is lost.";
+    for change in [Change::Nodes(2), Change::Nodes(3), Change::Nodes(9), Change::AddClient, Change::CheckQuorum(true)] {
+        assert_eq!(end(&[change], StoryAction::ReplayAsAvailable), lost);
+    }
+    assert_eq!(end(&[Change::Mode(Mode::Ap)], StoryAction::WriteOnBothSides), lost);
+    let crdt = [Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Counter)];
+    assert_eq!(end(&crdt, StoryAction::WriteOnBothSides), "CRDT merge: both writes survive.");
+    let alone = story(&changed(&[Change::Nodes(1)]));
+    assert!(alone.choices.is_empty() && alone.detail.starts_with("One node holds"), "{alone:?}");
+}
+
+#[test]
+fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
+    let mut playback = changed(&[]);
+    cut_for_me(&mut playback);
+    play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    play_until(&mut playback, offers(StoryAction::Partition)).expect("it concludes");
+    assert_eq!(story(&playback).headline, "Healed, and no acknowledged write is lost.");
+    playback.seek(SimTime(playback.session().now().time.0 + 6_000_000));
+    assert_eq!(story(&playback).headline, StoryPanel::INVITATION);
 }
 
 #[test]

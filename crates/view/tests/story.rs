@@ -15,7 +15,8 @@ use netsplit_view::readings::ReadingsTracker;
 use netsplit_view::settings::{prepare_rerun, with_class};
 use netsplit_view::stage::{Hue, SeenBy, StageFrame};
 use netsplit_view::story::{
-    MainEventSearch, StoryChoice, StoryPanel, StoryProgress, StorySchedule, commands_after_answer, correct_answer,
+    Audience, ComparedRun, HEADLINE_MAX, MainEventSearch, StoryAction, StoryChoice, StoryPanel, StoryProgress,
+    StorySchedule, commands_after_answer, correct_answer,
 };
 use netsplit_view::timeline::find_bad_responses;
 
@@ -59,8 +60,15 @@ fn play(playbacks: &mut [Playback], until: SimTime) -> f64 {
 }
 
 fn narration(playback: &Playback, reader: &StoryProgress, right: Option<usize>) -> StoryPanel {
-    let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
-    StoryPanel::at_cursor(playback, &frame, Some(reader), right)
+    let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+    let told = StoryPanel::at_cursor(playback, &frame, Audience::Reader(reader, right));
+    assert!((1..=HEADLINE_MAX).contains(&told.headline.chars().count()), "{told:?}");
+    told
+}
+
+/// The headline and the line under it, since a long sentence moves from one to the other.
+fn text(told: &StoryPanel) -> String {
+    format!("{} {}", told.headline, told.detail).trim().to_owned()
 }
 
 #[test]
@@ -85,14 +93,9 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         let until_prediction = play(&mut runs, SimTime(u64::MAX));
         assert_eq!(runs[0].session().now().time, prediction.at, "{id} waits for an answer");
         let asked = narration(&runs[0], &reader, None);
-        let before = StoryPanel::at_cursor(
-            &runs[0],
-            &StageFrame::from_cluster(runs[0].session().cluster(), SeenBy::Observer),
-            None,
-            None,
-        )
-        .headline;
-        assert_eq!((&asked.headline, asked.choices.len()), (&prediction.say, prediction.answers.len() + 1), "{id}");
+        let before = runs[0].last_notable_caption().map(|news| news.text.clone());
+        assert!(text(&asked).contains(&prediction.say) && text(&asked).contains(&prediction.ask), "{id}: {asked:?}");
+        assert_eq!(asked.choices.len(), prediction.answers.len() + 1, "{id}");
         assert_eq!(correct_answer(runs[prediction.store].session(), prediction), None, "{id} is not decided yet");
 
         for command in commands_after_answer(prediction, scenario.world.clients.len()) {
@@ -100,8 +103,9 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         }
         reader = StoryProgress { answer: Some(Some(0)), ..StoryProgress::new(course, &runs[0]) };
         if runs[0].last_notable_caption().is_some_and(|news| news.at < prediction.at) {
-            let line = narration(&runs[0], &reader, None).headline;
-            assert!(line.is_empty() || line != before, "{id} repeats itself after the bet: {line}");
+            let told = narration(&runs[0], &reader, None);
+            let line = text(&told);
+            assert!(before.is_none_or(|before| !line.contains(&before)), "{id} repeats itself after the bet: {line}");
         }
         let all = event + until_prediction + play(&mut runs, SimTime(u64::MAX));
         assert!(all <= 30.0, "{id}: {all} s until its verdict");
@@ -109,8 +113,8 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         let right = correct_answer(runs[prediction.store].session(), prediction)
             .unwrap_or_else(|| panic!("{id} decides nothing"));
         let end = narration(&runs[0], &reader, Some(right));
-        assert_eq!(end.headline, prediction.answers[right].then, "{id}");
-        assert_eq!(end.detail == "You were right.", right == 0, "{id}: {}", end.detail);
+        assert!(text(&end).contains(&prediction.answers[right].then), "{id}: {end:?}");
+        assert_eq!(end.verdict.as_ref().map(|(is_right, _)| *is_right), Some(right == 0), "{id}");
         assert_eq!(end.choices.len(), 2, "{id} has two ways on");
         println!("{id}: {event:.1} s, {all:.1} s");
     }
@@ -154,9 +158,8 @@ fn both_prices_are_seen_for_two_seconds_before_one_is_lost() {
         }
         assert!(seen >= 2_000_000, "{id}: {seen} us");
         playback.seek(SimTime(known.cut.at.0 + known.cut.lasts.0 - 1));
-        let line =
-            narration(&playback, &StoryProgress { answer: Some(None), ..StoryProgress::new(course, &playback) }, None)
-                .headline;
+        let reader = StoryProgress { answer: Some(None), ..StoryProgress::new(course, &playback) };
+        let line = text(&narration(&playback, &reader, None));
         assert!(!line.contains("tries again"), "{id}: Bob has long been told ok: {line}");
     }
 }
@@ -205,12 +208,12 @@ fn repeated_events_are_counted_instead_of_repeated() {
     while playback.session().now().time < SimTime::from_secs(4) {
         let next = SimTime(playback.session().now().time.0 + 1);
         play(std::slice::from_mut(&mut playback), next);
-        let line = narration(&playback, &reader, None).headline;
+        let line = text(&narration(&playback, &reader, None));
         if lines.last() != Some(&line) {
             lines.push(line);
         }
     }
-    assert!(lines.contains(&"Alice has asked 3 times and got no answer.".to_owned()), "{lines:?}");
+    assert!(lines.contains(&"Alice’s requests have timed out 3 times.".to_owned()), "{lines:?}");
     let twice = lines.iter().enumerate().find(|(at, line)| !line.is_empty() && lines[..*at].contains(line));
     assert_eq!(twice, None, "{lines:?}");
 }
@@ -221,7 +224,8 @@ fn of_simultaneous_events_the_partition_is_narrated() {
     let reader = StoryProgress { answer: Some(None), ..StoryProgress::new(course, &playback) };
     // The second cut, and a link that gets slower at the same moment.
     play(std::slice::from_mut(&mut playback), SimTime::from_millis(950));
-    assert_eq!(narration(&playback, &reader, None).headline, "n1, n2 and Alice are cut off from n3, n4, n5 and Bob.");
+    let told = text(&narration(&playback, &reader, None));
+    assert!(told.contains("n1, n2 and Alice are cut off from n3, n4, n5 and Bob."), "{told}");
 }
 
 #[test]
@@ -243,7 +247,7 @@ fn after_healing_both_values_replicate_and_none_is_called_lost_while_shown() {
         );
         let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
         let is_shown = frame.nodes.iter().any(|node| node.disc.items.iter().any(|item| item.text == "19"));
-        let says_gone = StoryPanel::at_cursor(&playback, &frame, None, None).headline.contains("19 is gone");
+        let says_gone = text(&StoryPanel::at_cursor(&playback, &frame, Audience::Learner)).contains("19 is gone");
         let is_read = |op: &OpId| playback.trace_index().operation(*op).is_some_and(|it| it.operation.update.is_read());
         assert!(!is_shown || find_bad_responses(&playback).iter().all(is_read), "nor on the cable");
         told.push((frame.cards[0].response.clone(), is_shown, says_gone));
@@ -284,21 +288,21 @@ fn a_story_with_other_settings_ends_with_its_own_outcome() {
     let [strict, .., fast] = Class::ALL;
     let end = |id: &str, to: Class| {
         let end = flipped(&scenario(id), to);
-        (format!("{} {}", end.headline, end.detail), end.shows_violation)
+        (text(&end), end.shows_violation)
     };
     for (id, to, words, is_broken) in [
-        ("lww-concurrent", strict, "Nothing that was confirmed is lost. Alice got no answer. Bob was answered.", false),
+        ("lww-concurrent", strict, "No acknowledged write is lost. Alice got no answer. Bob was answered.", false),
         // Losses from before the partition are not attributed to it, and Alice's card has said "no answer".
         (
             "minority-cut",
             fast,
-            "Alice had to wait once. Bob read an old value twice. The cable is still cut. Earlier, 2 changes were lost.",
+            "Alice had to wait once. Bob read a stale value twice. The partition hasn’t healed. Earlier, 2 writes were lost.",
             false,
         ),
         (
             "hostile-lying-disk",
             fast,
-            "1 confirmed change is lost. Alice lost a change and read an old value once.",
+            "1 acknowledged write is lost. Alice lost a write and read a stale value once.",
             true,
         ),
     ] {
@@ -306,7 +310,38 @@ fn a_story_with_other_settings_ends_with_its_own_outcome() {
     }
     let ways = flipped(&scenario("minority-cut"), fast).choices;
     assert!(
-        matches!(ways[..], [StoryChoice::Heal, StoryChoice::Open { .. }]),
+        matches!(ways[..], [StoryChoice::Main(StoryAction::Heal), StoryChoice::Open { .. }]),
         "not “What if both answered?”: {ways:?}"
     );
+}
+
+/// A scenario at the end of its run.
+fn finished(id: &str) -> (Playback, StageFrame) {
+    let scenario = scenario(id);
+    let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+    session.seek(scenario.until);
+    let playback = Playback::without_invariants(session, Speed::Requests);
+    let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+    (playback, frame)
+}
+
+#[test]
+fn a_learner_is_not_told_what_will_happen() {
+    let (playback, frame) = finished("show-split-brain");
+    let told = |audience| text(&StoryPanel::at_cursor(&playback, &frame, audience));
+    assert!(told(Audience::Driver).contains("will be lost"));
+    assert!(told(Audience::Learner).starts_with("Split brain") && !told(Audience::Learner).contains("lost"));
+    assert_eq!(told(Audience::Predictor), "n1 and n2 are cut off from n3, n4 and n5.");
+}
+
+#[test]
+fn a_comparison_names_the_run_that_lost_a_write() {
+    let runs = [("CRDT", "show-crdt-merge"), ("LWW", "show-lww-merge")].map(|(name, id)| {
+        let (playback, frame) = finished(id);
+        ComparedRun::at_cursor(name.to_owned(), &playback, &frame)
+    });
+    let told = StoryPanel::of_comparison(&runs, false);
+    assert_eq!(told.headline, "Only LWW lost an acknowledged write.");
+    assert_eq!(told.detail, "CRDT: 6 of 6 requests answered. LWW: 6 of 6 requests answered, 1 write lost.");
+    assert!(!text(&StoryPanel::of_comparison(&runs, true)).contains("lost"));
 }

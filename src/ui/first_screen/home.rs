@@ -1,20 +1,19 @@
-//! How the first screen begins and ends, and the hint on its stage. What happened, and what to do next, is in `story`.
+//! How the home run begins.
 
-use leptos::prelude::*;
-use netsplit_view::pace::Speed;
+use netsplit_view::first_screen::START_TIME;
 
+use crate::ui::prefs;
 use crate::ui::run_state::RunState;
 
-/// Marks an empty `RunState` as the home page's, which is narrated by the introduction.
+/// Marks an empty `RunState` as the playground's, so that its headline shows while the run loads.
 pub(crate) fn enter(run_state: RunState) {
-    run_state.is_home.set(true);
-    run_state.set_speed(Speed::Requests);
+    run_state.set_home(true);
 }
 
-/// Ends the introduction, because another run is replacing the home page's.
-pub(crate) fn leave(run_state: RunState) {
-    if run_state.is_home.get_untracked() {
-        run_state.is_home.set(false);
-        run_state.set_speed(Speed::Story { skip_quiet: true });
+/// Starts the home run, which was just loaded. It plays if `plays` is set, unless the user prefers reduced motion.
+pub(crate) fn start(run_state: RunState, plays: bool) {
+    run_state.update(|playback| playback.seek(START_TIME));
+    if plays && !prefs::prefers_reduced_motion() {
+        run_state.play();
     }
 }

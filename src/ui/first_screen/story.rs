@@ -1,82 +1,103 @@
-//! The actions that advance the first screen's story, from a button or a presentation remote.
+//! Carries out the actions that the narration offers, from a button or a presentation remote.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_view::first_screen::{self, IntroAction, IntroStory};
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_view::first_screen;
 use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
+use netsplit_view::setup::{Change, Mode};
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel};
 
-use crate::ui::page_layout::load;
 use crate::ui::run_state::RunState;
 use crate::ui::settings::run_again::run_again;
-use crate::ui::{interventions, prefs};
+use crate::ui::setup::change_setup;
+use crate::ui::story::heal_and_continue;
+use crate::ui::{interventions, prefs, show_me};
 
-/// The button for an action in the home page's intro, such as partition or heal, or a link for the one that leads to a
-/// lesson.
-pub(crate) fn action_button(run_state: RunState, action: IntroAction) -> AnyView {
-    let (id, words, press): (_, _, fn(RunState)) = match action {
-        IntroAction::Partition => ("cut-for-me", "Cut it for me", partition_cluster),
-        IntroAction::ReplayAsAvailable => ("both-answer", "What if both sides answered?", rerun_as_available),
-        IntroAction::Heal => ("mend", "Mend the cable", heal_cluster),
-        IntroAction::Restart => ("again", "Try your own cut", load::restart_home_run),
-        IntroAction::OpenLesson => {
-            let (lesson, minutes) = first_screen::FIRST_LESSON;
-            let words = format!("Why? Learn it in {minutes} minutes");
-            return view! { <a class="go" id="learn" href=format!("?lesson={lesson}")>{words}</a> }.into_any();
-        }
+/// The most frames that are simulated to skip to the next narration: 20 s in all.
+const MAX_SKIPPED_FRAMES: usize = 200;
+/// The duration of each of these frames, in microseconds.
+const SKIPPED_FRAME_US: u64 = 100_000;
+
+/// Carries out an action on the run.
+pub(crate) fn perform(run_state: RunState, action: StoryAction) {
+    let change = match action {
+        StoryAction::Partition => return partition_cluster(run_state),
+        StoryAction::ReplayAsAvailable | StoryAction::WriteOnBothSides => return rerun_as_available(run_state),
+        StoryAction::Heal | StoryAction::HealAll => return heal_cluster(run_state),
+        StoryAction::NextMessage => return run_state.update(Playback::step_to_next_message).unwrap_or_default(),
+        StoryAction::Restart => return show_me::open(run_state, HOME_SCENARIO),
+        // It changes only what the head shows.
+        StoryAction::AskDatabase => return,
+        StoryAction::ReplayWithoutQuorum => Change::Mode(Mode::Ap),
+        StoryAction::ReplayWithQuorum => Change::Mode(Mode::Cp),
+        StoryAction::ReplayWithFencing => Change::Fencing(true),
+        StoryAction::ReplayWithCheckQuorum => Change::CheckQuorum(true),
+        StoryAction::ReplayWithCrdt => Change::Conflicts(Conflicts::Counter),
+        StoryAction::ReplayWithLww => Change::Conflicts(Conflicts::LastWriterWins),
+        StoryAction::TryClass(class) => Change::Class(class),
     };
-    view! { <button type="button" class="go" id=id on:click=move |_| press(run_state)>{words}</button> }.into_any()
+    change_setup(run_state, change);
 }
 
-/// The next action that the home page's intro offers; `None` while the current part is still playing out. Tracked.
-pub(crate) fn next_action(run_state: RunState) -> Option<IntroAction> {
+/// The next action of the playground's story; `None` while the current part is still playing out. Tracked.
+pub(crate) fn next_action(run_state: RunState) -> Option<StoryAction> {
     let frame = run_state.frame.get();
-    run_state
-        .with_playback(|playback| IntroStory::at_cursor(playback, &frame))
-        .unwrap_or_default()
-        .next_actions
-        .first()
-        .copied()
+    run_state.with_playback(|playback| StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action())?
 }
 
-/// Whether a presentation remote's Next key can still advance the home page's intro. Tracked.
+/// Whether a presentation remote's Next key can still advance the playground's story. Tracked.
 pub(crate) fn has_more(run_state: RunState) -> bool {
-    !matches!(next_action(run_state), Some(IntroAction::OpenLesson | IntroAction::Restart))
+    let Some(end) = run_state.reader.read().as_ref().map(|reader| reader.schedule.end) else {
+        // The story ends where its buttons start to offer other settings.
+        return next_action(run_state).is_none_or(StoryAction::advances_story);
+    };
+    run_state.status.read().time < end
 }
 
-/// Advances the home page's intro by one press of a remote. Returns whether there was anything left to show.
+/// Advances the playground's story by one press of a remote. Returns whether there was anything left to show.
 pub(crate) fn advance(run_state: RunState) -> bool {
-    match untrack(|| next_action(run_state)) {
-        Some(IntroAction::Partition) => partition_cluster(run_state),
-        Some(IntroAction::ReplayAsAvailable) => rerun_as_available(run_state),
-        Some(IntroAction::Heal) => heal_cluster(run_state),
-        Some(IntroAction::OpenLesson | IntroAction::Restart) => return false,
-        // Skip ahead to the next narration.
-        None => skip_to_next_narration(run_state),
+    if !untrack(|| has_more(run_state)) {
+        return false;
+    }
+    match (run_state.reader.get_untracked(), untrack(|| next_action(run_state))) {
+        (Some(_), _) if !run_state.status.get_untracked().is_playing => run_state.play(),
+        (Some(reader), _) => {
+            run_state.pause();
+            run_state.update(|playback| playback.seek(reader.schedule.end));
+        }
+        (None, Some(action)) => perform(run_state, action),
+        (None, None) => skip_to_next_narration(run_state),
     }
     true
 }
 
-/// Partitions the intro's cluster into the suggested sides on the user's behalf, and resumes playback.
+/// Partitions the cluster into the suggested sides on the user's behalf, and resumes playback.
 fn partition_cluster(run_state: RunState) {
     let frame = run_state.frame.get_untracked();
     run_state.apply(&first_screen::partition_command(&suggested_sides(&frame), frame.clients.len()));
     resume(run_state);
 }
 
-/// Heals all links of the intro's cluster, and resumes playback.
+/// Heals all links, and resumes playback. A story is extended to cover the heal.
 fn heal_cluster(run_state: RunState) {
+    if run_state.reader.read_untracked().is_some() {
+        return heal_and_continue(run_state);
+    }
     interventions::heal_all(run_state);
     resume(run_state);
 }
 
-/// Replays the same partition on a system in which both sides keep responding.
+/// Replays the same partition under AP, with a write on each side.
 fn rerun_as_available(run_state: RunState) {
-    let prepared = run_state.with_playback(|playback| {
-        first_screen::replay_as_available(playback, &run_state.scenarios_by_class.get_value())
-    });
+    let earlier = run_state.scenarios_by_class;
+    let prepared =
+        run_state.with_playback(|playback| first_screen::replay_as_available(playback, &earlier.get_value()));
     let Some(Ok(prepared)) = prepared else { return };
+    // Switching back to CP restores these settings.
+    earlier.update_value(|earlier| earlier.extend(run_state.scenario()));
     spawn_local(async move {
         run_again(run_state, prepared, &[]).await;
         resume(run_state);
@@ -88,25 +109,17 @@ pub(crate) fn resume(run_state: RunState) {
     if prefs::prefers_reduced_motion() { skip_to_next_narration(run_state) } else { run_state.play() }
 }
 
-/// Fast-forwards the home page's intro until it has a new headline and action to offer or is over, then pauses.
+/// Fast-forwards until the narration offers the next action, then pauses.
 fn skip_to_next_narration(run_state: RunState) {
     run_state.update(|playback: &mut Playback| {
         playback.play();
         for _ in 0..MAX_SKIPPED_FRAMES {
             playback.tick(SKIPPED_FRAME_US);
-            let frame = StageFrame::from_cluster(playback.session().cluster(), SeenBy::Observer);
-            let story = IntroStory::at_cursor(playback, &frame);
-            if story.is_finished
-                || !story.shows_violation && !story.next_actions.is_empty() && !story.headline.is_empty()
-            {
+            let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+            if StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action().is_some() {
                 break;
             }
         }
         playback.pause();
     });
 }
-
-/// The most frames that the intro simulates when it skips to its next narration: 20 s in all.
-const MAX_SKIPPED_FRAMES: usize = 200;
-/// The duration of each frame while the intro skips to its next narration, in microseconds.
-const SKIPPED_FRAME_US: u64 = 100_000;

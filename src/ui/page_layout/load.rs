@@ -9,22 +9,27 @@ use netsplit_interview::Interview;
 use netsplit_session::lesson::{Lesson, Remedy, Scenario};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
-use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_view::changed_run_notice::divergence_notice;
-use netsplit_view::playback::PlaybackLoader;
-use netsplit_view::story::{MainEventSearch, StorySchedule};
-use netsplit_view::{databases, first_screen};
+use netsplit_view::databases;
+use netsplit_view::playback::{PlaybackLoader, SavedView, decode_positions};
+use netsplit_view::stage::SeenBy;
+use netsplit_view::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 
 use crate::ui::deferred::use_deferred_mount;
+use crate::ui::first_screen::home;
 use crate::ui::lessons::{self, SharedRun};
 use crate::ui::run_state::{ComparisonRun, RunState};
 use crate::ui::stage::fetch_coast;
 use crate::ui::time_slice::TimeSlice;
 use crate::ui::url_parameters::Query;
-use crate::ui::{catalogue, interview, prefs, story};
+use crate::ui::{catalogue, interview, prefs, saved_cluster, story};
 
-/// The scenario of the home screen.
-const HOME_SCENARIO: &str = "pull-the-cable";
+/// The scenario that has no story and plays at once, since it is there to be tried out.
+const SANDBOX_SCENARIO: &str = "own-cluster";
+
+/// The URL parameter with the positions of dragged nodes, beside a shared run.
+pub(crate) const POSITIONS_PARAMETER: &str = "positions";
 
 /// What the main page has loaded, or why loading failed.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,6 +46,8 @@ pub(crate) enum LoadState {
     Interview(Arc<Vec<Interview>>, Option<usize>),
     /// The lesson could not be loaded, and why.
     NoLesson(String),
+    /// The URL names a scenario or database that doesn't exist, and which.
+    NotFound(String),
     /// The run could not be loaded, and why.
     Failed(String),
     /// The run in the URL can't be decoded, and why.
@@ -52,8 +59,19 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
     let loaded = RwSignal::new(LoadState::Waiting);
     let linked = SharedRun::new_local(None);
     let (query, mount) = (query.clone(), use_deferred_mount());
+    // Lessons and interviews keep their own progress, and a link has no room for two databases.
+    let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview() && query.beside.is_none();
+    let owner = Owner::current();
     spawn_local(async move {
-        let came = load(run_state, &query, linked).await;
+        let was_restored = match saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit()) {
+            Some(saved) => restore(run_state, saved).await.is_ok(),
+            None => false,
+        };
+        let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, linked).await };
+        if let Some(owner) = owner.filter(|_| is_saved) {
+            owner.with(|| saved_cluster::keep_saved(run_state, was_restored));
+            listen_for_history(run_state);
+        }
         loaded.set(came.unwrap_or_else(LoadState::Failed));
         if !run_state.status.get_untracked().is_playing {
             mount.mount_rest();
@@ -96,15 +114,26 @@ async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<L
     }
     if let Some(record) = record {
         let run = replay_record(run_state, record).await?;
+        let positions = Query::pairs().into_iter().find(|(name, _)| name == POSITIONS_PARAMETER);
+        run_state.node_positions.set(positions.map_or(Vec::new(), |(_, text)| decode_positions(&text)));
         show_run(run_state, run).await;
+        story::resume_demo(run_state);
         return Ok(LoadState::Scenario);
     }
-    let (scenario, reference) = requested_scenario(query).await?;
+    load_scenario(run_state, query).await
+}
+
+/// Loads the scenario or database that the URL names, or else the home run, and starts its story.
+async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, String> {
+    let (scenario, reference) = match requested_scenario(query).await {
+        Ok(found) => found,
+        Err(reason) => return missing_or_failed(query, reason).await,
+    };
     let seed = requested_seed(run_state, query, &scenario);
     let mut run = LoadedRun::new(&scenario, seed, reference)?;
-    if query.scenario.is_none() && query.source.is_none() && query.system.is_none() {
+    if scenario.id == HOME_SCENARIO && query.source.is_none() && query.start.is_none() {
         run_state.load(run.session, run.reference);
-        start_home_run(run_state, !query.is_scene);
+        home::start(run_state, !query.is_scene);
         return Ok(LoadState::Home);
     }
     let start = requested_start(run_state, query);
@@ -127,8 +156,25 @@ async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<L
             show_beside(run_state, &scenario, word, course.start).await?;
         }
         story::start_story(run_state, course, !query.is_scene);
+    } else if scenario.id == SANDBOX_SCENARIO && !query.is_scene && !prefs::prefers_reduced_motion() {
+        run_state.play();
     }
     Ok(LoadState::Scenario)
+}
+
+/// Tells an unknown scenario or database from one that failed to load for `reason`.
+async fn missing_or_failed(query: &Query, reason: String) -> Result<LoadState, String> {
+    if let (Some(word), Ok(all)) = (&query.system, catalogue::fetch_systems().await)
+        && databases::find_by_name(&all, word).is_none()
+    {
+        return Ok(LoadState::NotFound(format!("There is no database “{word}”")));
+    }
+    match (&query.scenario, catalogue::fetch_list().await) {
+        (Some(id), Ok(all)) if all.iter().all(|entry| entry.id != *id) => {
+            Ok(LoadState::NotFound(format!("There is no scenario “{id}”")))
+        }
+        _ => Err(reason),
+    }
 }
 
 /// Opens a comparison run of the database named `word`, under the same partition.
@@ -240,29 +286,62 @@ async fn run_to(session: &mut Session, time: SimTime) {
     }
 }
 
-/// Starts the first screen's run. It plays if `plays` is set, unless the user prefers reduced motion; an embedded one
-/// waits for the user to cut a link.
-fn start_home_run(run_state: RunState, plays: bool) {
-    run_state.is_home.set(true);
-    run_state.update(|playback| playback.seek(first_screen::START_TIME));
-    if plays && !prefs::prefers_reduced_motion() {
-        run_state.play();
+/// Replaces the run with a bundled scenario and plays it. Undo and the browser's Back return to the previous run.
+///
+/// # Errors
+/// If the scenario can't be fetched. Nothing has changed then.
+pub(crate) async fn replace_with_scenario(run_state: RunState, id: &str) -> Result<(), String> {
+    let scenario = catalogue::fetch_scenario(id).await.map_err(|error| error.to_string())?;
+    let mut run = LoadedRun::new(&scenario, scenario.seed, ScenarioRef::Named(id.to_owned()))?;
+    saved_cluster::start_new_entry(run_state);
+    // Undo can't bring two stores back.
+    if run_state.other_store().is_none() {
+        run_state.save_for_undo(&run.session);
     }
+    let demo = Demo::schedule(&scenario);
+    run.session.seek(demo.map_or(SimTime::ZERO, |demo| demo.start));
+    clear_stage(run_state, Vec::new());
+    run_state.load(run.session, run.reference);
+    match demo {
+        Some(demo) => story::start_story(run_state, demo, true),
+        None => home::start(run_state, true),
+    }
+    Ok(())
 }
 
-/// Restarts the first screen's run with no partition.
-pub(crate) fn restart_home_run(run_state: RunState) {
-    spawn_local(async move {
-        let scenario = catalogue::fetch_scenario(HOME_SCENARIO).await.map_err(|error| error.to_string());
-        let run = scenario.and_then(|it| LoadedRun::new(&it, it.seed, ScenarioRef::Named(HOME_SCENARIO.to_owned())));
-        match run {
-            Ok(run) => {
-                run_state.set_comparison(None);
-                run_state.load(run.session, run.reference);
-                start_home_run(run_state, true);
+/// Removes what belonged to the previous run from the stage, and puts the nodes at `positions`.
+fn clear_stage(run_state: RunState, positions: Vec<(NodeId, f32, f32)>) {
+    run_state.set_comparison(None);
+    run_state.scenarios_by_class.set_value(Vec::new());
+    run_state.seen_by.set(SeenBy::Observer);
+    run_state.node_positions.set(positions);
+}
+
+/// Shows the cluster that was saved in a history entry.
+async fn restore(run_state: RunState, saved: SavedView) -> Result<(), String> {
+    let record = link::decode(&saved.fragment).map_err(|error| error.to_string())?;
+    let run = replay_record(run_state, record).await?;
+    clear_stage(run_state, saved.positions);
+    show_run(run_state, run).await;
+    story::resume_demo(run_state);
+    if saved.is_playing {
+        run_state.play();
+    }
+    Ok(())
+}
+
+/// Restores a history entry's cluster when the user goes back or forward to it within the page.
+fn listen_for_history(run_state: RunState) {
+    let _ = window_event_listener_untyped("popstate", move |_| {
+        // The run on the stage belongs to the entry that was left, and must not overwrite this one.
+        run_state.is_saved.set_value(false);
+        let Some(saved) = saved_cluster::read() else { return };
+        spawn_local(async move {
+            if let Err(error) = restore(run_state, saved).await {
+                run_state.notice.set(Some(format!("That run can’t be opened: {error}")));
             }
-            Err(error) => run_state.notice.set(Some(format!("The run cannot begin again: {error}"))),
-        }
+            run_state.is_saved.set_value(true);
+        });
     });
 }
 

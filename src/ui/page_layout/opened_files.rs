@@ -11,7 +11,6 @@ use web_sys::{DragEvent, File, FileList};
 
 use super::load::{LoadState, replay_record, show_run};
 use crate::ui::dialogs::page_url;
-use crate::ui::first_screen::home;
 use crate::ui::run_state::RunState;
 
 /// The size limit for a saved run, with room for an editor having re-saved it as UTF-16.
@@ -57,7 +56,6 @@ impl SavedRuns {
         if is_alone {
             run_state.save_for_undo(&run.session);
         }
-        home::leave(run_state);
         show_run(run_state, run).await;
         self.0.set(LoadState::Scenario);
         if is_alone {

@@ -157,7 +157,7 @@ impl RunState {
     fn announce_caption(self, caption: Option<&Caption>) {
         let now = time_slice::now();
         // Captions tell what the observer knows. From another perspective, they would tell too much.
-        // On the first screen, its story is announced instead.
+        // In the playground, its headline is announced instead.
         let sees_all = self.seen_by.get_untracked() == SeenBy::Observer && !self.is_home.get_untracked();
         let is_due = sees_all && now - self.last_announcement_ms.get_value() >= ANNOUNCEMENT_INTERVAL_MS;
         let is_new = |caption: &&Caption| self.last_announcement.with_value(|said| said.as_ref() != Some(*caption));

@@ -3,8 +3,9 @@
 
 use leptos::prelude::*;
 use netsplit_session::session::{BranchId, ScenarioRef, Session};
-use netsplit_sim::base::Moment;
+use netsplit_sim::base::{Moment, NodeId};
 use netsplit_sim::sim::Command;
+use netsplit_view::story::StoryProgress;
 
 use super::RunState;
 use crate::ui::story::restore_story;
@@ -14,6 +15,8 @@ use crate::ui::story::restore_story;
 pub(crate) struct ReplacedRun {
     session: Session,
     scenario: ScenarioRef,
+    reader: Option<StoryProgress>,
+    node_positions: Vec<(NodeId, f32, f32)>,
     /// The interventions that the replacing run started with. Any later ones must be undone before this run can be
     /// restored.
     successor_baseline: CommandSnapshot,
@@ -94,8 +97,15 @@ impl RunState {
         }
         for run_state in labs {
             let (from, to) = piles(run_state);
-            if let Some(ReplacedRun { session, scenario, .. }) = from.try_update_value(Vec::pop).flatten() {
+            if let Some(ReplacedRun { session, scenario, reader, node_positions, .. }) =
+                from.try_update_value(Vec::pop).flatten()
+            {
+                let is_other = run_state.scenario().is_none_or(|now| now.id != session.scenario().id);
                 run_state.push_and_load(to, session, scenario);
+                if is_other {
+                    restore_story(run_state, reader);
+                    run_state.node_positions.set(node_positions);
+                }
             }
         }
         true
@@ -106,7 +116,10 @@ impl RunState {
     fn push_current(self, pile: RunStack, untouched: CommandSnapshot) {
         let kept = self.with_playback(|playback| playback.session().clone()).zip(self.scenario_ref.get_value());
         if let Some((session, scenario)) = kept {
-            pile.update_value(|pile| pile.push(ReplacedRun { session, scenario, successor_baseline: untouched }));
+            let (reader, node_positions) = (self.reader.get_untracked(), self.node_positions.get_untracked());
+            pile.update_value(|pile| {
+                pile.push(ReplacedRun { session, scenario, reader, node_positions, successor_baseline: untouched })
+            });
         }
     }
 

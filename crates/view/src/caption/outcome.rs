@@ -160,10 +160,12 @@ impl CaptionWriter<'_> {
                 let patience = self.names.timeout(op_span.client);
                 let has_refused = |attempt: &&Attempt| matches!(attempt.ended, Some((_, AttemptEnd::Refused(_))));
                 let refused = op_span.attempts.iter().rev().find(has_refused).map(|attempt| attempt.to);
-                return vec![match refused {
-                    Some(node) => format!("{node} refused {name}, and {contact} did not answer within {patience}."),
-                    None => format!("{name} got no answer from {contact} within {patience}."),
-                }];
+                return vec![
+                    match refused.filter(|node| op_span.attempts.last().is_some_and(|last| last.to != *node)) {
+                        Some(node) => format!("{node} refused {name}, and {contact} did not answer within {patience}."),
+                        None => format!("{name} got no answer from {contact} within {patience}."),
+                    },
+                ];
             }
             (_, Some(AttemptEnd::Reset)) => "the connection broke".to_owned(),
             (_, Some(AttemptEnd::GaveUp)) => "too few replicas answered".to_owned(),

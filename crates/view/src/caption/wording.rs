@@ -9,7 +9,7 @@ use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpe
 use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
 use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
-use crate::describe::{Names, admin_rejection_reason, describe_command, list};
+use crate::describe::{Names, admin_rejection_reason, count, describe_command, list};
 use crate::sides::Side;
 use crate::trace_index::{
     KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
@@ -20,6 +20,9 @@ pub(super) struct CaptionWriter<'a> {
     pub(super) trace_index: &'a TraceIndex,
     pub(super) names: &'a Names<'a>,
 }
+
+/// The most links that a caption names one by one.
+const LINKS_NAMED_MAX: usize = 3;
 
 /// The rank and text of a caption, or `None` if the event gets no caption.
 type RankedText = Option<(Rank, String)>;
@@ -153,6 +156,15 @@ impl CaptionWriter<'_> {
                 return Some((Rank::Quorum, text));
             }
         }
+        if let Command::CutMany(links) | Command::HealMany(links) = it
+            && links.len() > LINKS_NAMED_MAX
+        {
+            return Some((Rank::Minor, self.several_links_text(links.len(), it.cuts_links(), when)));
+        }
+        // Without leaders there is nobody to carry out an operator's request.
+        if matches!(it, Command::Order { .. }) && self.trace_index.leadership_spans().is_empty() {
+            return None;
+        }
         if let Command::SetLink { wire, patch } = it
             && let Some(text) = self.link_delay_text(*wire, patch)
         {
@@ -170,6 +182,20 @@ impl CaptionWriter<'_> {
         let said = to_sentence(&describe_command(it, self.names));
         let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
         Some((Rank::Minor, first_fitting(&[said, short])))
+    }
+
+    /// The caption for links that are cut or healed at once. It names the nodes that a cut separates from the rest.
+    fn several_links_text(&self, links: usize, is_cut: bool, when: TracePoint) -> String {
+        let state = if is_cut { "cut" } else { "healed" };
+        let counted = format!("{} {state}.", count(links as u64, "link is", "links are"));
+        match &self.trace_index.sides_at(when.record)[..] {
+            [larger, smaller] if is_cut => {
+                let are = if smaller.nodes.len() == 1 { "is" } else { "are" };
+                let named = format!("{} {are} cut off from {}.", list(smaller.nodes.iter()), list(larger.nodes.iter()));
+                first_fitting(&[named, counted])
+            }
+            _ => counted,
+        }
     }
 
     /// The caption for a change in a link's delay, unless its loss or duplication rate changes too.

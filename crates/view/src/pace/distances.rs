@@ -1,12 +1,12 @@
-//! How far messages travel, in pixels. Distances are measured on the stage of a 1440 x 900 desktop regardless of the
+//! How far messages travel, in pixels. Distances are measured on the stage of a 1280 x 720 window regardless of the
 //! actual window, so that a run has the same pace everywhere.
 
 use crate::layout::{Layout, StageSize};
 use crate::layout_input::LayoutInput;
 use crate::trace_index::{MessageSpan, TraceIndex};
 
-/// The size of the cluster diagram in a 1440 x 900 window, in CSS pixels. Playback pace is computed for this size.
-pub const REFERENCE_STAGE: StageSize = StageSize { width: 736.0, height: 560.0 };
+/// The size of the cluster diagram in a 1280 x 720 window, in CSS pixels. Playback pace is computed for this size.
+pub const REFERENCE_STAGE: StageSize = StageSize { width: 872.0, height: 460.0 };
 
 /// Measures the distances that messages travel. Caches the layout until the nodes or the partition change.
 #[derive(Clone, Debug, Default)]

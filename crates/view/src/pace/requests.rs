@@ -1,13 +1,14 @@
 //! The pace for [`Speed::Requests`](super::Speed::Requests): slow while a request that will succeed is in progress,
-//! with a pause when its response arrives. Everything in between passes quickly: elections, heartbeats and unanswered
-//! requests.
+//! with a pause when its response arrives. Everything in between passes quickly, but for a pause at each turning point:
+//! a partition, a new leader, a write that is stuck, a merge.
 
 use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::sim::Command;
 
 use super::ScreenTime;
 use super::curve::{Curve, SCALE};
 use super::plan::{peak_rate, skip_duration};
-use crate::trace_index::{Attempt, OperationSpan, TraceIndex};
+use crate::trace_index::{Attempt, KeyEventKind, LeadershipRole, OperationSpan, TraceIndex};
 
 /// The screen time that a request takes to travel from its client to the node, in microseconds.
 const REQUEST_FLIGHT_US: u64 = 500_000;
@@ -15,6 +16,8 @@ const REQUEST_FLIGHT_US: u64 = 500_000;
 const MAX_ROUND_TRIP_US: u64 = 2_400_000;
 /// How long playback pauses when a client gets a response, in microseconds of screen time.
 const PAUSE_US: u64 = 600_000;
+/// How long playback pauses where diverged replicas first merge, which is how long the stage takes to show the merge.
+const MERGE_PAUSE_US: u64 = 2_400_000;
 /// Responses share one pause if they are closer in simulated time than the request's latency divided by this.
 const SHARED_PAUSE_DIVISOR: u64 = 2;
 /// The most screen time for one planned step of the gap between requests.
@@ -55,13 +58,15 @@ impl RequestPlanner {
     ) {
         let settled = settled_until(trace_index, known_through);
         let trips = round_trips(trace_index, self.planned_through, settled);
-        while curve.end().0 < screen && self.plan_one(curve, &trips, settled) {}
+        let holds = turning_points(trace_index, SimTime(self.planned_through));
+        while curve.end().0 < screen && self.plan_one(curve, &trips, &holds, settled) {}
     }
 
-    /// Plans playback up to the next request or response. Returns whether that lies before `settled`, the time up to
+    /// Plans playback up to the next request, response or hold. Returns whether that lies before `settled`, the time up to
     /// which all results are known.
-    fn plan_one(&mut self, curve: &mut Curve, trips: &[RoundTrip], settled: u64) -> bool {
-        let edges = trips.iter().flat_map(|trip| [trip.from, trip.to]).filter(|edge| *edge > self.planned_through);
+    fn plan_one(&mut self, curve: &mut Curve, trips: &[RoundTrip], holds: &[(u64, u64)], settled: u64) -> bool {
+        let edges = trips.iter().flat_map(|trip| [trip.from, trip.to]).chain(holds.iter().map(|(at, _)| *at));
+        let edges = edges.filter(|edge| *edge > self.planned_through);
         let rate = rate_at(trips, self.planned_through);
         let next = match edges.min() {
             Some(next) => next,
@@ -85,7 +90,9 @@ impl RequestPlanner {
             }
         }
         let answer = trips.iter().find(|trip| trip.to == next);
-        if let Some(trip) = answer
+        if let Some((_, length)) = holds.iter().find(|(at, _)| *at == next) {
+            curve.pause(*length);
+        } else if let Some(trip) = answer
             && self.last_pause_at.is_none_or(|held| next > held + trip.request_latency / SHARED_PAUSE_DIVISOR)
         {
             curve.pause(PAUSE_US);
@@ -94,6 +101,42 @@ impl RequestPlanner {
         self.planned_through = next;
         true
     }
+}
+
+/// The simulated times from `from` on at which playback holds, each with the length of its pause on screen.
+fn turning_points(trace_index: &TraceIndex, from: SimTime) -> Vec<(u64, u64)> {
+    let events = trace_index.key_events();
+    let mut holds = Vec::new();
+    let (mut cut_at, mut is_stuck) = (None, false);
+    for event in events {
+        let is_turning_point = match &event.kind {
+            KeyEventKind::Command(command) if command.cuts_links() => {
+                (cut_at, is_stuck) = (cut_at.or(Some(event.when.at)), false);
+                true
+            }
+            KeyEventKind::Command(Command::HealAll | Command::HealMany(_)) => {
+                let merge = cut_at.take().and_then(|cut_at| first_merge(trace_index, cut_at, event.when.at));
+                holds.extend(merge.map(|at| (at.0, MERGE_PAUSE_US)));
+                true
+            }
+            // Later writes get stuck in the same way.
+            KeyEventKind::TooFewAcks { request: Some(_), .. } => !std::mem::replace(&mut is_stuck, true),
+            KeyEventKind::Elected { .. } | KeyEventKind::StepsDown { was: LeadershipRole::Leader, .. } => true,
+            _ => false,
+        };
+        if is_turning_point && event.when.at >= from {
+            holds.push((event.when.at.0, PAUSE_US));
+        }
+    }
+    holds
+}
+
+/// When replicas first merge after a heal, if two sides of the partition had acknowledged writes.
+fn first_merge(trace_index: &TraceIndex, cut_at: SimTime, healed_at: SimTime) -> Option<SimTime> {
+    let mut writes = trace_index.quorum_writes().iter().filter(|write| (cut_at..healed_at).contains(&write.when.at));
+    let first = writes.next()?;
+    writes.find(|write| write.acked.intersection(first.acked).is_empty())?;
+    trace_index.merges().iter().map(|merge| merge.when.at).find(|at| *at > healed_at)
 }
 
 /// The slowest playback rate among the requests under way at the simulated time `at`.

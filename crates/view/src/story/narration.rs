@@ -1,15 +1,18 @@
-//! The narration under the stage: a headline, a second line, and the choices offered to the user.
+//! Chooses the narration for a run: by its author's script while the user follows that, and else by what the stage
+//! shows.
 
-use netsplit_session::lesson::{LinkTarget, StoryPrediction};
+use netsplit_session::lesson::{LinkTarget, Scenario, StoryPrediction};
 use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Command;
 
+use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::schedule::StorySchedule;
 use super::sentence::current_sentence;
+use super::situation::Situation;
+use super::state::{describe_fault, describe_state};
 use super::verdict::{StoryConclusion, conclude};
 use crate::caption::CaptionSubject;
-use crate::first_screen;
 use crate::layout_input::partition_groups;
 use crate::locks::LockFrame;
 use crate::partition_preview::{self, AvailabilityRule};
@@ -17,33 +20,17 @@ use crate::playback::Playback;
 use crate::settings::is_changed;
 use crate::stage::{Hue, NodeFrame, StageFrame};
 
-/// The narration and buttons shown under the cluster diagram.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoryPanel {
-    pub headline: String,
-    pub detail: String,
-    /// Whether the narration reports a lost write or another violated guarantee.
-    pub shows_violation: bool,
-    pub choices: Vec<StoryChoice>,
-    /// Whether the story has ended, so playback can stop.
-    pub is_finished: bool,
-}
-
-/// A button offered with the narration under the cluster diagram.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum StoryChoice {
-    /// An action of the landing screen.
-    Intro(first_screen::IntroAction),
-    /// Skip ahead to the partition or the question.
-    Skip { label: &'static str, to: SimTime },
-    /// An answer to the prediction, with the value that it refers to.
-    Answer { index: usize, label: String, value: Option<(Hue, String)> },
-    /// Continue without answering. Holds the button's label.
-    Continue(&'static str),
-    /// Heal the partition at the end of the story, to see which values survive.
-    Heal,
-    /// Open another run or a lesson at this URL.
-    Open { label: String, address: String },
+/// Who the narration is for, which decides how much it may say.
+#[derive(Clone, Copy, Debug)]
+pub enum Audience<'a> {
+    /// A user who drives the run.
+    Driver,
+    /// A user who follows a story, and the index of the right answer to its prediction once that is decided.
+    Reader(&'a StoryProgress, Option<usize>),
+    /// A learner in a lesson or interview, who is told what has happened, but never what will.
+    Learner,
+    /// A learner who is making a prediction, and is told only how the cluster stands.
+    Predictor,
 }
 
 /// The user's progress through a story: a narrated run that may pause to ask them to predict the outcome.
@@ -88,83 +75,76 @@ fn count_commands(playback: &Playback) -> usize {
     playback.session().active_branch().commands().len()
 }
 
-impl From<first_screen::IntroStory> for StoryPanel {
-    fn from(
-        first_screen::IntroStory {
-            headline: line,
-            detail: more,
-            shows_violation: is_broken,
-            next_actions: next,
-            is_finished: is_over,
-            ..
-        }: first_screen::IntroStory,
-    ) -> Self {
-        Self {
-            headline: line,
-            detail: more,
-            shows_violation: is_broken,
-            choices: next.into_iter().map(StoryChoice::Intro).collect(),
-            is_finished: is_over,
+impl StoryPanel {
+    /// The playground's headline while there is nothing else to tell.
+    pub const INVITATION: &'static str = "Pull the cable and see what your database does.";
+
+    /// The narration at the playback position. `frame` is the stage as it is drawn there.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback, frame: &StageFrame, audience: Audience<'_>) -> Self {
+        let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
+        match audience {
+            Audience::Predictor => Self::new(&describe_state(frame), ""),
+            Audience::Learner => {
+                running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false).fitted(&describe_state(frame))
+            }
+            Audience::Reader(reader, right) if reader.schedule.demo.is_none() && reader.is_on_script(playback) => {
+                let title = Self::title_of(scenario).headline;
+                scripted_panel(playback, frame, reader, right).fitted(&describe_fault(frame).unwrap_or(title))
+            }
+            Audience::Reader(reader, _) if now < reader.schedule.main_event => Self::title_of(scenario),
+            Audience::Reader(..) | Audience::Driver => Situation::new(playback, frame).narrate(),
+        }
+    }
+
+    /// A scenario's title and summary. A title that is too long for a headline stands in the summary's place.
+    pub(super) fn title_of(scenario: &Scenario) -> Self {
+        match fits(&scenario.title) {
+            true => Self::new(&scenario.title, &scenario.summary),
+            false => Self::new("Watch what the clients are told.", &scenario.title),
         }
     }
 }
 
-impl StoryPanel {
-    /// The narration at the playback position. `reader` is the user's progress if the run is a story, and `right` is
-    /// the index of the correct answer to its prediction, once that is decided.
-    #[must_use]
-    pub fn at_cursor(
-        playback: &Playback,
-        frame: &StageFrame,
-        reader: Option<&StoryProgress>,
-        right: Option<usize>,
-    ) -> Self {
-        let now = playback.session().now().time;
-        let Some(reader) = reader.filter(|reader| reader.is_on_script(playback)) else {
-            return running_panel(playback, frame, SimTime::ZERO, SimTime::ZERO);
-        };
-        if now < reader.schedule.main_event {
-            return lead_in_panel(playback, reader);
-        }
-        if let Some(bet) = reader.open_prediction(playback).filter(|bet| now >= bet.at) {
-            return question_panel(playback, frame, bet);
-        }
-        // A prediction's text assumes its author's seed and settings, and sums up what came before it.
-        let story = &playback.session().scenario().story;
-        let bet = story.bet.as_ref().filter(|_| reader.schedule.prediction_at.is_some());
-        let told = bet.map(|bet| bet.at).filter(|at| now >= *at).unwrap_or_default();
-        let mut telling = running_panel(playback, frame, reader.schedule.main_event, told);
-        // A database story's prediction asks what each side can still do, so don't give that away.
-        if reader.spoiler_cutoff().is_some() && reader.schedule.database_milestones.is_some() {
-            telling.detail.clear();
-        }
-        if now >= reader.schedule.end {
-            if let Some((bet, right)) = bet.filter(|_| now == reader.schedule.end).zip(right) {
-                telling.headline.clone_from(&bet.answers[right].then);
-                let said = match reader.answer.flatten() {
-                    Some(answer) if answer == right => "You were right.".to_owned(),
-                    Some(answer) => {
-                        format!("You said: {}. It is: {}.", bet.answers[answer].say, bet.answers[right].say)
-                    }
-                    None => String::new(),
-                };
-                telling.detail = [bet.why.clone(), said].join(" ").trim().to_owned();
-            } else if bet.is_none() && story.is_scripted() && now == reader.schedule.end {
-                telling = final_panel(playback, frame, &reader.schedule, telling);
-            }
-            telling.choices = follow_up_choices(playback, frame, reader.schedule.end);
-        }
-        telling
+/// The narration of a story that the user follows. Its headline may be empty or too long.
+fn scripted_panel(playback: &Playback, frame: &StageFrame, reader: &StoryProgress, right: Option<usize>) -> StoryPanel {
+    let now = playback.session().now().time;
+    if now < reader.schedule.main_event {
+        return lead_in_panel(playback, reader);
     }
+    if let Some(bet) = reader.open_prediction(playback).filter(|bet| now >= bet.at) {
+        return question_panel(playback, frame, bet);
+    }
+    // A prediction's text assumes its author's seed and settings, and sums up what came before it.
+    let story = &playback.session().scenario().story;
+    let bet = story.bet.as_ref().filter(|_| reader.schedule.prediction_at.is_some());
+    let told = bet.map(|bet| bet.at).filter(|at| now >= *at).unwrap_or_default();
+    // While the prediction is open, saying what each side can do would give the answer away.
+    let may_forecast = reader.spoiler_cutoff().is_none();
+    let mut telling = running_panel(playback, frame, (reader.schedule.main_event, told), may_forecast);
+    if now >= reader.schedule.end {
+        if let Some((bet, right)) = bet.filter(|_| now == reader.schedule.end).zip(right) {
+            telling.headline.clone_from(&bet.answers[right].then);
+            telling.detail.clone_from(&bet.why);
+            telling.verdict = reader.answer.flatten().map(|answer| match answer == right {
+                true => (true, "You were right".to_owned()),
+                false => (false, format!("You predicted: {}", bet.answers[answer].say)),
+            });
+        } else if bet.is_none() && story.is_scripted() && now == reader.schedule.end {
+            telling = final_panel(playback, frame, &reader.schedule, telling);
+        }
+        telling.choices = follow_up_choices(playback, frame, reader.schedule.end);
+    }
+    telling
 }
 
 /// The closing narration of a story that asks for no prediction. It replaces `running`, the narration of current
 /// events.
 fn final_panel(playback: &Playback, frame: &StageFrame, course: &StorySchedule, running: StoryPanel) -> StoryPanel {
     let undecided = match (conflicting_values(frame), partition_groups(frame).is_empty()) {
-        (Some((one, other)), false) => Some(format!("The cable is still cut: {one} has yet to meet {other}.")),
-        (Some((one, other)), true) => Some(format!("Servers still hold both {one} and {other}.")),
-        (None, false) => Some("The cable is still cut.".to_owned()),
+        (Some((one, other)), false) => Some(format!("The partition hasn’t healed: {one} has yet to meet {other}.")),
+        (Some((one, other)), true) => Some(format!("Replicas still hold both {one} and {other}.")),
+        (None, false) => Some("The partition hasn’t healed.".to_owned()),
         (None, true) => None,
     };
     let Some(StoryConclusion { headline: line, detail: more, shows_violation: is_broken }) =
@@ -189,7 +169,8 @@ fn follow_up_choices(playback: &Playback, frame: &StageFrame, end: SimTime) -> V
         return scenario.story.next.iter().map(|next| open(&next.say, url_for(&next.open))).collect();
     }
     let is_cut = !partition_groups(frame).is_empty() && playback.session().now().time == end;
-    let first = if is_cut { StoryChoice::Heal } else { open("Real databases", url_for(&LinkTarget::Databases)) };
+    let databases = open("Real databases", url_for(&LinkTarget::Databases));
+    let first = if is_cut { StoryChoice::Main(StoryAction::Heal) } else { databases };
     vec![first, open("Another run", "?page=explore".to_owned())]
 }
 
@@ -211,11 +192,12 @@ fn lead_in_panel(playback: &Playback, reader: &StoryProgress) -> StoryPanel {
     let schedule = &playback.session().scenario().world.schedule;
     let is_cut = schedule.iter().any(|(at, command)| *at == event && command.cuts_links());
     let (more, say, to) = match reader.spoiler_cutoff() {
-        _ if is_cut => ("The cable is cut in a moment.", "Skip to the cut", event),
-        Some(bet) => ("Watch what people are told.", "Skip to the question", bet),
-        None => ("Watch what people are told.", "Skip ahead", event),
+        _ if is_cut => ("Links are cut in a moment.", "Skip to the cut", event),
+        Some(bet) => ("Watch what the clients are told.", "Skip to the question", bet),
+        None => ("Watch what the clients are told.", "Skip ahead", event),
     };
-    StoryPanel { detail: more.to_owned(), choices: vec![StoryChoice::Skip { label: say, to }], ..StoryPanel::default() }
+    // The summary would give the outcome away.
+    StoryPanel::new(&playback.session().scenario().title, more).offering(Some(StoryChoice::Skip { label: say, to }))
 }
 
 /// The panel that asks for the user's prediction.
@@ -231,9 +213,13 @@ fn question_panel(playback: &Playback, frame: &StageFrame, bet: &StoryPrediction
     let schedule = &playback.session().scenario().world.schedule;
     let next = schedule.iter().filter(|(at, _)| (bet.at..=bet.decided).contains(at)).min_by_key(|(at, _)| *at);
     let is_mended = next.is_some_and(|(_, it)| matches!(it, Command::HealAll));
-    let go_on = StoryChoice::Continue(if bet.mends || is_mended { "Just mend it" } else { "Just show me" });
+    let go_on = StoryChoice::Continue(if bet.mends || is_mended { "Just heal it" } else { "Just show me" });
     let choices = answers.chain([go_on]).collect();
-    StoryPanel { headline: bet.say.clone(), detail: bet.ask.clone(), choices, ..StoryPanel::default() }
+    let panel = match fits(&bet.ask) {
+        true => StoryPanel::new(&bet.ask, &bet.say),
+        false => StoryPanel::new("What do you predict?", &format!("{} {}", bet.say, bet.ask)),
+    };
+    StoryPanel { choices, ..panel }
 }
 
 /// The value of a client's last acknowledged write.
@@ -248,16 +234,26 @@ fn last_acknowledged_value(playback: &Playback, client: ClientId) -> Option<Stri
     })
 }
 
-/// The narration of what is happening now, and of what a partition means for clients. Requests are counted from
+/// The narration of what is happening now, and with `may_forecast` also of what that leads to. Requests are counted from
 /// `since`, and captions from before `told` have already been shown.
-fn running_panel(playback: &Playback, frame: &StageFrame, since: SimTime, told: SimTime) -> StoryPanel {
+fn running_panel(
+    playback: &Playback,
+    frame: &StageFrame,
+    (since, told): (SimTime, SimTime),
+    may_forecast: bool,
+) -> StoryPanel {
     let (line, is_broken) = current_sentence(playback, since, told, conflicting_values(frame)).unwrap_or_default();
+    if let Some(named) = Situation::new(playback, frame).conflict() {
+        let is_explained = frame.mechanisms.merge.is_some() || may_forecast && line.is_empty();
+        let detail = if is_explained { &named.detail } else { &line };
+        return StoryPanel { shows_violation: is_broken, ..StoryPanel::new(&named.headline, detail) };
+    }
     let is_turn = playback.last_notable_caption().is_none_or(|news| news.subject == CaptionSubject::Intervention);
     let rules = AvailabilityRule::from_cluster(playback.session().cluster());
     // Before anybody has written, there is nothing that a side could do.
     let is_unused = matches!(&rules, AvailabilityRule::Quorums(rules) if rules.key_counts.is_empty());
     let more = partition_preview::describe_current_partition(frame, &rules)
-        .filter(|_| is_turn && !is_unused && !partition_groups(frame).is_empty());
+        .filter(|_| may_forecast && is_turn && !is_unused && !partition_groups(frame).is_empty());
     let more = match frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
         Some(rivalry) if line.is_empty() => return StoryPanel { headline: rivalry, ..StoryPanel::default() },
         Some(rivalry) => Some(rivalry),

@@ -6,6 +6,7 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
+use super::demo::Demo;
 use crate::pace::{ScreenTime, TimedSegment};
 use crate::readings::reported_loss;
 use crate::trace_index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
@@ -23,6 +24,8 @@ pub struct StorySchedule {
     pub end: SimTime,
     /// For the story of a database under a partition: the times of Alice's second write, Bob's write and the heal.
     pub database_milestones: Option<[SimTime; 3]>,
+    /// Which demonstration the run is, if any.
+    pub demo: Option<Demo>,
 }
 
 /// The maximum screen time for the part of a narrated run before its main fault or anomaly, not counting 1.5 s in which
@@ -47,18 +50,26 @@ const MAX_STORY_LENGTH: SimDuration = SimDuration::from_secs(30);
 /// How long a narrated run continues after the last scheduled event.
 const TAIL_TIME: SimDuration = SimDuration::from_secs(1);
 
+/// How long the write of the quorum demonstration takes, with a little to spare.
+const QUORUM_WRITE: SimDuration = SimDuration::from_millis(70);
+
 impl StorySchedule {
     /// The parts of the story, each with its screen time budget.
     #[must_use]
     pub fn paced_parts(&self) -> Vec<TimedSegment> {
+        let part =
+            |until, ms: u64, is_even| TimedSegment { until, budget: ScreenTime(ms * 1_000), is_constant_rate: is_even };
+        if let Some(demo) = self.demo {
+            let mut parts = vec![part(self.main_event, 1_200, true)];
+            if demo == Demo::Quorum {
+                // One write is all there is to see, so it gets far more time than a request usually does.
+                parts.extend([part(self.main_event + QUORUM_WRITE, 7_500, true), part(self.end, 2_500, true)]);
+            }
+            return parts;
+        }
         if let Some([again, bob, mended]) = self.database_milestones {
             // Played message by message, Alice's writes would leave no time for the failover and the loss, so only one
             // write is followed.
-            let part = |until, ms: u64, is_even| TimedSegment {
-                until,
-                budget: ScreenTime(ms * 1_000),
-                is_constant_rate: is_even,
-            };
             return vec![
                 part(self.main_event, 1_200, true),
                 part(self.prediction_at.unwrap_or(self.main_event), 1_000, true),
@@ -79,10 +90,10 @@ impl StorySchedule {
         std::iter::once(part(self.main_event, LEAD_IN_SCREEN_TIME)).chain(later).collect()
     }
 
-    /// The same story, extended past its end to show the partition healing.
+    /// The same story, extended to show the partition healing, which it does at `now`.
     #[must_use]
-    pub fn extended_for_heal(self) -> Self {
-        Self { prediction_at: None, end: self.end + TAIL_TIME + TAIL_TIME, ..self }
+    pub fn extended_for_heal(self, now: SimTime) -> Self {
+        Self { prediction_at: None, end: self.end.max(now) + TAIL_TIME + TAIL_TIME, ..self }
     }
 
     /// The times at which playback pauses by itself. It doesn't pause for a prediction that has been answered.
@@ -143,6 +154,11 @@ impl MainEventSearch {
     /// Rewinds the session to shortly before the main fault or anomaly, forgets everything after that, and returns the
     /// story's key times. `None` if the run has no main event.
     pub fn open_story(mut self, session: &mut Session) -> Option<StorySchedule> {
+        if let Some(schedule) = Demo::schedule(session.scenario()) {
+            session.seek(schedule.start);
+            session.forget_ahead();
+            return Some(schedule);
+        }
         let found = self.planned_event.or_else(|| self.first_anomaly(session)).or(self.claims_end);
         let Some(event) = found.filter(|event| *event > SimTime::ZERO) else {
             // Nothing happens unless the user acts, so start at the beginning.
@@ -170,6 +186,7 @@ impl MainEventSearch {
             prediction_at: bet.map(|bet| bet.at),
             end,
             database_milestones: find_database_milestones(scenario),
+            demo: None,
         })
     }
 }

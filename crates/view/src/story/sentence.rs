@@ -25,7 +25,7 @@ pub(super) fn current_sentence(
     let things = &playback.session().scenario().story.things;
     let worded = |news: &Caption| match conflict {
         Some((one, other)) if run.is_heal_without_voters(news) => {
-            format!("The cable is mended. Now {one} meets {other}.")
+            format!("The partition has healed. Now {one} meets {other}.")
         }
         _ => run.reword_for_client(news).unwrap_or_else(|| with_key_labels(&news.text, things)),
     };
@@ -108,14 +108,14 @@ impl<'a> StoryNarrator<'a> {
         let (who, thing) = (self.client_name(bar.client), self.key_display_name(&bar.operation.key));
         Some(match &bar.operation.update {
             Update::Write(value) if is_still_served(self.playback, bar) => {
-                format!("{who} was told ok, but the {thing} {value} loses: another has a later stamp.")
+                format!("{who}’s {thing} {value} loses to a later timestamp.")
             }
-            Update::Write(value) => format!("{who} was told ok, and the {thing} {value} is gone."),
-            Update::Add(amount) => format!("{who} was told ok, and {amount:+} does not count."),
+            Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
+            Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
             Update::Exclude(what) if how == LossKind::Undone => {
-                format!("{who} was told ok, and the {} is back.", unquoted(what))
+                format!("{who} removed the {}, but it is back.", unquoted(what))
             }
-            Update::Include(what) => format!("{who} was told ok, and the {} is gone.", unquoted(what)),
+            Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
             _ => return None,
         })
     }
@@ -129,8 +129,8 @@ impl<'a> StoryNarrator<'a> {
             |(_, other): &&(TracePoint, Outcome)| std::mem::discriminant(other) == std::mem::discriminant(last);
         let (who, count) = (self.client_name(client), 1 + own.take_while(is_same).count());
         match last {
-            Outcome::Unknown if count > 1 => Some(format!("{who} has asked {count} times and got no answer.")),
-            Outcome::Failed(_) if count > 1 => Some(format!("{who} was refused {count} times.")),
+            Outcome::Unknown if count > 1 => Some(format!("{who}’s requests have timed out {count} times.")),
+            Outcome::Failed(_) if count > 1 => Some(format!("{who}’s requests were rejected {count} times.")),
             _ => None,
         }
     }
@@ -153,9 +153,9 @@ impl<'a> StoryNarrator<'a> {
         let (who, thing) = (self.client_name(read.client), self.key_display_name(&read.operation.key));
         match &read.ended {
             Some((_, Outcome::Ok { values, .. })) if count == 1 => {
-                format!("{who} reads {}, the old {thing}.", format_values(values))
+                format!("{who} reads {}, a stale {thing}.", format_values(values))
             }
-            _ => format!("{who} has read the old {thing} {count} times."),
+            _ => format!("{who} has read a stale {thing} {count} times."),
         }
     }
 

@@ -45,17 +45,20 @@ pub(super) fn conclude(
     let people = (!more.is_empty()).then(|| more.join(" "))?;
     // The tally beside the title counts these too.
     let earlier = lost_writes(playback).into_iter().collect::<BTreeSet<_>>().difference(&lost).count() as u64;
-    let before = (earlier > 0).then(|| format!("Earlier, {} lost.", count(earlier, "change was", "changes were")));
+    let before = (earlier > 0).then(|| format!("Earlier, {} lost.", count(earlier, "write was", "writes were")));
     // With leaderless replicas, the trace doesn't always show what a crash has lost.
     let is_crash =
         |it: &Outage| matches!(it.fault, OutageKind::Down(_)) && it.from.record.0 < playback.records_at_cursor();
     let is_unsure = cluster.as_leaderless().is_some() && trace_index.outages().iter().any(is_crash);
     let (line, more) = if !lost.is_empty() {
-        (format!("{} lost.", count(lost.len() as u64, "confirmed change is", "confirmed changes are")), Some(people))
+        (
+            format!("{} lost.", count(lost.len() as u64, "acknowledged write is", "acknowledged writes are")),
+            Some(people),
+        )
     } else if is_unsure || undecided.is_some() || earlier > 0 {
         (people, undecided)
     } else {
-        ("Nothing that was confirmed is lost.".to_owned(), Some(people))
+        ("No acknowledged write is lost.".to_owned(), Some(people))
     };
     let more = more.into_iter().chain(before).collect::<Vec<_>>().join(" ");
     Some(StoryConclusion { headline: line, detail: more, shows_violation: !lost.is_empty() })
@@ -79,9 +82,9 @@ impl RequestResult {
     fn phrase(self) -> &'static str {
         match self {
             Self::Answered => "was answered",
-            Self::Lost => "lost a change",
-            Self::Stale => "read an old value",
-            Self::Refused => "was refused",
+            Self::Lost => "lost a write",
+            Self::Stale => "read a stale value",
+            Self::Refused => "was rejected",
             Self::Unanswered => "got no answer",
             Self::Late => "had to wait",
         }

@@ -1,0 +1,75 @@
+//! The narration of two runs side by side. Every verdict names the run that it is about.
+
+use std::collections::BTreeSet;
+
+use netsplit_sim::base::OpId;
+
+use super::panel::{StoryPanel, headline_or};
+use crate::client_cards::lost_writes;
+use crate::describe::count;
+use crate::locks::wording::is_background;
+use crate::playback::Playback;
+use crate::stage::StageFrame;
+
+/// What one of two compared runs has come to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ComparedRun {
+    name: String,
+    /// The number of requests that have ended.
+    ended: usize,
+    answered: usize,
+    lost: usize,
+    /// The number that every node holds, if they agree on one.
+    number: Option<i64>,
+}
+
+impl ComparedRun {
+    /// Sums up the run called `name` at the playback position.
+    #[must_use]
+    pub fn at_cursor(name: String, playback: &Playback, frame: &StageFrame) -> Self {
+        let seen = playback.records_at_cursor();
+        let requests = playback.trace_index().operations().iter().filter(|request| !is_background(request));
+        let ended = requests.filter(|request| request.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen));
+        let first = frame.nodes.first().and_then(|node| node.number);
+        Self {
+            name,
+            ended: ended.clone().count(),
+            answered: ended.filter(|request| request.is_acknowledged()).count(),
+            lost: lost_writes(playback).into_iter().collect::<BTreeSet<OpId>>().len(),
+            number: first.filter(|_| frame.nodes.iter().all(|node| node.number == first)),
+        }
+    }
+
+    fn describe(&self) -> String {
+        let lost = format!(", {} lost", count(self.lost as u64, "write", "writes"));
+        let lost = if self.lost > 0 { lost.as_str() } else { "" };
+        format!("{}: {} of {} requests answered{lost}.", self.name, self.answered, self.ended)
+    }
+}
+
+impl StoryPanel {
+    /// The narration of two runs. With `hides_outcomes`, it only names them.
+    #[must_use]
+    pub fn of_comparison([first, second]: &[ComparedRun; 2], hides_outcomes: bool) -> Self {
+        let both = headline_or(format!("{} beside {}.", first.name, second.name), "The same faults in two runs.");
+        if hides_outcomes || first.ended + second.ended == 0 {
+            return Self::new(&both, &format!("{} and {} go through the same faults.", first.name, second.name));
+        }
+        let only = |name: &str, place: &str| {
+            let general = format!("Only the {place} run lost an acknowledged write.");
+            let named = headline_or(format!("Only {name} lost an acknowledged write."), &general);
+            match first.number.filter(|_| first.number == second.number) {
+                Some(number) => headline_or(format!("Both hold {number}, but only {name} lost a write."), &named),
+                None => named,
+            }
+        };
+        let headline = match (first.lost > 0, second.lost > 0) {
+            (true, true) => "Both runs lost an acknowledged write.".to_owned(),
+            (true, false) => only(&first.name, "first"),
+            (false, true) => only(&second.name, "second"),
+            (false, false) => both,
+        };
+        let panel = Self::new(&headline, &format!("{} {}", first.describe(), second.describe()));
+        Self { shows_violation: first.lost + second.lost > 0, ..panel }
+    }
+}

@@ -1,0 +1,72 @@
+//! The playground's scenarios: the home run, and the five demonstrations behind the Show me buttons.
+
+use netsplit_session::lesson::Scenario;
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::schedule::StorySchedule;
+use crate::settings::is_changed;
+
+/// The id of the scenario on the home page.
+pub const HOME_SCENARIO: &str = "playground";
+
+/// How long before its main event a demonstration opens.
+const LEAD_IN: SimDuration = SimDuration::from_millis(5);
+
+/// A short run that shows one mechanism.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demo {
+    Quorum,
+    SplitBrain,
+    ZombieLeader,
+    LwwMerge,
+    CrdtMerge,
+}
+
+impl Demo {
+    /// All demonstrations, in the order of their buttons.
+    pub const ALL: [Self; 5] = [Self::Quorum, Self::SplitBrain, Self::ZombieLeader, Self::LwwMerge, Self::CrdtMerge];
+
+    /// The label of its button.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        ["Quorum", "Split brain", "Zombie leader", "LWW merge", "CRDT merge"][self as usize]
+    }
+
+    /// The id of its scenario.
+    #[must_use]
+    pub fn scenario_id(self) -> &'static str {
+        ["show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge"][self as usize]
+    }
+
+    /// The demonstration that a scenario began as, whatever its settings are now.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Option<Self> {
+        Self::ALL.into_iter().find(|demo| demo.scenario_id() == scenario.id)
+    }
+
+    /// Whether a scenario is this demonstration, with its own protocol and settings.
+    #[must_use]
+    pub fn is_unchanged_in(self, scenario: &Scenario) -> bool {
+        self.scenario_id() == scenario.id && !is_changed(scenario)
+    }
+
+    /// The key times of a demonstration's scenario, which ends where its point is made. `None` for other scenarios.
+    #[must_use]
+    pub fn schedule(scenario: &Scenario) -> Option<StorySchedule> {
+        let (demo, main_event) = (Self::of(scenario)?, scenario.story.event?);
+        Some(StorySchedule {
+            start: SimTime(main_event.0.saturating_sub(LEAD_IN.0)),
+            main_event,
+            prediction_at: None,
+            end: scenario.until,
+            database_milestones: None,
+            demo: Some(demo),
+        })
+    }
+}
+
+/// Whether a scenario began as the home run or as a demonstration.
+#[must_use]
+pub fn is_playground(scenario: &Scenario) -> bool {
+    scenario.id == HOME_SCENARIO || Demo::of(scenario).is_some()
+}

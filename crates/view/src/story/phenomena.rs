@@ -1,0 +1,229 @@
+//! Names the mechanism that the stage draws: a merge, two leaders, a quorum, or a PACELC class on the map.
+
+use netsplit_session::lesson::System;
+use netsplit_sim::base::{ClientId, Endpoint};
+use netsplit_sim::protocol::{Class, Update};
+
+use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
+use super::situation::Situation;
+use crate::client_cards::lost_writes_since;
+use crate::describe::{list, possessive};
+use crate::map::format_whole_ms;
+use crate::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject};
+use crate::stage::DisplayRole;
+use crate::trace_index::OperationSpan;
+
+impl Situation<'_> {
+    /// The narration of the merge or the rival leaders on the stage, if there are any.
+    pub(super) fn conflict(&self) -> Option<StoryPanel> {
+        let mechanisms = &self.frame.mechanisms;
+        let merge = mechanisms.merge.as_ref().map(|merge| self.merge(merge));
+        merge.or_else(|| mechanisms.rivalry.as_ref().map(|rivalry| self.rivalry(rivalry)))
+    }
+
+    fn merge(&self, merge: &MergeCard) -> StoryPanel {
+        let (panel, action) = match &merge.rule {
+            MergeRule::Lww { timestamps: [one, other] } => {
+                (self.lww_merge(merge, one.0 == other.0), StoryAction::ReplayWithCrdt)
+            }
+            MergeRule::Counter { .. } => {
+                let how = "The counter keeps one count per replica. Each replica raises only its own, so the larger count \
+                           is always the newer one.";
+                (StoryPanel::new("CRDT merge: both writes survive.", how), StoryAction::ReplayWithLww)
+            }
+            MergeRule::Set { .. } => {
+                let how = "Every replica applies the same rule to each element, so they all end with the same set.";
+                (StoryPanel::new("CRDT merge: two sets become one.", how), StoryAction::ReplayWithLww)
+            }
+            MergeRule::Siblings => {
+                let [one, other] = &merge.versions;
+                let how = format!(
+                    "Neither write had seen the other, so a read returns both {} and {}, and the client has to merge them.",
+                    one.value, other.value
+                );
+                (StoryPanel::new("Siblings: both versions are kept.", &how), StoryAction::ReplayWithCrdt)
+            }
+        };
+        // The first minute ends with its lost write.
+        let action = if self.is_home() && panel.shows_violation { StoryAction::AskDatabase } else { action };
+        let panel = panel.offering(merge.is_complete.then_some(StoryChoice::Main(action)));
+        StoryPanel { is_finished: merge.is_complete && self.is_idle(), ..panel }
+    }
+
+    fn lww_merge(&self, merge: &MergeCard, is_tie: bool) -> StoryPanel {
+        const HEADLINE: &str = "LWW merge: the last writer wins.";
+        let [first, second] = &merge.versions;
+        let (loser, winner) = if first.is_discarded { (first, second) } else { (second, first) };
+        let won = match winner.client.map(|client| self.client_name(client)) {
+            _ if is_tie => format!("The timestamps are equal, and the {} wins the tie on every replica.", winner.value),
+            Some(name) if winner.client != loser.client => {
+                format!("{name}’s timestamp is later, so every replica keeps {} {}.", possessive(&name), winner.value)
+            }
+            _ => format!("The {} has the later timestamp, so every replica keeps it.", winner.value),
+        };
+        let is_lost = |write: &&OperationSpan| {
+            loser.is_gone && lost_writes_since(self.playback, merge.when.record).contains(&write.op)
+        };
+        let Some(lost) = loser.op.and_then(|op| self.playback.trace_index().operation(op)).filter(is_lost) else {
+            return StoryPanel::new(HEADLINE, &won);
+        };
+        let total = self.correct_total(lost, &merge.result).map(|total| format!("The total should be {total}, but "));
+        let detail = format!("{won} {}{} is gone.", total.unwrap_or_default(), self.describe_acknowledged(lost));
+        let named = format!("LWW merge: {}’s acknowledged write is lost.", self.client_name(lost.client));
+        let headline = if self.is_home() && fits(&named) { &named } else { HEADLINE };
+        StoryPanel { shows_violation: true, ..StoryPanel::new(headline, &detail) }
+    }
+
+    /// What the number would be if `lost` had counted. `None` unless it is one of exactly two additions since the
+    /// partition began.
+    fn correct_total(&self, lost: &OperationSpan, result: &str) -> Option<i64> {
+        let Update::Add(amount) = lost.operation.update else { return None };
+        let writes: Vec<&OperationSpan> = self.acknowledged_writes().collect();
+        let is_pair = writes.len() == 2 && writes.iter().all(|write| matches!(write.operation.update, Update::Add(_)));
+        result.parse::<i64>().ok().filter(|_| is_pair)?.checked_add(amount)
+    }
+
+    fn rivalry(&self, rivalry: &Rivalry) -> StoryPanel {
+        let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
+        let term = format!("{} {}", self.playback.trace_index().term_name(), rivalry.new_term);
+        let (role, roles) = if system.has_primary() { ("primary", "primaries") } else { ("leader", "leaders") };
+        let (headline, detail) = match rivalry.kind {
+            RivalryKind::SplitBrain => {
+                let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
+                let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
+                let at_old = |write: &&OperationSpan| write.attempts.last().is_some_and(|attempt| attempt.to == old);
+                let doomed = self.acknowledged_writes().rfind(at_old).map(|write| self.describe_acknowledged(write));
+                let doomed = doomed.unwrap_or_else(|| format!("what {old} acknowledged"));
+                (
+                    format!("Split brain: two {roles}, two histories."),
+                    format!("{cause} the old {role}. When the partition heals, {term} wins and {doomed} will be lost."),
+                )
+            }
+            RivalryKind::TwoPrimaries => (
+                format!("Two {roles}: {old} doesn’t know it was replaced."),
+                format!(
+                    "{new} has taken over in {term}, but {old} still takes writes. If both acknowledge one, that is split brain."
+                ),
+            ),
+            RivalryKind::Zombie => (
+                format!("Zombie leader: {old} thinks it still leads."),
+                if system.has_primary() || !system.switched_off().is_empty() {
+                    format!(
+                        "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
+                    )
+                } else {
+                    format!(
+                        "The majority has elected {new}. Unlike in split brain, {old} can’t acknowledge anything, so no \
+                         acknowledged write is lost."
+                    )
+                },
+            ),
+        };
+        // In split brain, the main button is the side panel's offer of fencing.
+        let choice = if rivalry.kind == RivalryKind::Zombie { StoryChoice::Main } else { StoryChoice::Optional };
+        StoryPanel::new(&headline, &detail).offering(self.heal_action().map(choice))
+    }
+
+    /// The tally of the latest read or write on the stage.
+    pub(super) fn request_tally(&self) -> Option<(&Tally, &OperationSpan)> {
+        let is_request = |tally: &&Tally| matches!(tally.subject, TallySubject::Write | TallySubject::Read);
+        let tallies = self.frame.mechanisms.tallies.iter().filter(is_request).filter(|tally| tally.members > 1);
+        let with_request = tallies.filter_map(|tally| Some((tally, self.playback.trace_index().operation(tally.op?)?)));
+        with_request.max_by_key(|(_, request)| request.record)
+    }
+
+    /// The narration of a request that collects its quorum.
+    pub(super) fn quorum(&self, tally: &Tally, client: ClientId) -> StoryPanel {
+        let (node, needed, members, client) = (tally.node, tally.needed, tally.members, self.client_name(client));
+        let is_write = tally.subject == TallySubject::Write;
+        let (request, reply) = if is_write { ("write", "acknowledgement") } else { ("read", "reply") };
+        let commits = is_write && self.scenario().system.has_leaders();
+        if needed <= 1 {
+            let detail = format!(
+                "{node} answers {client} without waiting for another replica, which is fast, but reads can be stale."
+            );
+            let panel = StoryPanel::new(&format!("No quorum: one node answers this {request} alone."), &detail);
+            return panel.offering(Some(StoryChoice::Main(StoryAction::ReplayWithQuorum)));
+        }
+        let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
+        let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
+        let who = match self.frame.node(node).map(|node| node.role) {
+            Some(DisplayRole::Leader) if !self.scenario().system.has_primary() => "The leader".to_owned(),
+            _ => node.to_string(),
+        };
+        let needs = format!("a {request} needs {needed} of the {members} nodes.");
+        match tally.state {
+            TallyState::Counting => {
+                let more = match usize::from(needed).saturating_sub(tally.counted.len()) {
+                    0 | 1 => format!("one more {reply}"),
+                    missing => format!("{missing} more"),
+                };
+                let commit = if commits { format!("commits the {} and ", tally.value) } else { String::new() };
+                let detail = format!("{who} has counted {counted}. After {more} it {commit}answers {client}.");
+                StoryPanel::new(&format!("Quorum: {needs}"), &detail)
+                    .offering(Some(StoryChoice::Optional(StoryAction::NextMessage)))
+            }
+            TallyState::Stuck => StoryPanel::new(
+                &format!("No quorum: {needs}"),
+                &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
+            ),
+            TallyState::Reached => {
+                let done =
+                    if commits { format!("committed the {}", tally.value) } else { format!("answered {client}") };
+                let rest = if needed < members { ", without waiting for the rest" } else { "" };
+                let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
+                StoryPanel::new(&format!("Quorum reached: {needed} of the {members} nodes."), &detail)
+                    .offering(tally.is_acknowledged.then_some(StoryChoice::Main(StoryAction::ReplayWithoutQuorum)))
+            }
+        }
+    }
+
+    /// The narration of a cluster on the map: what its PACELC class trades while there is no partition.
+    pub(super) fn pacelc(&self) -> Option<StoryPanel> {
+        self.frame.map.as_ref()?;
+        let class = self.scenario().system.class(self.scenario().world.nodes)?;
+        let [strict, fast_reads, available, _] = Class::ALL;
+        let (headline, detail) = match class {
+            _ if class == strict => (
+                "PC/EC: every read is fresh, but pays latency.",
+                "No read is answered from a replica that may be behind, so distance costs time. Drag a node to see how much."
+                    .to_owned(),
+            ),
+            _ if class == fast_reads => (
+                "PC/EL: nearby reads are fast, but can be stale.",
+                self.replication_lag().unwrap_or_else(|| {
+                    "Clients read from the replica next to them, which hears of each write some time later.".to_owned()
+                }),
+            ),
+            _ if class == available => (
+                "PA/EC: consistent until the network splits.",
+                "Requests wait for overlapping quorums, which costs latency. In a partition, each side answers anyway."
+                    .to_owned(),
+            ),
+            _ => (
+                "PA/EL: everything is fast, but can be stale.",
+                "Requests don’t wait for overlapping quorums, so distant replicas hear of each write later.".to_owned(),
+            ),
+        };
+        let other = if class == strict { fast_reads } else { strict };
+        Some(StoryPanel::new(headline, &detail).offering(Some(StoryChoice::Main(StoryAction::TryClass(other)))))
+    }
+
+    /// How far behind the leader the replica of the most distant client is.
+    fn replication_lag(&self) -> Option<String> {
+        let map = self.frame.map.as_ref()?;
+        let leader = Endpoint::Node(self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id);
+        let trips = self
+            .frame
+            .clients
+            .iter()
+            .filter_map(|client| Some((map.round_trips.between(leader, client.contact.into())?, &client.name)));
+        let (mut lag, name) = trips.max()?;
+        lag.0 /= 2;
+        Some(format!(
+            "{name} reads from the nearest replica, which hears of each commit at least {} after the leader in {}.",
+            format_whole_ms(lag),
+            map.site(leader)?.name
+        ))
+    }
+}

@@ -1,0 +1,191 @@
+// What Netsplit is for, from the bare address and by visible labels alone: drag nodes, cut links, choose CP, AP or PACELC, and watch
+// quorums, split brain, zombie leaders and merges. Also that the cluster survives Show me, a reload and Back.
+import { fastForward } from "./clock.mjs";
+import { middle, open, pause, shared, stroke } from "./desk.mjs";
+import { expect, test } from "./page.mjs";
+
+const POINTS = {
+  Quorum: "Quorum reached: 3 of the 5 nodes.",
+  "Split brain": "Split brain: two primaries, two histories.",
+  "Zombie leader": "Zombie leader: n1 thinks it still leads.",
+  "LWW merge": "LWW merge: the last writer wins.",
+  "CRDT merge": "CRDT merge: both writes survive.",
+};
+
+const headline = (page) => page.getByRole("heading", { level: 1 });
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const mode = (page, name) => page.getByRole("button", { name: new RegExp(`^${name}\\b`) });
+const tile = (page, name) => button(page.getByRole("group", { name: "Show me" }), name);
+const node = (page, name) => page.getByRole("button", { name: new RegExp(`^${name},`) });
+const says = (page, words) => fastForward(page, () => expect(headline(page)).toHaveText(words, { timeout: 30_000 }));
+const stops = (page) => fastForward(page, () => expect(button(page, "Play")).toBeVisible({ timeout: 30_000 }));
+
+/** The ends of a line between n1 and n2 on its left, and the other nodes on its right. */
+async function cutLine(page) {
+  const [left, top, bottom] = await Promise.all(["n1", "n5", "n3"].map((name) => middle(node(page, name))));
+  const x = (left.x + top.x) / 2;
+  return [{ x, y: top.y - 20 }, { x, y: bottom.y + 20 }];
+}
+
+/** The ends of a short drag of n2. */
+async function dragLine(page) {
+  const from = await middle(node(page, "n2"));
+  return [from, { x: from.x + 10, y: from.y + 30 }];
+}
+
+async function swipe(page, [from, to]) {
+  const devtools = await page.context().newCDPSession(page);
+  const touch = (type, touchPoints) => devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
+  await touch("touchStart", [from]);
+  for (let step = 1; step <= 10; step += 1) {
+    await touch("touchMove", [{ x: from.x + ((to.x - from.x) * step) / 10, y: from.y + ((to.y - from.y) * step) / 10 }]);
+  }
+  await touch("touchEnd", []);
+}
+
+/** Presses a key until the focus is on the target. */
+async function reach(page, target, key = "Tab") {
+  await target.waitFor();
+  for (let presses = 0; presses < 80; presses += 1) {
+    if (await target.evaluate((element) => element === document.activeElement)) return;
+    await page.keyboard.press(key);
+  }
+  throw new Error(`${key} does not reach ${target}`);
+}
+
+async function pressByKeys(page, target) {
+  await reach(page, target);
+  await page.keyboard.press("Enter");
+}
+
+const INPUTS = {
+  mouse: {
+    press: (_, target) => target.click(),
+    drag: async (page) => stroke(page, await dragLine(page)),
+    cut: async (page) => stroke(page, await cutLine(page)),
+  },
+  touch: {
+    options: { hasTouch: true, viewport: { width: 390, height: 844 } },
+    press: (_, target) => target.tap(),
+    drag: async (page) => swipe(page, await dragLine(page)),
+    cut: async (page) => swipe(page, await cutLine(page)),
+  },
+  keyboard: {
+    press: pressByKeys,
+    drag: async (page) => {
+      await reach(page, node(page, "n1"));
+      await reach(page, node(page, "n2"), "ArrowDown");
+      await page.keyboard.press("Enter");
+      await reach(page, page.getByRole("menuitem", { name: "Move…" }), "ArrowDown");
+      for (const key of ["Enter", "ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+    },
+    cut: (page) => pressByKeys(page, button(page, "Cut it for me")),
+  },
+};
+
+for (const [name, { options, press, drag, cut }] of Object.entries(INPUTS)) {
+  test.describe(`by ${name}`, () => {
+    test.use(options ?? {});
+    test("a user drags a node, cuts links, chooses CP, AP and PACELC, and watches all five mechanisms", async ({ page }) => {
+      test.slow();
+      await open(page);
+      const before = await middle(node(page, "n2"));
+      await drag(page);
+      await expect.poll(async () => (await middle(node(page, "n2"))).y).toBeGreaterThan(before.y + 10);
+      await cut(page);
+      await says(page, "The majority goes on, and the minority waits.");
+      await press(page, mode(page, "AP"));
+      await expect(headline(page)).toHaveText("AP: every side of the partition keeps answering.");
+      for (const next of ["PACELC", "CP"]) {
+        await press(page, mode(page, next));
+        await expect(mode(page, next)).toHaveAttribute("aria-pressed", "true");
+      }
+      for (const [demo, point] of Object.entries(POINTS)) {
+        await press(page, tile(page, demo));
+        await expect(tile(page, demo)).toHaveAttribute("aria-pressed", "true");
+        await stops(page);
+        await expect(headline(page)).toHaveText(point);
+      }
+    });
+  });
+}
+
+test("a demonstration ends with the setting that changes it", async ({ page }) => {
+  await open(page);
+  await tile(page, "LWW merge").click();
+  await fastForward(page, () => button(page.locator("#story"), "Replay with a CRDT").click());
+  await says(page, POINTS["CRDT merge"]);
+  await expect(button(page, "CRDT")).toHaveAttribute("aria-pressed", "true");
+});
+
+/** Builds a cluster of six nodes under AP, with a dragged node and a partition, and pauses it. Resolves to a check that it is there. */
+async function build(page) {
+  await open(page);
+  await mode(page, "AP").click();
+  await expect(mode(page, "AP")).toHaveAttribute("aria-pressed", "true");
+  await button(page, "More nodes").click();
+  await expect(node(page, "n6")).toBeVisible();
+  await INPUTS.mouse.drag(page);
+  await button(page, "Cut it for me").click();
+  await pause(page);
+  const position = () => node(page, "n2").getAttribute("transform");
+  const moment = () => page.getByRole("slider").first().getAttribute("aria-valuenow");
+  const time = await moment();
+  // The tear takes a moment to open.
+  await page.waitForTimeout(1_000);
+  const [, x, y] = (await position()).match(/([\d.]+) ([\d.]+)/).map(Number);
+  return async () => {
+    await expect(node(page, "n6")).toBeVisible();
+    await expect(headline(page)).toHaveText("AP: every side of the partition keeps answering.");
+    expect(await moment()).toBe(time);
+    const distance = async () => {
+      const [, nowX, nowY] = (await position()).match(/([\d.]+) ([\d.]+)/).map(Number);
+      return Math.hypot(nowX - x, nowY - y);
+    };
+    await expect.poll(distance).toBeLessThan(2);
+  };
+}
+
+test("Undo and Back return from a demonstration to the user's cluster, without a page load", async ({ page }) => {
+  const isThere = await build(page);
+  let loads = 0;
+  page.on("load", () => loads++);
+  for (const goBack of [() => button(page, "Undo").click(), () => page.goBack()]) {
+    await tile(page, "Quorum").click();
+    await expect(node(page, "n6")).toHaveCount(0);
+    await pause(page);
+    await goBack();
+    await isThere();
+  }
+  await page.goForward();
+  await expect(tile(page, "Quorum")).toHaveAttribute("aria-pressed", "true");
+  expect(loads).toBe(0);
+});
+
+test("a reload, Back and a share link keep the cluster, and a fresh visit starts fresh", async ({ page }) => {
+  const isThere = await build(page);
+  await page.reload();
+  await isThere();
+  await page.getByRole("link", { name: "Lessons" }).click();
+  await expect(page).toHaveURL(/page=lessons/);
+  await page.goBack();
+  await isThere();
+  const link = await shared(page);
+  await open(page);
+  await expect(headline(page)).toHaveText("Pull the cable and see what your database does.");
+  await page.goto("about:blank");
+  await page.goto(link);
+  await isThere();
+});
+
+test.describe("with reduced motion", () => {
+  test.use({ contextOptions: { reducedMotion: "reduce" } });
+  test("each demonstration jumps to its point", async ({ page }) => {
+    await open(page);
+    for (const [demo, point] of Object.entries(POINTS)) {
+      await tile(page, demo).click();
+      await expect(headline(page)).toHaveText(point, { timeout: 3_000 });
+      await expect(button(page, "Play")).toBeVisible();
+    }
+  });
+});
