@@ -6,46 +6,38 @@ mod position;
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use netsplit_session::lesson::Tool;
+use netsplit_sim::base::Endpoint;
 use netsplit_view::layout::{Point, Rect};
+use netsplit_view::stage::StageFrame;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
 
+use super::interventions;
 use super::run_state::{RunState, Selected, use_run_state};
 use crate::ui::stage::layout_state::LayoutState;
 use crate::ui::stage::{Gestures, OpenMenu, focus_on};
-use entries::{MenuEntry, MenuGroup, MenuPage};
+use entries::{MenuEntry, MenuGroup};
 use position::MenuAnchor;
 
 /// The context menu of a node, link or client, if one is open.
 #[component]
 pub(crate) fn ContextMenu() -> impl IntoView {
     let gestures = expect_context::<Gestures>();
-    // The menu, if any, that has been switched to its less common entries.
-    let more = RwSignal::new(None::<OpenMenu>);
     let pressed = StoredValue::new(None::<Point>);
     let handle = window_event_listener(leptos::ev::pointerdown, move |event| {
+        let is_outside = event_target::<web_sys::Element>(&event).closest(".menu").is_ok_and(|menu| menu.is_none());
+        if is_outside && gestures.menu.get_untracked().is_some() {
+            gestures.menu.set(None);
+        }
         pressed.set_value(Some(Point::new(event.client_x() as f32, event.client_y() as f32)));
     });
     on_cleanup(move || handle.remove());
-    move || {
-        let (opened, more_of) = (gestures.menu.get(), more.get());
-        if opened.is_none() {
-            // The next menu starts with its common entries again.
-            more.update_untracked(|more| *more = None);
-        }
-        opened.map(|opened| view! { <OpenContextMenu opened more is_more=more_of == Some(opened) pressed=pressed.get_value() /> })
-    }
+    move || gestures.menu.get().map(|opened| untrack(|| menu_view(opened, pressed.get_value()).into_any()))
 }
 
-/// Renders the menu `opened` near the last pointer press, `pressed`. `is_more` shows its rarer entries, and `more`
-/// holds the menu that was switched to them.
-#[component]
-fn OpenContextMenu(
-    opened: OpenMenu,
-    more: RwSignal<Option<OpenMenu>>,
-    is_more: bool,
-    pressed: Option<Point>,
-) -> impl IntoView {
+/// Renders the menu `opened` near the last pointer press, `pressed`.
+fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
     let (run_state, gestures, placing) =
         (use_run_state(), expect_context::<Gestures>(), expect_context::<LayoutState>());
     let list = NodeRef::<Div>::new();
@@ -60,25 +52,35 @@ fn OpenContextMenu(
         let size = list.get_bounding_client_rect();
         let target = MenuAnchor::new(gestures, &placing.current(), opened.target, to_stage_coords(gestures, pressed));
         place.set(target.to_window_coords(target.menu_rect(size.width() as f32, size.height() as f32)));
-        focus_entry(&list, 0);
+        // Not the field, which would raise a phone's keyboard.
+        let cued = list.query_selector(".cue").ok().flatten();
+        focus(cued.or_else(|| list.query_selector("button").ok().flatten()).map(Into::into));
     });
-    let MenuPage { groups: parts, toggle_label: turn } =
-        entries::visible_page(run_state, entries::groups_for(run_state, gestures, opened), is_more);
-    let turn = turn.map(|words| {
-        let turn = move |_| more.set((!is_more).then_some(opened));
-        view! { <button type="button" role="menuitem" tabindex="-1" on:click=turn>{words}</button> }
+    let typed = StoredValue::new(interventions::suggested_value(run_state));
+    let groups = entries::groups_for(run_state, gestures, opened, typed);
+    let write = groups.first().and_then(|group| group.entries.first()).filter(|entry| entry.takes_value).cloned();
+    let field = write.map(|write| {
+        let submit = move |event: leptos::ev::SubmitEvent| {
+            event.prevent_default();
+            close();
+            (write.action)();
+        };
+        view! {
+            <form on:submit=submit>
+                <input aria-label="Value" maxlength="16" autocomplete="off" value=typed.get_value() on:input=move |event| typed.set_value(event_target_value(&event)) />
+            </form>
+        }
     });
+    let (title, cue) = (title(run_state, opened.target), run_state.guided.cued_tool.get_untracked());
     view! {
         <div
             class="menu"
-            role="menu"
-            aria-label=move || title(run_state, opened.target)
             node_ref=list
             style:left=move || format!("{}px", place.get().x as i32)
             style:top=move || format!("{}px", place.get().y as i32)
             style:max-height=move || Some(place.get().height).filter(|height| *height > 0.0).map(|it| format!("{}px", it.ceil()))
-            // Pressing the heading must not take the focus from the menu's entries, or keys would stop working.
-            on:mousedown=move |event| event.prevent_default()
+            // Pressing a heading must keep the focus in the menu, or keys would stop working.
+            tabindex="-1"
             on:keydown=move |event| {
                 if handle_key(&event, list) {
                     close();
@@ -92,39 +94,30 @@ fn OpenContextMenu(
                 }
             }
         >
-            <p class="title" role="presentation">{move || title(run_state, opened.target)}</p>
-            {parts.into_iter().map(|it| group_view(it, close)).collect_view()}
-            {turn}
-            {entry_view(entries::close_entry(), close)}
+            <p class="title">{title.clone()}</p>
+            {field}
+            <div role="menu" aria-label=title>{groups.into_iter().map(|group| group_view(group, cue, close)).collect_view()}</div>
         </div>
     }
 }
 
-/// A group of entries under its heading.
-fn group_view(it: MenuGroup, close: impl Fn() + Copy + Send + 'static) -> impl IntoView {
-    let name = (!it.name.is_empty()).then_some(it.name);
+/// A group of entries under its heading. Each entry closes the menu and runs its action; those of the tool `cue` stand
+/// out.
+fn group_view(group: MenuGroup, cue: Option<Tool>, close: impl Fn() + Copy + Send + 'static) -> impl IntoView {
+    let name = (!group.name.is_empty()).then_some(group.name);
+    let button = |entry: MenuEntry| {
+        let (class, action) = (entry.is_cued_by(cue).then_some("cue"), entry.action);
+        let choose = move |_| {
+            close();
+            action();
+        };
+        view! { <button type="button" role="menuitem" tabindex="-1" class=class on:click=choose>{entry.label}</button> }
+    };
     view! {
         <div class="part" role="group" aria-label=name>
             {name.map(|name| view! { <p aria-hidden="true">{name}</p> })}
-            {it.entries.into_iter().map(|entry| entry_view(entry, close)).collect_view()}
+            {group.entries.into_iter().map(button).collect_view()}
         </div>
-    }
-}
-
-/// A menu entry as a button that closes the menu and runs the entry's action.
-fn entry_view((_, words, action): MenuEntry, close: impl Fn() + Send + 'static) -> impl IntoView {
-    view! {
-        <button
-            type="button"
-            role="menuitem"
-            tabindex="-1"
-            on:click=move |_| {
-                close();
-                action();
-            }
-        >
-            {words}
-        </button>
     }
 }
 
@@ -136,76 +129,72 @@ fn to_stage_coords(gestures: Gestures, point: Option<Point>) -> Option<Point> {
     point.map(|point| point.plus(Point::new(room.x - margin, room.y - margin)))
 }
 
+/// The name of a node or a client: "n1", "Alice".
+pub(crate) fn endpoint_name(frame: &StageFrame, end: Endpoint) -> String {
+    let client = frame.clients.iter().find(|client| end.client() == Some(client.id));
+    client.map_or_else(|| end.to_string(), |client| client.name.clone())
+}
+
 /// The menu's heading: the name of the node (with its role), client or link that it is for.
 fn title(run_state: RunState, on: Selected) -> String {
-    let frame = run_state.frame.get();
+    let frame = run_state.frame.get_untracked();
     match on {
         Selected::Node(node) => {
             frame.node(node).map_or_else(|| node.to_string(), |node| format!("{}, {}", node.id, node.role_label))
         }
-        Selected::Client(client) => {
-            frame.clients.iter().find(|it| it.id == client).map_or_else(String::new, |it| it.name.clone())
-        }
-        Selected::Link(from, to) => frame.link(from, to).map_or_else(String::new, |link| link.accessible_name.clone()),
+        Selected::Client(client) => endpoint_name(&frame, client.into()),
+        Selected::Link(from, to) => match frame.link(from, to) {
+            Some(link) => link.accessible_name.clone(),
+            None => format!("Link {}–{}", endpoint_name(&frame, from), endpoint_name(&frame, to)),
+        },
         Selected::Message(_) | Selected::Operation(_) => String::new(),
     }
 }
 
 /// Handles a key in the menu. Returns whether the menu must close.
 fn handle_key(event: &KeyboardEvent, list: NodeRef<Div>) -> bool {
-    let Some(list) = list.get_untracked() else { return false };
-    let (here, count) = focused_index(&list);
+    let Some(stops) = list.get_untracked().and_then(|list| list.query_selector_all("input, button").ok()) else {
+        return false;
+    };
+    let (key, count, active) = (event.key(), stops.length().max(1), document().active_element());
     // Let a presentation remote's keys through, whatever was clicked last.
-    if matches!(event.key().as_str(), "PageDown" | "PageUp") {
+    if matches!(key.as_str(), "PageDown" | "PageUp") {
         return true;
     }
     event.stop_propagation();
-    let next = match event.key().as_str() {
-        "ArrowDown" => (here + 1) % count.max(1),
-        "ArrowUp" => (here + count.max(1) - 1) % count.max(1),
-        "Home" => 0,
-        "End" => count.saturating_sub(1),
-        // A letter goes to the next entry that begins with it.
-        letter if letter.chars().count() == 1 && letter != " " => match next_starting_with(&list, here, letter) {
-            Some(entry) => entry,
-            None => return false,
-        },
-        "Escape" | "Tab" => {
+    let is_typing = active.as_ref().is_some_and(|active| active.tag_name() == "INPUT");
+    let here = (0..count).find(|at| stops.item(*at).is_some_and(|stop| stop.is_same_node(active.as_deref())));
+    let here = here.unwrap_or(0);
+    let begins_with_key = |at: &u32| {
+        let text = stops.item(*at).and_then(|stop| stop.text_content()).unwrap_or_default();
+        text.to_lowercase().starts_with(&key.to_lowercase())
+    };
+    let next = match (key.as_str(), is_typing) {
+        ("ArrowDown", _) | ("ArrowRight", false) | ("Tab", true) => Some((here + 1) % count),
+        ("ArrowUp", _) | ("ArrowLeft", false) => Some((here + count - 1) % count),
+        ("Escape" | "Tab", _) => {
             event.prevent_default();
             return true;
         }
-        _ => return false,
+        (_, true) => None,
+        ("Home", _) => Some(0),
+        ("End", _) => Some(count - 1),
+        // A letter goes to the next entry that begins with it.
+        _ if key.chars().count() == 1 => (1..=count).map(|step| (here + step) % count).find(begins_with_key),
+        _ => None,
     };
-    event.prevent_default();
-    focus_entry(&list, next);
+    if let Some(next) = next {
+        event.prevent_default();
+        focus(stops.item(next));
+    }
     false
 }
 
-/// The index of the next menu entry after index `here` whose label begins with `letter`, wrapping around.
-fn next_starting_with(list: &HtmlElement, here: usize, letter: &str) -> Option<usize> {
-    let entries = list.query_selector_all("button").ok()?;
-    let count = entries.length() as usize;
-    let begins = |at: &usize| {
-        let text = entries.item(*at as u32).and_then(|entry| entry.text_content()).unwrap_or_default();
-        text.to_lowercase().starts_with(&letter.to_lowercase())
-    };
-    (1..=count).map(|step| (here + step) % count).find(begins)
-}
-
-/// The index of the focused entry, and the number of entries.
-fn focused_index(list: &HtmlElement) -> (usize, usize) {
-    let Ok(entries) = list.query_selector_all("button") else { return (0, 0) };
-    let active = document().active_element();
-    let here = (0..entries.length()).find(|&at| {
-        entries.item(at).is_some_and(|entry| active.as_ref().is_some_and(|active| entry.is_same_node(Some(active))))
-    });
-    (here.unwrap_or(0) as usize, entries.length() as usize)
-}
-
-/// Moves the keyboard focus to the menu entry at index `at`.
-fn focus_entry(list: &HtmlElement, at: usize) {
-    let entry = list.query_selector_all("button").ok().and_then(|entries| entries.item(at as u32));
-    if let Some(entry) = entry.and_then(|entry| entry.dyn_into::<HtmlElement>().ok()) {
-        let _ = entry.focus();
+/// Moves the keyboard focus to an entry or the field. The field's text is selected, so that typing replaces it.
+fn focus(stop: Option<web_sys::Node>) {
+    let Some(stop) = stop else { return };
+    let _ = stop.unchecked_ref::<HtmlElement>().focus();
+    if let Some(field) = stop.dyn_ref::<HtmlInputElement>() {
+        field.select();
     }
 }

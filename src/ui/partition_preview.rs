@@ -37,13 +37,13 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
         lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()
     };
     view! {
-        <p>"Put each server and person on side 1, 2 or 3. No message gets from one side to another."</p>
-        <div class="sides">{rows}</div>
+        <p>"Put each node and client on side 1, 2 or 3. You can also drag across links on the stage, and then drag nodes from side to side."</p>
+        <div class="side-picker">{rows}</div>
         <div role="status">
             // In a lesson, this may be the answer to the next question.
-            {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="preview" aria-label="What each side can do">{preview}</ul> })}
+            {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
         </div>
-        <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Split the network"</button>
+        <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Partition the network"</button>
     }
 }
 

@@ -1,10 +1,12 @@
 //! The stage: nodes, links and clients as clickable, focusable SVG, with messages on a canvas above. Owns what is drawn
-//! and where the pointer is; `interventions` decides what a gesture does.
+//! and where the pointer is; `gestures` decides what a press does.
 
 mod clients;
 mod drag_preview;
 pub(crate) mod gestures;
+mod hints;
 mod keyboard_navigation;
+mod labels;
 pub(crate) mod layout_state;
 mod lights;
 mod links;
@@ -14,7 +16,6 @@ mod messages;
 mod nodes;
 mod prediction;
 mod rules_off;
-mod shapes;
 mod sheet;
 mod siblings;
 mod texts;
@@ -29,22 +30,22 @@ use crate::ui::log_board::LogBoardView;
 use crate::ui::run_state::use_run_state;
 use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
-pub(crate) use gestures::{Gestures, MENU_MARGIN, OpenMenu};
+pub(crate) use gestures::{Gestures, MENU_MARGIN, MenuPage, OpenMenu};
 pub(crate) use keyboard_navigation::focus_on;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::svg::Svg;
 
+use labels::Labels;
 use layout_state::LayoutState;
 use lights::LinkLights;
 use links::Links;
-use map::MapLayer;
+use map::MapLabels;
 pub(crate) use map::fetch_coast;
 use mechanisms::Mechanisms;
 use messages::Messages;
 use nodes::Nodes;
 pub(crate) use rules_off::RulesOff;
-use shapes::MergedShapes;
 use sheet::{HealHandle, Sheet};
 use siblings::Siblings;
 use texts::Texts;
@@ -59,6 +60,8 @@ pub(crate) fn Stage() -> impl IntoView {
     provide_context(placing);
     let gestures = Gestures::new(run_state, placing, svg);
     provide_context(gestures);
+    let escape = window_event_listener(leptos::ev::keydown, move |event| gestures.cancel_on_escape(&event));
+    on_cleanup(move || escape.remove());
     let summary = Memo::new(move |_| match run_state.guided.hides_outcomes.get() {
         true => run_state.frame.read().summary_without_spoilers(),
         false => run_state.frame.read().summary.clone(),
@@ -103,13 +106,15 @@ pub(crate) fn Stage() -> impl IntoView {
                     on:wheel=move |event| gestures.on_wheel(&event)
                     on:keydown=move |event| keyboard_navigation::on_key_down(run_state, placing, gestures, &event)
                 >
-                    <MapLayer /> <Sheet />
+                    <Sheet />
                     <Links /> <LinkLights />
-                    <MergedShapes /> <Texts /> <Nodes /> <Clients />
+                    <Texts /> <Nodes /> <Clients />
                     <DragPreview /> <HealHandle /> {move || reasons::on_stage(&run_state.reasons.read(), &placing.layout.read())}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 <Messages />
+                <MapLabels />
+                <Labels />
                 <ClientCards />
                 <Mechanisms />
             </div></div>

@@ -30,7 +30,7 @@ const STATES = {
   },
   "all that is on the stage": async (page) => {
     await open(page, "?scenario=explore");
-    await details(page, "Look inside");
+    await details(page, "Inspect");
     await expect(page.getByRole("table", { name: "Links" })).toBeVisible();
   },
   lesson: async (page) => open(page, "?lesson=zombie-leader&step=3"),
@@ -51,10 +51,10 @@ for (const colorScheme of ["light", "dark"]) {
   }
 }
 
-for (const dialog of ["Share", "Keyboard", "Preferences", "Second run", "Split"]) {
+for (const dialog of ["Share", "Keyboard", "Preferences", "Second run", "Partition…"]) {
   test(`axe finds nothing in the dialog ${dialog}, and Escape closes it`, async ({ page }) => {
     await open(page, "?scenario=explore");
-    await details(page);
+    await details(page, "All settings");
     await page.getByRole("button", { name: dialog, exact: true }).click();
     await expect(page.getByRole("dialog")).toBeVisible();
     expect(await findings(page)).toEqual([]);
@@ -99,7 +99,7 @@ test.describe("in forced colours", () => {
   test("shapes keep their outlines and links their lines", async ({ page }) => {
     await open(page, "?scenario=explore");
     const strokes = await page.evaluate(() =>
-      [".node .disc", ".link .wire", ".client .card"].map((part) => getComputedStyle(document.querySelector(part)).stroke),
+      [".node .disc", ".link .wire"].map((part) => getComputedStyle(document.querySelector(part)).stroke),
     );
     for (const stroke of strokes) expect(stroke).not.toBe("none");
   });

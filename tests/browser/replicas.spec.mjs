@@ -1,10 +1,10 @@
 // Replicas laid open: the ring with a key's walk, trees that were compared, what came and what became of it, other measures.
-import { at, choose, node, play, playTo, readings } from "./desk.mjs";
+import { at, choose, node, playTo, readings } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 /** Lays a node open. */
 async function inspect(page, name) {
-  await choose(page, node(page, name), "Look inside");
+  await choose(page, node(page, name), "Inspect");
   await expect(page.locator("#inspected")).toContainText(name);
 }
 
@@ -55,18 +55,15 @@ test("a merge says what was thrown away, although somebody was told ok", { tag: 
   await expect(page.locator("#panel")).toContainText(/dropped "b".* Lost: Alice writes x = "b".?, although it was confirmed\./);
 });
 
-test("a value that loses breaks and falls, and without motion it is gone at once", async ({ page }) => {
-  const halves = page.locator('.node[data-node="n1"] .breaks .half');
+test("a value that loses is replaced by the winner, and a merged counter gets a ring of both colours", async ({ page }) => {
+  const n1 = page.locator('.node[data-node="n1"]');
   await at(page, "lww-concurrent", 1.59);
-  await expect(page.locator('.node[data-node="n1"] .value')).toHaveText("a");
-  await play(page);
-  await expect(halves).toHaveCount(2);
-  await expect(halves.first()).toContainText("a");
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await at(page, "lww-concurrent", 1.59);
+  await expect(n1.locator(".value")).toHaveText("a");
   await playTo(page, 1.7, -10);
-  await expect(page.locator('.node[data-node="n1"] .value')).toHaveText("b");
-  await expect(halves).toHaveCount(0);
+  await expect(n1.locator(".value")).toHaveText("b");
+  await expect(n1.locator(".half")).toHaveCount(0);
+  await at(page, "show-crdt-merge", 3.2);
+  await expect(n1.locator(".half.first, .half.second")).toHaveCount(2);
 });
 
 test("other measures judge the same history, and name the read that fails", async ({ page }) => {

@@ -62,16 +62,25 @@ fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize
     let here = frame.nodes.iter().filter(|node| side.contains(node.id) && is_running(node)).count();
     match frame.node(writer).is_some_and(is_running) {
         true if side.contains(writer) && here < copies => {
-            format!("answers reads; writes to {writer} wait for copies on another side")
+            format!("serves reads; writes to {writer} wait for replicas on another side")
         }
-        true if side.contains(writer) => format!("{writer} takes writes, and everyone answers reads"),
-        _ => "answers reads, perhaps with old data, but takes no writes".to_owned(),
+        true if side.contains(writer) => format!("{writer} accepts writes, and every node serves reads"),
+        _ => "serves reads, which may be stale, but accepts no writes".to_owned(),
     }
 }
 
 /// Whether a node handles messages.
 fn is_running(node: &NodeFrame) -> bool {
     node.role != DisplayRole::Down && !node.is_paused
+}
+
+/// Whether a node counts towards a majority. A lock's storage server isn't part of the lock service.
+fn votes(frame: &StageFrame, node: &NodeFrame) -> bool {
+    // A node that is down has no role to tell by.
+    let storage = frame.lock.as_ref().and_then(|lock| lock.storage.as_ref());
+    !node.is_removed
+        && !matches!(node.role, DisplayRole::Learner | DisplayRole::Storage)
+        && storage.is_none_or(|storage| storage.node != node.id)
 }
 
 /// A line about one side: "n1, n2 and Alice: what they can do". `None` for an empty side.
@@ -81,7 +90,7 @@ fn side_line(nodes: NodeSet, clients: &[String], words: &str) -> Option<String> 
 }
 
 /// The description of a side that has clients but no nodes.
-const NO_NODE_TEXT: &str = "no server, so no answers";
+const NO_NODE_TEXT: &str = "no node, so no answers";
 
 /// Describes each side of a majority-based system. `lone_primaries` acknowledge writes without the other nodes,
 /// indefinitely or until their lease expires.
@@ -91,31 +100,30 @@ fn preview_by_majority(
     lone_primaries: NodeSet,
     has_lease: bool,
 ) -> Vec<String> {
-    let votes = |node: &NodeFrame| node.role != DisplayRole::Learner;
-    let of = frame.nodes.iter().filter(|node| votes(node)).count();
+    let of = frame.nodes.iter().filter(|node| votes(frame, node)).count();
     let need = of / 2 + 1;
-    let mut can_confirm = false;
+    let mut can_acknowledge = false;
     let mut lines = Vec::new();
     for (nodes, clients) in sides {
-        let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(node));
+        let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(frame, node));
         let run = here().filter(|node| is_running(node)).count();
         let (count, idle) = (here().count(), here().count() - run);
         let primary = lone_primaries.intersection(*nodes).iter().next();
         let words = match () {
             () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
-            () if run >= need => format!("{count} of {of}, a majority, so this side goes on"),
+            () if run >= need => format!("{count} of {of}, a majority, so this side stays available"),
             () if let Some(node) = primary => {
-                let until = if has_lease { " until its lease is over" } else { "" };
-                format!("{count} of {of}, no majority, and yet {node} confirms writes{until}")
+                let until = if has_lease { " until its lease expires" } else { "" };
+                format!("{count} of {of}, no majority, but {node} still acknowledges writes{until}")
             }
-            () if count >= need => format!("{count} of {of}, but {idle} not running, so no write can be confirmed"),
-            () => format!("{count} of {of}, no majority, so no write can be confirmed"),
+            () if count >= need => format!("{count} of {of}, but {idle} not running, so no write can be acknowledged"),
+            () => format!("{count} of {of}, no majority, so no write can be acknowledged"),
         };
-        can_confirm |= run >= need || primary.is_some();
+        can_acknowledge |= run >= need || primary.is_some();
         lines.extend(side_line(*nodes, clients, &words));
     }
-    if !can_confirm {
-        lines.push("No side has a majority, so no write can be confirmed until you heal the links.".to_owned());
+    if !can_acknowledge {
+        lines.push("No side has a majority, so no write can be acknowledged until you heal the partition.".to_owned());
     }
     lines
 }
@@ -133,7 +141,7 @@ fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet,
     let all_sides: Vec<SideConnectivity<'_>> = sides.iter().map(|(nodes, _)| side_nodes(*nodes)).collect();
     if rules.may_conflict(&all_sides) {
         lines.push(
-            "More than one side can confirm writes to the same key. Their versions meet when you heal the links."
+            "More than one side can acknowledge writes to the same key. They conflict when the partition heals."
                 .to_owned(),
         );
     }
@@ -147,7 +155,7 @@ pub fn describe_current_partition(frame: &StageFrame, rules: &AvailabilityRule) 
     let of = sides.first()?.total_voters;
     match rules {
         AvailabilityRule::LonePrimary { primaries, .. } if primaries.len() > 1 => {
-            Some("Two servers take writes, and each says ok. Only what the new primary took will stay.".to_owned())
+            Some("Two primaries acknowledge writes. Only the new primary’s writes will survive.".to_owned())
         }
         AvailabilityRule::LonePrimary { primaries, has_lease }
             if let Some(node) = sides
@@ -157,29 +165,29 @@ pub fn describe_current_partition(frame: &StageFrame, rules: &AvailabilityRule) 
         {
             Some(match has_lease {
                 true => format!(
-                    "{node} confirms writes alone until its lease is over. Then the others choose a new primary."
+                    "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
                 ),
-                false => format!("{node} goes on alone. Once the others have a new primary, both confirm writes."),
+                false => format!("{node} goes on alone. Once the others have a new primary, both acknowledge writes."),
             })
         }
         AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
             Some(match sides.iter().find(|side| side.has_quorum()) {
                 Some(side) => format!(
-                    "{} of {of} are a majority, so {} can go on. The others cannot confirm a write.",
+                    "{} of {of} are a majority, so {} can go on. The others can’t acknowledge a write.",
                     side.size(),
                     list(side.running_voters.iter())
                 ),
                 None => format!(
-                    "No side has a majority of the {of}, so no write can be confirmed until you heal the \
-                             links."
+                    "No side has a majority of the {of}, so no write can be acknowledged until you heal the \
+                             partition."
                 ),
             })
         }
         AvailabilityRule::SingleWriter { node: writer, required_replicas: copies } => {
             let at = sides.iter().position(|side| side.nodes.contains(*writer))?;
             let here = frame.nodes.iter().filter(|node| sides[at].nodes.contains(node.id) && is_running(node)).count();
-            let but = if here < *copies { ", and they wait for copies on the other side" } else { "" };
-            Some(format!("Only {writer} takes writes{but}. The other side answers reads, perhaps with old data."))
+            let but = if here < *copies { ", and they wait for replicas on the other side" } else { "" };
+            Some(format!("Only {writer} accepts writes{but}. The other side serves reads, which may be stale."))
         }
         AvailabilityRule::Quorums(replication) => {
             let all_run: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
@@ -232,11 +240,11 @@ mod tests {
         assert_eq!(
             preview(&five, &AvailabilityRule::Majority, &sides),
             [
-                "n3, n4, n5 and Bob: 3 of 5, a majority, so this side goes on.",
-                "n1, n2 and Alice: 2 of 5, no majority, so no write can be confirmed.",
+                "n3, n4, n5 and Bob: 3 of 5, a majority, so this side stays available.",
+                "n1, n2 and Alice: 2 of 5, no majority, so no write can be acknowledged.",
             ]
         );
-        let last = "No side has a majority, so no write can be confirmed until you heal the links.";
+        let last = "No side has a majority, so no write can be acknowledged until you heal the partition.";
         assert_eq!(
             preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2]), side(&[3, 4]), side(&[5])])
                 .last()
@@ -246,8 +254,16 @@ mod tests {
         assert_eq!(preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2, 3, 4, 5])]).len(), 1);
         let crashed = frame(&[DisplayRole::Leader, F, DisplayRole::Down, F, F]);
         let told = preview(&crashed, &AvailabilityRule::Majority, &[side(&[3, 4, 5]), side(&[1, 2])]);
-        assert_eq!(told[0], "n3, n4 and n5: 3 of 5, but 1 not running, so no write can be confirmed.");
+        assert_eq!(told[0], "n3, n4 and n5: 3 of 5, but 1 not running, so no write can be acknowledged.");
         assert_eq!(told[2], last);
+    }
+
+    #[test]
+    fn storage_is_not_counted_as_a_voter() {
+        let lock_service = frame(&[DisplayRole::Leader, F, F, DisplayRole::Storage]);
+        let told = preview(&lock_service, &AvailabilityRule::Majority, &[side(&[2, 3]), side(&[1, 4])]);
+        assert_eq!(told[0], "n2 and n3: 2 of 3, a majority, so this side stays available.");
+        assert_eq!(told[1], "n1 and n4: 1 of 3, no majority, so no write can be acknowledged.");
     }
 
     #[test]
@@ -256,11 +272,11 @@ mod tests {
             |primaries: &[u8], has_lease| AvailabilityRule::LonePrimary { primaries: set(primaries), has_lease };
         let three = frame(&[DisplayRole::Leader, F, F]);
         let told = preview(&three, &rules(&[1], true), &[side(&[1]), side(&[2, 3])]);
-        assert_eq!(told[0], "n1: 1 of 3, no majority, and yet n1 confirms writes until its lease is over.");
+        assert_eq!(told[0], "n1: 1 of 3, no majority, but n1 still acknowledges writes until its lease expires.");
         let told = preview(&three, &rules(&[1, 2], false), &[side(&[1]), side(&[2, 3])]);
-        assert_eq!(told[0], "n1: 1 of 3, no majority, and yet n1 confirms writes.");
+        assert_eq!(told[0], "n1: 1 of 3, no majority, but n1 still acknowledges writes.");
         let told = preview(&three, &rules(&[1], false), &[side(&[1]), side(&[2]), side(&[3])]);
-        assert_eq!(told.len(), 3, "somebody confirms: {told:?}");
+        assert_eq!(told.len(), 3, "n1 acknowledges: {told:?}");
     }
 
     #[test]
@@ -308,7 +324,7 @@ mod tests {
             [
                 "n1, n2 and Alice: writes and reads of 1 of 2 keys.",
                 "n3, n4 and n5: writes and reads of 1 of 2 keys.",
-                "Bob: no server, so no answers.",
+                "Bob: no node, so no answers.",
             ]
         );
         let down = frame(&[
@@ -322,7 +338,7 @@ mod tests {
         let AvailabilityRule::Quorums(strict) = rules else { return };
         let loose = AvailabilityRule::Quorums(QuorumSetup { is_sloppy: true, ..strict });
         let told = preview(&five, &loose, &sides);
-        assert_eq!(told[0], "n1, n2 and Alice: writes and reads of every key, with stand-ins.");
-        assert!(told[3].starts_with("More than one side can confirm writes to the same key"));
+        assert_eq!(told[0], "n1, n2 and Alice: writes and reads of every key, using fallback nodes.");
+        assert!(told[3].starts_with("More than one side can acknowledge writes to the same key"));
     }
 }

@@ -6,66 +6,56 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use netsplit_session::lesson::{Tool, regions};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
-use netsplit_sim::protocol::{AdminCommand, Level};
+use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
+use netsplit_view::network_edits::is_broken;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, failover_candidate, membership};
+use netsplit_view::setup::{Change, is_counter};
+use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
 
+use super::endpoint_name;
 use crate::ui::details::{self, use_details};
-use crate::ui::interventions;
 use crate::ui::run_state::{RunState, Selected};
-use crate::ui::stage::{Gestures, OpenMenu};
+use crate::ui::stage::{Gestures, MenuPage, OpenMenu};
+use crate::ui::{interventions, setup};
 
-/// The permission that an entry needs in a lesson, its label, and its action.
-pub(super) type MenuEntry = (Permission, String, Arc<dyn Fn() + Send + Sync>);
+/// An entry of a menu.
+#[derive(Clone)]
+pub(super) struct MenuEntry {
+    permission: Permission,
+    pub(super) label: String,
+    pub(super) action: Arc<dyn Fn() + Send + Sync>,
+    /// Whether it uses the value that is typed beside it.
+    pub(super) takes_value: bool,
+}
+
+impl MenuEntry {
+    /// Whether it belongs to the tool that a lesson points at.
+    pub(super) fn is_cued_by(&self, cue: Option<Tool>) -> bool {
+        cue.is_some_and(|tool| self.permission == Permission::Tool(tool))
+    }
+
+    /// Makes it available in lessons that allow `tool`.
+    fn needs(self, tool: Tool) -> Self {
+        Self { permission: Permission::Tool(tool), ..self }
+    }
+
+    /// Marks it as changing nothing in the run, so that every lesson allows it.
+    fn view_only(self) -> Self {
+        Self { permission: Permission::Nothing, ..self }
+    }
+}
 
 /// Entries that belong together.
 pub(super) struct MenuGroup {
     /// The heading; none if it is empty.
     pub(super) name: &'static str,
     pub(super) entries: Vec<MenuEntry>,
-    /// Whether a long menu hides these entries behind "More…".
-    is_rare: bool,
-}
-
-/// The entries that a menu currently shows.
-pub(super) struct MenuPage {
-    pub(super) groups: Vec<MenuGroup>,
-    /// The label of the entry that switches between the common and the rare entries.
-    pub(super) toggle_label: Option<&'static str>,
-}
-
-/// A menu with more entries than this is split into two pages.
-const MAX_SINGLE_PAGE: usize = 10;
-
-/// Drops the menu entries that a lesson forbids. If the menu is still long, returns either its common or, with
-/// `is_more`, its rare entries.
-pub(super) fn visible_page(run_state: RunState, mut parts: Vec<MenuGroup>, is_more: bool) -> MenuPage {
-    for part in &mut parts {
-        part.entries.retain(|(needs, ..)| needs.is_granted(run_state));
-    }
-    parts.retain(|part| !part.entries.is_empty());
-    let count: usize = parts.iter().map(|part| part.entries.len()).sum();
-    if count <= MAX_SINGLE_PAGE || !parts.iter().any(|part| part.is_rare) {
-        return MenuPage { groups: parts, toggle_label: None };
-    }
-    parts.retain(|part| part.is_rare == is_more);
-    MenuPage { groups: parts, toggle_label: Some(if is_more { "Back" } else { "More…" }) }
-}
-
-/// A group of menu entries under the heading `name`, shown on the menu's first page.
-fn common_group(name: &'static str, entries: impl IntoIterator<Item = MenuEntry>) -> MenuGroup {
-    MenuGroup { name, entries: entries.into_iter().collect(), is_rare: false }
-}
-
-/// A group of menu entries under the heading `name`, which a long menu hides behind "More…".
-fn rare_group(name: &'static str, entries: impl IntoIterator<Item = MenuEntry>) -> MenuGroup {
-    MenuGroup { is_rare: true, ..common_group(name, entries) }
 }
 
 /// What a lesson must allow for an entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Permission {
+enum Permission {
     /// The entry changes nothing in the run.
     Nothing,
     /// The lesson must allow this tool.
@@ -74,158 +64,161 @@ pub(super) enum Permission {
     OutsideLessons,
 }
 
-impl Permission {
-    /// Whether the current lesson, if any, allows a menu entry that needs this permission.
-    pub(super) fn is_granted(self, run_state: RunState) -> bool {
-        match self {
-            Self::Nothing => true,
-            Self::Tool(tool) => untrack(|| run_state.allows(tool)),
-            Self::OutsideLessons => run_state.guided.allowed_tools.read_untracked().is_none(),
-        }
-    }
-}
-
-/// The menu's "Close" entry. It needs no action, since every entry closes the menu.
-pub(super) fn close_entry() -> MenuEntry {
-    view_only(entry("Close", || {}))
-}
-
 /// A menu entry with a label and an action, available only while no lesson restricts the tools.
-fn entry(words: impl Into<String>, action: impl Fn() + Send + Sync + 'static) -> MenuEntry {
-    (Permission::OutsideLessons, words.into(), Arc::new(action))
+fn entry(label: &str, action: impl Fn() + Send + Sync + 'static) -> MenuEntry {
+    let permission = Permission::OutsideLessons;
+    MenuEntry { permission, label: label.to_owned(), action: Arc::new(action), takes_value: false }
 }
 
-/// Makes an entry available in lessons that allow `tool`.
-fn needs_tool(tool: Tool, (_, words, action): MenuEntry) -> MenuEntry {
-    (Permission::Tool(tool), words, action)
+/// A menu entry that sends a command.
+fn command_entry(run_state: RunState, label: &str, command: Command) -> MenuEntry {
+    entry(label, move || run_state.apply(&command))
 }
 
-/// An entry labelled `words` that shows only what the node or client `party` can know or, if that view is active,
-/// everything again.
-fn perspective_entry(run_state: RunState, party: SeenBy, words: &'static str) -> MenuEntry {
-    match run_state.seen_by.get_untracked() == party {
-        true => view_only(entry("See everything again", move || run_state.set_perspective(SeenBy::Observer))),
-        false => view_only(entry(words, move || run_state.set_perspective(party))),
-    }
+/// A menu entry that opens another menu.
+fn page_entry(gestures: Gestures, label: &str, target: Selected, page: MenuPage) -> MenuEntry {
+    entry(label, move || gestures.menu.set(Some(OpenMenu { target, page })))
 }
 
-/// Marks a menu entry as changing nothing in the run, so that every lesson allows it.
-fn view_only((_, words, action): MenuEntry) -> MenuEntry {
-    (Permission::Nothing, words, action)
-}
-
-/// All menu entries for a node, client or link.
+/// The groups of a menu, as far as a lesson allows their entries. `typed` is the text in its field.
 pub(super) fn groups_for(
     run_state: RunState,
     gestures: Gestures,
-    OpenMenu { target: on, has_regions }: OpenMenu,
+    OpenMenu { target, page }: OpenMenu,
+    typed: StoredValue<String>,
 ) -> Vec<MenuGroup> {
-    match on {
-        Selected::Node(node) if has_regions => vec![common_group("", region_entries(run_state, node.into()))],
-        Selected::Client(client) if has_regions => vec![common_group("", region_entries(run_state, client.into()))],
-        Selected::Node(node) => node_entries(run_state, gestures, node),
-        Selected::Client(client) => client_entries(run_state, gestures, client),
-        Selected::Link(from, to) => link_entries(run_state, from, to),
-        Selected::Message(_) | Selected::Operation(_) => Vec::new(),
+    let mut groups = match (target, page) {
+        (Selected::Node(node), MenuPage::Regions) => vec![("", region_entries(run_state, node.into()))],
+        (Selected::Client(client), MenuPage::Regions) => vec![("", region_entries(run_state, client.into()))],
+        (Selected::Node(node), MenuPage::Links) => vec![("", link_choices(run_state, gestures, node))],
+        (Selected::Node(node), _) => node_entries(run_state, gestures, node, typed),
+        (Selected::Client(client), _) => client_entries(run_state, gestures, client, typed),
+        (Selected::Link(from, to), _) => link_entries(run_state, from, to),
+        (Selected::Message(_) | Selected::Operation(_), _) => Vec::new(),
+    };
+    if let Some((_, last)) = groups.last_mut() {
+        // It needs no action, since every entry closes the menu.
+        last.push(entry("Close", || {}).view_only());
     }
+    let is_granted = |entry: &MenuEntry| match entry.permission {
+        Permission::Nothing => true,
+        Permission::Tool(tool) => run_state.allows(tool),
+        Permission::OutsideLessons => run_state.guided.allowed_tools.read().is_none(),
+    };
+    let granted = |(name, mut entries): (&'static str, Vec<MenuEntry>)| {
+        entries.retain(is_granted);
+        (!entries.is_empty()).then_some(MenuGroup { name, entries })
+    };
+    groups.into_iter().filter_map(granted).collect()
 }
 
-/// A node's context menu: inspect, read and write, faults, membership, perspective, clock and disk.
-fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<MenuGroup> {
+/// Headings, each with its entries.
+type Groups = Vec<(&'static str, Vec<MenuEntry>)>;
+
+/// A node's context menu: write and read, faults, membership, its clock, and ways to look at it.
+fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: StoredValue<String>) -> Groups {
     let frame = run_state.frame.get_untracked();
     let Some(now) = frame.node(node) else { return Vec::new() };
-    let is_down = now.role == DisplayRole::Down;
-    let mut own = frame.links.iter().filter(|link| link.from == node.into() || link.to == node.into());
-    let is_cut_off = own.all(|link| link.state == LinkState::Cut);
-    let crash = if is_down { (Tool::Restart, "Start again") } else { (Tool::Crash, "Crash") };
-    let mut faults = vec![needs_tool(crash.0, entry(crash.1, move || interventions::toggle_crash(run_state, node)))];
+    let (is_down, is_slow) = (now.role == DisplayRole::Down, now.is_slow);
+    let (tool, label) = if is_down { (Tool::Restart, "Restart") } else { (Tool::Crash, "Crash") };
+    let mut faults = vec![entry(label, move || interventions::toggle_crash(run_state, node)).needs(tool)];
     if !is_down {
-        let words = if now.is_paused { "Let it go on" } else { "Freeze" };
-        faults.push(needs_tool(Tool::Pause, entry(words, move || interventions::toggle_freeze(run_state, node))));
+        let label = if now.is_paused { "Resume" } else { "Pause" };
+        faults.push(entry(label, move || interventions::toggle_freeze(run_state, node)).needs(Tool::Pause));
     }
     if frame.nodes.len() > 1 {
-        faults.push(needs_tool(
-            Tool::Isolate,
-            if is_cut_off {
-                entry("Reconnect", move || interventions::reconnect(run_state, node.into()))
-            } else {
-                entry("Isolate", move || run_state.apply(&Command::Isolate(node.into())))
-            },
-        ));
+        let mut own = frame.links.iter().filter(|link| link.from == node.into() || link.to == node.into());
+        faults.push(isolate_entry(run_state, node.into(), own.all(|link| link.state == LinkState::Cut)));
+        let tool = if run_state.allows(Tool::LinkSettings) { Tool::LinkSettings } else { Tool::Links };
+        faults.push(page_entry(gestures, "Links…", Selected::Node(node), MenuPage::Links).needs(tool));
     }
-    let is_slow = now.is_slow;
     if !is_down {
-        let words = if is_slow { "Full speed" } else { "Slow it down" };
-        faults.push(entry(words, move || interventions::set_slow(run_state, node, !is_slow)));
+        let label = if is_slow { "Full speed" } else { "Slow down" };
+        faults.push(entry(label, move || interventions::set_slow(run_state, node, !is_slow)));
     }
-    let ask = [
-        needs_tool(Tool::Write, entry("Write through it", move || interventions::write_through(run_state, node))),
-        needs_tool(Tool::Read, entry("Read through it", move || interventions::read_through(run_state, node))),
-    ];
-    let look = [perspective_entry(run_state, SeenBy::Node(node), "See as this node")];
+    faults.push(command_entry(run_state, "Wipe disk", Command::Wipe(node)));
+    let if_up = |entries: Vec<MenuEntry>| if is_down { Vec::new() } else { entries };
     vec![
-        common_group("", [inspect_entry(run_state, Selected::Node(node))]),
-        common_group("Ask", ask.into_iter().filter(|_| !is_down)),
-        common_group(if is_down || is_cut_off || now.is_paused { "Break or mend" } else { "Break" }, faults),
-        member_entries(run_state, node, !is_down && now.role != DisplayRole::Leader),
-        common_group(
-            "Look",
-            look.into_iter().chain(move_entries(run_state, gestures, Selected::Node(node), node.into())),
-        ),
-        rare_group("Clock", clock_entries(run_state, node).into_iter().filter(|_| !is_down)),
-        rare_group("Disk", [entry("Erase its disk", move || run_state.apply(&Command::Wipe(node)))]),
+        ("", if_up(request_entries(run_state, node.into(), typed))),
+        ("Faults", faults),
+        ("Membership", member_entries(run_state, node, !is_down && now.role != DisplayRole::Leader)),
+        ("Clock", if_up(clock_entries(run_state, node))),
+        ("View", view_entries(run_state, gestures, node.into())),
     ]
 }
 
+/// The entries that write the typed value and read, through a node or as a client.
+fn request_entries(run_state: RunState, end: Endpoint, typed: StoredValue<String>) -> Vec<MenuEntry> {
+    let label = if run_state.scenario().is_some_and(|scenario| is_counter(&scenario)) { "Add" } else { "Write" };
+    let write = entry(label, move || interventions::write(run_state, end, &typed.try_get_value().unwrap_or_default()));
+    vec![
+        MenuEntry { takes_value: true, ..write.needs(Tool::Write) },
+        entry("Read", move || interventions::request(run_state, end, Update::Read)).needs(Tool::Read),
+    ]
+}
+
+/// The entry that cuts all links of a node or client, or heals them if it `is_cut_off`.
+fn isolate_entry(run_state: RunState, end: Endpoint, is_cut_off: bool) -> MenuEntry {
+    match is_cut_off {
+        true => entry("Reconnect", move || interventions::reconnect(run_state, end)),
+        false => command_entry(run_state, "Isolate", Command::Isolate(end)),
+    }
+    .needs(Tool::Isolate)
+}
+
 /// The menu entries that step a node's clock forward or back, make it drift, or stop its drift.
-fn clock_entries(run_state: RunState, node: NodeId) -> [MenuEntry; 4] {
-    let drift = move |drift| move || run_state.apply(&Command::SetDrift { node, drift: Drift(drift) });
-    [
-        entry("Clock +0.5 s", move || interventions::step_clock(run_state, node, 500_000)),
-        entry("Clock −0.5 s", move || interventions::step_clock(run_state, node, -500_000)),
-        entry("Clock runs 10 % slow", drift(-100_000)),
-        entry("Clock runs true", drift(0)),
+fn clock_entries(run_state: RunState, node: NodeId) -> Vec<MenuEntry> {
+    vec![
+        command_entry(run_state, "Clock +0.5 s", Command::StepWall { node, by_us: 500_000 }),
+        command_entry(run_state, "Clock −0.5 s", Command::StepWall { node, by_us: -500_000 }),
+        command_entry(run_state, "Drift 10% slow", Command::SetDrift { node, drift: Drift(-100_000) }),
+        command_entry(run_state, "Stop drifting", Command::SetDrift { node, drift: Drift(0) }),
     ]
 }
 
 /// An entry that opens the inspector on an element.
-fn inspect_entry(run_state: RunState, on: Selected) -> MenuEntry {
+fn inspect_entry(run_state: RunState, label: &str, on: Selected) -> MenuEntry {
     let panel = use_details();
-    view_only(entry("Look inside", move || {
+    let inspect = move || {
         run_state.selected.set(Some(on));
         panel.show(details::DetailsTab::Inspector);
-    }))
+    };
+    entry(label, inspect).view_only()
 }
 
-/// The entries for leadership transfer and membership changes; none in systems without elections. For a node that isn't
-/// a voter they are shown prominently, since it is presumably there to join.
-fn member_entries(run_state: RunState, node: NodeId, could_lead: bool) -> MenuGroup {
-    let Some(running) = run_state.tracked_scenario().filter(|running| running.system.has_elections()) else {
-        return rare_group("", []);
+/// The entries for leadership transfer and membership changes; none in systems without elections.
+fn member_entries(run_state: RunState, node: NodeId, could_lead: bool) -> Vec<MenuEntry> {
+    let Some(running) = run_state.scenario().filter(|running| running.system.has_elections()) else {
+        return Vec::new();
     };
-    let ask = |playback: &Playback| {
-        let cluster = playback.session().cluster();
-        (membership(cluster), failover_candidate(cluster).is_some())
-    };
-    let (members, waits_for_order) = run_state.with_playback(ask).unwrap_or_default();
-    let order =
-        |words: &str, order: AdminCommand| entry(words, move || interventions::send_to_leader(run_state, order));
-    let lead = could_lead.then(|| entry("Make it the leader", move || interventions::transfer(run_state, node)));
-    let Some(members) = members.filter(|_| running.system.changes_members()) else {
-        return if waits_for_order { common_group("Members", lead) } else { rare_group("Members", lead) };
-    };
-    let take_out = || order("Take it out of the cluster", AdminCommand::RemoveServer(node));
+    let order = |label, order| command_entry(run_state, label, Command::Order { node: None, order });
+    let label = if running.system.has_primary() { "Make primary" } else { "Make leader" };
+    let lead = could_lead.then(|| order(label, AdminCommand::Transfer { to: node }));
+    let members = run_state.with_playback(|playback: &Playback| membership(playback.session().cluster())).flatten();
+    let Some(members) = members.filter(|_| running.system.changes_members()) else { return lead.into_iter().collect() };
+    let remove = order("Remove from cluster", AdminCommand::RemoveServer(node));
     if members.voters.contains(node) {
-        rare_group("Members", lead.into_iter().chain([take_out()]))
+        lead.into_iter().chain([remove]).collect()
     } else if members.learners.contains(node) {
-        common_group("Members", [order("Give it a vote", AdminCommand::AddServer(node)), take_out()])
+        vec![order("Promote to voter", AdminCommand::AddServer(node)), remove]
     } else {
-        let orders = [
-            order("Take it into the cluster", AdminCommand::AddServer(node)),
-            order("Take it in without a vote", AdminCommand::AddLearner(node)),
-        ];
-        common_group("Members", orders)
+        vec![
+            order("Add to cluster", AdminCommand::AddServer(node)),
+            order("Add as learner", AdminCommand::AddLearner(node)),
+        ]
     }
+}
+
+/// An entry for each link of a node, which opens that link's menu.
+fn link_choices(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<MenuEntry> {
+    let frame = run_state.frame.get_untracked();
+    let own = frame.links.iter().filter(|link| link.from == node.into() || link.to == node.into());
+    own.map(|link| {
+        let (label, on) =
+            (format!("{}–{}, {}", link.from, link.to, link.state.label()), Selected::Link(link.from, link.to));
+        entry(&label, move || gestures.open_menu(on)).view_only()
+    })
+    .collect()
 }
 
 /// The last message dropped between two endpoints, up to the playback position. `None` in a node's or client's view.
@@ -250,131 +243,114 @@ fn region_entries(run_state: RunState, who: Endpoint) -> Vec<MenuEntry> {
     let there = regions().filter(|region| here != Some(&region.site()));
     let to = |region: netsplit_session::lesson::Region| {
         let words = format!("{}, {}", region.name, region.continent);
-        needs_tool(Tool::LinkSettings, entry(words, move || interventions::move_to(run_state, who, region.site())))
+        entry(&words, move || interventions::move_to(run_state, who, region.site())).needs(Tool::LinkSettings)
     };
     there.map(to).collect()
 }
 
-/// The entries that move an endpoint: to another region on a map, or otherwise a node to another position on the stage.
-fn move_entries(run_state: RunState, gestures: Gestures, on: Selected, who: Endpoint) -> Vec<MenuEntry> {
-    let is_on_map = gestures.can_move_on_map();
-    let how = if is_on_map {
-        "Arrow keys go from region to region, with Shift anywhere; Enter drops"
-    } else {
-        "Arrow keys move it, Enter drops it"
+/// The entries that inspect a node or client, show only what it can know, and move it.
+fn view_entries(run_state: RunState, gestures: Gestures, who: Endpoint) -> Vec<MenuEntry> {
+    let (on, party, label) = match who {
+        Endpoint::Node(node) => (Selected::Node(node), SeenBy::Node(node), "See as this node"),
+        Endpoint::Client(client) => (Selected::Client(client), SeenBy::Client(client), "See as this client"),
     };
-    let name = who.node().map_or_else(|| "Who you chose".to_owned(), |node| node.to_string());
-    let grab = view_only(entry("Move…", move || {
+    let is_seen_by = run_state.seen_by.get_untracked() == party;
+    let (label, party) = if is_seen_by { ("See everything again", SeenBy::Observer) } else { (label, party) };
+    let perspective = entry(label, move || run_state.set_perspective(party)).view_only();
+    let mut entries = vec![inspect_entry(run_state, "Inspect", on), perspective];
+    let is_on_map = gestures.can_move_on_map();
+    if is_on_map {
+        entries.push(page_entry(gestures, "Move to a region…", on, MenuPage::Regions).needs(Tool::LinkSettings));
+    }
+    let how = match is_on_map {
+        true => "Arrow keys go from region to region, with Shift anywhere; Enter drops",
+        false => "Arrow keys move it, Enter drops it",
+    };
+    let name = endpoint_name(&run_state.frame.read_untracked(), who);
+    let grab = move || {
         gestures.moving.set(Some(who));
-        run_state.announcement.set(format!("{name} grabbed. {how}; or click where it is to go."));
-    }));
-    let regions =
-        entry("Move to a region…", move || gestures.menu.set(Some(OpenMenu { target: on, has_regions: true })));
-    let regions = is_on_map.then(|| needs_tool(Tool::LinkSettings, regions));
-    regions.into_iter().chain((is_on_map || who.node().is_some()).then_some(grab)).collect()
+        run_state.announcement.set(format!("{name} grabbed. {how}; or click where it should go."));
+    };
+    entries.extend((is_on_map || who.node().is_some()).then(|| entry("Move…", grab).view_only()));
+    entries
 }
 
-/// A client's context menu: inspect, read and write, sleep, isolate, perspective and automatic requests.
-fn client_entries(run_state: RunState, gestures: Gestures, client: ClientId) -> Vec<MenuGroup> {
-    let frame = run_state.frame.get_untracked();
-    let is_cut_off = frame.clients.iter().any(|it| it.id == client && it.is_cut_off);
-    let level = |words, level| {
-        needs_tool(Tool::Read, entry(words, move || interventions::client_reads_at(run_state, client, level)))
-    };
-    let has_levels = run_state.scenario().is_some_and(|scenario| scenario.system.has_levels());
-    let levels = [level("Read the latest", Level::Strong), level("Read the nearest copy", Level::Fast)];
-    let ask = [
-        needs_tool(Tool::Write, entry("Write", move || interventions::client_writes(run_state, client))),
-        needs_tool(Tool::Read, entry("Read", move || interventions::client_reads(run_state, client))),
-    ];
-    let cut = if is_cut_off {
-        entry("Reconnect", move || interventions::reconnect(run_state, client.into()))
-    } else {
-        entry("Cut off", move || run_state.apply(&Command::Isolate(client.into())))
-    };
-    let work = [
-        entry("Keep asking", move || interventions::set_workload(run_state, client, true)),
-        entry("Stop asking", move || interventions::set_workload(run_state, client, false)),
-    ];
-    let is_asleep = run_state.with_playback(|playback| playback.session().cluster().is_asleep(client)) == Some(true);
-    let sleep = |words, stops_clock| entry(words, move || run_state.apply(&Command::Sleep { client, stops_clock }));
-    let rest = match is_asleep {
-        true => vec![entry("Wake", move || run_state.apply(&Command::Wake(client)))],
-        false if frame.lock.is_some() => {
-            vec![sleep("Put to sleep", false), sleep("Sleep, with the clock stopped", true)]
+/// A client's context menu: write and read, its automatic requests, faults, and ways to look at it.
+fn client_entries(run_state: RunState, gestures: Gestures, client: ClientId, typed: StoredValue<String>) -> Groups {
+    let (frame, end) = (run_state.frame.get_untracked(), Endpoint::from(client));
+    let mut requests = Vec::new();
+    if run_state.scenario().is_some_and(|scenario| scenario.system.has_levels()) {
+        for (label, level) in [("Strong read", Level::Strong), ("Nearest-replica read", Level::Fast)] {
+            let read = move || interventions::request(run_state, end, Update::ReadAt(level));
+            requests.push(entry(label, read).needs(Tool::Read));
         }
-        false => Vec::new(),
-    };
-    let rest = rest.into_iter().map(|entry| needs_tool(Tool::Pause, entry));
-    let look = [perspective_entry(run_state, SeenBy::Client(client), "See as this client")];
+    }
+    for (label, on) in [("Start auto requests", true), ("Stop auto requests", false)] {
+        requests.push(entry(label, move || interventions::set_workload(run_state, client, on)));
+    }
+    let is_cut_off = frame.clients.iter().any(|it| it.id == client && it.is_cut_off);
+    let mut faults = vec![isolate_entry(run_state, end, is_cut_off)];
+    let pause = |label, command| command_entry(run_state, label, command).needs(Tool::Pause);
+    if run_state.with_playback(|playback| playback.session().cluster().is_asleep(client)) == Some(true) {
+        faults.push(pause("Resume", Command::Wake(client)));
+    } else if frame.lock.is_some() {
+        faults.push(pause("Pause", Command::Sleep { client, stops_clock: false }));
+        faults.push(pause("Pause, clock stopped", Command::Sleep { client, stops_clock: true }));
+    }
+    if setup::can_change_clients(run_state) && frame.clients.len() > 1 {
+        faults.push(entry("Remove client", move || setup::change_setup(run_state, Change::RemoveClient(client))));
+    }
     vec![
-        common_group("", [inspect_entry(run_state, Selected::Client(client))]),
-        common_group("Ask", ask.into_iter().chain(levels.into_iter().filter(|_| has_levels))),
-        common_group(if is_cut_off { "Mend" } else { "Break" }, rest.chain([needs_tool(Tool::Isolate, cut)])),
-        common_group(
-            "Look",
-            look.into_iter().chain(move_entries(run_state, gestures, Selected::Client(client), client.into())),
-        ),
-        rare_group("By itself", work),
+        ("", request_entries(run_state, end, typed)),
+        ("Requests", requests),
+        ("Faults", faults),
+        ("View", view_entries(run_state, gestures, end)),
     ]
 }
 
 /// A link's context menu: cut or heal, add delay or loss, flap, and inspect.
-fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Vec<MenuGroup> {
-    let state = run_state.frame.get_untracked().link(from, to).map_or(LinkState::Up, |link| link.state);
-    let usual = run_state
-        .with_playback(|playback| playback.session().scenario().world.network.between_nodes.clone())
-        .unwrap_or_default();
-    let is_off = matches!(state, LinkState::Cut | LinkState::OneWay | LinkState::Flapping);
-    let patch = move |words: String, patch: LinkPatch| {
-        needs_tool(
-            Tool::LinkSettings,
-            entry(words, move || interventions::set_link(run_state, from, to, patch.clone())),
-        )
+fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
+    let frame = run_state.frame.get_untracked();
+    let name = |end| endpoint_name(&frame, end);
+    let network = run_state.scenario().map(|scenario| scenario.world.network.clone()).unwrap_or_default();
+    let usual = if frame.link(from, to).is_some() { network.between_nodes } else { network.to_clients };
+    let both = LinkSpec::both(from, to);
+    let set = |label: &str, wire, delay, loss_ppm| {
+        let patch = LinkPatch { delay, loss_ppm, ..LinkPatch::default() };
+        command_entry(run_state, label, Command::SetLink { wire, patch }).needs(Tool::LinkSettings)
     };
-    let slow = |words: &str, ms| {
-        let delay = Some(Distribution::Constant(SimDuration::from_millis(ms)));
-        patch(format!("Slow, {words} each way"), LinkPatch { delay, ..LinkPatch::default() })
-    };
-    let lossy = |per_cent: u32| {
-        let loss_ppm = Some(per_cent * 10_000);
-        patch(format!("Lose {per_cent} % of messages"), LinkPatch { loss_ppm, ..LinkPatch::default() })
-    };
-    let one_way = |from: Endpoint, to: Endpoint| {
-        entry(format!("Only from {from} to {to}"), move || run_state.apply(&Command::Cut(LinkSpec::one_way(to, from))))
+    let delay = |label, ms| set(label, both, Some(Distribution::Constant(SimDuration::from_millis(ms))), None);
+    let one_way = |from, to| {
+        let label = format!("Only from {} to {}", name(from), name(to));
+        command_entry(run_state, &label, Command::Cut(LinkSpec::one_way(to, from)))
     };
     // A link that drops every message still looks healthy to an operator.
-    let mute = |from: Endpoint, to: Endpoint| {
-        let patch = LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() };
-        let command = Command::SetLink { wire: LinkSpec::one_way(from, to), patch };
-        needs_tool(
-            Tool::LinkSettings,
-            entry(format!("Lose all from {from} to {to}"), move || run_state.apply(&command)),
-        )
+    let mute = |from, to| {
+        let label = format!("Drop all from {} to {}", name(from), name(to));
+        set(&label, LinkSpec::one_way(from, to), None, Some(1_000_000))
     };
-    let restored = LinkPatch { delay: Some(usual.delay), loss_ppm: Some(usual.loss_ppm), ..LinkPatch::default() };
-    let cut = needs_tool(
-        Tool::Links,
-        entry(if is_off { "Heal" } else { "Cut" }, move || interventions::toggle_link(run_state, from, to)),
-    );
-    let why = last_dropped_message(run_state, from, to).map(|message| {
-        let look = move || run_state.selected.set(Some(Selected::Message(message)));
-        view_only(entry("Why the last message died here", look))
-    });
-    let flap = entry("Flap: up and down by itself", move || interventions::flap(run_state, from, to));
+    let label = if is_broken(&frame, from, to) { "Heal" } else { "Cut" };
+    let cut = entry(label, move || interventions::toggle_link(run_state, from, to)).needs(Tool::Links);
+    let flap = entry("Flap", move || interventions::flap(run_state, from, to)).needs(Tool::LinkSettings);
+    let mut view = vec![inspect_entry(run_state, "Inspect", Selected::Link(from, to))];
+    if let Some(message) = last_dropped_message(run_state, from, to) {
+        view.push(inspect_entry(run_state, "Last dropped message", Selected::Message(message)));
+    }
     vec![
-        common_group("Cut", [cut, one_way(from, to), one_way(to, from)]),
-        common_group(
-            "Make it worse",
-            [
-                slow("200 ms", 200),
-                lossy(30),
-                needs_tool(Tool::LinkSettings, flap),
-                patch("As usual".to_owned(), restored),
+        ("", vec![cut, flap, one_way(from, to), one_way(to, from)]),
+        (
+            "Degrade",
+            vec![
+                delay("Delay 50 ms", 50),
+                delay("Delay 200 ms", 200),
+                delay("Delay 1 s", 1_000),
+                set("Restore delay and loss", both, Some(usual.delay), Some(usual.loss_ppm)),
+                set("Drop 5% of messages", both, None, Some(50_000)),
+                set("Drop 30% of messages", both, None, Some(300_000)),
+                mute(from, to),
+                mute(to, from),
             ],
         ),
-        common_group("Look", why.into_iter().chain([inspect_entry(run_state, Selected::Link(from, to))])),
-        rare_group("Other delays", [slow("50 ms", 50), slow("1 s", 1_000)]),
-        rare_group("Other losses", [lossy(5), mute(from, to), mute(to, from)]),
+        ("View", view),
     ]
 }

@@ -1,24 +1,33 @@
 //! Pointer input on the stage: clicks, dragging nodes, cutting links. Owns the state of the pointer and which element has the
-//! focus; what a click does to the run is in `interventions`.
+//! focus; where a press starts decides what it does, so there are no modes.
 
 mod map_drag;
+mod node_drag;
 mod press;
 
 use leptos::prelude::*;
 use leptos::svg::Svg;
+use netsplit_session::lesson::Tool;
 use netsplit_sim::base::{Endpoint, NodeId};
-use netsplit_view::layout::{Point, Rect, StageHit};
+use netsplit_sim::sim::Command;
+use netsplit_view::layout::{Point, Rect, StageHit, polyline};
+use netsplit_view::network_edits::cut_along;
 use web_sys::{MouseEvent, PointerEvent, WheelEvent};
 
+use super::hints::Hint;
 use super::layout_state::LayoutState;
 use super::zoom::{self, Zoom};
-use crate::ui::details::DetailsState;
+use crate::ui::embed::use_scene;
 use crate::ui::first_screen::story::resume;
-use crate::ui::interventions;
 use crate::ui::run_state::{RunState, Selected};
 
 /// A press becomes a drag after this many pixels.
-const DRAG_THRESHOLD: f32 = 6.0;
+const DRAG_THRESHOLD: f32 = 4.0;
+/// The same for a finger, which wobbles during a tap.
+const TOUCH_DRAG_THRESHOLD: f32 = 8.0;
+
+/// How far from a link a finger still hits it, in pixels.
+const TOUCH_REACH: f32 = 22.0;
 
 /// How far the heal handle must be dragged for the two sides of a partition to meet, in pixels.
 const HEAL_DRAG_DISTANCE: f32 = 90.0;
@@ -45,13 +54,22 @@ enum Gesture {
     Panning(Point),
 }
 
-/// The context menu that is open: the node, link or client that it is for, and whether it lists map regions.
+/// The context menu that is open.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct OpenMenu {
-    /// The element that the menu belongs to.
+    /// The node, link or client that the menu belongs to.
     pub(crate) target: Selected,
-    /// Whether it lists the regions to which its element can move.
-    pub(crate) has_regions: bool,
+    pub(crate) page: MenuPage,
+}
+
+/// What a context menu lists.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum MenuPage {
+    Actions,
+    /// The regions of the map to which its element can move.
+    Regions,
+    /// The links of its node.
+    Links,
 }
 
 /// The input state of the stage (the cluster diagram): the gesture in progress, the focus, the zoom and the open menu.
@@ -67,8 +85,14 @@ pub(crate) struct Gestures {
     press_generation: StoredValue<u32>,
     /// The only element of the stage that is a tab stop; the first node if `None`.
     focus: RwSignal<Option<Selected>>,
-    /// The *Details* panel's state, on pages that have one.
-    details: Option<DetailsState>,
+    /// Whether the stage is embedded in another page.
+    is_embedded: bool,
+    /// The link under the mouse pointer.
+    pub(super) hovered_link: RwSignal<Option<Selected>>,
+    /// Where the mouse pointer was last over a link.
+    pub(super) pointer: RwSignal<Point>,
+    /// The gestures that the user has made, whose hints are no longer needed.
+    pub(super) used_hints: RwSignal<Vec<Hint>>,
     pub(super) zoom: RwSignal<Zoom>,
     pub(crate) menu: RwSignal<Option<OpenMenu>>,
     /// The node or client that is being moved with the arrow keys or to the next click.
@@ -77,6 +101,12 @@ pub(crate) struct Gestures {
 
 impl Gestures {
     pub(crate) fn new(run_state: RunState, placing: LayoutState, svg: NodeRef<Svg>) -> Gestures {
+        let focus = RwSignal::new(None);
+        // What had the focus may not exist in another scenario, which would leave the stage without a tab stop.
+        Effect::new(move |_| {
+            run_state.tracked_scenario();
+            focus.set(None);
+        });
         Gestures {
             run_state,
             layout_state: placing,
@@ -84,39 +114,35 @@ impl Gestures {
             gesture: RwSignal::new(Gesture::Idle),
             ignores_next_click: StoredValue::new(false),
             press_generation: StoredValue::new(0),
-            focus: RwSignal::new(None),
-            details: use_context(),
+            focus,
+            is_embedded: use_scene().is_some(),
+            hovered_link: RwSignal::new(None),
+            pointer: RwSignal::new(Point::default()),
+            used_hints: RwSignal::new(Vec::new()),
             zoom: RwSignal::new(Zoom::default()),
             menu: RwSignal::new(None),
             moving: RwSignal::new(None),
         }
     }
 
-    /// The CSS class of the mouse cursor, which shows what a press would do: cut links or, while the run is paused,
-    /// select the message under the pointer.
+    /// The CSS class of the mouse cursor, which shows what a press would do.
     pub(super) fn cursor_class(self) -> &'static str {
-        let takes = self.run_state.hovered.get().is_some() && !self.run_state.status.with(|clock| clock.is_playing);
-        match (self.is_cutting(), takes) {
-            (true, _) => "knife",
-            (false, true) => "takes",
-            (false, false) => "",
+        let is_over_message = self.run_state.hovered.get().is_some();
+        match *self.gesture.read() {
+            Gesture::Cutting(_) => "cutting",
+            Gesture::Dragging { .. } | Gesture::DraggingOnMap { .. } | Gesture::Panning(_) => "holding",
+            _ if is_over_message && !self.run_state.status.with(|clock| clock.is_playing) => "takes",
+            _ if self.hovered_link.get().is_some() || self.moving.get().is_some() => "points",
+            _ if self.run_state.allows(Tool::Knife) => "knife",
+            _ => "",
         }
-    }
-
-    /// Whether the pointer cuts links.
-    fn is_cutting(self) -> bool {
-        matches!(&*self.gesture.read(), Gesture::Cutting(_))
     }
 
     /// The SVG path along which links are being cut.
     pub(super) fn stroke_path(self) -> String {
         let gesture = self.gesture.read();
         let Gesture::Cutting(points) = &*gesture else { return String::new() };
-        let mut path = String::new();
-        for (at, point) in points.iter().enumerate() {
-            path += &format!("{}{:.1} {:.1}", if at == 0 { "M" } else { "L" }, point.x, point.y);
-        }
-        path
+        polyline(points)
     }
 
     /// Starts a press, or a drag of the handle that heals a partition. For a touch, also starts the long-press timer.
@@ -127,29 +153,33 @@ impl Gestures {
         self.ignores_next_click.set_value(false);
         let at = self.pointer_position(event);
         let layout = self.layout_state.current();
-        if layout.heal_handle.is_some_and(|(handle, radius)| handle.distance(at) <= radius) && self.may_heal() {
+        if layout.heal_handle.is_some_and(|(handle, radius)| handle.distance(at) <= radius) && self.allows(Tool::Heal) {
             return self.gesture.set(Gesture::Healing(at));
         }
-        let on = layout.hit_test(at);
+        let on = if is_touch(event) { layout.hit_test_within(at, TOUCH_REACH) } else { layout.hit_test(at) };
+        // A press that dismisses a menu must not cut a link that happens to be there.
+        let dismisses = self.menu.get_untracked().is_some() && matches!(on, Some(StageHit::Link(..)));
+        self.ignores_next_click.set_value(dismisses);
+        let on = on.filter(|_| !dismisses);
         self.gesture.set(Gesture::Pressing { at, on });
-        if event.pointer_type() == "touch" {
+        if is_touch(event) {
             self.start_long_press_timer(on);
         }
     }
 
-    /// Continues the current gesture (dragging, panning, healing or cutting links), or updates the hovered message.
+    /// Continues the current gesture (dragging, panning, healing or cutting links), or updates what is hovered.
     pub(super) fn on_pointer_move(self, event: &PointerEvent) {
         let at = self.pointer_position(event);
         let gesture = self.gesture.get_untracked();
         match gesture {
-            Gesture::Idle => self.hover(self.message_at(at)),
+            Gesture::Idle => self.hover(Some(at).filter(|_| !is_touch(event))),
             Gesture::Pressing { at: from, on } => {
-                if from.distance(at) > DRAG_THRESHOLD {
+                if from.distance(at) > if is_touch(event) { TOUCH_DRAG_THRESHOLD } else { DRAG_THRESHOLD } {
                     self.begin_drag((from, at), on, event.shift_key());
                     self.capture(event);
                 }
             }
-            Gesture::Dragging { node, offset } => self.move_node(node, at.plus(offset)),
+            Gesture::Dragging { node, offset } => self.hold_node(node, at.plus(offset)),
             Gesture::DraggingOnMap { who, offset } => self.drag_on_map(who, at.plus(offset)),
             Gesture::Panning(from) => self.pan(from, at),
             Gesture::Healing(from) if from.distance(at) > DRAG_THRESHOLD => {
@@ -165,10 +195,21 @@ impl Gestures {
         }
     }
 
-    /// Sets or clears the hovered message.
-    pub(super) fn hover(self, message: Option<netsplit_sim::base::RecordId>) {
+    /// Records the message and the link under the pointer, which is at `at` or has left.
+    pub(super) fn hover(self, at: Option<Point>) {
+        let message = at.and_then(|at| self.message_at(at));
         if self.run_state.hovered.get_untracked() != message {
             self.run_state.hovered.set(message);
+        }
+        let is_free = self.moving.get_untracked().is_none()
+            && (message.is_none() || self.run_state.status.with_untracked(|clock| clock.is_playing));
+        let hit = at.filter(|_| is_free).and_then(|at| self.layout_state.current().hit_test(at));
+        let link = hit.filter(|hit| matches!(hit, StageHit::Link(..))).map(hit_to_selection);
+        if self.hovered_link.get_untracked() != link {
+            self.hovered_link.set(link);
+        }
+        if let Some(at) = at.filter(|_| link.is_some()) {
+            self.pointer.set(at);
         }
     }
 
@@ -193,6 +234,7 @@ impl Gestures {
                 // The layout's hit test reaches further than the link's element. Over the stage's background, the browser sends
                 // the link no click.
                 if event.target().is_some_and(|target| self.is_background(&target)) {
+                    self.ignores_next_click.set_value(true);
                     self.press(super::links::link_selection(from, to));
                 }
             }
@@ -210,7 +252,8 @@ impl Gestures {
             }
             Gesture::Dragging { node, offset } => {
                 self.ignores_next_click.set_value(true);
-                self.move_node(node, self.pointer_position(event).plus(offset));
+                self.hold_node(node, self.pointer_position(event).plus(offset));
+                self.drop_node();
             }
             Gesture::DraggingOnMap { who, offset } => {
                 self.ignores_next_click.set_value(true);
@@ -219,17 +262,45 @@ impl Gestures {
             }
             Gesture::Cutting(points) => {
                 self.ignores_next_click.set_value(true);
-                interventions::cut_across(self.run_state, self.layout_state, &points);
-                if self.run_state.is_home.get_untracked() {
-                    resume(self.run_state);
-                }
+                self.cut(&points);
             }
         }
     }
 
-    /// Whether the user may heal partitions.
-    fn may_heal(self) -> bool {
-        untrack(|| self.run_state.allows(netsplit_session::lesson::Tool::Heal))
+    /// Cuts the links that a stroke has crossed.
+    fn cut(self, stroke: &[Point]) {
+        let (frame, layout) = (self.run_state.frame.get_untracked(), self.layout_state.current());
+        // A lesson may allow the stroke without allowing partitions.
+        let is_free = self.run_state.guided.allowed_tools.read_untracked().is_none();
+        match cut_along(&frame, &layout, stroke, is_free) {
+            Some(command) => {
+                self.apply(&command);
+                self.mark_used(Hint::Cut);
+            }
+            None => self.run_state.announcement.set("You didn’t cross a link".to_owned()),
+        }
+    }
+
+    /// Applies the command for a gesture. On the home page, the run then plays on to show what follows.
+    pub(super) fn apply(self, command: &Command) {
+        self.run_state.apply(command);
+        if self.run_state.is_home.get_untracked() {
+            resume(self.run_state);
+        }
+    }
+
+    /// Records that the user has made a gesture, which also answers a lesson's hint.
+    fn mark_used(self, hint: Hint) {
+        let is_cued = hint != Hint::Move || self.can_move_on_map();
+        self.used_hints.update(|used| {
+            used.retain(|other| *other != hint);
+            used.extend([hint].into_iter().chain(is_cued.then_some(Hint::Cue)));
+        });
+    }
+
+    /// Whether the user may use a tool. Untracked.
+    fn allows(self, tool: Tool) -> bool {
+        untrack(|| self.run_state.allows(tool))
     }
 
     /// Heals the partition on a click on the handle, unless the click ends a drag.
@@ -239,10 +310,7 @@ impl Gestures {
 
     /// Heals every link.
     pub(super) fn heal(self) {
-        interventions::heal_all(self.run_state);
-        if self.run_state.is_home.get_untracked() {
-            resume(self.run_state);
-        }
+        self.apply(&Command::HealAll);
     }
 
     /// Selects the message under the pointer if the run is paused, and returns whether it did. During playback, a press
@@ -267,14 +335,25 @@ impl Gestures {
         if is_covered { None } else { super::messages::message_at(self.run_state, &layout, at) }
     }
 
-    /// Abandons the current gesture because the browser has taken over the pointer, for example to scroll.
+    /// Abandons the gesture in progress if Escape is pressed, wherever the focus is.
+    pub(super) fn cancel_on_escape(self, event: &web_sys::KeyboardEvent) {
+        if event.key() == "Escape" && *self.gesture.read_untracked() != Gesture::Idle {
+            event.prevent_default();
+            self.ignores_next_click.set_value(true);
+            self.cancel();
+        }
+    }
+
+    /// Abandons the current gesture or move, on Escape or because the browser has taken over the pointer to scroll.
     pub(super) fn cancel(self) {
         self.press_generation.update_value(|presses| *presses += 1);
         if matches!(self.gesture.get_untracked(), Gesture::Healing(_)) {
             self.layout_state.preview_heal(0.0);
         }
         self.gesture.set(Gesture::Idle);
+        self.moving.set(None);
         self.layout_state.map_drag.set(None);
+        self.layout_state.held_node.set(None);
     }
 
     /// Zooms the cluster diagram around the pointer when the wheel is turned with Ctrl held.
@@ -306,7 +385,11 @@ impl Gestures {
             Selected::Node(node) => layout.node(node).map(|place| place.centre),
             Selected::Client(client) => layout.client(client).map(|place| place.card.centre()),
             Selected::Link(Endpoint::Node(from), Endpoint::Node(to)) => layout.link(from, to).map(|link| link.middle()),
-            Selected::Link(..) | Selected::Message(_) | Selected::Operation(_) => None,
+            Selected::Link(from, to) => {
+                let curve = layout.client_curve(from.client().or(to.client())?, from.node().or(to.node())?)?;
+                Some(curve.point_at(0.5))
+            }
+            Selected::Message(_) | Selected::Operation(_) => None,
         }
     }
 
@@ -335,22 +418,13 @@ impl Gestures {
         (room, stage)
     }
 
-    /// Moves a node to a point; the layout keeps it clear of others.
-    pub(crate) fn move_node(self, node: NodeId, to: Point) {
-        self.layout_state.is_dragging.set_value(true);
-        self.resume_animation_soon();
-        let (x, y) = self.layout_state.current().drop_position(node, to);
-        self.run_state.node_positions.update(|places| {
-            places.retain(|(other, ..)| *other != node);
-            places.push((node, x, y));
-        });
-    }
-
     /// Turns a press at `from` on the element `on`, now moved to `at`, into a drag: moving a node or client, panning
     /// (with Shift) or cutting links.
     fn begin_drag(self, (from, at): (Point, Point), on: Option<StageHit>, is_shifted: bool) {
         self.press_generation.update_value(|presses| *presses += 1);
         self.menu.set(None);
+        self.moving.set(None);
+        self.hover(None);
         let carried = self.draggable_on_map(on);
         if let Some((who, middle)) = carried.zip(on.and_then(|on| self.anchor(hit_to_selection(on)))) {
             return self.gesture.set(Gesture::DraggingOnMap { who, offset: middle.minus(from) });
@@ -359,6 +433,7 @@ impl Gestures {
             Some(StageHit::Node(node)) => {
                 let centre = self.layout_state.current().node(node).map_or(from, |place| place.centre);
                 self.gesture.set(Gesture::Dragging { node, offset: centre.minus(from) });
+                self.hold_node(node, at.plus(centre.minus(from)));
             }
             _ if is_shifted => self.gesture.set(Gesture::Panning(at)),
             _ => self.gesture.set(Gesture::Cutting(vec![from, at])),
@@ -392,6 +467,11 @@ impl Gestures {
         let along = |client: i32, edge: f64| ((f64::from(client) - edge) / scale) as f32;
         Point::new(along(event.client_x(), rect.x()), along(event.client_y(), rect.y()))
     }
+}
+
+/// Whether an event comes from a finger.
+fn is_touch(event: &PointerEvent) -> bool {
+    event.pointer_type() == "touch"
 }
 
 /// Converts the node, client or link that a hit test found to a selection.

@@ -8,7 +8,6 @@ use web_sys::KeyboardEvent;
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;
 use super::zoom;
-use crate::ui::interventions;
 use crate::ui::playback::handle_shortcut;
 use crate::ui::run_state::{RunState, Selected};
 
@@ -41,7 +40,7 @@ pub(super) fn on_key_down(run_state: RunState, placing: LayoutState, gestures: G
     }
 }
 
-/// Handles a key while a node is grabbed: arrows move it (less with `is_small`), Enter drops it and Escape resets it.
+/// Handles a key while a node is grabbed: arrows move it (less with `is_small`), Enter drops it and Escape puts it back.
 /// Returns whether the key was used.
 fn handle_node_move_key(
     run_state: RunState,
@@ -60,23 +59,29 @@ fn handle_node_move_key(
         "Enter" | " " => {
             gestures.moving.set(None);
             run_state.announcement.set(format!("{node} released"));
+            gestures.drop_node();
             return true;
         }
         "Escape" => {
-            gestures.moving.set(None);
-            run_state.node_positions.update(|places| places.retain(|(other, ..)| *other != node));
+            gestures.cancel();
             run_state.announcement.set(format!("{node} is back where it was"));
             return true;
+        }
+        // The focus must not leave with the node still in hand.
+        "Tab" => {
+            gestures.cancel();
+            return false;
         }
         _ => return false,
     };
     let layout = placing.current();
     if let Some(place) = layout.node(node) {
-        let (to, size) = (place.centre.plus(by), layout.size);
-        gestures.move_node(node, to);
+        let from = placing.held_node.get_untracked().map_or(place.centre, |(_, at)| at);
+        let (to, size) = (from.plus(by), layout.size);
+        gestures.hold_node(node, to);
         let share = |part: f32, whole: f32| (100.0 * part / whole.max(1.0)) as i32;
         run_state.announcement.set(format!(
-            "{node} moved to {} %, {} %",
+            "{node} moved to {}%, {}%",
             share(to.x, size.width),
             share(to.y, size.height)
         ));
@@ -105,8 +110,7 @@ fn handle_map_move_key(
             return true;
         }
         "Escape" => {
-            gestures.moving.set(None);
-            placing.map_drag.set(None);
+            gestures.cancel();
             run_state.announcement.set("Move cancelled".to_owned());
             return true;
         }
@@ -126,7 +130,7 @@ fn handle_map_move_key(
 
 /// Handles the keys that move the focus from one element to another, and those that act on the focused one.
 fn handle_focus_key(run_state: RunState, placing: LayoutState, gestures: Gestures, key: &str) -> bool {
-    let Some(here) = focused(gestures, run_state) else { return false };
+    let here = untrack(|| gestures.focused());
     let node = match here {
         Selected::Node(node) => node,
         Selected::Link(Endpoint::Node(from), _) => from,
@@ -141,8 +145,14 @@ fn handle_focus_key(run_state: RunState, placing: LayoutState, gestures: Gesture
         "End" => run_state.frame.read_untracked().nodes.last().map(|node| Selected::Node(node.id)),
         "[" => adjacent_link(run_state, here, node, false),
         "]" => adjacent_link(run_state, here, node, true),
-        " " => return activate(run_state, gestures, here),
-        "Enter" => return open_menu_for(gestures, here),
+        " " if matches!(here, Selected::Link(..)) => {
+            gestures.press(here);
+            None
+        }
+        " " | "Enter" => {
+            gestures.open_menu(here);
+            None
+        }
         "Escape" => return dismiss(run_state, gestures),
         _ => return false,
     };
@@ -165,17 +175,6 @@ impl OrClient for Option<NodeId> {
     }
 }
 
-/// The node, link or client that has the diagram's keyboard focus, or had it last.
-fn focused(gestures: Gestures, run_state: RunState) -> Option<Selected> {
-    let nodes = run_state.frame.read_untracked().nodes.len();
-    let is_stop = |on: &Selected| untrack(|| gestures.is_tab_stop(*on));
-    let all_nodes = (1..=nodes as u8).map(|node| Selected::Node(NodeId(node)));
-    let frame = run_state.frame.get_untracked();
-    let links = frame.links.iter().map(|link| Selected::Link(link.from, link.to));
-    let clients = frame.clients.iter().map(|client| Selected::Client(client.id));
-    all_nodes.chain(links).chain(clients).find(is_stop)
-}
-
 /// The next or previous link of `node` after the focused element `here`, wrapping around.
 fn adjacent_link(run_state: RunState, here: Selected, node: NodeId, is_next: bool) -> Option<Selected> {
     let frame = run_state.frame.get_untracked();
@@ -194,24 +193,6 @@ fn adjacent_link(run_state: RunState, here: Selected, node: NodeId, is_next: boo
         (Some(at), false) => (at + count - 1) % count,
     };
     own.get(next).copied()
-}
-
-/// Space cuts or heals a link, and opens the menu of anything else.
-fn activate(run_state: RunState, gestures: Gestures, here: Selected) -> bool {
-    match here {
-        Selected::Link(from, to) => {
-            run_state.selected.set(Some(here));
-            interventions::toggle_link(run_state, from, to);
-            true
-        }
-        Selected::Node(_) | Selected::Client(_) => open_menu_for(gestures, here),
-        Selected::Message(_) | Selected::Operation(_) => false,
-    }
-}
-
-/// Opens the context menu of the focused element `here`. Returns whether it has a position in the diagram to open at.
-fn open_menu_for(gestures: Gestures, here: Selected) -> bool {
-    gestures.anchor(here).map(|_| gestures.open_menu(here)).is_some()
 }
 
 /// Closes the menu, or clears the selection if no menu is open.
@@ -234,6 +215,7 @@ pub(crate) fn focus_on(run_state: RunState, on: Selected) {
         Selected::Message(_) | Selected::Operation(_) => return,
     };
     use wasm_bindgen::JsCast;
+    // The call is by name, so it also works on a client's card, which is HTML.
     if let Some(element) = document().get_element_by_id(&id) {
         let _ = element.unchecked_into::<web_sys::SvgElement>().focus();
     }

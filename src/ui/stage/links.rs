@@ -3,10 +3,13 @@
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, NodeId};
 use netsplit_view::layout::LinkLayout;
-use netsplit_view::stage::{LinkFrame, LinkState};
+use netsplit_view::marks::{LinkWeight, link_weight};
+use netsplit_view::network_edits::is_broken;
+use netsplit_view::stage::LinkState;
 
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;
+use super::nodes::path;
 use crate::ui::lessons::is_link_marked;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 
@@ -25,79 +28,89 @@ pub(super) fn Links() -> impl IntoView {
     }
 }
 
+/// Everything that is drawn of a link, apart from its position.
+#[derive(Clone, Default, PartialEq)]
+struct LinkLook {
+    class: String,
+    accessible_name: String,
+    /// If it passes messages one way only, whether that is from its first node to its second.
+    only_forward: Option<bool>,
+}
+
 /// Draws the link between two nodes, styled by its state, as a button that cuts or heals it.
 #[component]
 fn Link(from: NodeId, to: NodeId) -> impl IntoView {
     let (run_state, placing, gestures) =
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let which = Selected::Link(from.into(), to.into());
-    let frame = Memo::new(move |_| run_state.frame.read().link(from.into(), to.into()).cloned());
-    let place = Memo::new(move |_| placing.layout.read().link(from, to).copied());
-    let state = Memo::new(move |_| frame.read().as_ref().map_or(LinkState::Up, |link| link.state));
-    let name = move || {
-        let frame = frame.read();
-        let link = frame.as_ref()?;
-        Some(format!("{}. {}", link.accessible_name, if link.state == LinkState::Cut { "Heal" } else { "Cut" }))
-    };
-    let is_selected = Memo::new(move |_| run_state.selected.get() == Some(which));
-    // In a large cluster, show a link only while it matters, or it would hide the others. Also hide links that the
-    // protocol never uses.
-    let is_idle = Memo::new(move |_| {
-        let is_quiet = place.read().as_ref().is_some_and(|place| place.is_hidden);
-        let is_unused = run_state.frame.read().lock.as_ref().is_some_and(|lock| !lock.nodes_communicate(from, to));
-        (is_quiet || is_unused) && !is_selected.get() && !is_busy(run_state, from.into(), to.into())
-    });
-    let class = move || {
-        let idle = if is_idle.get() { " idle" } else { "" };
-        let is_dim = frame.read().as_ref().is_some_and(|link| link.is_hidden);
-        let selected = if is_selected.get() { " selected" } else { "" };
-        let marked = if is_link_marked(run_state, from.into(), to.into()) { " marked" } else { "" };
-        format!("{}{selected}{marked}{idle}{}", state.get().class(), if is_dim { " dim" } else { "" })
-    };
-    let line = Memo::new(move |_| place.read().as_ref().map(LinkLayout::path));
-    let way = move || place.get().zip(frame.get()).and_then(|(place, frame)| arrow(&place, &frame));
-    let ends = move || {
-        place
-            .read()
-            .as_ref()
-            .and_then(LinkLayout::loose_ends)
-            .map(|ends| ends.map(|at| view! { <circle class="end" cx=at.x cy=at.y r="5"></circle> }))
+    let look = Memo::new(move |_| look_of(run_state, placing, gestures, from, to).unwrap_or_default());
+    let paths = move || {
+        let place = *placing.layout.read().link(from, to)?;
+        let (line, arrow) = (place.path(), look.read().only_forward.map(|is_forward| arrow(&place, is_forward)));
+        let ends = place.loose_ends().map(|ends| ends.map(|at| format!("M{:.1} {:.1}h0", at.x, at.y)).concat());
+        let parts = ["hit", "ring", "wire"].map(|class| (class, Some(line.clone()))).into_iter();
+        let parts = parts.chain([("way", arrow), ("end", ends)]);
+        Some(parts.filter_map(|(class, data)| Some(path(class.to_owned(), data?))).collect_view())
     };
     view! {
-        <g role="listitem" class=class>
+        <g role="listitem" class=move || look.read().class.clone()>
             <g
                 id=format!("{}link-{from}-{to}", run_state.id_prefix)
                 role="button"
-                aria-label=name
+                aria-label=move || look.read().accessible_name.clone()
                 tabindex=move || if gestures.is_tab_stop(which) { "0" } else { "-1" }
                 on:focus=move |_| gestures.focus(which)
                 on:click=move |event| gestures.click(which, &event)
             >
-                <path class="hit" d=line></path>
-                <path class="ring" d=line></path>
-                <path class="wire" d=line></path>
-                <path class="way" d=way></path>
-                {ends}
+                {paths}
             </g>
         </g>
     }
 }
 
-/// Whether a message other than a heartbeat is on a link.
-fn is_busy(run_state: RunState, one: Endpoint, other: Endpoint) -> bool {
-    let joins = |from: Endpoint, to: Endpoint| (from, to) == (one, other) || (from, to) == (other, one);
-    run_state.traffic.read().in_flight.iter().any(|mover| mover.is_foreground && joins(mover.from, mover.to))
+/// How the link between two nodes looks now. Tracked.
+fn look_of(
+    run_state: RunState,
+    placing: LayoutState,
+    gestures: Gestures,
+    from: NodeId,
+    to: NodeId,
+) -> Option<LinkLook> {
+    let (frame, layout, selected) = (run_state.frame.read(), placing.layout.read(), run_state.selected.get());
+    let (link, place) = (frame.link(from.into(), to.into())?, layout.link(from, to)?);
+    let which = Some(Selected::Link(link.from, link.to));
+    let node = if let Some(Selected::Node(node)) = selected { Some(node) } else { None };
+    let weight = link_weight(&frame, from, to, node);
+    let is_plain = link.state == LinkState::Up;
+    let mut class = link.state.class().to_owned();
+    for (is_so, name) in [
+        (is_plain && weight != LinkWeight::Strong, " idle"),
+        (is_plain && weight == LinkWeight::Faded, " faded"),
+        (weight == LinkWeight::Unused, " unused"),
+        (place.is_hidden && node != Some(from) && node != Some(to), " collapsed"),
+        (link.is_hidden, " dim"),
+        (selected == which, " selected"),
+        (gestures.hovered_link.get() == which, " hot"),
+        (is_link_marked(run_state, link.from, link.to), " marked"),
+    ] {
+        class += if is_so { name } else { "" };
+    }
+    let action = if is_broken(&frame, link.from, link.to) { "Heal" } else { "Cut" };
+    Some(LinkLook {
+        class,
+        accessible_name: format!("{}. {action}", link.accessible_name),
+        only_forward: (link.state == LinkState::OneWay).then_some(link.passes_forward),
+    })
 }
 
 /// An arrowhead in the middle of a link that passes messages one way only.
-fn arrow(place: &LinkLayout, frame: &LinkFrame) -> Option<String> {
-    let (from, to) = if frame.passes_forward { (place.start, place.end) } else { (place.end, place.start) };
+fn arrow(place: &LinkLayout, is_forward: bool) -> String {
+    let (from, to) = if is_forward { (place.start, place.end) } else { (place.end, place.start) };
     let (way, tip) = (to.minus(from).unit(), from.towards(to, 0.56));
     let side = way.perpendicular().times(7.0);
     let base = tip.minus(way.times(13.0));
     let (one, other) = (base.plus(side), base.minus(side));
-    (frame.state == LinkState::OneWay)
-        .then(|| format!("M{:.1} {:.1}L{:.1} {:.1}L{:.1} {:.1}", one.x, one.y, tip.x, tip.y, other.x, other.y))
+    format!("M{:.1} {:.1}L{:.1} {:.1}L{:.1} {:.1}", one.x, one.y, tip.x, tip.y, other.x, other.y)
 }
 
 /// A link as a selection, with its ends in the order in which frames name them.

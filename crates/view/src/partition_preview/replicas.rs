@@ -11,8 +11,7 @@ use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{NodeSlot, World};
 
 use crate::ProtocolView;
-use crate::describe::count;
-use crate::stage::side_name;
+use crate::describe::{count, list};
 
 /// The rule that decides what one side of a partition can do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -169,7 +168,7 @@ impl SideAvailability {
         if self.total_keys == 0 {
             return "no key is in use yet".to_owned();
         }
-        let with = if self.needs_fallbacks { ", with stand-ins" } else { "" };
+        let with = if self.needs_fallbacks { ", using fallback nodes" } else { "" };
         match (self.writable_keys, self.readable_keys) {
             (0, 0) => "no writes and no reads".to_owned(),
             (writes, reads) if writes == reads => {
@@ -195,33 +194,39 @@ impl SideAvailability {
     }
 }
 
-/// What the sides of a partitioned cluster can do now: first writes, then reads.
+/// What the sides of a partitioned cluster can do now, in one sentence.
 pub(super) fn describe_sides(rules: &QuorumSetup, sides: &[SideConnectivity<'_>]) -> String {
     let able: Vec<SideAvailability> = sides.iter().map(|side| rules.availability(side)).collect();
     if able.iter().all(|able| able.total_keys == 0) {
         return "No key is in use yet.".to_owned();
     }
-    let stand_ins =
-        if able.iter().any(|able| able.needs_fallbacks) { " Some servers stand in for others." } else { "" };
+    let fallbacks = if able.iter().any(|able| able.needs_fallbacks) {
+        " Fallback nodes fill in for unreachable replicas."
+    } else {
+        ""
+    };
     if able.iter().all(|able| able.writable_keys == able.total_keys && able.readable_keys == able.total_keys) {
         let (all, rest) = if able.len() == 2 { ("Both", "other") } else { ("All", "others") };
         return format!(
-            "{all} sides go on: each confirms writes and answers reads without hearing from the {rest}.{stand_ins}"
+            "{all} sides stay available: each acknowledges writes and serves reads without hearing from the {rest}.{fallbacks}"
         );
     }
-    let told = |of: fn(&SideAvailability) -> u64| {
-        let words = sides
-            .iter()
-            .zip(&able)
-            .map(|(side, able)| format!("{}: {}", side_name(side.running), able.describe_key_count(of(able))));
-        words.collect::<Vec<String>>().join("; ")
+    let sentence = |(side, able): (&SideConnectivity<'_>, &SideAvailability)| {
+        let keys = |count| {
+            if count == able.total_keys { String::new() } else { format!(" {}", able.describe_key_count(count)) }
+        };
+        let can = match (able.writable_keys, able.readable_keys) {
+            (0, 0) => "can’t read or write".to_owned(),
+            (0, reads) => format!("can read{}, but not write", keys(reads)),
+            (writes, 0) => format!("can write{}, but not read", keys(writes)),
+            (writes, reads) if writes == reads => format!("can read and write{}", keys(writes)),
+            (writes, reads) => {
+                format!("can read {} and write {}", able.describe_key_count(reads), able.describe_key_count(writes))
+            }
+        };
+        (!side.running.is_empty()).then(|| format!("{} {can}", list(side.running.iter())))
     };
-    let (writes, reads) = (told(|able| able.writable_keys), told(|able| able.readable_keys));
-    if writes == reads {
-        format!("What can each side answer? {writes}.{stand_ins}")
-    } else {
-        format!("Which writes can each side confirm? {writes}. Which reads can it answer? {reads}.{stand_ins}")
-    }
+    format!("{}.{fallbacks}", sides.iter().zip(&able).filter_map(sentence).collect::<Vec<String>>().join("; "))
 }
 
 #[cfg(test)]
@@ -259,10 +264,10 @@ mod tests {
     #[test]
     fn sloppy_quorum_takes_any_nodes_but_text_needs_a_replica() {
         let sloppy = rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]);
-        assert_eq!(words(&sloppy, &[4, 5]), "writes and reads of every key, with stand-ins");
+        assert_eq!(words(&sloppy, &[4, 5]), "writes and reads of every key, using fallback nodes");
         assert_eq!(words(&sloppy, &[4]), "no writes and no reads");
         let text = rules(true, &[(&[1, 2, 3], WriteCoordinator::Replica)]);
-        assert_eq!(words(&text, &[4, 5]), "writes of no key, reads of every key, with stand-ins");
+        assert_eq!(words(&text, &[4, 5]), "writes of no key, reads of every key, using fallback nodes");
         let blind = LeaderlessConfig { sloppy: true, detector: Detector::Off, ..LeaderlessConfig::default() };
         assert!(!QuorumSetup::new(&blind, BTreeMap::new()).is_sloppy, "nobody is ever taken for dead");
     }
@@ -296,11 +301,11 @@ mod tests {
         assert!(rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]).may_conflict(&sides));
         assert_eq!(
             describe_sides(&rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
-            "What can each side answer? n1 and n2: every key; n3, n4 and n5: no key."
+            "n1 and n2 can read and write; n3, n4 and n5 can’t read or write."
         );
         assert_eq!(
             describe_sides(&rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
-            "Both sides go on: each confirms writes and answers reads without hearing from the other. Some servers stand in for others."
+            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in for unreachable replicas."
         );
     }
 }

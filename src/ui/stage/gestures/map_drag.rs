@@ -7,14 +7,14 @@ use netsplit_sim::base::Endpoint;
 use netsplit_view::layout::{Direction, Point, StageHit};
 use netsplit_view::map::{DropTarget, drop_target_at, next_region, project_site};
 
-use super::Gestures;
+use super::{Gestures, Hint};
 use crate::ui::interventions;
 use crate::ui::stage::layout_state::MapDrag;
 
 impl Gestures {
     /// Whether the cluster is drawn on a world map on which the user may move nodes and clients.
     pub(crate) fn can_move_on_map(self) -> bool {
-        self.layout_state.current().map.is_some() && untrack(|| self.run_state.allows(Tool::LinkSettings))
+        self.layout_state.current().map.is_some() && self.allows(Tool::LinkSettings)
     }
 
     /// The node or client that a drag starting on the element `on` would move on the world map, if that is allowed.
@@ -47,6 +47,7 @@ impl Gestures {
         if let Some(held) = self.layout_state.map_drag.get_untracked() {
             self.layout_state.map_drag.set(None);
             interventions::move_to(self.run_state, held.endpoint, held.target.site);
+            self.mark_used(Hint::Move);
         }
     }
 
@@ -57,7 +58,8 @@ impl Gestures {
             self.drag_on_map(who, at);
             self.drop_on_map();
         } else if let Some(node) = who.node() {
-            self.move_node(node, at);
+            self.hold_node(node, at);
+            self.drop_node();
         }
     }
 

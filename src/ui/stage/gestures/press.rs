@@ -1,14 +1,14 @@
-//! What a press on the stage does, by click, long press or key: the active tool acts on the element, or the element's menu opens.
-//! Also knows what has the focus.
+//! What a press on the stage does, by click, long press or key: a link is cut or healed, and anything else is
+//! selected or gets its menu. Also knows what has the focus.
 
 use leptos::prelude::*;
-use netsplit_session::lesson;
+use netsplit_session::lesson::Tool;
 use netsplit_sim::base::NodeId;
 use netsplit_view::layout::StageHit;
 use web_sys::MouseEvent;
 
-use super::{Gesture, Gestures, OpenMenu, hit_to_selection};
-use crate::ui::details::DetailsTab;
+use super::{Gesture, Gestures, Hint, MenuPage, OpenMenu, hit_to_selection};
+use crate::ui::canvas_colours::matches_media;
 use crate::ui::interventions;
 use crate::ui::run_state::Selected;
 
@@ -19,7 +19,9 @@ impl Gestures {
     /// A right click opens the menu of the element there.
     pub(crate) fn context_menu(self, event: &MouseEvent) {
         let at = self.pointer_position(event);
-        if let Some(hit) = self.layout_state.current().hit_test(at) {
+        // Some browsers send this for a long press, which reaches further than a mouse.
+        let pressed = if let Gesture::Pressing { on, .. } = self.gesture.get_untracked() { on } else { None };
+        if let Some(hit) = pressed.or_else(|| self.layout_state.current().hit_test(at)) {
             event.prevent_default();
             self.gesture.set(Gesture::Idle);
             self.open_menu(hit_to_selection(hit));
@@ -29,15 +31,25 @@ impl Gestures {
     /// Handles a click on an element, by the pointer or a screen reader.
     pub(crate) fn click(self, on: Selected, event: &MouseEvent) {
         event.stop_propagation();
-        if self.ignores_next_click.get_value() {
-            self.ignores_next_click.set_value(false);
-            return;
+        // A click without a count comes from a key or a screen reader, so it ends no drag.
+        let is_from_pointer = event.detail() > 0;
+        if is_from_pointer && self.ignores_next_click.get_value() {
+            return self.ignores_next_click.set_value(false);
         }
-        self.press(on);
+        // Where links cross, the one that the hover has named counts, not the topmost.
+        let named = self.hovered_link.get_untracked().filter(|_| is_from_pointer && matches!(on, Selected::Link(..)));
+        self.press(named.unwrap_or(on));
     }
 
-    /// Applies the active tool to an element, or opens its menu.
-    pub(super) fn press(self, on: Selected) {
+    /// Whether the first click on a node opens its menu, because no inspector is in sight to show the selection.
+    pub(in crate::ui::stage) fn opens_menu_at_once(self) -> bool {
+        self.is_embedded
+            || self.run_state.guided.allowed_tools.read_untracked().is_some()
+            || matches_media("(max-width: 47.99rem)")
+    }
+
+    /// Cuts or heals a link, selects a node, or opens an element's menu.
+    pub(in crate::ui::stage) fn press(self, on: Selected) {
         if let Some(who) = self.moving.get_untracked() {
             self.moving.set(None);
             if let Some(place) = self.anchor(on) {
@@ -45,23 +57,19 @@ impl Gestures {
             }
             return;
         }
-        let was_chosen = self.run_state.selected.get_untracked() == Some(on);
-        self.run_state.selected.set(Some(on));
-        let details = self.details.filter(|details| details.is_open.get_untracked());
+        let is_new = self.run_state.selected.get_untracked() != Some(on);
         match on {
-            Selected::Link(from, to) if untrack(|| self.run_state.allows(lesson::Tool::Links)) => {
-                interventions::toggle_link(self.run_state, from, to)
+            Selected::Link(from, to) if self.allows(Tool::Links) => {
+                self.menu.set(None);
+                interventions::toggle_link(self.run_state, from, to);
+                self.mark_used(Hint::Cue);
             }
-            // With *Details* open, the first press looks inside.
-            _ if !was_chosen && details.is_some() => {
-                details.inspect(|details| details.show(DetailsTab::Inspector));
+            Selected::Node(_) if is_new && !self.opens_menu_at_once() => {
+                self.menu.set(None);
+                self.run_state.selected.set(Some(on));
                 self.focus.set(Some(on));
             }
-            _ => {
-                if self.anchor(on).is_some() {
-                    self.open_menu(on);
-                }
-            }
+            _ => self.open_menu(on),
         }
     }
 
@@ -82,11 +90,11 @@ impl Gestures {
         );
     }
 
-    /// Selects a node, link or client and opens its context menu, except in the home page's simplified intro.
+    /// Selects a node, link or client and opens its context menu.
     pub(crate) fn open_menu(self, on: Selected) {
         self.run_state.selected.set(Some(on));
-        self.focus.set(Some(on));
-        self.menu.set(Some(OpenMenu { target: on, has_regions: false }));
+        self.menu.set(Some(OpenMenu { target: on, page: MenuPage::Actions }));
+        self.mark_used(Hint::Cue);
     }
 
     /// Whether the context menu is open for this element. Tracked.
@@ -102,9 +110,11 @@ impl Gestures {
 
     /// Whether Tab reaches this element: only the one that had the focus last, or else the first node, is a tab stop.
     pub(crate) fn is_tab_stop(self, on: Selected) -> bool {
-        match self.focus.get() {
-            Some(focus) => focus == on,
-            None => on == Selected::Node(NodeId(1)),
-        }
+        self.focused() == on
+    }
+
+    /// The element that has the stage's keyboard focus, or had it last. Tracked.
+    pub(in crate::ui::stage) fn focused(self) -> Selected {
+        self.focus.get().unwrap_or(Selected::Node(NodeId(1)))
     }
 }

@@ -1,0 +1,116 @@
+//! The pills on the stage, as HTML because their width depends on their words: roles above nodes, the name of the link
+//! under the pointer, the count of cut links on a tear, and the button that opens the selection's menu.
+
+use leptos::prelude::*;
+use netsplit_session::lesson::{Panel, Tool};
+use netsplit_view::describe::list;
+use netsplit_view::layout::{Point, Tear};
+use netsplit_view::marks::{RolePill, role_pills};
+use netsplit_view::network_edits::{heal_between, is_broken};
+
+use super::gestures::Gestures;
+use super::hints::hints;
+use super::layout_state::LayoutState;
+use crate::ui::context_menu::endpoint_name;
+use crate::ui::icon::Icon;
+use crate::ui::run_state::{RunState, Selected, use_run_state};
+
+/// A pill with an icon, bold words and plain words, each of which may be empty.
+#[derive(Clone, PartialEq)]
+pub(super) struct Pill {
+    /// Its centre. The style sheet keeps it within the stage.
+    pub(super) at: Point,
+    pub(super) class: &'static str,
+    pub(super) icon: &'static str,
+    pub(super) bold: String,
+    pub(super) plain: String,
+}
+
+impl Pill {
+    /// Draws the pill.
+    pub(super) fn view(self) -> impl IntoView + use<> {
+        let Self { at, class, icon, bold, plain } = self;
+        view! {
+            <span class=format!("pin {class}") style=("--x", format!("{:.1}px", at.x)) style=("--y", format!("{:.1}px", at.y))>
+                {(!icon.is_empty()).then(|| view! { <Icon name=icon /> })}
+                <b>{bold}</b>
+                <span>{plain}</span>
+            </span>
+        }
+    }
+}
+
+/// The overlay with all pills.
+#[component]
+pub(super) fn Labels() -> impl IntoView {
+    let (run_state, placing, gestures) =
+        (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
+    let roles = Memo::new(move |_| {
+        let has_primary = run_state.tracked_scenario().is_some_and(|scenario| scenario.system.has_primary());
+        role_pills(&run_state.frame.read(), has_primary, run_state.guided.panels.read().contains(&Panel::Terms))
+    });
+    let role_views = move || {
+        let layout = placing.layout.read();
+        let pill = |role: &RolePill| {
+            let (place, (name, icon, class)) = (layout.node(role.node)?, role.mark.look());
+            let is_bare = layout.is_small() && !icon.is_empty();
+            let (bold, plain) = if is_bare { Default::default() } else { (name.to_owned(), role.detail.clone()) };
+            Some(Pill { at: place.centre.minus(Point::new(0.0, place.radius + 7.0)), class, icon, bold, plain }.view())
+        };
+        roles.read().iter().filter_map(pill).collect_view()
+    };
+    let hovered = Memo::new(move |_| hovered_link_pill(run_state, gestures));
+    let tears = move || {
+        let layout = placing.layout.read();
+        let tears = layout.tears.iter().filter(|_| layout.is_crowded());
+        tears.map(|tear| tear_button(run_state, gestures, tear)).collect_view()
+    };
+    view! {
+        <div class="stage-labels">
+            <div aria-hidden="true">{hints(run_state, placing, gestures)} {role_views} {move || hovered.get().map(Pill::view)}</div>
+            {tears}
+            {move || actions_button(run_state, placing, gestures)}
+        </div>
+    }
+}
+
+/// The pill that says what a click on the link under the pointer would do.
+fn hovered_link_pill(run_state: RunState, gestures: Gestures) -> Option<Pill> {
+    let Selected::Link(from, to) = gestures.hovered_link.get()? else { return None };
+    let frame = run_state.frame.read();
+    let (icon, verb) = match is_broken(&frame, from, to) {
+        _ if !run_state.allows(Tool::Links) => ("", "Link"),
+        true => ("join", "Heal"),
+        false => ("knife", "Cut"),
+    };
+    let bold = format!("{verb} {}–{}", endpoint_name(&frame, from), endpoint_name(&frame, to));
+    let at = gestures.pointer.get().minus(Point::new(0.0, 24.0));
+    Some(Pill { at, class: "role link-name", icon, bold, plain: String::new() })
+}
+
+/// A button that is drawn as a pill. `name` is its accessible name.
+fn pill_button(pill: Pill, name: String, tabindex: i32, action: Box<dyn Fn() + Send>) -> impl IntoView {
+    view! { <button type="button" aria-label=name tabindex=tabindex on:click=move |_| action()>{pill.view()}</button> }
+}
+
+/// The count of the links that are cut along a tear. A click heals them.
+fn tear_button(run_state: RunState, gestures: Gestures, tear: &Tear) -> impl IntoView + use<> {
+    let (sides, count) = (tear.sides, tear.cut_links);
+    let words = if count == 1 { "link cut" } else { "links cut" };
+    let name = format!("{count} {words} from {} to {}. Heal", list(sides[0].iter()), list(sides[1].iter()));
+    let pill = Pill { at: tear.middle, class: "tear", icon: "join", bold: count.to_string(), plain: words.to_owned() };
+    let heal = move || gestures.apply(&heal_between(&run_state.frame.get_untracked(), sides));
+    pill_button(pill, name, 0, Box::new(heal))
+}
+
+/// The button beside the selected node that opens its menu. The keyboard has Enter for that, so it is no tab stop.
+fn actions_button(run_state: RunState, placing: LayoutState, gestures: Gestures) -> Option<impl IntoView + use<>> {
+    let Selected::Node(node) = run_state.selected.get().filter(|_| !gestures.opens_menu_at_once())? else {
+        return None;
+    };
+    let place = *placing.layout.read().node(node)?;
+    let at = place.centre.plus(Point::new(place.halo_radius() + 15.0, 0.0));
+    let pill = Pill { at, class: "actions", icon: "", bold: "…".to_owned(), plain: String::new() };
+    let name = format!("Actions for {node}");
+    Some(pill_button(pill, name, -1, Box::new(move || gestures.open_menu(Selected::Node(node)))))
+}

@@ -1,6 +1,0 @@
-//! Draws nothing.
-
-use leptos::prelude::*;
-
-#[component]
-pub(super) fn MergedShapes() -> impl IntoView {}
