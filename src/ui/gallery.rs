@@ -1,4 +1,4 @@
-//! The Explore page: the sandbox first, then featured runs with a thumbnail each, and a search across all scenarios.
+//! The Scenarios page: the sandbox first, then featured runs with a thumbnail each, and a search across all scenarios.
 
 mod picture;
 mod search;
@@ -11,7 +11,7 @@ use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, Scenari
 
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
-use crate::ui::header::ListHeader;
+use crate::ui::header::Header;
 use picture::{ThumbnailQueue, ThumbnailView};
 use search::ScenarioSearch;
 
@@ -20,17 +20,17 @@ const SANDBOX_SCENARIO: &str = "own-cluster";
 /// The simulated time that the sandbox's thumbnail shows.
 const SANDBOX_THUMBNAIL_US: u64 = 4_000_000;
 
-/// The Explore page: fetches the scenario index and shows the gallery, or a loading or error message.
+/// The Scenarios page: fetches the scenario index and shows the gallery, or a loading or error message.
 #[component]
 pub(crate) fn GalleryPage() -> impl IntoView {
     let index = RwSignal::new(None::<Result<Arc<ScenarioIndex>, FetchError>>);
-    document().set_title("Explore – Netsplit");
+    document().set_title("Scenarios – Netsplit");
     spawn_local(async move { index.set(Some(catalogue::fetch_index().await.map(Arc::new))) });
     view! {
         <div class="catalogue gallery">
-            <ListHeader here="?page=explore" />
+            <Header />
             <main class="page">
-                <h1>"Explore"</h1>
+                <h1>"Scenarios"</h1>
                 <p class="line">"Every picture is a real run. Open one, and break it further. Or see "
                     <a href="?page=databases">"what your database does"</a> "."</p>
                 {move || match index.get() {
@@ -48,13 +48,13 @@ pub(crate) fn GalleryPage() -> impl IntoView {
 fn GalleryFailed(error: FetchError) -> impl IntoView {
     view! {
         <section class="trouble" role="alert">
-            <p>"The list of runs did not come: " {error.to_string()} "."</p>
+            <p>"The list of scenarios couldn’t be loaded: " {error.to_string()} "."</p>
             <p><a href="?page=explore">"Try again"</a> ", or " <a href=format!("?scenario={SANDBOX_SCENARIO}")>"open a cluster of your own"</a> "."</p>
         </section>
     }
 }
 
-/// The Explore page's content: the sandbox's card, the scenario search, and the groups of featured runs.
+/// The Scenarios page's content: the sandbox's card, the scenario search, and the groups of featured runs.
 #[component]
 fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
     let search = RwSignal::new(String::new());
@@ -68,7 +68,7 @@ fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
             <ThumbnailView pictures scenario=SANDBOX_SCENARIO at_us=SANDBOX_THUMBNAIL_US />
             <div>
                 <h2 id="free">"A cluster of your own"</h2>
-                <p>"Five servers, two people, and every tool. Cut wires, crash servers, turn clocks, and see what people are told."</p>
+                <p>"Five nodes and two clients. Cut links, crash nodes, skew clocks, and see what the clients get back."</p>
                 <a class="go" href=format!("?scenario={SANDBOX_SCENARIO}")>"Start breaking things"</a>
             </div>
         </section>

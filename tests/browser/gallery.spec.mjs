@@ -1,4 +1,4 @@
-// The page "Explore": chosen runs with pictures of their own, a search through all, and the way into each.
+// The page "Scenarios": chosen runs with pictures of their own, a search through all, and the way into each.
 import { findings } from "./axe.mjs";
 import { expect, overflow, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
@@ -64,6 +64,6 @@ for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light
 test("without the list it says so and offers a run of one's own", async ({ page }) => {
   await page.route("**/scenarios/index.bin", (route) => route.fulfill({ body: "no list" }));
   await page.goto("./?page=explore");
-  await expect(page.getByRole("alert")).toContainText("The list of runs did not come");
+  await expect(page.getByRole("alert")).toContainText("The list of scenarios couldn’t be loaded");
   await expect(page.getByRole("link", { name: "open a cluster of your own" })).toHaveAttribute("href", "?scenario=own-cluster");
 });

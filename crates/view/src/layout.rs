@@ -103,7 +103,6 @@ pub struct Layout {
     pub gap: f32,
     /// The nodes, in input order.
     pub nodes: Vec<NodeLayout>,
-    pub merged_sets: Vec<NodeSet>,
     /// The area for the collaborative text of each side that has room for it.
     pub text_areas: Vec<(NodeSet, Rect)>,
     /// The links between all pairs of nodes.

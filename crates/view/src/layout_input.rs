@@ -177,40 +177,38 @@ fn home_node(frame: &StageFrame, at: usize, contact: Option<&Contact>) -> NodeId
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::layout::{NodeLayout, Rect};
-    use crate::stage::LinkFrame;
+    use crate::layout::Rect;
     use crate::stage::nodes::blank_frame;
+    use crate::stage::{DisplayRole, LinkFrame};
     use netsplit_session::lesson::regions;
 
-    /// Stages in windows from 320 x 256 to 2560 x 1440.
-    const STAGES: [(f32, f32); 8] = [
-        (320.0, 200.0),
-        (358.0, 392.0),
-        (480.0, 190.0),
-        (640.0, 496.0),
-        (856.0, 320.0),
-        (1_216.0, 300.0),
-        (1_376.0, 396.0),
-        (2_496.0, 900.0),
+    /// Stages of phones, embeds, comparisons and desks.
+    const STAGES: [(f32, f32); 7] = [
+        (296.0, 260.0),
+        (366.0, 406.0),
+        (426.0, 244.0),
+        (460.0, 182.0),
+        (872.0, 460.0),
+        (912.0, 392.0),
+        (2_152.0, 1_180.0),
     ];
 
     /// A layout input whose nodes and clients are assigned to the given regions in turn.
     fn input_in_regions(nodes: usize, clients: usize, ids: &[&str]) -> LayoutInput {
         let nodes: Vec<NodeId> = (0..nodes).map(NodeId::from_slot).collect();
-        let clients: Vec<_> = (0..clients).map(|at| (ClientId(at as u8), nodes[at % nodes.len()], None)).collect();
+        let client = |at: usize| {
+            let node = nodes[at % nodes.len()];
+            ClientAnchor { client: ClientId(at as u8), home_node: node, contact: node, has_form: at < 2 }
+        };
+        let clients: Vec<_> = (0..clients).map(client).collect();
         let ends = nodes.iter().map(|node| Endpoint::from(*node));
-        let ends = ends.chain(clients.iter().map(|(client, ..)| Endpoint::from(*client)));
+        let ends = ends.chain(clients.iter().map(|it| Endpoint::from(it.client)));
         let place = |id: &str| {
             let region = regions().find(|region| region.id == id).expect("it is in the table");
             map::project(region.north, region.east)
         };
         let sites = ends.zip(ids.iter().cycle()).map(|(end, id)| (end, place(id))).collect();
         LayoutInput { nodes, clients, sites, ..LayoutInput::default() }
-    }
-
-    /// The width of a name in the widest of the usual fonts.
-    fn name_width(name: &str) -> f32 {
-        7.8 * name.chars().count() as f32
     }
 
     #[test]
@@ -225,21 +223,13 @@ mod tests {
             {
                 let layout = input_in_regions(nodes, clients, ids).layout(StageSize { width, height }, &[]);
                 let scene = format!("{nodes} nodes, {clients} clients in {} at {width} x {height}", ids[0]);
-                let map = layout.map.clone().expect("it is a map");
-                if layout.nodes.len() < nodes || !layout.nodes.iter().all(|node| node.outline.is_within(map.bounds)) {
+                if layout.nodes.len() < nodes || !layout.nodes.iter().all(|it| it.outline.is_within(layout.sheet())) {
                     faults.push(format!("not on the map: {scene}"));
                 }
                 let mut all: Vec<Rect> = layout.nodes.iter().map(|node| node.outline).collect();
                 all.extend(layout.clients.iter().map(|client| client.card));
                 if (0..all.len()).any(|at| all[..at].iter().any(|other| all[at].overlaps(*other))) {
                     faults.push(format!("overlaps: {scene}"));
-                }
-                let used: Vec<_> = ids.iter().filter_map(|id| regions().find(|it| it.id == *id)).collect();
-                let used: Vec<_> = used.iter().map(netsplit_session::lesson::Region::site).collect();
-                let named = map::place_labels(&layout, &used.iter().collect::<Vec<_>>(), &name_width);
-                let is_covered = |at: &Point| all.iter().any(|rect| rect.contains(*at));
-                if named.iter().filter_map(|place| place.label_centre.as_ref()).any(is_covered) {
-                    faults.push(format!("a name is covered: {scene}"));
                 }
             }
         }
@@ -249,7 +239,7 @@ mod tests {
     #[test]
     fn a_lone_node_is_drawn_exactly_at_its_site() {
         let scene = input_in_regions(3, 1, &["virginia", "frankfurt", "tokyo"]);
-        let layout = scene.layout(StageSize { width: 1_376.0, height: 396.0 }, &[]);
+        let layout = scene.layout(StageSize { width: 872.0, height: 460.0 }, &[]);
         let map = layout.map.as_ref().expect("it is a map");
         for (end, place) in scene.sites.iter().take(3) {
             let node = end.node().and_then(|node| layout.node(node)).expect("it is on the stage");
@@ -263,31 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_with_the_same_value_are_drawn_as_one_cluster() {
-        let set = |ids: &[u8]| ids.iter().map(|id| NodeId(*id)).collect::<NodeSet>();
-        let all = input_in_regions(9, 2, &[]);
-        let (old, new) = (set(&[2, 3, 5, 6, 8, 9]), set(&[1, 4]));
-        for (width, height) in STAGES {
-            let scene = LayoutInput { same_value_groups: vec![old, new], ..all.clone() };
-            let layout = scene.layout(StageSize { width, height }, &[]);
-            assert_eq!(layout.merged_sets, [new, old], "the first has the smallest number, at {width} x {height}");
-            let shape = |node: NodeId| layout.merged_sets.iter().position(|set| set.contains(node));
-            for one in &layout.nodes {
-                let others = || layout.nodes.iter().filter(|other| other.node != one.node);
-                let touches = |other: &NodeLayout| one.centre.distance(other.centre) < one.radius + other.radius;
-                let (inside, outside): (Vec<_>, Vec<_>) =
-                    others().partition(|other| shape(one.node).is_some() && shape(one.node) == shape(other.node));
-                assert_eq!(inside.into_iter().any(touches), shape(one.node).is_some(), "{} at {width}", one.node);
-                assert!(!outside.into_iter().any(touches), "{} touches another shape at {width}", one.node);
-                assert!(one.outline.is_within(layout.pieces[0].rect()), "{} is over the edge at {width}", one.node);
-            }
-            let dragged = scene.layout(StageSize { width, height }, &[(NodeId(2), 0.1, 0.1)]);
-            assert!(!dragged.merged_sets[1].contains(NodeId(2)), "who was dragged away stands alone");
-        }
-    }
-
-    #[test]
-    fn a_single_bridge_node_does_not_hide_a_partition() {
+    fn only_nodes_that_no_path_joins_are_torn_apart() {
         let torn = |nodes: u8, is_up: &dyn Fn(u8, u8) -> bool| {
             let node = |id| blank_frame(NodeId(id), DisplayRole::Replica, String::new(), String::new());
             let link = |(from, to): (u8, u8)| LinkFrame {
@@ -304,17 +270,14 @@ mod tests {
             };
             let pairs = (1..=nodes).flat_map(|from| (from + 1..=nodes).map(move |to| (from, to)));
             let links = pairs.map(link).collect();
-            let frame = StageFrame { nodes: (1..=nodes).map(node).collect(), links, ..StageFrame::default() };
+            let all = NodeSet::first(nodes);
+            let sides = crate::sides::sides(all, all, all, |one, other| is_up(one.min(other).0, one.max(other).0));
+            let frame = StageFrame { nodes: (1..=nodes).map(node).collect(), links, sides, ..StageFrame::default() };
             partition_groups(&frame).iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
         };
-        let bridged = |one: u8, other: u8| one == 4 || other == 4 || (one < 4) == (other < 4);
-        assert_eq!(torn(7, &bridged), "{n1, n2, n3} {n5, n6, n7}");
-        assert_eq!(
-            torn(5, &|one, other| one == 3 || other == 3 || (one < 3) == (other < 3)),
-            "",
-            "its wires are in sight"
-        );
-        assert_eq!(torn(5, &|one, other| (one, other) != (1, 2)), "", "one wire is no tear");
+        assert_eq!(torn(5, &|one, other| (one < 3) == (other < 3)), "{n1, n2} {n3, n4, n5}");
+        assert_eq!(torn(7, &|one, other| one == 4 || other == 4 || (one < 4) == (other < 4)), "", "n4 is a bridge");
+        assert_eq!(torn(5, &|one, other| (one, other) != (1, 2)), "", "one link is no tear");
         assert_eq!(torn(3, &|one, other| (one, other) != (1, 3)), "", "n2 still joins all three");
     }
 }

@@ -6,6 +6,8 @@ mod estimate;
 mod labels;
 mod move_effects;
 mod projection;
+#[cfg(test)]
+mod tests;
 
 pub use drop_target::{DropTarget, drop_target_at, next_region};
 pub use estimate::format_whole_ms;

@@ -125,7 +125,7 @@ fn at_most_four_things_move_at_once_in_a_step() {
                 watch(&run, |playback, traffic, _| {
                     let groups = traffic.in_flight.iter().filter(|mover| mover.is_foreground).map(|mover| -> Group {
                         let sent_at = playback.trace_index().message(mover.message).expect("it was sent").sent_at;
-                        let asks = mover.kind.shape().is_filled;
+                        let asks = !mover.kind.is_reply();
                         if asks { (mover.kind, mover.from, sent_at) } else { (mover.kind, mover.to, SimTime::ZERO) }
                     });
                     let groups: BTreeSet<Group> = groups.collect();

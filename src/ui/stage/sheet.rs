@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::NodeId;
 use netsplit_view::layout::{Layout, Rect, SheetPiece};
 use netsplit_view::stage::{Hue, StageFrame};
 
@@ -21,7 +21,7 @@ pub(super) fn Sheet() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let hues = Memo::new(move |_| {
         let frame = run_state.frame.read();
-        frame.sides.iter().map(|side| (side.nodes, side_hue(&frame, side.nodes))).collect::<Vec<_>>()
+        frame.sides.iter().map(|side| (side.nodes, frame.side_hue(side.nodes))).collect::<Vec<_>>()
     });
     // Everything is one closure, since all of it changes at once, and only when the layout or a colour does.
     let paper = move || {
@@ -53,11 +53,6 @@ pub(super) fn Sheet() -> impl IntoView {
 
 pub(super) fn hue_under_node(_: &Layout, _: &StageFrame, _: NodeId) -> Hue {
     Hue::Neutral
-}
-
-fn side_hue(frame: &StageFrame, nodes: NodeSet) -> Hue {
-    let mut discs = frame.nodes.iter().filter(|node| nodes.contains(node.id)).map(|node| &node.disc);
-    discs.find(|disc| disc.is_committed).map_or(Hue::Neutral, |disc| disc.hue)
 }
 
 /// The round handle at the top of the tear. Clicking or dragging it heals the partition.

@@ -120,7 +120,7 @@ impl Layout {
 
     /// Puts the heal handle at the top of the tear, or at the top of the sheet if it is whole.
     pub(super) fn place_heal_handle(&mut self) {
-        let radius = if self.is_small() { 12.0 } else { 18.0 };
+        let radius = if self.is_small() || self.size.height < 220.0 { 12.0 } else { 18.0 };
         let wish = self.tear_top().unwrap_or(Point::new(self.size.width / 2.0, radius + 8.0));
         let size = (2.0 * radius, 2.0 * radius);
         let centre = nearest_free(wish, size, self.sheet().grown(-4.0, -4.0), &self.occupied_rects());
@@ -137,9 +137,9 @@ impl Layout {
         for side in sides {
             let own = self.nodes.iter().filter(|place| side.contains(place.node)).map(NodeLayout::disc_rect);
             let wish = Point::new(own.fold(Rect::default(), Rect::union).centre().x, 0.0);
-            let widths = [560.0, 440.0, 360.0, 300.0, 240.0, 180.0, 130.0].into_iter();
-            let mut areas = widths.filter_map(|width| self.free_rect_on(side, wish, (width, height), &[]));
-            let area = areas.find(|area| area.y < 0.2 * self.size.height);
+            let widths = [560.0, 440.0, 360.0, 300.0, 240.0, 180.0, 140.0, 110.0].into_iter();
+            let areas: Vec<Rect> = widths.filter_map(|it| self.free_rect_on(side, wish, (it, height), &[])).collect();
+            let area = areas.iter().find(|area| area.y < 0.2 * self.size.height).or(areas.first()).copied();
             self.text_areas.extend(area.map(|area| (side, area)));
         }
     }

@@ -6,8 +6,8 @@ use netsplit_sim::base::NodeSet;
 
 use super::cells::{Corner, cell, edges};
 use super::free_space::nearest_free;
-use super::geometry::{Point, Rect, polyline, segment_intersection};
-use super::{Layout, StageContents};
+use super::geometry::{Point, Rect, nearest_on_segment, polyline, segment_intersection};
+use super::{Layout, NodeLayout, StageContents};
 
 /// How far successive teeth of a tear stand out from its straight line, in widths of the tear. They stay below a half,
 /// so the gap always covers the straight edges of the pieces.
@@ -219,7 +219,7 @@ impl Layout {
         }
     }
 
-    /// Gives each side the cells of its sites, unless they don't hang together.
+    /// Gives each side the cells of its sites, unless they don't hang together or a disc would be torn.
     fn divide(&mut self, sides: &[NodeSet], sites: &[Site]) -> bool {
         let points: Vec<Point> = sites.iter().map(|site| site.0).collect();
         let cells: Vec<Vec<Corner>> = (0..sites.len()).map(|at| cell(&points, at, self.sheet())).collect();
@@ -238,13 +238,20 @@ impl Layout {
                 self.tears.extend(Tear::new([*nodes, *beyond], seams.map(|(from, to)| (from.at, to)).collect()));
             }
         }
+        let is_torn = |node: &NodeLayout| {
+            self.seams().any(|(from, to)| nearest_on_segment(from, to, node.centre).distance(node.centre) < node.radius)
+        };
+        if self.nodes.iter().any(is_torn) {
+            (self.pieces, self.tears) = (Vec::new(), Vec::new());
+            return false;
+        }
         self.gap = self.open_gap();
         true
     }
 }
 
-/// Whether the cells of a side are all joined by edges of some `width`. Only the cells of its first sites need to be:
-/// those of the `nodes`, and of the cards that follow them.
+/// Whether the cells of a side are all joined. The first sites are those of the `nodes`, whose cells must be joined by
+/// edges of some `width`.
 fn is_in_one_piece(side: usize, sites: &[Site], cells: &[Vec<Corner>], width: f32, nodes: usize) -> bool {
     let mut reached: Vec<usize> = sites.iter().position(|site| site.1 == side).into_iter().collect();
     let mut done = 0;

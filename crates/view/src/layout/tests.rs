@@ -1,59 +1,125 @@
-//! For any stage size and cluster, everything fits on the stage and nothing overlaps.
+//! For any stage size and cluster, everything fits on the stage, nothing overlaps, and a tear separates exactly the sides
+//! of the partition.
 
 use proptest::prelude::*;
 
 use super::*;
 
-/// A layout with these numbers of nodes and clients, partitioned into `groups`.
-fn stage(size: (f32, f32), nodes: usize, clients: usize, groups: &[NodeSet]) -> Layout {
-    let nodes: Vec<NodeId> = (0..nodes).map(NodeId::from_slot).collect();
-    let near = |at: usize| nodes[nearest_node_index(at, clients, nodes.len()).unwrap_or_default()];
-    let callers: Vec<ClientAnchor> = (0..clients)
-        .map(|at| ClientAnchor { client: ClientId(at as u8), home_node: near(at), contact: near(at) })
-        .collect();
-    let home = |node: NodeId| groups.iter().position(|group| group.contains(node));
-    let pairs = nodes.iter().flat_map(|one| nodes.iter().filter(move |other| one < other).map(|other| (*one, *other)));
-    let is_cut =
-        |(one, other): &(NodeId, NodeId)| home(*one).zip(home(*other)).is_some_and(|(one, other)| one != other);
-    let wires: Vec<_> = pairs.filter(is_cut).map(|(one, other)| (one, other, LinkShape::Cut)).collect();
-    let cast =
-        StageContents { nodes: &nodes, clients: &callers, groups, link_shapes: &wires, ..StageContents::default() };
-    Layout::new(StageSize { width: size.0, height: size.1 }, &cast)
+/// The stage in a window of 1280 x 720.
+const DESK: (f32, f32) = (872.0, 460.0);
+/// The stage on a phone of 390 x 844.
+const PHONE: (f32, f32) = (366.0, 406.0);
+
+/// Stages of phones, embeds, comparisons and desks.
+const SIZES: [(f32, f32); 11] = [
+    (296.0, 170.0),
+    (296.0, 260.0),
+    PHONE,
+    (426.0, 244.0),
+    (460.0, 182.0),
+    (616.0, 340.0),
+    (744.0, 640.0),
+    DESK,
+    (912.0, 392.0),
+    (1_032.0, 640.0),
+    (2_152.0, 1_180.0),
+];
+
+/// What is on a stage in a test.
+#[derive(Clone, Default)]
+struct Cast {
+    nodes: usize,
+    clients: usize,
+    groups: Vec<NodeSet>,
+    dragged: Vec<(NodeId, f32, f32)>,
+    held: Option<(Endpoint, Point)>,
+    has_text: bool,
 }
 
-/// Splits the nodes evenly into groups.
+impl Cast {
+    fn new(nodes: usize, clients: usize, groups: &[NodeSet]) -> Self {
+        Self { nodes, clients, groups: groups.to_vec(), ..Self::default() }
+    }
+
+    fn on(&self, (width, height): (f32, f32)) -> Layout {
+        let nodes: Vec<NodeId> = (0..self.nodes).map(NodeId::from_slot).collect();
+        let client = |at: usize| {
+            let node = nodes[nearest_node_index(at, self.clients, nodes.len()).unwrap_or_default()];
+            ClientAnchor { client: ClientId(at as u8), home_node: node, contact: node, has_form: at < 2 }
+        };
+        let clients: Vec<ClientAnchor> = (0..self.clients).map(client).collect();
+        let pairs =
+            nodes.iter().flat_map(|one| nodes.iter().filter(move |other| one < other).map(|other| (*one, *other)));
+        let is_cut =
+            |(one, other): &(NodeId, NodeId)| self.groups.iter().any(|it| it.contains(*one) != it.contains(*other));
+        let cuts: Vec<_> = pairs.filter(is_cut).map(|(one, other)| (one, other, LinkShape::Cut)).collect();
+        let contents = StageContents {
+            nodes: &nodes,
+            clients: &clients,
+            groups: &self.groups,
+            link_shapes: &cuts,
+            dragged: &self.dragged,
+            held: self.held,
+            has_text: self.has_text,
+            map: None,
+        };
+        Layout::new(StageSize { width, height }, &contents)
+    }
+}
+
+fn set(numbers: &[u8]) -> NodeSet {
+    numbers.iter().map(|number| NodeId(*number)).collect()
+}
+
+/// Splits the nodes into groups of neighbours.
 fn split_evenly(nodes: usize, groups: usize) -> Vec<NodeSet> {
-    (0..groups)
-        .map(|group| (0..nodes).filter(|at| at * groups / nodes == group).map(NodeId::from_slot).collect())
-        .collect()
+    let group = |group: usize| {
+        (0..nodes).filter(|at| (at * groups + groups - 1) / nodes == group).map(NodeId::from_slot).collect()
+    };
+    if groups > 1 { (0..groups).map(group).collect() } else { Vec::new() }
+}
+
+/// The five nodes of the playground, with n1 and n2 cut off.
+fn two_and_three() -> Cast {
+    Cast::new(5, 2, &[set(&[1, 2]), set(&[3, 4, 5])])
 }
 
 /// What is wrong with a layout.
-fn layout_problems(layout: &Layout) -> Vec<String> {
-    let room = stage_rect(layout.size);
-    let mut things: Vec<(String, Rect)> = layout.nodes.iter().map(|it| (it.node.to_string(), it.outline)).collect();
-    things.extend(layout.clients.iter().map(|it| (it.client.to_string(), it.card)));
-    // The handle is round: a corner of its square covers nothing.
-    things.extend(
-        layout.heal_handle.map(|(at, radius)| ("the handle".to_owned(), Rect::around(at, 1.5 * radius, 1.5 * radius))),
-    );
+fn problems(layout: &Layout) -> Vec<String> {
     let mut faults = Vec::new();
-    for (at, (name, rect)) in things.iter().enumerate() {
-        if rect.is_empty() || !rect.is_within(room) {
+    let mut boxes: Vec<(String, Rect)> = layout.clients.iter().map(|it| (it.client.to_string(), it.card)).collect();
+    boxes.extend(
+        layout.heal_handle.map(|(at, radius)| ("the handle".to_owned(), Rect::around(at, 2.0 * radius, 2.0 * radius))),
+    );
+    for (at, (name, rect)) in boxes.iter().enumerate() {
+        if rect.is_empty() || !rect.is_within(layout.sheet()) {
             faults.push(format!("{name} is not on the stage: {rect:?}"));
         }
-        let covered = things[..at].iter().filter(|(_, other)| rect.overlaps(*other));
+        let covered = boxes[..at].iter().filter(|(_, other)| rect.overlaps(*other));
         faults.extend(covered.map(|(other, _)| format!("{name} covers {other}")));
+        let covered = layout.nodes.iter().filter(|node| node.outline.overlaps(*rect));
+        faults.extend(covered.map(|node| format!("{name} covers {}", node.node)));
     }
-    for node in &layout.nodes {
-        let piece = layout.pieces.iter().find(|piece| piece.nodes.contains(node.node));
-        if piece.is_some_and(|piece| !node.outline.is_within(piece.rect())) {
-            faults.push(format!("{} is over the edge", node.node));
+    for (at, node) in layout.nodes.iter().enumerate() {
+        if !node.outline.is_within(layout.sheet()) {
+            faults.push(format!("{} is not on the stage", node.node));
+        }
+        let touches = |other: &&NodeLayout| node.centre.distance(other.centre) < 2.0 * node.radius + 2.0;
+        faults.extend(
+            layout.nodes[..at].iter().filter(touches).map(|other| format!("{} touches {}", node.node, other.node)),
+        );
+        if layout.side_at(node.centre).is_some_and(|side| !side.contains(node.node)) {
+            faults.push(format!("{} is on the wrong side", node.node));
+        }
+        let is_through =
+            |(from, to)| geometry::nearest_on_segment(from, to, node.centre).distance(node.centre) < node.radius;
+        if layout.seams().any(is_through) {
+            faults.push(format!("a tear runs through {}", node.node));
         }
     }
-    for end in layout.links.iter().flat_map(|link| link.halves.iter().map(|cable| cable.end)) {
-        if !room.contains(end) {
-            faults.push(format!("a cable ends off the stage: {end:?}"));
+    for client in &layout.clients {
+        if layout.side_at(client.card.centre()).is_some_and(|side| !side.contains(client.contact)) {
+            faults.push(format!("{} is on the wrong side", client.client));
         }
     }
     faults
@@ -61,80 +127,47 @@ fn layout_problems(layout: &Layout) -> Vec<String> {
 
 #[test]
 fn everything_is_on_the_stage_and_nothing_covers_anything() {
-    let sizes = [
-        (320.0, 256.0),
-        (320.0, 150.0),
-        (358.0, 392.0),
-        (390.0, 500.0),
-        (480.0, 170.0),
-        (640.0, 360.0),
-        (736.0, 560.0),
-        (760.0, 1_000.0),
-        (960.0, 320.0),
-        (1_216.0, 300.0),
-        (1_376.0, 396.0),
-        (1_376.0, 640.0),
-        (2_496.0, 900.0),
-        (2_560.0, 1_440.0),
-    ];
     let mut wrong = Vec::new();
-    for size in sizes {
-        for (nodes, clients) in (1..=12).flat_map(|nodes| (1..=4).map(move |clients| (nodes, clients))) {
-            for groups in 1..=nodes.min(4) {
-                let layout = stage(size, nodes, clients, &split_evenly(nodes, groups));
-                let faults = layout_problems(&layout);
+    for size in SIZES {
+        for (nodes, clients) in (1..=9).flat_map(|nodes| [0, 1, 2, 3, 6].map(|clients| (nodes, clients))) {
+            for groups in 1..=nodes.min(3) {
+                let faults = problems(&Cast::new(nodes, clients, &split_evenly(nodes, groups)).on(size));
                 if !faults.is_empty() {
-                    wrong.push(format!(
-                        "{size:?}, {nodes} nodes, {clients} clients, {groups} groups: {}",
-                        faults.join("; ")
-                    ));
+                    wrong.push(format!("{size:?}, {nodes} nodes, {clients} clients, {groups} sides: {faults:?}"));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{} of them:\n{}", wrong.len(), wrong[..wrong.len().min(60)].join("\n"));
-}
-
-#[test]
-fn gap_of_a_cut_link_hits_that_link() {
-    let (nodes, wires) = ([1, 2, 3].map(NodeId), [(NodeId(1), NodeId(3), LinkShape::Cut)]);
-    let cast = StageContents { nodes: &nodes, link_shapes: &wires, ..StageContents::default() };
-    let layout = Layout::new(StageSize { width: 1_376.0, height: 396.0 }, &cast);
-    let gap = layout.link(NodeId(1), NodeId(3)).expect("they are linked").middle();
-    assert_eq!(layout.hit_test(gap), Some(StageHit::Link(NodeId(1).into(), NodeId(3).into())));
-}
-
-#[test]
-fn client_link_avoids_other_nodes() {
-    for size in [(750.0, 330.0), (1_216.0, 300.0), (1_376.0, 396.0)] {
-        let layout = stage(size, 5, 1, &[]);
-        for node in &layout.nodes {
-            let wire = layout.client_curve(ClientId(0), node.node).expect("both are on the stage");
-            for other in layout.nodes.iter().filter(|other| other.node != node.node) {
-                let is_beside = |step: u8| other.centre.distance(wire.point_at(f32::from(step) / 50.0)) > other.radius;
-                assert!((0..=50).all(is_beside), "{size:?}: the wire to {} runs behind {}", node.node, other.node);
-            }
-        }
-    }
+    assert!(wrong.is_empty(), "{} of them:\n{}", wrong.len(), wrong[..wrong.len().min(40)].join("\n"));
 }
 
 proptest! {
     #[test]
     fn layout_is_valid_for_any_size_and_partition(
-        width in 320.0..2_560.0_f32,
-        height in 150.0..1_440.0_f32,
-        parts in prop::collection::vec(0..3_usize, 1..=12),
-        clients in 1..=4_usize,
+        width in 296.0..2_560.0_f32,
+        height in 170.0..1_440.0_f32,
+        parts in prop::collection::vec(0..3_usize, 1..=9),
+        clients in 0..=4_usize,
     ) {
         let group = |part: usize| (0..parts.len()).filter(|at| parts[*at] == part).map(NodeId::from_slot).collect();
-        let groups: Vec<NodeSet> = (0..3).map(group).collect();
-        let layout = stage((width, height), parts.len(), clients, &groups);
-        prop_assert_eq!(layout_problems(&layout), Vec::<String>::new());
+        let groups: Vec<NodeSet> = (0..3).map(group).filter(|group: &NodeSet| !group.is_empty()).collect();
+        let (torn, whole) = (Cast::new(parts.len(), clients, &groups), Cast::new(parts.len(), clients, &[]));
+        let layout = torn.on((width, height));
+        prop_assert_eq!(problems(&layout), Vec::<String>::new());
+        prop_assert_eq!(layout.nodes, whole.on((width, height)).nodes, "a partition moves no node");
     }
 
     #[test]
-    fn arrow_keys_reach_every_node(width in 320.0..2_560.0_f32, height in 150.0..1_440.0_f32, count in 1..=12_usize, groups in 1..=3_usize) {
-        let layout = stage((width, height), count, 2, &split_evenly(count, groups.min(count)));
+    fn dropped_nodes_land_on_free_paper(drops in prop::collection::vec((0.0..1.0_f32, 0.0..1.0_f32), 1..=5)) {
+        let dragged = drops.iter().enumerate().map(|(at, (x, y))| (NodeId::from_slot(at), *x, *y)).collect();
+        let layout = Cast { dragged, ..two_and_three() }.on(DESK);
+        prop_assert_eq!(problems(&layout), Vec::<String>::new());
+        prop_assert_eq!(&layout.nodes[drops.len()..], &two_and_three().on(DESK).nodes[drops.len()..], "the others stay");
+    }
+
+    #[test]
+    fn arrow_keys_reach_every_node(width in 296.0..2_560.0_f32, height in 170.0..1_440.0_f32, count in 1..=9_usize) {
+        let layout = Cast::new(count, 2, &[]).on((width, height));
         for start in NodeSet::first(count as u8).iter() {
             let mut reached = NodeSet::EMPTY.with(start);
             let mut open = vec![start];
@@ -149,65 +182,168 @@ proptest! {
 }
 
 #[test]
-fn empty_stage_gives_finite_positions() {
-    for size in [(0.0, 0.0), (0.0, 300.0), (f32::NAN, f32::INFINITY), (3.0, 2.0)] {
-        let layout = stage(size, 9, 4, &split_evenly(9, 2));
-        assert!(
-            layout.nodes.iter().all(|node| node.centre.x.is_finite() && node.outline.width.is_finite()),
-            "{size:?}"
-        );
-        let (x, y) = layout.drop_position(NodeId(1), Point::new(f32::NAN, 0.0));
-        assert!(x.is_finite() && y.is_finite());
+fn discs_have_their_full_size_on_a_desk_and_a_phone() {
+    let radii = |size| (1..=9).map(|count| Cast::new(count, 2, &[]).on(size).radius() as u8).collect::<Vec<_>>();
+    assert_eq!(radii(DESK), [48, 48, 48, 38, 38, 38, 28, 28, 28]);
+    assert_eq!(radii(PHONE)[..6], [28; 6]);
+}
+
+#[test]
+fn five_nodes_form_a_ring_between_two_cards() {
+    let layout = Cast::new(5, 2, &[]).on(DESK);
+    let drawn = [(238.0, 141.0), (238.0, 317.0), (484.0, 372.0), (636.0, 229.0), (484.0, 86.0)];
+    for (node, (x, y)) in layout.nodes.iter().zip(drawn) {
+        assert!(node.centre.distance(Point::new(x, y)) < 3.0, "{node:?}");
+    }
+    assert_eq!(layout.card_rects(), [12.0, 712.0].map(|x| Rect::new(x, 151.0, 148.0, 158.0)));
+    assert_eq!(layout.clients.iter().map(|client| client.contact).collect::<Vec<_>>(), [NodeId(1), NodeId(4)]);
+}
+
+#[test]
+fn each_client_has_a_node_of_its_own_while_there_are_enough() {
+    for count in 1..=9 {
+        let homes: NodeSet =
+            (0..count).filter_map(|at| nearest_node_index(at, count, count)).map(NodeId::from_slot).collect();
+        assert_eq!(homes, NodeSet::first(count as u8));
+    }
+    assert_eq!(nearest_node_index(0, 1, 0), None);
+}
+
+#[test]
+fn a_cut_through_the_middle_tears_every_stage() {
+    for size in SIZES {
+        for count in 2..=9 {
+            let left = NodeSet::first(count / 2);
+            let layout = Cast::new(count.into(), 2, &[left, NodeSet::first(count).difference(left)]).on(size);
+            assert_eq!((layout.pieces.len(), layout.tears.len()), (2, 1), "{count} nodes on {size:?}");
+            assert_eq!(layout.heal_handle.is_some(), count < 7, "from seven nodes, the count on the tear heals it");
+        }
     }
 }
 
 #[test]
-fn the_tear_opens_from_one_sheet_and_its_edges_fit_together() {
-    let (whole, torn) = (stage((1_376.0, 396.0), 5, 2, &[]), stage((1_376.0, 396.0), 5, 2, &split_evenly(5, 2)));
-    let gap = |layout: &Layout| layout.pieces[1].rect().x - layout.pieces[0].rect().right();
-    let opening: Vec<f32> = [0.0, 0.3, 0.7, 1.0].map(|share| gap(&torn.interpolate_from(&whole, share))).to_vec();
-    assert!(opening[0].abs() < 0.1 && opening.is_sorted() && opening[3] > 40.0, "{opening:?}");
-    let closing: Vec<f32> = [0.0, 0.5, 1.0].map(|share| gap(&whole.interpolate_from(&torn, share))).to_vec();
-    assert!(closing[0] > 40.0 && closing[1] > 10.0 && closing[2].abs() < 0.1, "{closing:?}");
-    let still = torn.interpolate_from(&whole, 0.0);
-    let cable = still.link(NodeId(1), NodeId(5)).and_then(LinkLayout::loose_ends);
-    assert_eq!(cable, None, "a wire is whole until the sheet tears");
+fn any_one_node_can_be_torn_off_on_a_desk() {
+    for count in 2..=9 {
+        for alone in NodeSet::first(count).iter() {
+            let groups = [NodeSet::EMPTY.with(alone), NodeSet::first(count).without(alone)];
+            let layout = Cast::new(count.into(), 2, &groups).on(DESK);
+            assert_eq!(layout.pieces.len(), 2, "{alone} of {count}");
+            assert_eq!(problems(&layout), Vec::<String>::new(), "{alone} of {count}");
+        }
+    }
 }
 
 #[test]
-fn clients_are_on_the_side_of_their_node() {
-    for size in [(1_376.0, 396.0), (358.0, 392.0)] {
-        for count in 2..=9 {
-            let groups = split_evenly(count, 2);
-            let layout = stage(size, count, 2, &groups);
-            for client in &layout.clients {
-                let home =
-                    layout.pieces.iter().find(|piece| piece.nodes.contains(client.contact)).expect("it is on a piece");
-                let other = layout.pieces.iter().find(|piece| *piece != home).expect("there are two");
-                let far = |piece: &SheetPiece| piece.rect().centre().distance(client.card.centre());
-                assert!(far(home) < far(other), "{count} nodes: {} in {size:?}", client.client);
+fn sides_whose_links_cross_leave_the_paper_whole() {
+    let layout = Cast::new(5, 2, &[set(&[1, 3]), set(&[2, 4, 5])]).on(DESK);
+    assert_eq!((layout.tears.len(), layout.side_at(layout.nodes[0].centre)), (0, None));
+    assert_eq!(layout.links.iter().filter_map(LinkLayout::loose_ends).count(), 6);
+    assert!(layout.heal_handle.is_some());
+}
+
+#[test]
+fn three_sides_of_nine_nodes_have_a_count_on_each_tear() {
+    let layout = Cast::new(9, 3, &[set(&[1, 2, 3, 4]), set(&[5, 6]), set(&[7, 8, 9])]).on(DESK);
+    assert_eq!(layout.tears.iter().map(|tear| tear.cut_links).collect::<Vec<_>>(), [8, 12, 6]);
+    assert_eq!(layout.links.iter().filter(|link| link.is_hidden).count(), 26);
+}
+
+#[test]
+fn a_held_node_crosses_the_tear_without_moving_it() {
+    let (resting, across) = (two_and_three().on(DESK), Point::new(560.0, 300.0));
+    let carried = Cast { held: Some((NodeId(2).into(), across)), ..two_and_three() }.on(DESK);
+    assert_eq!((carried.nodes[1].centre, &carried.tears), (across, &resting.tears));
+    assert_eq!(carried.side_at(across), Some(set(&[3, 4, 5])));
+}
+
+#[test]
+fn a_node_can_be_dropped_where_another_one_was() {
+    let whole = Cast::new(5, 2, &[]).on(DESK);
+    let (x, y) = whole.drop_position(NodeId(1), whole.nodes[1].centre);
+    let layout = Cast { dragged: vec![(NodeId(1), x, y), (NodeId(2), 0.5, 0.5)], ..Cast::new(5, 2, &[]) }.on(DESK);
+    assert!(layout.nodes[0].centre.distance(whole.nodes[1].centre) < 0.1);
+}
+
+#[test]
+fn overlays_find_the_room_that_is_left_for_them() {
+    let layout = two_and_three().on(DESK);
+    let tally = |node: u8| layout.tally_rect(NodeId(node), (320.0, 60.0), &[]).expect("there is room");
+    assert_eq!([1, 4].map(|node| tally(node).0), [12.0, 540.0].map(|x| Rect::new(x, 12.0, 320.0, 60.0)));
+    assert!((tally(4).1.x - layout.nodes[3].centre.x).abs() < 0.1, "the tail points at its node");
+    let label = |side: &[u8]| layout.label_rect(set(side), (200.0, 19.0), &[]).map(|it| (it.x.round(), it.y.round()));
+    assert_eq!([label(&[1, 2]), label(&[3, 4, 5])], [Some((18.0, 426.0)), Some((654.0, 426.0))]);
+    let stamp = layout.stamp_rect((140.0, 78.0), &[]).expect("there is room");
+    assert!(stamp.contains(layout.tears[0].middle));
+    let whole = Cast::new(5, 2, &[]).on(DESK);
+    assert!(whole.middle_rect((296.0, 192.0)).is_some_and(|card| card.contains(whole.sheet().centre())));
+    assert_eq!(whole.middle_rect((500.0, 300.0)), None);
+    assert_eq!(whole.torn_into(&two_and_three().groups).tear_path(), layout.tear_path());
+}
+
+#[test]
+fn each_side_has_room_for_its_text() {
+    for size in [DESK, PHONE] {
+        let layout = Cast { has_text: true, ..Cast::new(3, 2, &[set(&[1]), set(&[2, 3])]) }.on(size);
+        assert_eq!(layout.text_areas.len(), 2, "{size:?}");
+        for (side, area) in &layout.text_areas {
+            assert!(area.corners().iter().all(|corner| layout.side_at(*corner) == Some(*side)), "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn stubs_and_the_gap_between_them_hit_their_link() {
+    let (nodes, cuts) = ([1, 2, 3].map(NodeId), [(NodeId(1), NodeId(3), LinkShape::Cut)]);
+    let contents = StageContents { nodes: &nodes, link_shapes: &cuts, ..StageContents::default() };
+    let layout = Layout::new(StageSize { width: DESK.0, height: DESK.1 }, &contents);
+    let link = layout.link(NodeId(1), NodeId(3)).expect("they are linked");
+    let (hit, beside) = (Some(StageHit::Link(NodeId(1).into(), NodeId(3).into())), Point::new(0.0, 18.0));
+    assert_eq!([link.middle(), link.halves[0].end].map(|at| layout.hit_test(at)), [hit; 2]);
+    let near = link.halves[0].end.plus(beside);
+    assert_eq!((layout.hit_test(near), layout.hit_test_within(near, 22.0)), (None, hit), "a finger reaches further");
+}
+
+#[test]
+fn client_connection_avoids_other_nodes() {
+    for size in [DESK, PHONE, (1_032.0, 640.0)] {
+        let layout = Cast::new(5, 1, &[]).on(size);
+        for node in &layout.nodes {
+            let curve = layout.client_curve(ClientId(0), node.node).expect("both are on the stage");
+            for other in layout.nodes.iter().filter(|other| other.node != node.node) {
+                let is_beside = |step: u8| other.centre.distance(curve.point_at(f32::from(step) / 50.0)) > other.radius;
+                assert!((0..=50).all(is_beside), "{size:?}: the curve to {} runs behind {}", node.node, other.node);
             }
         }
     }
 }
 
 #[test]
-fn bridge_node_is_in_the_gap_with_a_line_to_each_side() {
-    let set = |numbers: &[u8]| numbers.iter().map(|number| NodeId(*number)).collect::<NodeSet>();
-    for size in [(1_376.0, 396.0), (358.0, 392.0), (1_216.0, 300.0)] {
-        let layout = stage(size, 9, 2, &[set(&[1, 2, 3, 4]), set(&[6, 7, 8, 9])]);
-        let bridge = layout.node(NodeId(5)).expect("it is on the stage");
-        assert!(layout.pieces.iter().all(|piece| !piece.rect().overlaps(bridge.outline)), "{size:?}");
-        assert_eq!(layout.bridge_lines.len(), 2, "{size:?}");
-        assert_eq!(layout_problems(&layout), Vec::<String>::new(), "{size:?}");
+fn empty_stage_gives_finite_positions() {
+    for size in [(0.0, 0.0), (0.0, 300.0), (f32::NAN, f32::INFINITY), (3.0, 2.0)] {
+        let layout = Cast::new(9, 4, &split_evenly(9, 2)).on(size);
+        assert!(layout.nodes.iter().all(|node| node.centre.length().is_finite()), "{size:?}");
+        assert!(layout.card_rects().iter().all(|card| card.centre().length().is_finite()), "{size:?}");
+        let (x, y) = layout.drop_position(NodeId(1), Point::new(f32::NAN, 0.0));
+        assert!(x.is_finite() && y.is_finite());
     }
 }
 
 #[test]
+fn the_tear_opens_and_closes_gradually() {
+    let (whole, torn) = (Cast::new(5, 2, &[]).on(DESK), two_and_three().on(DESK));
+    assert_eq!([0.0, 0.5, 1.0].map(|share| torn.interpolate_from(&whole, share).gap as u8), [0, 11, 22]);
+    let closing = whole.interpolate_from(&torn, 0.5);
+    assert_eq!((closing.gap as u8, closing.tears), (11, torn.tears.clone()));
+    let still = torn.interpolate_from(&whole, 0.0);
+    let ends = still.link(NodeId(1), NodeId(5)).and_then(LinkLayout::loose_ends);
+    assert_eq!(ends, None, "a link is whole until the sheet tears");
+    assert!(torn.moves_from(&whole) && !torn.moves_from(&torn));
+}
+
+#[test]
 fn hit_tests_strokes_and_messages_agree_on_positions() {
-    let layout = stage((1_376.0, 396.0), 5, 2, &[]);
-    let one = layout.nodes[0];
-    assert_eq!(layout.hit_test(one.centre), Some(StageHit::Node(NodeId(1))));
+    let layout = Cast::new(5, 2, &[]).on(DESK);
+    assert_eq!(layout.hit_test(layout.nodes[0].centre), Some(StageHit::Node(NodeId(1))));
     assert_eq!(layout.hit_test(layout.clients[1].card.centre()), Some(StageHit::Client(ClientId(1))));
     let on_link = layout.link(NodeId(4), NodeId(3)).expect("all pairs are linked").middle();
     assert_eq!(layout.hit_test(on_link), Some(StageHit::Link(NodeId(3).into(), NodeId(4).into())));
@@ -221,21 +357,10 @@ fn hit_tests_strokes_and_messages_agree_on_positions() {
 }
 
 #[test]
-fn message_dropped_on_a_cut_link_falls_into_the_gap() {
-    let layout = stage(
-        (1_376.0, 396.0),
-        3,
-        2,
-        &split_evenly(3, 3)[..1]
-            .iter()
-            .copied()
-            .chain([split_evenly(3, 3)[1].union(split_evenly(3, 3)[2])])
-            .collect::<Vec<_>>(),
-    );
-    let (from, to) = (NodeId(1).into(), NodeId(2).into());
-    let end = layout.falling_message(from, to, 0.5, 0.0).expect("both are there");
-    let later = layout.falling_message(from, to, 0.5, 0.8).expect("both are there");
-    let on_paper = |at: Point| layout.pieces.iter().any(|piece| piece.rect().grown(-20.0, 0.0).contains(at));
-    assert!(on_paper(end.point) && !on_paper(later.point), "{end:?} {later:?}");
-    assert!(later.point.y > end.point.y && later.opacity < end.opacity);
+fn message_on_a_cut_link_falls_off_its_stub() {
+    let layout = two_and_three().on(DESK);
+    let fall = |age| layout.falling_message(NodeId(1).into(), NodeId(4).into(), 0.5, age).expect("both are there");
+    let stub = layout.link(NodeId(1), NodeId(4)).expect("they are linked").halves[0].end;
+    assert!(fall(0.0).point.distance(stub) < 6.0);
+    assert!(fall(0.8).point.y > fall(0.0).point.y && fall(0.8).opacity < fall(0.0).opacity);
 }
