@@ -27,9 +27,10 @@ mod state;
 mod steps;
 mod teacher;
 mod teacher_pack;
+mod thumbnails;
 
 pub(crate) use catalogue::CataloguePage;
-pub(crate) use fetching::{NoLesson, fetch};
+pub(crate) use fetching::fetch;
 pub(crate) use for_teachers::TeachersPage;
 pub(crate) use highlights::{is_link_marked, is_marked};
 pub(crate) use homework::HandIn;

@@ -157,7 +157,7 @@ pub(crate) fn FencingSwitch() -> impl IntoView {
         <span class="classes">
             <Show when=move || has_switch.get() fallback=move || lease>
                 "The storage "
-                <span class="either" role="group" aria-label="The storage">
+                <span class="segmented" role="group" aria-label="The storage">
                     {half(StorageMode::Trusts, "trusts")} {half(StorageMode::Checks, "checks the token")}
                 </span>
             </Show>

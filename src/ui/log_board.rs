@@ -3,19 +3,9 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
-use netsplit_sim::base::RecordId;
 use netsplit_view::log_board::{LogBoard, LogBoardEntry, LogBoardRole, LogBoardRow};
 
-use crate::ui::run_state::{RunState, use_run_state};
-
-/// The label drawn on a message in flight while a lesson shows the table of Raft's terms or logs; `None` otherwise.
-pub(crate) fn message_label(run_state: RunState, message: RecordId) -> Option<&'static str> {
-    let has = |panel| run_state.guided.panels.read().contains(&panel);
-    (has(Panel::Terms) || has(Panel::Logs)).then_some(())?;
-    run_state.with_playback(|playback| {
-        netsplit_view::log_board::message_label(playback.trace_index().message(message)?, has(Panel::Logs))
-    })?
-}
+use crate::ui::run_state::use_run_state;
 
 /// A table of each Raft node's term, vote and election timeout, or of its log, shown when a lesson step asks for it.
 #[component]

@@ -1,9 +1,11 @@
 //! Lessons on the page: what a step asks for, in words, and the panel that leads through it.
 
 pub mod answers;
+pub mod course;
 pub mod goal;
 pub mod ledger;
 pub mod outline;
 pub mod plan;
 pub mod prediction;
 pub mod qr_code;
+pub mod thumbnail;

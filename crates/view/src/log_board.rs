@@ -7,7 +7,6 @@ use netsplit_sim::base::NodeId;
 
 use crate::ProtocolView;
 use crate::stage::SeenBy;
-use crate::trace_index::{MessageKind, MessageSpan};
 
 /// The number of log entries shown per node. The window ends at the end of the longest log.
 pub const VISIBLE_ENTRIES: u64 = 6;
@@ -79,24 +78,4 @@ impl LogBoard {
     pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
         with_world!(cluster, world => ProtocolView::log_board(world, seen_by))
     }
-}
-
-/// A plain-language label for a Raft message, shown instead of its shape while the panel of terms and votes is open. If
-/// that panel shows no logs (`has_logs`), appends are labelled as heartbeats.
-#[must_use]
-pub fn message_label(message: &MessageSpan, has_logs: bool) -> Option<&'static str> {
-    Some(match message.kind {
-        _ if message.is_rejection => "no",
-        MessageKind::VoteRequest => "vote?",
-        MessageKind::PreVoteRequest => "could I win?",
-        MessageKind::Vote | MessageKind::PreVote => "yes",
-        MessageKind::Append if has_logs => "entry",
-        MessageKind::AppendAck if has_logs => "stored",
-        MessageKind::Heartbeat if has_logs => "up to date?",
-        MessageKind::HeartbeatAck if has_logs => "yes",
-        MessageKind::Append | MessageKind::Heartbeat => "I lead",
-        MessageKind::AppendAck | MessageKind::HeartbeatAck => "heard",
-        MessageKind::Reply => "answer",
-        _ => return None,
-    })
 }

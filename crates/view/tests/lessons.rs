@@ -13,7 +13,14 @@ use netsplit_sim::base::SimTime;
 use netsplit_test_assets::lesson;
 use netsplit_view::caption::transcript;
 use netsplit_view::describe::Names;
+use netsplit_view::lessons::course::{PARTS, place_in_course};
+use netsplit_view::lessons::ledger::{Fate, Ledger};
+use netsplit_view::lessons::outline::{name_in_list, next_label};
+use netsplit_view::lessons::thumbnail::LessonThumbnail;
 use netsplit_view::pace::{Pace, Rate, Speed};
+use netsplit_view::playback::Playback;
+use netsplit_view::readings::ReadingsTracker;
+use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::trace_index::{MessageOutcome, TraceIndex};
 
 pub(super) const LESSONS: [&str; 21] = [
@@ -161,4 +168,63 @@ fn lesson_captions_match_the_golden_files() {
         }
         assert_eq!(text, fs::read_to_string(&file).unwrap_or_default(), "{id}");
     }
+}
+
+/// The ledgers of the two runs of a lesson's comparison step, at their ends.
+fn ledgers(id: &str, step: &str) -> Vec<Ledger> {
+    let lesson = lesson(id);
+    let step = lesson.step_named(step).expect("the lesson has this step");
+    let end = done(Walk::solve(&lesson, done(Walk::jump_to(&lesson, step))));
+    let ledger = |side: &SideRun| {
+        let playback = Playback::new(side.session.clone(), Speed::Story { skip_quiet: true });
+        Ledger::at_cursor(&playback, side.since.moment.time, &ReadingsTracker::default().at_cursor(&playback))
+    };
+    end.sides.iter().map(ledger).collect()
+}
+
+#[test]
+fn each_of_two_runs_has_its_own_requests_and_verdict() {
+    let [cp, ap] = &ledgers("the-cut", "both-write")[..] else { panic!("two runs") };
+    let outcomes = |ledger: &Ledger| ledger.rows.iter().map(|row| row.outcome.clone()).collect::<Vec<_>>();
+    assert_eq!(outcomes(cp), ["rejected", "1", "acknowledged", "4"]);
+    assert_eq!((cp.verdict, cp.is_linearizable), ("Consistent, but not available", Some(true)));
+    assert_eq!(cp.counts, "3 of 4 requests answered, none stale, no write lost.");
+    assert_eq!(ap.rows[0].fate, Fate::Lost);
+    assert_eq!(ap.rows[1].fate.tone(), "tone-bad", "Bob's read misses Alice's addition");
+    assert_eq!((ap.verdict, ap.is_linearizable), ("Available, but not consistent", Some(false)));
+    assert_eq!(ap.consequence, "Alice believes that the write is safe, but it’s gone.");
+}
+
+#[test]
+fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
+    let lesson = lesson("the-cut");
+    let (asked, run) = (1, 2);
+    assert_eq!(name_in_list(&lesson, run, asked, false), "Watch what happens");
+    assert_eq!(next_label(&lesson, run), "Next: watch");
+    assert_eq!(name_in_list(&lesson, run, asked, true), lesson.steps[run].title);
+    assert_eq!(name_in_list(&lesson, run, run, false), lesson.steps[run].title);
+    assert_eq!(next_label(&lesson, asked), "Next: Choosing C");
+}
+
+#[test]
+fn the_course_has_every_lesson_after_those_that_it_builds_on() {
+    let ids: Vec<&str> = PARTS.iter().flat_map(|(_, ids)| *ids).copied().collect();
+    for (at, id) in ids.iter().enumerate() {
+        for before in &lesson(id).prereqs {
+            assert!(ids[..at].contains(&before.as_str()), "{id} comes before {before}");
+        }
+    }
+    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../assets/lessons"));
+    assert_eq!(ids.len(), files.expect("the lessons can be listed").count());
+    assert_eq!(place_in_course("an-authors-own").0, PARTS.len() - 1);
+}
+
+#[test]
+fn a_thumbnail_tears_between_the_sides_and_links_only_nodes_that_reach_each_other() {
+    let lesson = lesson("the-cut");
+    let end = done(Walk::solve(&lesson, done(Walk::jump_to(&lesson, 2))));
+    let playback = Playback::new(end.trunk, Speed::Story { skip_quiet: true });
+    let picture = LessonThumbnail::of(&StageFrame::at_cursor(&playback, SeenBy::Observer));
+    assert_eq!((picture.tears.matches('M').count(), picture.links.matches('M').count()), (1, 1));
+    assert_eq!(picture.discs.iter().map(|disc| disc.text.as_str()).collect::<Vec<_>>(), ["1", "1", "1"]);
 }

@@ -10,7 +10,7 @@ use netsplit_session::lesson::{Lesson, LessonEntry, Topic};
 use netsplit_session::session::proof::{SeedProver, prove};
 use netsplit_session::session::walk::Walk;
 use netsplit_view::lessons::plan::{CLASS_MINUTES, INTRO_OUTRO_MINUTES, step_minutes};
-use netsplit_view::log_board::{LogBoard, LogBoardEntry, message_label};
+use netsplit_view::log_board::{LogBoard, LogBoardEntry};
 use netsplit_view::stage::SeenBy;
 use netsplit_view::trace_index::TraceIndex;
 
@@ -88,7 +88,7 @@ fn every_seed_shows_a_lagging_candidate_being_rejected() {
         let mut trace_index = TraceIndex::new();
         trace_index.catch_up(end.shown().cluster());
         let on_the_way = trace_index.messages().iter().filter(|it| it.end.is_none());
-        let refuse = on_the_way.filter(|it| message_label(it, true) == Some("no")).map(|it| it.from.to_string());
+        let refuse = on_the_way.filter(|it| it.is_rejection).map(|it| it.from.to_string());
         assert_eq!(refuse.collect::<BTreeSet<_>>(), ["n2", "n3"].map(str::to_owned).into(), "seed {seed}");
     }
 }

@@ -41,6 +41,6 @@ pub(super) fn CountdownTimer() -> impl IntoView {
     });
     view! {
         <Show when=move || { minutes.get() > 0 }><p class="clock" role="timer">{left}</p></Show>
-        <div class="either" role="group" aria-label="Clock">{ways}</div>
+        <div class="segmented" role="group" aria-label="Clock">{ways}</div>
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn Design() -> impl IntoView {
     }
     view! {
         {(part == InterviewPhase::FollowUps).then_some(view! { <p class="quiet">"Which of these you are asked depends on your design."</p> })}
-        <div class="either tasks" role="group" aria-label=part.title()>{move || tasks.get().into_iter().map(tab).collect_view()}</div>
+        <div class="segmented tasks" role="group" aria-label=part.title()>{move || tasks.get().into_iter().map(tab).collect_view()}</div>
         {move || match open.get() {
             Some(at) => view! { <Decisions at /> }.into_any(),
             None => view! { <p>"Make your choices first, under Design."</p> }.into_any(),

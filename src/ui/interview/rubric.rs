@@ -56,7 +56,7 @@ fn RubricPointRow(at: usize, point: RubricPoint) -> impl IntoView {
                 Some(sentence) => view! { <blockquote class="came">{sentence}</blockquote> }.into_any(),
                 None => view! { <p class="came quiet">"You have not mentioned this, unless in other words."</p> }.into_any(),
             }}
-            <div class="either" role="group" aria-labelledby=format!("point-{at}")>{ways}</div>
+            <div class="segmented" role="group" aria-labelledby=format!("point-{at}")>{ways}</div>
             {move || model.clone().filter(|_| is_missed()).map(|model| view! { <p class="came"><span class="quiet">"From the model answer: "</span> {model}</p> })}
         </li>
     }

@@ -1,10 +1,11 @@
-//! Fetches lessons, finds the one to go on with, and shows why one could not be loaded.
+//! Fetches lessons, and finds the one to go on with.
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
+use netsplit_view::lessons::course::in_course_order;
 
 use super::saved_progress;
 use super::state::LessonPlayer;
@@ -13,12 +14,12 @@ use crate::ui::fetch::{FetchError, packed};
 /// The site's directory from which compiled lessons and their index are fetched.
 const FOLDER: &str = "lessons";
 
-/// Fetches the list of lessons.
+/// Fetches the list of lessons, in the order of the course.
 pub(super) async fn fetch_index() -> Result<Vec<LessonEntry>, FetchError> {
     let file = format!("{FOLDER}/index.bin");
     let index: LessonIndex = packed(&file).await?;
     check_format(&file, index.format, LESSON_INDEX_FORMAT)?;
-    Ok(index.lessons)
+    Ok(in_course_order(&index.lessons))
 }
 
 impl LessonPlayer {
@@ -78,21 +79,4 @@ fn check_format(file: &str, format: u32, own: u32) -> Result<(), FetchError> {
     }
     let reason = format!("it has format {format}, but the page reads format {own}");
     Err(FetchError::Content { file: file.to_owned(), reason })
-}
-
-/// Shown when the lesson could not be loaded: the reason, and how to go on.
-#[component]
-pub(crate) fn NoLesson(reason: String) -> impl IntoView {
-    view! {
-        <section class="trouble" id="no-lesson">
-            <h1>"No such lesson"</h1>
-            <p>{reason} "."</p>
-            <p>
-                <a href="?page=lessons">"See all lessons"</a>
-                ", or "
-                <a href="./">"start with the first run"</a>
-                "."
-            </p>
-        </section>
-    }
 }

@@ -3,9 +3,11 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::fetching::{NoLesson, fetch};
+use super::fetching::fetch;
 use super::teacher::TeacherWindow;
 use super::teacher_pack::TeacherPack;
+use crate::ui::not_found::problem;
+use crate::ui::page_layout::LoadState;
 use crate::ui::url_parameters::Query;
 
 /// Fetches the lesson that the URL names, and shows its teaching materials if `is_pack`, or else the window that
@@ -18,7 +20,7 @@ pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     });
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
-        Some(Err(reason)) => view! { <main class="page"><NoLesson reason /></main> }.into_any(),
+        Some(Err(reason)) => view! { <main>{problem(&LoadState::NoLesson(reason))}</main> }.into_any(),
         Some(Ok((lesson, _))) if is_pack => view! { <TeacherPack lesson /> }.into_any(),
         Some(Ok((lesson, step))) => view! { <TeacherWindow lesson step /> }.into_any(),
     }

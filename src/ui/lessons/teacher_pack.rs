@@ -13,7 +13,7 @@ use super::prose::{blocks, line};
 use super::questions::without_yes;
 use super::snapshots::StepSnapshots;
 use crate::ui::dialogs::page_url;
-use crate::ui::header::ListHeader;
+use crate::ui::header::Header;
 use crate::ui::prefs;
 
 /// A printable page for teaching a lesson: objectives, a timed plan, each step with pictures and notes, a handout and
@@ -28,7 +28,7 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
     let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, at, minutes[at]));
     view! {
         <div class="catalogue pack">
-            <ListHeader here="" />
+            <Header />
             <main class="page">
                 <h1>{lesson.title.clone()}</h1>
                 <p class="line">{lesson.summary.clone()}</p>

@@ -117,15 +117,15 @@ impl Response {
     fn label(&self) -> &str {
         match self {
             Self::Read(values) => values,
-            Self::Acknowledged => "ok",
-            Self::Rejected => "refused",
+            Self::Acknowledged => "acknowledged",
+            Self::Rejected => "rejected",
             Self::Unanswered => "no answer",
-            Self::NotAcknowledged => "no ok",
+            Self::NotAcknowledged => "no ack",
         }
     }
 }
 
-/// Compares a predicted response with the actual one. `None` if the right choice is too vague to decide: "no ok" leaves
+/// Compares a predicted response with the actual one. `None` if the right choice is too vague to decide: "no ack" leaves
 /// open whether the request was rejected.
 fn judge(predicted: &Response, actual: &Response) -> Option<PredictionStatus> {
     match (predicted, actual) {
@@ -204,7 +204,10 @@ mod tests {
         let judged = seen(&asked, Some(0), QuestionPhase::Decided(1));
         assert_eq!(
             judged,
-            [(0, "ok".to_owned(), PredictionStatus::Correct), (1, "ok".to_owned(), PredictionStatus::Incorrect)]
+            [
+                (0, "acknowledged".to_owned(), PredictionStatus::Correct),
+                (1, "acknowledged".to_owned(), PredictionStatus::Incorrect)
+            ]
         );
     }
 

@@ -1,0 +1,93 @@
+//! A lesson's picture in the list of lessons: one frame of its run, reduced to the paper, the links and the values.
+
+use std::f32::consts::TAU;
+use std::fmt::Write as _;
+
+use crate::stage::{DisplayRole, NodeFrame, StageFrame};
+
+/// The size of the paper.
+pub const SIZE: (f32, f32) = (219.0, 100.0);
+
+/// A still picture of a cluster.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LessonThumbnail {
+    /// SVG path data of the tears between the sides of a partition.
+    pub tears: String,
+    /// SVG path data of the links that work in both directions.
+    pub links: String,
+    pub discs: Vec<ThumbnailDisc>,
+}
+
+/// A node in a lesson's thumbnail.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ThumbnailDisc {
+    pub x: f32,
+    pub y: f32,
+    pub radius: f32,
+    /// The CSS classes of its hue, and of its being dashed or down.
+    pub class: String,
+    /// Its value if that fits, otherwise its name.
+    pub text: String,
+    pub is_leader: bool,
+}
+
+impl LessonThumbnail {
+    /// The thumbnail of a frame. Each side of a partition gets a piece of the paper, with its nodes in a ring.
+    #[must_use]
+    pub fn of(frame: &StageFrame) -> Self {
+        let side_of = |node: &NodeFrame| frame.sides.iter().position(|side| side.nodes.contains(node.id)).unwrap_or(0);
+        let sides =
+            (0..frame.sides.len().max(1)).map(|side| frame.nodes.iter().filter(|it| side_of(it) == side).collect());
+        let sides: Vec<Vec<&NodeFrame>> = sides.filter(|nodes: &Vec<_>| !nodes.is_empty()).collect();
+        let radius = if frame.nodes.len() > 3 { 13.0 } else { 17.0 };
+        let (mut picture, mut left, mut placed) = (Self::default(), 0.0, Vec::new());
+        for nodes in &sides {
+            if left > 0.0 {
+                _ = write!(picture.tears, "M{left:.0} -2l-3 18 6 17-5 17 6 17-7 17 3 18");
+            }
+            let count = nodes.len() as f32;
+            let width = SIZE.0 * (count + 1.0) / (frame.nodes.len() + sides.len()) as f32;
+            let reach = if nodes.len() > 1 { ((width / 2.0 - radius - 12.0).min(62.0), 30.0) } else { (0.0, 0.0) };
+            let start = if nodes.len() == 2 { 0.625 } else { 0.5 };
+            for (at, node) in nodes.iter().enumerate() {
+                let (sin, cos) = libm::sincosf((start + at as f32 / count) * TAU);
+                let (x, y) = (left + width / 2.0 + reach.0 * cos, SIZE.1 / 2.0 + 2.0 + reach.1 * sin);
+                placed.push((node.id, x, y));
+                picture.discs.push(disc(node, (x, y), radius));
+            }
+            left += width;
+        }
+        for link in frame.links.iter().filter(|link| link.passes_forward && link.passes_backward) {
+            let place = |node| placed.iter().find(|(id, ..)| Some(*id) == node);
+            if let Some(((_, x, y), (_, to_x, to_y))) = place(link.from.node()).zip(place(link.to.node())) {
+                _ = write!(picture.links, "M{x:.0} {y:.0}L{to_x:.0} {to_y:.0}");
+            }
+        }
+        picture
+    }
+
+    /// Whether the picture shows a partition, or nodes that differ.
+    #[must_use]
+    pub fn is_eventful(&self) -> bool {
+        !self.tears.is_empty() || self.discs.windows(2).any(|pair| pair[0].class != pair[1].class)
+    }
+}
+
+/// The disc of a node.
+fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32) -> ThumbnailDisc {
+    let is_down = node.role == DisplayRole::Down;
+    let value = match node.disc.items.as_slice() {
+        [only] if !is_down && (1..=2).contains(&only.text.chars().count()) => Some(only.text.clone()),
+        _ => None,
+    };
+    let is_dashed = is_down || !node.disc.items.is_empty() && !node.disc.is_committed;
+    let (dashed, named) = (if is_dashed { " dashed" } else { "" }, if value.is_none() { " named" } else { "" });
+    ThumbnailDisc {
+        x,
+        y,
+        radius,
+        class: format!("{}{dashed}{named}", node.disc.hue.class()),
+        text: value.unwrap_or_else(|| node.id.to_string()),
+        is_leader: node.role == DisplayRole::Leader,
+    }
+}
