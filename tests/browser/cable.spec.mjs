@@ -1,30 +1,30 @@
-// The cable below the stage, which is a slider over the run, and the lanes in Details, which are the same slider with messages.
+// The timeline below the stage, which is a slider over the run, and the lanes in the Log tab, which are the same slider with messages.
 import { at, details, node, play, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-/** The slider that is in sight: the cable, or the lanes. */
-const slider = (page) => page.getByRole("slider", { name: "Moment of the run" });
+/** The lanes' slider if they are open, and otherwise the timeline. */
+const slider = (page) => page.getByRole("slider", { name: "Moment of the run" }).last();
 
 const now = async (page) => Number(await slider(page).getAttribute("aria-valuenow"));
-/** Opens the lanes in Details. */
+/** Opens the lanes in the Log tab. */
 async function lanes(page) {
-  await details(page, "What happened");
+  await details(page, "Overview");
   await slider(page).scrollIntoViewIfNeeded();
 }
 
 const end = async (page) => Number(await slider(page).getAttribute("aria-valuemax"));
 
-test("the cable splits at the cut and joins at the mend, and what people were told hangs on it", async ({ page }) => {
+test("the timeline splits at a partition and joins when it heals, and shows each request's outcome", async ({ page }) => {
   await at(page, "lww-concurrent", 2);
   const cable = page.locator(".cable");
-  await expect(cable.locator(".strand:not(.tail)")).toHaveCount(3);
+  await expect(cable.locator(".strand:is(.first, .second)")).toHaveCount(2);
   await expect(cable.locator(".torn")).toHaveCount(1);
-  await expect(cable.locator(".below")).toContainText("mended");
-  await expect(cable.locator(".answer")).toHaveText(["a gone", "b ok"]);
-  await expect(cable.locator(".answer.broken")).toHaveText("a gone");
-  // Back before the mend, nobody knows that yet.
+  await expect(cable.locator(".note")).toHaveText(["Healed", "Partition"]);
+  await expect(cable.locator(".answer")).toHaveText(["write a ok lost", "write b ok"]);
+  await expect(cable.locator(".answer.broken")).toHaveText("write a ok lost");
+  // Back before the partition heals, nobody knows that yet.
   await at(page, "lww-concurrent", 1);
-  await expect(cable.locator(".answer")).toHaveText(["a ok", "b ok"]);
+  await expect(cable.locator(".answer")).toHaveText(["write a ok", "write b ok"]);
 });
 
 test("the keyboard goes from moment to moment, to turning points and to both ends", async ({ page }) => {
@@ -54,7 +54,7 @@ test("the keyboard goes from moment to moment, to turning points and to both end
   expect(await now(page)).toBeLessThanOrEqual(first);
 });
 
-for (const [name, open] of [["the cable", () => {}], ["the lanes", lanes]]) {
+for (const [name, open] of [["the timeline", () => {}], ["the lanes", lanes]]) {
   test(`a press and a drag on ${name} go to the moment under the pointer, never beyond what was run`, async ({ page }) => {
     await at(page, "zombie-leader", 1.5);
     await open(page);
@@ -110,7 +110,7 @@ test("a message lights up under the pointer, and a press lays it open", async ({
   await lanes(page);
   const place = await findMessage(page);
   await page.mouse.click(place.x, place.y);
-  await expect(page.getByRole("tabpanel", { name: "Look inside" })).toBeVisible();
+  await expect(page.getByRole("tabpanel", { name: "Inspect" })).toBeVisible();
   await expect(page.locator("#inspected")).toContainText(/vote|append|entr|heartbeat/i);
 });
 

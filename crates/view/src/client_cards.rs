@@ -4,13 +4,15 @@ mod causes;
 mod counters;
 mod form;
 mod stale_and_lost;
+#[cfg(test)]
+mod tests;
 pub(crate) mod wording;
 
 pub use causes::{ExplanationStep, explain_bad_response};
 pub use counters::{ResponseCounter, response_counters};
 pub use form::{WriteKind, form_key};
-pub use stale_and_lost::is_stale_read;
-pub(crate) use stale_and_lost::{is_still_served, lost_writes, lost_writes_since};
+pub(crate) use stale_and_lost::{is_outdated, is_still_served, lost_writes, lost_writes_since};
+pub use stale_and_lost::{is_stale_read, misses_an_addition};
 
 use netsplit_session::session::Visit;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
@@ -121,12 +123,13 @@ pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: See
     let is_observer = seen_by == SeenBy::Observer;
     let lost = if is_observer { lost_writes(playback) } else { Vec::new() };
     let (run, key) = (CardBuilder { playback, lost_writes: lost, is_observer }, form_key(playback));
+    let write_kind = WriteKind::of(playback, &key);
     let names = Names::new(playback.session().cluster().config());
     let card = |(client, is_automatic): (ClientId, Option<bool>)| {
         let last_write = requests_of(playback, client).find(|op_span| !op_span.operation.update.is_read());
         run.card(ClientCardContent {
             hue: last_write.filter(|_| is_observer).map_or(Hue::Neutral, |op_span| colours.hue_of(op_span.op)),
-            write_kind: WriteKind::of(playback, client, &key),
+            write_kind,
             is_automatic,
             ..ClientCardContent::blank(client, names.client(client))
         })
@@ -235,7 +238,7 @@ impl CardBuilder<'_> {
             Some(Outcome::Ok { swapped: false, .. } | Outcome::Failed(_)) => ResponseStatus::Rejected,
             Some(Outcome::Unknown) => ResponseStatus::Unknown,
             Some(Outcome::Ok { .. }) if self.is_lost(op_span) => ResponseStatus::Lost,
-            Some(Outcome::Ok { .. }) if self.is_observer && is_stale_read(playback, op_span) => ResponseStatus::Stale,
+            Some(Outcome::Ok { .. }) if self.is_observer && is_outdated(playback, op_span) => ResponseStatus::Stale,
             Some(Outcome::Ok { .. }) => ResponseStatus::Ok,
         };
         let [response, short_response] = match ended {

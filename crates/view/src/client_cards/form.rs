@@ -3,7 +3,6 @@
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::ClientId;
 use netsplit_sim::protocol::{Element, Key, Update, Value};
 
 use crate::playback::Playback;
@@ -33,10 +32,10 @@ pub enum WriteKind {
 }
 
 impl WriteKind {
-    /// The kind of write that suits a key: the one that its data type requires, or else the one that the client's
+    /// The kind of write that suits a key: the one that its data type requires, or else the one that a
     /// workload or the run's last write to it uses.
     #[must_use]
-    pub fn of(playback: &Playback, client: ClientId, key: &Key) -> Self {
+    pub fn of(playback: &Playback, key: &Key) -> Self {
         let scenario = playback.session().scenario();
         if let System::Leaderless(config) = &scenario.system {
             match config.conflicts_of(key) {
@@ -45,8 +44,8 @@ impl WriteKind {
                 _ => {}
             }
         }
-        let workload = scenario.world.clients.get(client.slot()).and_then(|config| config.workload.as_ref());
-        if workload.is_some_and(|workload| workload.mix.add > 0 && workload.mix.write == 0) {
+        let mut workloads = scenario.world.clients.iter().filter_map(|config| config.workload.as_ref());
+        if workloads.any(|workload| workload.mix.add > 0 && workload.mix.write == 0) {
             return Self::Increment;
         }
         let all = playback.trace_index().operations();

@@ -50,6 +50,42 @@ pub fn is_stale_read(playback: &Playback, read: &OperationSpan) -> bool {
     })
 }
 
+/// Whether a read of a number that only grows returned less than the additions acknowledged before it began. Once a
+/// write has been lost, a low value proves nothing, so the answer is no.
+#[must_use]
+pub fn misses_an_addition(playback: &Playback, read: &OperationSpan) -> bool {
+    let Some((end, Outcome::Ok { values, .. })) = read.ended.as_ref().filter(|_| read.operation.update.is_read())
+    else {
+        return false;
+    };
+    let (trace_index, key) = (playback.trace_index(), &read.operation.key);
+    let given = playback.session().scenario().world.data.iter().find(|(other, _)| other == key);
+    let number = |value: Option<&Value>| match value {
+        None => Some(0),
+        Some(Value::Int(number)) => Some(*number),
+        Some(_) => None,
+    };
+    let Some((found, mut least)) = number(values.first()).zip(number(given.map(|(_, value)| value))) else {
+        return false;
+    };
+    let before = trace_index.operations().iter().take_while(|op_span| op_span.record < end.record);
+    for write in before.filter(|op_span| op_span.operation.key == *key && !op_span.operation.update.is_read()) {
+        let Update::Add(amount @ 0..) = write.operation.update else { return false };
+        if write.is_acknowledged() && write.ended.as_ref().is_some_and(|(acked, _)| acked.record < read.record) {
+            least = least.saturating_add(amount);
+        }
+    }
+    values.len() < 2
+        && found < least
+        && !trace_index.merges().iter().any(|merge| merge.when < *end && !merge.undoes.is_empty())
+        && !trace_index.losses().iter().any(|it| it.when < *end && it.entries.iter().any(|it| it.is_lost_acked_write()))
+}
+
+/// Whether a read missed a write or an addition that was acknowledged before it began.
+pub(crate) fn is_outdated(playback: &Playback, read: &OperationSpan) -> bool {
+    is_stale_read(playback, read) || misses_an_addition(playback, read)
+}
+
 /// The key's value after an update that replaces it as a whole (`Some(None)` for a delete). `None` for other updates.
 fn value_after(op_span: &OperationSpan) -> Option<Option<&Value>> {
     match &op_span.operation.update {

@@ -7,7 +7,7 @@ use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, StrandColours, TimelineInput};
 use crate::client_cards::wording::chip_words;
-use crate::client_cards::{OVERDUE_AFTER, ResponseStatus, is_stale_read, is_still_served, lost_writes};
+use crate::client_cards::{OVERDUE_AFTER, ResponseStatus, is_outdated, is_still_served, lost_writes};
 use crate::locks::{self, wording};
 use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy};
@@ -64,7 +64,7 @@ pub fn find_bad_responses(playback: &Playback) -> Vec<OpId> {
         .iter()
         .rev()
         .take(OPERATIONS_SEARCHED)
-        .filter(|op_span| is_stale_read(playback, op_span))
+        .filter(|op_span| is_outdated(playback, op_span))
         .map(|op_span| op_span.op);
     // Don't call a write lost while a node still serves its value.
     let is_shown =
