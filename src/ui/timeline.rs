@@ -128,6 +128,7 @@ fn TimelineView() -> impl IntoView {
         <div
             class="cable"
             node_ref=slider.element
+            style=("--now", move || format!("{:.1}", slider.cursor_x()))
             role="slider"
             tabindex="0"
             aria-label="Moment of the run"
@@ -141,12 +142,12 @@ fn TimelineView() -> impl IntoView {
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
             {move || timelines.read().iter().map(draw).collect_view()}
-            <div class="now" style:left=move || format!("{:.1}px", slider.cursor_x())></div>
+            <div class="now"></div>
         </div>
     }
 }
 
-/// Draws the timeline of one run.
+/// Draws the timeline of one run, in two layers, so that the playhead passes behind its words.
 fn draw(timeline: &Timeline) -> AnyView {
     let size = timeline.size;
     let bands = timeline.partitions.iter().map(|(from, until)| {
@@ -161,13 +162,14 @@ fn draw(timeline: &Timeline) -> AnyView {
     let note =
         |(y, note): &(f64, Note)| view! { <text class="note" x=note.left y={y + 4.0}>{note.text.clone()}</text> };
     view! {
-        <svg aria-hidden="true" height=size.height() stroke-width=timeline.thickness>
+        <div class="layers" aria-hidden="true"><svg height=size.height() stroke-width=timeline.thickness>
             {bands.collect_view()}
             <path class="stem" d=stems></path>
             {strands.collect_view()}
+        </svg><svg class="words" height=size.height()>
             {timeline.notes.iter().map(note).collect_view()}
             {timeline.responses.iter().map(|it| response_chip(it, size.row_y(it.row))).collect_view()}
-        </svg>
+        </svg></div>
     }
     .into_any()
 }
@@ -176,7 +178,7 @@ fn draw(timeline: &Timeline) -> AnyView {
 pub(crate) fn response_chip(response: &ResponseMarker, y: f64) -> AnyView {
     let (struck, rest) = response.text.split_at(response.struck_len);
     view! {
-        <g class=format!("answer {} {}", response.status.class(), response.hue.class())>
+        <g class=format!("answer {} {}", response.status.class(), response.hue.class()) style=("--x", format!("{:.1}", response.x))>
             <rect x=response.left y={y - LABEL_HEIGHT / 2.0} width=response.width height=LABEL_HEIGHT></rect>
             <text x={response.left + response.width / 2.0} y={y + 4.0}><tspan>{struck.to_owned()}</tspan>{rest.to_owned()}</text>
         </g>

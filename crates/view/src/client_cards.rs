@@ -149,24 +149,6 @@ impl Visit for ListWorkloads {
     }
 }
 
-/// A client's request and its outcome, in a word each.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestSummary {
-    pub request: String,
-    pub outcome: String,
-    pub status: ResponseStatus,
-}
-
-/// Summaries of a client's last few requests before the playback position, oldest first.
-#[must_use]
-pub fn recent_requests(playback: &Playback, client: ClientId) -> Vec<RequestSummary> {
-    let run = CardBuilder { playback, lost_writes: lost_writes(playback), is_observer: true };
-    let card = |op_span| run.with_request(ClientCardContent::blank(client, String::new()), op_span);
-    let summary =
-        |it: ClientCardContent| RequestSummary { request: it.request, outcome: it.response, status: it.status };
-    requests_of(playback, client).take(4).map(card).map(summary).collect()
-}
-
 /// Builds the cards from the run at the playback position.
 struct CardBuilder<'a> {
     playback: &'a Playback,

@@ -130,7 +130,11 @@ impl Painter<'_> {
     /// short for one.
     fn arrow(&self, mover: &FlyingMessage, label: &MessageLabel) -> Option<Rect> {
         let length = self.layout.path_length(mover.from, mover.to)?.max(1.0);
-        let at = |distance: f32| self.layout.message_at(mover.from, mover.to, distance / length).map(|it| it.point);
+        // The link itself lies halfway between the lanes of its two directions.
+        let at = |distance: f32| {
+            let back = self.layout.message_at(mover.to, mover.from, 1.0 - distance / length)?.point;
+            Some(self.layout.message_at(mover.from, mover.to, distance / length)?.point.towards(back, 0.5))
+        };
         let (width, way) = (self.width(label), at(length)?.minus(at(0.0)?).unit());
         // How far the pill extends along the link. It travels only where it covers neither node.
         let reach = way.x.abs() * (width - PILL_HEIGHT) / 2.0 + PILL_HEIGHT / 2.0;
@@ -143,7 +147,12 @@ impl Painter<'_> {
         let (back, side) = (tip.minus(way.times(8.0)), way.perpendicular().times(6.0));
         let colour = self.paint(label.tone).0;
         self.pen.set_global_alpha(1.0);
-        stroke_through(&self.pen, &[at(tail)?, at(f32::midpoint(tail, head))?, tip], 3.0, colour);
+        stroke_through(
+            &self.pen,
+            &[at(tail)?, at(tail.midpoint(middle.min(head)))?, at(middle.min(head))?, tip],
+            3.0,
+            colour,
+        );
         stroke_through(&self.pen, &[back.plus(side), tip, back.minus(side)], 3.0, colour);
         (length >= 2.0 * reach).then_some(Rect::around(at(middle)?, width, PILL_HEIGHT))
     }

@@ -15,9 +15,12 @@ const FIRST_PERIOD_LENGTH: f64 = 50.0;
 const PERIOD_LENGTH: f64 = 75.0;
 
 /// The initial length of the whole timeline, in scale units.
-const INITIAL_TOTAL_LENGTH: f64 = 150.0;
+const INITIAL_TOTAL_LENGTH: f64 = 100.0;
 /// The fraction of the timeline that the run may fill.
-const MAX_FILL: f64 = 0.78;
+const MAX_FILL: f64 = 0.9;
+
+/// The factor by which the time before the first request is compressed.
+const START_UP_COMPRESSION: f64 = 0.4;
 
 /// The scale is compressed in steps of this factor, so that labels don't creep while the run continues.
 const GROWTH_FACTOR: f64 = 1.25;
@@ -29,7 +32,7 @@ struct ScalePoint {
     is_key_event: bool,
     /// The position, in scale units.
     position: f64,
-    /// The factor by which this point's connectivity period is compressed.
+    /// The factor by which the time from this point to the next is compressed.
     compression: f64,
 }
 
@@ -69,6 +72,9 @@ impl TimeScale {
     #[must_use]
     pub fn new(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Self {
         let times = point_times(input, periods);
+        let first = input.trace_index.operations().first().filter(|op_span| op_span.record.0 < input.record_count);
+        let weight =
+            |time: SimTime| if first.is_none_or(|it| time < it.invoked_at) { START_UP_COMPRESSION } else { 1.0 };
         let (mut moments, mut place, mut from) = (Vec::with_capacity(times.len()), 0.0, 0);
         for at in 0..periods.len() {
             let next = periods.get(at + 1).map(|next| next.from);
@@ -77,7 +83,7 @@ impl TimeScale {
             let end = next.unwrap_or(input.end_time);
             let ends = period_times.iter().skip(1).map(|(time, _)| *time).chain([end]);
             let lengths: Vec<f64> =
-                period_times.iter().zip(ends).map(|((time, _), end)| log_length(*time, end)).collect();
+                period_times.iter().zip(ends).map(|((time, _), end)| weight(*time) * log_length(*time, end)).collect();
             let room = match at {
                 0 if next.is_none() && !input.has_future_partition => f64::MAX,
                 0 => FIRST_PERIOD_LENGTH,
@@ -85,7 +91,8 @@ impl TimeScale {
             };
             let factor = room / grow_to_fit(lengths.iter().sum(), room);
             for ((time, is_key), length) in period_times.iter().zip(lengths) {
-                moments.push(ScalePoint { at: *time, is_key_event: *is_key, position: place, compression: factor });
+                let compression = factor * weight(*time);
+                moments.push(ScalePoint { at: *time, is_key_event: *is_key, position: place, compression });
                 place += length * factor;
             }
             from = until.max(from);
@@ -146,9 +153,12 @@ fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
     let asked = input.trace_index.operations().iter().take_while(|op_span| op_span.record.0 < input.record_count);
     let events = input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when));
     let keys = events.filter(|event| event.kind.pauses_playback()).map(|event| (event.when.at, true));
+    // A request that was made on purpose gets the room for its label.
+    let ends = asked.clone().filter(|op_span| op_span.is_scheduled).filter_map(|op_span| op_span.ended.as_ref());
+    let ends = ends.filter(|(end, _)| input.is_visible(end)).map(|(end, _)| (end.at, false));
     let turns = periods.iter().map(|period| (period.from, true));
     let mut all: Vec<(SimTime, bool)> =
-        asked.map(|op_span| (op_span.invoked_at, false)).chain(keys).chain(turns).collect();
+        asked.map(|op_span| (op_span.invoked_at, false)).chain(ends).chain(keys).chain(turns).collect();
     netsplit_sim::base::sort_by_key(&mut all, |(time, is_key)| (*time, !*is_key));
     all.dedup_by_key(|(time, _)| *time);
     all

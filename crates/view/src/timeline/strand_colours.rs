@@ -49,6 +49,8 @@ impl StrandColours {
             }
             rivals = colours.colour_writes(input, period, end);
         }
+        // What the nodes will hold after the end of the run so far is not known.
+        NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
         colours
     }
 
