@@ -259,7 +259,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
 
 /// The buttons at the top right of an embedded view: undo, start over, and the logo, which opens a window of its own.
 #[component]
-pub(crate) fn SceneButtons(scene: Scene) -> impl IntoView {
+fn SceneButtons(scene: Scene) -> impl IntoView {
     view! {
         <div class="scene-keys">
         <UndoButton />

@@ -14,7 +14,7 @@ use netsplit_view::timeline::{TimelineInput, find_bad_responses};
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice::now;
-use crate::ui::timeline::{Slider, Viewport, pill};
+use crate::ui::timeline::{Slider, Viewport, response_chip};
 
 /// The least time between two redraws of the space-time diagram during playback, in milliseconds.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
@@ -157,12 +157,7 @@ fn message_paths(lines: &[MessageLine], marked: [Option<RecordId>; 2]) -> impl I
 
 /// Draws each response that a client got as a pill-shaped label on that client's row.
 fn response_labels(shown: &Lanes) -> impl IntoView + use<> {
-    let label = |answer: &netsplit_view::timeline::ResponseMarker| {
-        let class = format!("answer {} {}", answer.status.class(), answer.hue.class());
-        let place = (answer.left, shown.lanes[answer.row].y - 10.0, answer.width);
-        view! { <g class=class>{pill(move || place, answer.text.clone())}</g> }
-    };
-    shown.responses.iter().map(label).collect_view()
+    shown.responses.iter().map(|response| response_chip(response, shown.lanes[response.row].y)).collect_view()
 }
 
 /// Scrolls a zoomed diagram during playback so that the playhead stays visible.

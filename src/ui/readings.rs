@@ -200,7 +200,7 @@ pub(crate) fn ReadingsPanel(tick: RwSignal<RenderTick>, taken: Meters, both: Met
         <div class="readings" class:whole=is_whole>
             {ALL_METRICS.map(|reading| view! { <MetricSection reading shown beside /> }).into_iter().collect_view()}
             <Show when=is_whole><ConsistencyModels tick taken /></Show>
-            <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until you have answered."</p>
+            <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until the run has played."</p>
             <p class="quiet" hidden=move || run_state.guided.hides_outcomes.get() || run_state.seen_by.get() == SeenBy::Observer>
                 "Only the observer sees metrics. No node or client can know them."
             </p>

@@ -193,7 +193,7 @@ export async function part(page, second, all = FIRST_SCREEN) {
     const side = second.includes(name) ? "2" : "1";
     await dialog.getByRole("group", { name, exact: true }).getByLabel(side, { exact: true }).check();
   }
-  await dialog.getByRole("button", { name: /^(Split|Partition) the network$/ }).click();
+  await dialog.getByRole("button", { name: "Partition the network" }).click();
 }
 
 /** Heals every link. */

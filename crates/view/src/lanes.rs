@@ -15,10 +15,11 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 
 use crate::stage::Hue;
 use crate::timeline::{
-    AxisLabel, ConnectivityPeriod, ResponseMarker, StrandColours, StrandPath, TimeScale, TimelineInput, client_rows,
+    ConnectivityPeriod, ResponseMarker, StrandColours, StrandPath, TimeScale, TimelineInput, client_rows,
     connectivity_periods, place_answers,
 };
 use crate::trace_index::{LeadershipRole, OutageKind, TracePoint};
+pub use axis::AxisLabel;
 
 /// The visible part of the space-time diagram, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]

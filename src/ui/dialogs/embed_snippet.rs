@@ -60,8 +60,7 @@ pub(crate) fn escape_html(text: &str) -> String {
 /// The URL that embeds the current run in the kind of document `place`. The untouched home page is embedded as its
 /// intro, not as a shared run.
 fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
-    let is_fresh = lab.is_home.get_untracked()
-        && lab.with_playback(|playback| playback.session().active_branch().commands().is_empty()) == Some(true);
+    let is_fresh = lab.is_untouched_home() && lab.node_positions.read_untracked().is_empty();
     let address = if is_fresh { page_url() } else { share_url(lab)? };
     let Ok(address) = Url::new(&address) else { return Err("this page has no address".to_owned()) };
     if place != EmbedTarget::Markdown {

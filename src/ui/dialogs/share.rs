@@ -2,10 +2,12 @@
 
 use leptos::prelude::*;
 use netsplit_session::session::link;
+use netsplit_view::playback::encode_positions;
 
 use super::copy_field::CopyField;
 use super::embed_snippet::EmbedTab;
 use super::file::RunFile;
+use crate::ui::page_layout::load::POSITIONS_PARAMETER;
 use crate::ui::run_state::{RunState, use_run_state};
 
 /// The URL of this run in its current state; in a lesson, the URL of the step.
@@ -20,7 +22,18 @@ pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
         Err(_) if !place.is_empty() => String::new(),
         Err(error) => return Err(error.to_string()),
     };
+    let place = if place.is_empty() { positions_query(run_state) } else { place };
     Ok(format!("{}{place}{fragment}", page_url()))
+}
+
+/// The query string that carries where the user has dragged nodes; empty if none was dragged.
+fn positions_query(run_state: RunState) -> String {
+    let positions = run_state.node_positions.read_untracked();
+    if positions.is_empty() {
+        String::new()
+    } else {
+        format!("?{POSITIONS_PARAMETER}={}", encode_positions(&positions))
+    }
 }
 
 /// The page's URL without its query and fragment.

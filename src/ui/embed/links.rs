@@ -41,7 +41,8 @@ pub(super) fn handle_click(scene: Scene, event: &MouseEvent) {
 pub(super) fn open_inside(run: &[(&str, String)], state: &str) {
     let location = window().location();
     let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
-    for name in ["lesson", "step", "option", "scenario", "system", "beside", "src", "seed", "start", "end"] {
+    for name in ["lesson", "step", "option", "scenario", "system", "beside", "src", "seed", "start", "end", "positions"]
+    {
         words.delete(name);
     }
     for (name, value) in run {

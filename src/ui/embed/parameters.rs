@@ -107,9 +107,26 @@ pub(crate) const SCENE_PARAMETERS: [&str; 18] = [
 ];
 
 /// All other known URL parameters. The last four are reserved for features that the page doesn't have yet.
-const OTHER_PARAMETERS: [&str; 18] = [
-    "page", "lesson", "step", "option", "scenario", "system", "beside", "seed", "start", "run", "theme", "src", "keys",
-    "homework", "lang", "locale", "sound", "store",
+const OTHER_PARAMETERS: [&str; 19] = [
+    "page",
+    "lesson",
+    "step",
+    "option",
+    "scenario",
+    "system",
+    "beside",
+    "seed",
+    "start",
+    "run",
+    "theme",
+    "src",
+    "keys",
+    "homework",
+    "positions",
+    "lang",
+    "locale",
+    "sound",
+    "store",
 ];
 
 /// Parses a boolean leniently. A parameter without a value means yes.

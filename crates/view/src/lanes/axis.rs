@@ -4,13 +4,20 @@
 use netsplit_sim::base::SimTime;
 
 use super::LanesViewport;
-use crate::timeline::{AxisLabel, ConnectivityPeriod, TimeScale};
+use crate::timeline::{ConnectivityPeriod, TimeScale};
 
 /// The minimum space between two labels, in pixels.
 const LABEL_GAP: f64 = 18.0;
 
 /// An unlabelled stretch of at least this many microseconds gets an axis break mark.
 const AXIS_BREAK_US: u64 = 3_000_000;
+
+/// A label on the time axis, and its left edge.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AxisLabel {
+    pub x: f64,
+    pub text: String,
+}
 
 /// The time labels for the visible part of the axis. `x` maps times to x coordinates, and `measure` returns a text's
 /// width.
@@ -26,8 +33,8 @@ pub(super) fn axis_labels(
     let mut all: Vec<(SimTime, String)> = Vec::new();
     for (at, period) in periods.iter().enumerate().skip(1) {
         let word = match (periods[at - 1].is_partitioned(), period.is_partitioned()) {
-            (_, true) => "cut",
-            (_, false) => "mended",
+            (_, true) => "partition",
+            (_, false) => "healed",
         };
         all.push((period.from, format!("{} {word}", format_seconds(period.from, digits))));
     }
@@ -46,19 +53,14 @@ pub(super) fn axis_labels(
         };
         let is_new = labels.iter().all(|(_, word, _)| word.text != text);
         if is_new && x >= 0.0 && x + width <= window.width && labels.iter().all(is_free) {
-            labels.push((time, AxisLabel { x, step_number: None, text, is_upcoming: false }, width));
+            labels.push((time, AxisLabel { x, text }, width));
         }
     }
     netsplit_sim::base::sort_by_key(&mut labels, |(time, ..)| *time);
     let gap = |pair: &[(SimTime, AxisLabel, f64)]| {
         let (from, until) = (pair[0].1.x + pair[0].2, pair[1].1.x);
         let is_long = pair[1].0.since(pair[0].0).0 >= AXIS_BREAK_US && until - from >= 2.0 * LABEL_GAP;
-        is_long.then(|| AxisLabel {
-            x: f64::midpoint(from, until) - 4.0,
-            step_number: None,
-            text: "//".to_owned(),
-            is_upcoming: true,
-        })
+        is_long.then(|| AxisLabel { x: f64::midpoint(from, until) - 4.0, text: "//".to_owned() })
     };
     let gaps: Vec<AxisLabel> = labels.windows(2).filter_map(gap).collect();
     labels.into_iter().map(|(_, word, _)| word).chain(gaps).collect()
