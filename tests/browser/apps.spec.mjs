@@ -1,12 +1,6 @@
 // Text boxes at replicas and the small apps of clients, as people use them: with keys, with an input method, on both sides of a cut.
-import { at, choose, clock, details, mend, node, part, pauseAt, playTo, press } from "./desk.mjs";
+import { at, choose, clock, mend, node, part, pauseAt, playTo, press } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
-
-/** Opens a run at a moment, with its apps, which come with Details. */
-async function begin(page, scenario, seconds) {
-  await at(page, scenario, seconds);
-  await details(page);
-}
 
 const box = (page, name) => page.getByRole("textbox", { name: `Text at ${name}` });
 const card = (page, name) => page.getByRole("region", { name });
@@ -21,7 +15,7 @@ async function types(page, name, key, text) {
 }
 
 test("what is typed on both sides of a cut comes together when it heals", async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await part(page, ["n1"], ["n1", "n2", "n3"]);
   await types(page, "n1", "Home", "Alice: ");
   await types(page, "n3", "End", " 🐈 Bob");
@@ -41,7 +35,7 @@ test("a run that asks its reader to type has its boxes in sight", async ({ page 
 });
 
 test("letters that come from elsewhere leave the caret at its letter", async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await types(page, "n1", "Home", "Oh! ");
   // Between the two words, so that neither end of the field is where it should stand.
   await box(page, "n3").focus();
@@ -54,7 +48,7 @@ test("letters that come from elsewhere leave the caret at its letter", async ({ 
 });
 
 test("a letter that an input method puts together is one letter, and nobody sees its parts", async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   const area = box(page, "n1");
   await area.click();
   await page.keyboard.press("Home");
@@ -76,7 +70,7 @@ test("a letter that an input method puts together is one letter, and nobody sees
 });
 
 test("what was typed is in the link, and undone like any other deed", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await types(page, "n1", "Home", "A");
   await playTo(page, (await clock(page)) + 1);
   await page.getByRole("button", { name: "Undo" }).click();
@@ -86,7 +80,7 @@ test("what was typed is in the link, and undone like any other deed", { tag: "@r
 });
 
 test("long texts come in one box after the other, and each says so until it has come", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await part(page, ["n1"], ["n1", "n2", "n3"]);
   const long = { n1: "a".repeat(4_000), n3: "b".repeat(4_000) };
   for (const [name, letters] of Object.entries(long)) {
@@ -113,14 +107,14 @@ test("long texts come in one box after the other, and each says so until it has 
 });
 
 test("nothing can be typed at a node that is down", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await choose(page, node(page, "n1"), "Crash");
   await expect(box(page, "n1")).not.toBeEditable();
   await expect(card(page, "Text at n1")).toContainText("n1 is down");
 });
 
 test("a book that was removed is back in the cart", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "cart-union", 1.2);
+  await at(page, "cart-union", 1.2);
   const cart = card(page, "Alice’s cart");
   await expect(cart).toContainText("removed book: ok");
   await playTo(page, 4);
@@ -136,7 +130,7 @@ test("a book that was removed is back in the cart", { tag: "@rare" }, async ({ p
 });
 
 test("likes on both sides of a cut all count", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "small-apps", 1);
+  await at(page, "small-apps", 1);
   await part(page, ["n1", "Alice"], ["n1", "n2", "n3", "Alice", "Bob"]);
   for (const name of ["Alice", "Bob"]) {
     const section = page.locator(".client-app", { hasText: `${name}’s` });
@@ -175,7 +169,7 @@ async function refreshes(page, section) {
 }
 
 test("a page that was rewritten on both sides of a cut is there twice, until somebody who saw both writes", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "small-apps", 1);
+  await at(page, "small-apps", 1);
   const [alice, bob] = [await shows(page, "Alice", "page"), await shows(page, "Bob", "page")];
   await expect(alice.locator(".wiki")).toHaveText("Cats sleep all day.");
   await part(page, ["n1", "Alice"], ["n1", "n2", "n3", "Alice", "Bob"]);
@@ -194,7 +188,7 @@ test("a page that was rewritten on both sides of a cut is there twice, until som
 });
 
 test("what is posted is read by others, the latest first; of two posts that cross, the last writer's list stays", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "small-apps", 1);
+  await at(page, "small-apps", 1);
   const [alice, bob] = [await shows(page, "Alice", "feed"), await shows(page, "Bob", "feed")];
   await says(page, alice, "Post", "Rain today");
   await refreshes(page, bob);
@@ -211,7 +205,7 @@ test("what is posted is read by others, the latest first; of two posts that cros
 });
 
 test("undo in a box takes back what was typed there and not what came in, and that goes everywhere", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "two-boxes", 0.5);
+  await at(page, "two-boxes", 0.5);
   await types(page, "n1", "End", " Hm.");
   await playTo(page, (await clock(page)) + 1);
   await expect(box(page, "n3")).toHaveValue("Two cats sat here. Hm.");
@@ -232,17 +226,13 @@ test("undo in a box takes back what was typed there and not what came in, and th
 
 /** Runs the same seconds as the system that refuses when it is cut. */
 async function refuses(page) {
-  await details(page, "All settings");
-  for (const half of ["refuses", "waits"]) {
-    const key = page.locator("#panel .classes").getByRole("button", { name: half, exact: true });
-    await key.click();
-    await expect(key).toHaveAttribute("aria-pressed", "true");
-    await expect(page.locator(".classes.busy")).toHaveCount(0);
-  }
+  const key = page.getByRole("button", { name: /^CP/ });
+  await key.click();
+  await expect(key).toHaveAttribute("aria-pressed", "true");
 }
 
 test("when the cut is refused, the majority's cart takes an item and the minority's does not", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "small-apps", 1);
+  await at(page, "small-apps", 1);
   await refuses(page);
   await part(page, ["n1", "Alice"], ["n1", "n2", "n3", "Alice", "Bob"]);
   await playTo(page, (await clock(page)) + 2);
@@ -256,7 +246,7 @@ test("when the cut is refused, the majority's cart takes an item and the minorit
 });
 
 test("when the cut is refused, letters in the minority say that they are not stored, and are when it heals", { tag: "@rare" }, async ({ page }) => {
-  await begin(page, "two-boxes", 1);
+  await at(page, "two-boxes", 1);
   await refuses(page);
   await part(page, ["n1"], ["n1", "n2", "n3"]);
   await types(page, "n1", "Home", "Alice: ");

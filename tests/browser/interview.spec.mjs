@@ -47,13 +47,13 @@ for (const question of questions) {
   test(`${question.id} is designed, run, followed up and graded`, options(question.id), async ({ page, context }) => {
     test.setTimeout(120_000);
     await page.goto("./?page=interview");
-    await expect(page.locator(".interview .choice")).toHaveCount(all.length, { timeout: 20_000 });
+    await expect(page.locator(".interview .answer")).toHaveCount(all.length, { timeout: 20_000 });
     // From here on, nothing may be fetched.
     await page.waitForLoadState("networkidle");
     await context.setOffline(true);
     await page.getByRole("button", { name: question.title }).click();
     await expect(page).toHaveURL(new RegExp(`question=${question.id}$`));
-    await page.locator(".questions .choice").first().click();
+    await page.locator(".questions .answer").first().click();
     await page.locator("#estimate-0").fill(String(Math.ceil(1.2 * question.estimates[0].is)));
     await page.keyboard.press("Enter");
     await expect(page.locator(".came")).toContainText([/\w/, "Near enough"]);
@@ -129,7 +129,7 @@ test("one choice is changed, both outcomes stand side by side, and a reload keep
     await expect(page.locator(".alternative[aria-pressed=true] b")).toHaveText([/DynamoDB/, "Compare-and-set", "No queue"]);
     await expect(page.locator("#own-words")).toHaveValue("Any server may sell.");
   }
-  await expect(page.locator("#lab")).not.toContainText(/promises broken/i);
+  await expect(page.locator("#lab")).not.toContainText(/guarantees violated/i);
   await part(page, "Follow-ups");
   await expect(page.locator(".tasks button")).toHaveText(["Why not PostgreSQL?", "One hot section", "Two adjacent seats", "A late payment"]);
 });
@@ -203,10 +203,20 @@ test("each placement of the matrix is run, and keeps its headline", async ({ pag
   await expect(placement).toContainText("Bob saw the album after he was blocked.");
 });
 
+test("the browser's Back leads from a question to the list", async ({ page }) => {
+  await page.goto("./?page=interview");
+  await page.getByRole("button", { name: "Concert seats" }).click();
+  await expect(page.locator("#step-title")).toHaveText("Concert seats");
+  await page.goBack();
+  await expect(page.locator(".interview .answer")).toHaveCount(all.length);
+  await page.goForward();
+  await expect(page.locator("#step-title")).toHaveText("Concert seats");
+});
+
 test("a question that is not there is said so, and the list is there", async ({ page }) => {
   await page.goto("./?page=interview&question=no-such");
   await expect(page.locator("#notice")).toContainText("There is no interview question “no-such”");
-  await expect(page.locator(".interview .choice")).toHaveCount(all.length);
+  await expect(page.locator(".interview .answer")).toHaveCount(all.length);
 });
 
 test("a list of format 1 is played", { tag: "@rare" }, async ({ page }) => {
@@ -226,8 +236,8 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     await open(page, "flash-sale");
     const look = async (name) => {
-      // At the end of the page, nothing lies under Back and Next.
-      await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+      // At the end of the sheet, nothing lies under Back and Next.
+      await page.locator(".interview").evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
       expect.soft([...(await faults(page)), ...(await findings(page))], name).toEqual([]);
     };
     await look("Requirements");

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fastForward } from "./clock.mjs";
-import { choose, clock, details, part, pauseAt, skip } from "./desk.mjs";
+import { choose, clock, details, part, pauseAt, skip, tool } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
 import { sweep } from "./tags.mjs";
@@ -105,10 +105,10 @@ async function doStep(page, step, goal) {
   switch (word) {
     case "predict":
       await expect(next(page)).toHaveAttribute("aria-disabled", "true");
-      await page.locator(".choice").first().click();
+      await page.locator(".question .answer").first().click();
       break;
     case "observe":
-      await page.locator(".choice").last().click();
+      await page.locator(".question .answer").last().click();
       await expect(page.locator(".lit")).toBeVisible();
       break;
     case "run":
@@ -157,7 +157,7 @@ test.describe("with reduced motion", () => {
       await open(page, id);
       for (const [at, step] of steps.entries()) {
         await settled(page);
-        await expect(stepLine(page)).toContainText(`step ${at + 1} of ${steps.length}`);
+        await expect(stepLine(page)).toContainText(`Step ${at + 1} of ${steps.length}`);
         await expect(page.locator("#step-title")).toHaveText(step.title);
         await doStep(page, step, id === "zombie-leader" ? cut : undefined);
         // The picture, for those who do not see it.
@@ -216,11 +216,11 @@ test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
   };
   for (const [at, step] of steps.entries()) {
     await settled(page);
-    await expect(stepLine(page)).toContainText(`step ${at + 1} of`);
+    await expect(stepLine(page)).toContainText(`Step ${at + 1} of`);
     // After Next the heading has the focus, so that a screen reader begins there.
     if (at > 0) await expect(page.locator("#step-title")).toBeFocused();
     const { kind } = step;
-    if (kind.predict || kind.observe) await press(".choice");
+    if (kind.predict || kind.observe) await press(".question .answer");
     if (kind.run) await playByKeys();
     if (kind.goal) await press("#show-me");
     if (kind.explain) await press("#compare");
@@ -268,7 +268,7 @@ test("back restores the very same run", { tag: "@rare" }, async ({ page }) => {
     expect(await record(page)).toBe(before);
   }
   // And on again: what was not changed is as it was.
-  await expect(stepLine(page)).toContainText("step 1 of");
+  await expect(stepLine(page)).toContainText("Step 1 of");
 });
 
 test("a link leads to the run that the way there leads to", { tag: "@rare" }, async ({ page }) => {
@@ -311,7 +311,7 @@ test("a link from the middle of a step leads there, with the same run", { tag: "
     await expect(next(other)).toHaveText("Play");
     await next(other).click();
     await skipRun(other);
-    await expect(next(other)).toHaveText("Next: look closer");
+    await expect(next(other)).toHaveText(/^Next: /);
     await expect(other.locator(".changed")).toHaveCount(0);
   });
 });
@@ -329,21 +329,55 @@ test("a link to one of the runs that a step compares leads to that run", { tag: 
   });
 });
 
-test("a link made off the rails leads off the rails", { tag: "@rare" }, async ({ page }) => {
+test("a step's run opens in the playground, and the browser's Back returns to the step", async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
+  const [own, time] = [await page.locator(".ground .link.cut").count(), await clock(page)];
+  expect(own).toBeGreaterThan(0);
   await page.locator("#roam").click();
+  await expect(page.getByRole("button", { name: /^CP/ })).toBeVisible();
+  await expect(page.locator(".ground .link.cut")).toHaveCount(own);
+  expect(await clock(page)).toBe(time);
+  await page.goBack();
+  await expect(page.locator("#step-title")).toHaveText("What will Alice be told?");
+});
+
+test("the list of steps leads to any step, and the browser's Back and Forward follow", async ({ page }) => {
+  await open(page, "the-cut", "predict-c");
+  await stepLine(page).click();
+  const steps = page.getByRole("list", { name: "Steps" });
+  await expect(steps, "a title would give the outcome away").not.toContainText("n1 on its own");
+  await steps.getByRole("button", { name: "Choosing A" }).click();
+  await expect(page).toHaveURL(/step=predict-a$/);
+  await page.goBack();
+  await expect(page.locator("#step-title")).toHaveText("Choosing C");
+  await page.goForward();
+  await expect(page.locator("#step-title")).toHaveText("Choosing A");
+});
+
+test("a link whose run does not fit its step is free to explore", { tag: "@rare" }, async ({ page }) => {
+  await open(page, "zombie-leader", "12");
   await choose(page, page.locator("#node-n3"), "Crash");
   // Time runs after what learners do on their own.
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Pause");
   await page.locator("#play").click();
   const here = await record(page);
-  await elsewhere(page, async (other) => {
-    await expect(other.locator(".lesson")).toContainText("You are on your own now");
-    expect(await record(other)).toBe(here);
-    await next(other).click();
-    await settled(other);
-    await expect(other.locator("#step-title")).toHaveText("What will Alice be told?");
-  });
+  await page.goto(`./?lesson=zombie-leader&step=predict-write#${here}`);
+  await expect(page.locator(".lesson")).toContainText("You are on your own now");
+  await expect(page.locator("#back")).toBeHidden();
+  expect(await record(page)).toBe(here);
+  await next(page).click();
+  await settled(page);
+  await expect(page.locator(".question")).toBeVisible();
+});
+
+test("each of two runs has its own requests and verdict", async ({ page }) => {
+  await open(page, "the-cut", "both-write");
+  await watchPair(page);
+  const [cp, ap] = await page.locator(".run-card").all();
+  await expect(cp.locator(".ledger b")).toHaveText(["rejected", "1", "acknowledged", "4"]);
+  await expect(cp.locator(".verdict-pill")).toHaveText("Linearizable");
+  await expect(ap.locator(".ledger b")).toHaveText(["acknowledged, later lost", "1, stale", "acknowledged", "4"]);
+  await expect(ap.locator(".verdict-pill")).toHaveText("Not linearizable");
 });
 
 test("a goal that was reached is reached behind a link too", { tag: "@rare" }, async ({ page }) => {
@@ -383,9 +417,9 @@ test("who changes a run is told, and may take it back", async ({ page }) => {
 
 test("two runs share one clock, part where they differ, and go on from there", async ({ page }) => {
   await open(page, "zombie-leader", "unknown-means-unknown");
-  await expect(page.locator(".stages .label").first()).toContainText("First: Healed after the election");
-  await expect(page.locator(".stages .label").last()).toContainText("Second: Healed before the election");
-  await expect(page.locator(".stages .parting")).toContainText("So far both runs are identical");
+  await expect(page.locator(".stages .label").first()).toContainText("Healed after the election");
+  await expect(page.locator(".stages .label").last()).toContainText("Healed before the election");
+  await expect(page.locator(".parts-here")).toHaveCount(0);
   await expect(page.locator("#node-n1")).toBeVisible();
   await expect(page.locator("#twin-node-n1")).toBeVisible();
   await next(page).click();
@@ -400,7 +434,6 @@ test("two runs share one clock, part where they differ, and go on from there", a
   // Back to before they part: both are there, and the same again.
   await page.locator("#again").click();
   await settled(page);
-  await expect(page.locator(".stages .parting")).toContainText("So far both runs are identical");
   await expect(page.locator(".parts-here")).toHaveCount(0);
   // The next step has one stage.
   await page.locator("#back").click();
@@ -412,18 +445,18 @@ test("what decides a prediction is shown to the observer, and lit", { tag: "@rar
   await open(page, "zombie-leader", "predict-write");
   const asSeen = page.getByText("You see only what Alice can know.");
   await expect(asSeen).toBeVisible();
-  await page.locator(".choices .choice").first().click();
+  await page.locator(".question .answer").first().click();
   await next(page).click();
   await skipRun(page);
   await expect(next(page)).toHaveText(/^Next/);
   await expect(asSeen).toHaveCount(0);
   await expect(page.locator(".lit")).toContainText("The deciding moment");
-  await expect(page.locator(".client.marked")).toContainText("Alice");
+  await expect(page.locator(".client-card.marked")).toContainText("Alice");
 });
 
 test("a step opens the part of the details that it needs, and the next one closes it", async ({ page }) => {
   await open(page, "zombie-leader", "what-alice-saw");
-  await expect(page.getByRole("tab", { name: "As a list" })).toHaveAttribute("aria-selected", "true");
+  await expect(page.getByRole("button", { name: "Events", exact: true })).toHaveAttribute("aria-pressed", "true");
   await page.locator("#back").click();
   await settled(page);
   await expect(page.locator("#details")).toHaveCount(0);
@@ -431,8 +464,8 @@ test("a step opens the part of the details that it needs, and the next one close
 
 test("a newcomer is told where to begin, and the way asks for nothing that comes later", async ({ page }) => {
   await page.goto("./?page=lessons");
-  const start = page.locator(".start a");
-  await expect(start).toHaveText("Start here: C or A");
+  const start = page.locator(".card.next .go");
+  await expect(start).toHaveText("Start: C or A");
   const order = await page.locator(".lessons > .card").evaluateAll((cards) => cards.map((card) => card.id));
   expect(order).toHaveLength(ids.length);
   for (const [at, id] of order.entries()) {
@@ -443,7 +476,7 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
   await expect(page.locator("#step-title")).toHaveText("Cut one off");
   await page.goto("./?page=lessons");
   await expect(start).toHaveText("Continue: C or A");
-  await expect(page.locator("#finished")).toHaveText(`0 of ${ids.length} done`);
+  await expect(page.locator("#the-cut .lesson-picture circle")).toHaveCount(3);
 });
 
 test("what a lesson points at can be seen, with motion and without", async ({ page }) => {
@@ -460,25 +493,28 @@ test("a prediction hides what would give it away, and stays in sight", async ({ 
   // It is asked with Bob's eyes.
   await expect(page.getByText("You see only what Bob can know.")).toBeVisible();
   await expect(page.locator("#node-n3")).toHaveAttribute("aria-label", "n3, nothing known");
-  await expect(page.locator(".client .told").first()).not.toContainText(/ok|unknown|reads/);
-  await details(page, "What happened");
-  const hidden = page.getByText("Hidden until you have answered.");
+  await expect(page.getByRole("group", { name: "Bob", exact: true })).not.toContainText(/acknowledged|timed out|got /);
+  await details(page, "Overview");
+  const hidden = page.getByText(/^Hidden until/);
   await expect(hidden).toBeVisible();
   await expect(page.locator(".reading").filter({ visible: true })).toHaveCount(0);
   await expect(page.locator("#play")).toBeDisabled();
   await expect(next(page)).toHaveAttribute("aria-disabled", "true");
   await next(page).click({ force: true });
-  await expect(stepLine(page)).toContainText("step 6 of");
+  await expect(stepLine(page)).toContainText("Step 6 of");
   await page.getByRole("button", { name: "1, an old value." }).click();
-  await expect(hidden).toBeHidden();
+  await expect(hidden, "the answer can still be changed").toBeVisible();
   await next(page).click();
   await settled(page);
+  await expect(hidden).toBeHidden();
   const card = page.locator(".recall");
-  await expect(card).toContainText("You said: 1, an old value.");
-  await expect(card).not.toContainText("What happened");
+  await expect(card.locator(".picked")).toHaveText("1, an old value. Your pick");
+  await expect(card).not.toContainText("Correct");
   await page.locator(".option").first().click();
   await skipRun(page);
-  await expect(card).toContainText("What happened: No answer.");
+  await expect(card.locator(".was-wrong")).toHaveText("1, an old value. Your pick");
+  await expect(card.locator(".right")).toHaveText("No answer. Correct");
+  await expect(card.locator(".feedback")).toContainText("Not quite.");
 });
 
 test("who is asked what a side can do is not told, by ear neither", async ({ page }) => {
@@ -500,7 +536,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
   });
   await next(page).click();
   await expect.poll(() => page.evaluate(() => window.places.size), "the playhead is seen to move").toBeGreaterThan(4);
-  await fastForward(page, () => expect(next(page)).toHaveText("Next: your turn", { timeout: 30_000 }));
+  await fastForward(page, () => expect(next(page)).toHaveText("Next: Cut the leader off", { timeout: 30_000 }));
   const end = await clock(page);
   await page.waitForTimeout(300);
   expect(await clock(page)).toBe(end);
@@ -508,7 +544,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
 
 test("what Next says is to be watched plays at once, and whoever comes by a link or back finds it at rest", async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
-  await page.locator(".choice").first().click();
+  await page.locator(".question .answer").first().click();
   await expect(next(page)).toHaveText("Next: watch");
   await next(page).click();
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Pause");
@@ -526,12 +562,12 @@ test("who has cut off more than was asked has not reached the goal", { tag: "@ra
   await expect(page.locator(".client .tie.cut")).toHaveCount(1);
   await expect(next(page)).toBeDisabled();
   await part(page, ["n2", "n3", "Bob"], all);
-  await expect(next(page)).toHaveText("Next: a question");
+  await expect(next(page)).toHaveText("Next: Choosing C");
 });
 
 test("who has made a prediction is told whether it was right, whichever run comes first", { tag: "@rare" }, async ({ page }) => {
   await open(page, "the-cut", "predict-a");
-  await page.locator(".choices .choice").first().click();
+  await page.locator(".question .answer").first().click();
   await next(page).click();
   await settled(page);
   await expect(page.locator("#play")).toBeDisabled();
@@ -543,14 +579,13 @@ test("who has made a prediction is told whether it was right, whichever run come
   await expect(page.locator("#why-not")).toContainText("The first of these runs shows whether you were right.");
   await expect(next(page)).toBeDisabled();
   await run(0);
-  await expect(page.locator(".recall")).toContainText("happened");
+  await expect(page.locator(".recall .right")).toContainText("Correct");
   await expect(next(page)).toBeEnabled();
 });
 
 test("people follow their server to another side of a split", async ({ page }) => {
   await open(page, "the-cut");
-  await details(page);
-  await page.getByRole("button", { name: "Split", exact: true }).click();
+  await tool(page, "Partition…");
   const side = (name, at) => page.getByRole("group", { name, exact: true }).getByLabel(at, { exact: true });
   await side("n1", "3").check();
   await expect(side("Alice", "3")).toBeChecked();
@@ -567,7 +602,7 @@ for (const [width, height] of [[1440, 900], [390, 844], [320, 640]]) {
         await page.keyboard.press(key);
         const hidden = await page.evaluate(() => {
           const own = document.activeElement;
-          if (!own.matches(".choice")) return "";
+          if (!own.matches(".answer")) return "";
           const { x, y, width, height } = own.getBoundingClientRect();
           const seen = (share) => own.contains(document.elementFromPoint(x + width / 2, y + height * share));
           return [0.05, 0.5, 0.95].every(seen) ? "" : own.textContent;
@@ -580,8 +615,8 @@ for (const [width, height] of [[1440, 900], [390, 844], [320, 640]]) {
 
 test("what a step does not allow is not there", async ({ page }) => {
   await open(page, "zombie-leader", "cut");
-  await expect(page.getByRole("button", { name: "Cut", exact: true })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Crash" })).toBeHidden();
+  await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Write", exact: true })).toHaveCount(0);
   await expect(page.locator("#play")).toBeDisabled();
   await details(page);
   await expect(page.getByRole("tab", { name: "All settings" })).toBeHidden();
@@ -589,12 +624,6 @@ test("what a step does not allow is not there", async ({ page }) => {
   await page.keyboard.press("Enter");
   await expect(page.getByRole("menuitem", { name: "See as this node" })).toBeVisible();
   await expect(page.getByRole("menuitem", { name: "Crash" })).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await page.locator("#roam").click();
-  await expect(page.getByRole("button", { name: "Crash" })).toBeVisible();
-  await page.getByRole("button", { name: "Back to the lesson" }).click();
-  await settled(page);
-  await expect(page.getByRole("button", { name: "Crash" })).toBeHidden();
 });
 
 test("a word is explained where it is used, and Escape closes that", async ({ page }) => {
@@ -616,12 +645,12 @@ test("progress is kept over a reload", async ({ page }) => {
   await page.reload();
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
-  await expect(page.locator("#zombie-leader")).toContainText("1 of 12 steps done");
-  await page.getByRole("link", { name: /Continue at step 2/ }).click();
+  await expect(page.locator("#zombie-leader")).toContainText("Step 2 of 12");
+  await page.getByRole("link", { name: "Continue: The zombie leader" }).click();
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
   await page.getByRole("button", { name: "Forget it" }).click();
-  await expect(page.locator("#zombie-leader")).not.toContainText("steps done");
+  await expect(page.locator("#zombie-leader")).not.toContainText("Continue");
 });
 
 test("where nothing can be kept, the page says so and works", { tag: "@rare" }, async ({ page }) => {
@@ -645,7 +674,7 @@ test.describe("a lesson that is not there", () => {
     await page.goto("./?lesson=no-such-lesson");
     await expect(page.locator("#no-lesson")).toContainText('There is no lesson "no-such-lesson"');
     await page.getByRole("link", { name: "See all lessons" }).click();
-    await expect(page.getByRole("heading", { name: "Lessons", exact: true })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^Learn distributed systems/ })).toBeVisible();
   });
 });
 
@@ -661,11 +690,10 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
     for (const step of steps.slice(0, 7)) {
       await settled(page);
       expect(await overflow(page)).toBe(0);
-      // Longer words make it wider to the left.
       const { x, y, width, height } = await next(page).boundingBox();
       places.add(`${Math.round(x + width)} ${Math.round(y)}`);
       expect(height).toBeGreaterThanOrEqual(44);
-      for (const choice of await page.locator(".choice").all()) {
+      for (const choice of await page.locator(".question .answer").all()) {
         expect((await choice.boundingBox()).height).toBeGreaterThanOrEqual(44);
       }
       await doStep(page, step);

@@ -15,18 +15,18 @@ test("two believe that they hold the lock, and the service means one of them", a
 test("the switch lets the storage refuse the save that it took before", async ({ page }) => {
   await at(page, "lock-sleeper", 18);
   await expect(board(page).locator(".storage")).toContainText(/does not check.*holds\s*33.*34\s*lost/);
-  await expect(page.locator(".tallies")).toContainText("1 lost");
+  await expect(page.locator(".scoreboard")).toContainText(/1\s*Lost\s*write/);
   await page.getByRole("button", { name: "checks the token" }).click();
   await expect(board(page).locator(".storage")).toContainText(/checks the token.*33\s*refused.*holds\s*34/);
-  await expect(page.locator(".tallies")).toContainText("0 lost");
+  await expect(page.locator(".scoreboard")).toContainText(/0\s*Lost\s*write/);
 });
 
 test("a holder is put to sleep by hand, and keeps believing", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lock-handed-on", 2);
-  await choose(page, page.locator("#client-c1"), "Sleep, with the clock stopped");
+  await choose(page, page.locator("#client-c1"), "Pause, clock stopped");
   await expect(board(page).locator(".holder").first()).toContainText(/Alice sleeps.*clock stands/);
   await playTo(page, 4);
-  await choose(page, page.locator("#client-c1"), "Wake");
+  await choose(page, page.locator("#client-c1"), "Resume");
   await expect(board(page).locator(".holder").first()).toContainText(/The lock is mine.*own clock: [89]\.\d s left/);
 });
 

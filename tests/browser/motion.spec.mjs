@@ -2,7 +2,7 @@
 import { at, middle, node, open, playTo, skip } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const guess = (page, client) => page.locator(`.client:has(#client-${client}) .guess`);
+const guess = (page, client) => page.locator(`.client-card:is(#client-${client}, :has(#client-${client})) .guess`);
 
 /** Answers what Alice and Bob are told, and watches the run that decides it. */
 async function predict(page, answer) {
@@ -25,13 +25,13 @@ test("an answer flies into a person's slot, and the run confirms it or pushes it
   await open(page, "?lesson=cart&step=1");
   await expect(page.locator(".guess")).toHaveCount(0);
   await predict(page, "Both: each side serves its own people.");
-  await expect(guess(page, "c1").locator(".flies")).toHaveText("ok?");
-  await expect(guess(page, "c2").locator(".flies")).toHaveText("ok?");
+  await expect(guess(page, "c1")).toHaveText("acknowledged?");
+  await expect(guess(page, "c2")).toHaveText("acknowledged?");
   await expect(guess(page, "c3")).toHaveCount(0);
   await watch(page);
   await expect(guess(page, "c1")).toHaveClass(/confirmed/);
   await expect(guess(page, "c2")).toHaveClass(/pushed-out/);
-  await expect(guess(page, "c2").locator("text")).toBeHidden();
+  await expect(guess(page, "c2")).toHaveCSS("text-decoration-line", "line-through");
 });
 
 test("a text closes like a zip, with the letters of both sides in their colours", async ({ page }) => {
@@ -73,15 +73,6 @@ test("without motion, the bars stand and nothing goes round", async ({ page }) =
   await hold(page);
   await expect(page.locator(".carried :is(.copy, animate)")).toHaveCount(0);
   await page.mouse.up();
-});
-
-test("Escape closes the list of other databases", async ({ page }) => {
-  await at(page, "minority-cut", 1);
-  await page.locator(".others summary").click();
-  await page.locator(".others button").first().focus();
-  await page.keyboard.press("Escape");
-  await expect(page.locator(".others ul")).toBeHidden();
-  await expect(page.locator(".others summary")).toBeFocused();
 });
 
 test("on a phone, the stage keeps its size and place between the steps of a lesson", async ({ page }) => {

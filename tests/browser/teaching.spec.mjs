@@ -19,13 +19,14 @@ test("a lesson is found by its topic and by words", async ({ page }) => {
   await page.goto("./?page=lessons");
   const cards = page.locator(".lessons > li");
   await expect(cards).toHaveCount(ids.length);
-  await page.getByRole("button", { name: "Consensus and Raft" }).click();
+  await page.getByRole("button", { name: "For teachers" }).click();
+  await page.getByRole("button", { name: "Consensus and Raft", exact: true }).click();
   await expect(cards).toHaveCount(ids.filter((id) => lesson(id).topics.includes("consensus")).length);
   await page.getByRole("searchbox").fill("Tie, election");
   await expect(page.locator("#first-election")).toBeVisible();
   await page.getByRole("searchbox").fill("tombstone");
   await expect(page.locator("#found")).toContainText("No lesson has that");
-  await page.getByRole("button", { name: "Consensus and Raft" }).click();
+  await page.getByRole("button", { name: "Consensus and Raft", exact: true }).click();
   await page.locator("#tombstones .to-pack").click();
   await expect(page.getByRole("heading", { name: "A plan for 45 minutes" })).toBeVisible();
 });
@@ -56,7 +57,7 @@ for (const id of ids) {
 function unreadable(page) {
   return page.evaluate(() => {
     const box = document.querySelector(".scene-text").getBoundingClientRect();
-    const words = [...document.querySelectorAll(".lesson :is(h1, p, label, .choice)")].filter((it) => it.checkVisibility() && it.textContent.trim());
+    const words = [...document.querySelectorAll(".lesson :is(h2, h3, p, label, .answer, .came)")].filter((it) => it.checkVisibility() && it.textContent.trim());
     const isBad = (it) => parseFloat(getComputedStyle(it).fontSize) < 27 || it.getBoundingClientRect().top < box.top - 2 || it.getBoundingClientRect().bottom > box.bottom + 2;
     return words.filter(isBad).map((it) => it.textContent);
   });
@@ -87,7 +88,7 @@ test("the teacher's window steers the wall, which asks first and tells when it i
   await expect(page.locator(".notes")).toContainText("five times as often");
   const [wall] = await Promise.all([page.waitForEvent("popup"), page.locator("#open-wall").click()]);
   await expect(wall.locator("#question")).toHaveText("Is Alice told ok?");
-  await expect(wall.locator(".choice.right, .notes, .recall")).toHaveCount(0);
+  await expect(wall.locator(".answer.right, .notes, .recall")).toHaveCount(0);
   await expect(page.frameLocator("iframe >> nth=1").locator(".meant")).toContainText("two entries short");
   const pixels = await wall.locator(".qr").evaluate((code) => {
     const side = 4 * code.viewBox.baseVal.width;
@@ -127,8 +128,8 @@ async function homework(page, name, help) {
     await next(page).click();
   }
   // A prediction can be changed until its step is left.
-  await page.locator(".choice").last().click();
-  await page.locator(".choice").first().click();
+  await page.locator(".answer").last().click();
+  await page.locator(".answer").first().click();
   await next(page).click();
   await expect(page.locator("#step-title")).toHaveText("Four are enough");
   await page.reload();

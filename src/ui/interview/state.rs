@@ -13,6 +13,7 @@ use wasm_bindgen::JsValue;
 use web_sys::History;
 
 use super::storage;
+use crate::ui::canvas_colours::matches_media;
 use crate::ui::catalogue;
 use crate::ui::lessons::scroll_text_to_top;
 use crate::ui::run_state::RunState;
@@ -275,7 +276,9 @@ impl InterviewState {
         self.run_state.play();
         // On a phone the outcome is below the choices.
         request_animation_frame(|| {
-            if let Ok(Some(outcomes)) = document().query_selector(".outcomes") {
+            if let Ok(Some(outcomes)) = document().query_selector(".outcomes")
+                && matches_media("(max-width: 47.99rem)")
+            {
                 outcomes.scroll_into_view();
             }
         });

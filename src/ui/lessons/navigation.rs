@@ -265,8 +265,8 @@ impl LessonPlayer {
                 .set(step.view.panels.iter().copied().filter(|it| matches!(it, Panel::Terms | Panel::Logs)).collect());
             return;
         }
-        let asks =
-            matches!(step.kind, StepKind::Predict(_)) && untrack(|| self.answer(self.current_step.get())).is_none();
+        // An answer can be changed until the step is left, so nothing is revealed before that.
+        let asks = matches!(step.kind, StepKind::Predict(_));
         run_state.guided.readings.set(Some(step.view.readings.clone()));
         run_state.guided.cued_tool.set(step.view.cue);
         let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);

@@ -155,7 +155,6 @@ impl LessonPlayer {
             choice: answer.map_or(-1, |choice| choice as i32),
         }));
         self.phase.set(StepPhase::Done);
-        self.run_state.guided.hides_outcomes.set(false);
         self.run_state.announcement.set("Noted. Next shows what happens.".to_owned());
     }
 

@@ -3,7 +3,7 @@
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
-use crate::client_cards::lost_writes;
+use crate::client_cards::{lost_writes, misses_an_addition};
 use crate::describe::{Names, describe_action, short_outcome, unquoted};
 use crate::locks::wording::is_background;
 use crate::playback::Playback;
@@ -94,7 +94,6 @@ impl Ledger {
         let requests: Vec<&OperationSpan> = index.operations().iter().filter(is_relevant).collect();
         let outcomes = || requests.iter().filter_map(|it| outcome_seen(it, seen));
         let (ended, answered) = (outcomes().count(), outcomes().filter(|it| matches!(it, Outcome::Ok { .. })).count());
-        let stale = readings.stale_reads.iter().filter_map(|op| index.operation(*op)).filter(is_relevant).count();
         let lost_count = requests.iter().filter(|it| lost.contains(&it.op)).count();
         let is_linearizable = match readings.consistency.verdict {
             LinearizabilityResult::Linearizable if ended > 0 => Some(true),
@@ -102,7 +101,10 @@ impl Ledger {
             _ => None,
         };
         let recent = &requests[requests.len().saturating_sub(REQUESTS_SEARCHED)..];
-        let mut listed: Vec<_> = recent.iter().map(|it| (*it, fate(it, seen, &lost, readings))).collect();
+        let mut listed: Vec<_> = recent.iter().map(|it| (*it, fate(playback, it, &lost, readings))).collect();
+        let is_earlier = |op: &&OpId| recent.first().is_some_and(|first| **op < first.op);
+        let earlier = readings.stale_reads.iter().filter(is_earlier).filter_map(|op| index.operation(*op));
+        let stale = earlier.filter(is_relevant).count() + listed.iter().filter(|it| it.1 == Fate::Stale).count();
         while listed.len() > MAX_ROWS {
             let dullest = (0..listed.len() - 1).min_by_key(|at| listed[*at].1);
             listed.remove(dullest.unwrap_or(0));
@@ -141,16 +143,16 @@ fn outcome_seen(request: &OperationSpan, seen: u64) -> Option<&Outcome> {
     request.ended.as_ref().filter(|(end, _)| end.record.0 < seen).map(|(_, outcome)| outcome)
 }
 
-/// What has become of a request within the first `seen` trace records.
-fn fate(request: &OperationSpan, seen: u64, lost: &[OpId], readings: &Readings) -> Fate {
+/// What has become of a request as of the playback position.
+fn fate(playback: &Playback, request: &OperationSpan, lost: &[OpId], readings: &Readings) -> Fate {
     let offends =
         matches!(&readings.consistency.verdict, LinearizabilityResult::NotLinearizable(it) if it.op == request.op);
-    match outcome_seen(request, seen) {
+    match outcome_seen(request, playback.records_at_cursor()) {
         None => Fate::Waiting,
         Some(Outcome::Failed(_)) => Fate::Rejected,
         Some(Outcome::Unknown) => Fate::TimedOut,
         Some(_) if lost.contains(&request.op) => Fate::Lost,
-        Some(_) if readings.stale_reads.contains(&request.op) => Fate::Stale,
+        Some(_) if readings.stale_reads.contains(&request.op) || misses_an_addition(playback, request) => Fate::Stale,
         Some(_) if offends => Fate::Inconsistent,
         Some(_) => Fate::Answered,
     }
