@@ -184,7 +184,7 @@ fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
         }
         .into_any(),
         InputKind::Number(unit) => view! {
-            <input
+            <span class="amount"><input
                 type="text"
                 inputmode="decimal"
                 size="6"
@@ -194,7 +194,7 @@ fn control(it: SettingField, draft: SettingsDraft, help: String) -> AnyView {
                 prop:value=move || value.get()
                 on:change=move |event| enter(event_target_value(&event))
             />
-            {(!unit.is_empty()).then(|| format!("\u{a0}{unit}"))}
+            {(!unit.is_empty()).then(|| format!("\u{a0}{unit}"))}</span>
         }
         .into_any(),
         InputKind::Choice(all) => {

@@ -67,7 +67,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     await at(page, "like-cassandra", 40);
     await page.getByRole("button", { name: "Compare with the other class" }).click();
     await expect(table(page).getByRole("columnheader")).toHaveCount(2);
-    const inside = await page.locator("#panel").evaluate((panel) => panel.scrollWidth - panel.clientWidth);
+    const inside = await page.locator("#details").evaluate((panel) => panel.scrollWidth - panel.clientWidth);
     expect(inside, "nothing sticks out").toBe(0);
   });
 }

@@ -14,7 +14,7 @@ async function cut(page, query) {
 test("a database is found by what people call it, and says who was told ok and why it is gone", async ({ page }) => {
   await cut(page, "?system=pg");
   await expect(page.locator("h1")).toHaveText("PostgreSQL with Patroni, cut in two");
-  await expect(page.locator(".lever")).toContainText("Patroni makes a standby the primary");
+  await expect(page.locator(".protocol-menu")).toContainText("Patroni makes a standby the primary");
   await fastForward(page, () => expect(told(page)).toHaveText("Alice was told ok, and what she wrote is gone.", { timeout: 40_000 }));
   await expect(page.locator("#story .matters")).toContainText("n1 confirmed the prices alone");
   await expect(page.getByRole("link", { name: "Try synchronous_mode = on" })).toBeVisible();
@@ -70,9 +70,8 @@ test("questions in people's own words find what answers them", async ({ page }) 
   await expect(page.getByRole("link", { name: "Is MongoDB CP or AP?" })).toHaveAttribute("href", "?system=mongodb");
 });
 
-test("the arrow at the title leads to another database, with its own name and story", { tag: "@rare" }, async ({ page }) => {
+test("the protocol menu leads to another database, with its own name and story", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=pg");
-  await page.locator(".others summary").click();
-  await page.getByRole("button", { name: "ZooKeeper" }).click();
+  await page.getByRole("combobox", { name: "Protocol or database" }).selectOption("ZooKeeper");
   await expect(page.locator("h1")).toHaveText("ZooKeeper, cut in two");
 });

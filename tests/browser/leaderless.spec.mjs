@@ -8,10 +8,8 @@ const held = (page, name) => page.locator(`.node[data-node="${name}"] .holds > .
 test("sides that both answer hold different values, and mended, one of the two is gone", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1.4);
   // With quorums and hints, the two values meet before anybody writes over them.
-  await details(page, "All settings");
-  await page.locator("#panel").getByRole("button", { name: "answers" }).click();
+  await page.getByRole("button", { name: /^AP/ }).click();
   await expect(page.locator(".node.replica")).toHaveCount(5);
-  await page.locator("#details-key").click();
   await part(page, ["n1", "n2", "Alice"]);
   await playTo(page, 5);
   const [small, large] = [await held(page, "n1").textContent(), await held(page, "n3").textContent()];
@@ -19,16 +17,16 @@ test("sides that both answer hold different values, and mended, one of the two i
   await expect(held(page, "n2")).toHaveText(small);
   const hue = (name) => page.locator(`.node[data-node="${name}"]`).getAttribute("class");
   expect([await hue("n1"), await hue("n3")], "each has a colour of its own").toEqual([expect.stringMatching(/first|second/), expect.stringMatching(/first|second/)]);
-  for (const client of ["c1", "c2"]) await expect(page.locator(`#client-${client}`)).toHaveAttribute("aria-label", /, ok/);
+  for (const client of ["c1", "c2"]) await expect(page.locator(`#client-${client}`)).toHaveAttribute("aria-label", /, acknowledged/);
   await mend(page);
   await playTo(page, (await clock(page)) + 0.5);
-  await expect(page.locator(".answer.broken"), "somebody's ok did not hold").not.toHaveCount(0);
+  await expect(page.locator(".client-card.is-lost"), "an acknowledged write is lost").not.toHaveCount(0);
 });
 
 test("as a second run, both systems live the same cut side by side", async ({ page }) => {
   await at(page, "explore", 1.4);
   await part(page, ["n1", "n2", "Alice"]);
-  await details(page);
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Second run" }).click();
   await page.getByRole("button", { name: /^PA\/EL/ }).click();
   await expect(page.locator(".stages.two .node.replica")).toHaveCount(5);
@@ -46,8 +44,8 @@ test("two versions that have not seen each other are offered, and what is chosen
   await playTo(page, 4.5);
   for (const name of ["n1", "n2", "n3"]) await expect(held(page, name)).toHaveText(["b"]);
   // It descends from both: its clock has what either had.
-  await choose(page, node(page, "n3"), "Look inside");
-  await expect(page.locator("#panel")).toContainText(/n1:2.*n2:1/);
+  await choose(page, node(page, "n3"), "Inspect");
+  await expect(page.locator("#details")).toContainText(/n1:2.*n2:1/);
 });
 
 test("a knife through a ring of seven leaves two sides that both take writes", { tag: "@rare" }, async ({ page }) => {
@@ -55,7 +53,6 @@ test("a knife through a ring of seven leaves two sides that both take writes", {
   // n1, n5 and n7 have the key, and stand in one shape. The stroke parts n1 from the rest.
   const [n1, n7] = await Promise.all(["n1", "n7"].map((name) => middle(node(page, name))));
   const x = (n1.x + n7.x) / 2;
-  await page.getByRole("button", { name: "Cut", exact: true }).click();
   await stroke(page, [
     { x, y: n1.y - 70 },
     { x, y: n7.y + 70 },
@@ -64,7 +61,7 @@ test("a knife through a ring of seven leaves two sides that both take writes", {
   const sides = await page.locator("#stage-summary").textContent();
   expect(sides).toMatch(/One side has .+ One side has /);
   for (const [, name] of sides.matchAll(/One side has (n\d)/g)) {
-    await choose(page, node(page, name), "Write through it");
+    await choose(page, node(page, name), "Write");
     await playTo(page, (await clock(page)) + 1.5);
   }
   // Somebody outside of the key's own three keeps a version for one of them.

@@ -109,6 +109,7 @@ impl ReadingsTracker {
         let untold = availability::unresolved_operations(&run);
         let leaders = traffic::current_leaders(&run);
         let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
+        let first_loss = promises.lost_writes.iter().chain(by_rule.clone()).map(|write| write.at).min();
         let readers = lost::find_read_coverage(&run, promises.lost_writes.iter().chain(by_rule));
         let parts = headline::HeadlineInput {
             consistency: &report,
@@ -121,7 +122,8 @@ impl ReadingsTracker {
         Readings {
             now: run.now,
             headline: headline::choose_headline(&run, &parts),
-            stale_reads: [headline::collect_stale_reads(&parts), counter_reads::stale_counter_reads(&run)].concat(),
+            stale_reads: [headline::collect_stale_reads(&parts), counter_reads::stale_counter_reads(&run, first_loss)]
+                .concat(),
             read_coverage: readers,
             availability: availability::measure_availability(&run),
             unresolved: untold,

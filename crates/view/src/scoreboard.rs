@@ -9,6 +9,9 @@ use netsplit_sim::sim::Outcome;
 use crate::playback::Playback;
 use crate::readings::{DurationStats, LinearizabilityResult, Readings};
 
+/// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
+const NOTICEABLE_WAIT: SimDuration = SimDuration::from_millis(200);
+
 /// How often something went wrong.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Incidents {
@@ -42,7 +45,7 @@ pub struct Score {
     pub answered: usize,
     /// The requests that were rejected or timed out.
     pub unanswered: Incidents,
-    /// The requests that haven't ended yet.
+    /// The requests that have been pending for a noticeable time.
     pub waiting: usize,
     pub stale_reads: Incidents,
     pub lost_writes: Incidents,
@@ -63,7 +66,7 @@ impl Score {
             match request.ended.as_ref().filter(|(end, _)| end.record.0 < seen) {
                 Some((end, Outcome::Ok { .. })) => latencies.push(end.at.since(request.invoked_at)),
                 Some((end, _)) => score.unanswered.add(end.at, request.op),
-                None => score.waiting += 1,
+                None => score.waiting += usize::from(readings.now >= request.invoked_at + NOTICEABLE_WAIT),
             }
         }
         score.answered = latencies.len();

@@ -33,7 +33,7 @@ fn a_waiting_request_counts_once_it_has_timed_out() {
         operation: Operation { key: "x".into(), update: write(9) },
         contact: None,
     });
-    run.wait(100);
+    run.wait(300);
     let waiting = score(&run);
     assert_eq!((waiting.answered, waiting.ended(), waiting.waiting), (1, 1, 1));
     run.wait(3_000);
@@ -58,6 +58,20 @@ fn split_brain_puts_a_write_at_risk_until_healing_loses_it() {
     assert_eq!((healed.writes_at_risk, healed.lost_writes.count), (0, 1));
     let (lost_at, _) = healed.lost_writes.latest.expect("one is lost");
     assert_eq!([lost_at.0 - 1, lost_at.0].map(|at| score_at(&run, SimTime(at)).lost_writes.count), [0, 1]);
+}
+
+#[test]
+fn a_read_that_misses_an_addition_is_stale_until_lww_loses_it() {
+    let mut run = Run::quiet();
+    run.change(Change::Mode(Mode::Ap)).partition();
+    run.ask(ALICE, Update::Add(5));
+    run.ask(BOB, Update::Read);
+    run.ask(BOB, Update::Add(3));
+    run.apply(Command::HealAll);
+    run.wait(2_000);
+    run.ask(BOB, Update::Read);
+    let score = score(&run);
+    assert_eq!((score.stale_reads.count, score.lost_writes.count), (1, 1));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
-use netsplit_sim::protocol::{Class, Operation, Update, Value};
+use netsplit_sim::protocol::{Class, Operation, Otherwise, Update, Value};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_test_assets::known_systems;
 use netsplit_view::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
@@ -87,6 +87,8 @@ impl Run {
 
     /// Checks that Bob reads what Alice has written, once it has had time to spread.
     fn assert_works(&mut self, what: &str) {
+        // Without this read, her write would become a sibling of the initial value.
+        assert!(matches!(self.ask(ALICE, Update::Read), Outcome::Ok { .. }), "{what}: the first read");
         assert!(matches!(self.ask(ALICE, write(7)), Outcome::Ok { .. }), "{what}: the write");
         self.wait(700);
         assert_eq!(self.ask(BOB, Update::Read), Outcome::Ok { values: vec![Value::Int(7)], swapped: true }, "{what}");
@@ -132,11 +134,22 @@ fn every_class_works_around_the_globe() {
 }
 
 #[test]
-fn the_playground_answers_every_request_around_the_globe() {
+fn around_the_globe_every_request_is_answered_and_local_reads_are_stale() {
     let mut run = Run::open("playground");
     run.change(Change::Mode(Mode::Pacelc)).wait(6_000);
     let tally = run.session.cluster().tally(None);
     assert!(tally.ok >= 8 && tally.failed + tally.unknown == 0, "{tally:?}");
+    for class in Class::ALL {
+        let stale = run.change(Change::Class(class)).session.cluster().stale_reads();
+        assert_eq!(stale > 0, class.otherwise == Otherwise::BeFast, "{class}");
+    }
+}
+
+#[test]
+fn automatic_traffic_leaves_no_siblings_on_a_healthy_network() {
+    let mut run = Run::open("playground");
+    run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Siblings)).wait(3_500);
+    assert_eq!(run.value(4), [Value::Int(3)]);
 }
 
 #[test]
@@ -198,8 +211,9 @@ fn a_counter_keeps_both_of_the_writes_of_which_lww_keeps_one() {
     assert_eq!(run.value(1), [Value::Int(7)]);
     assert_eq!(run.change(Change::Conflicts(Conflicts::Counter)).value(1), [Value::Int(12)]);
     assert_eq!(run.change(Change::Conflicts(Conflicts::LastWriterWins)).value(1), [Value::Int(7)]);
-    let values = run.change(Change::Conflicts(Conflicts::Siblings)).value(1);
-    assert!(values.contains(&Value::Int(7)) && values.contains(&Value::Int(9)), "{values:?}");
+    let mut siblings = run.change(Change::Conflicts(Conflicts::Siblings)).value(1);
+    siblings.sort();
+    assert_eq!(siblings, [Value::Int(7), Value::Int(9)]);
 }
 
 #[test]

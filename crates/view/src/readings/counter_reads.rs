@@ -1,13 +1,12 @@
-//! Stale reads of counter CRDTs, which the register checker doesn't judge. Such a read is stale if no choice among the
-//! concurrent additions explains its value, given those that were acknowledged before it began.
+//! Stale reads of a number that clients add to, which the register checker doesn't judge. Such a read is stale if no
+//! choice among the concurrent additions explains its value, given those that were acknowledged before it began.
 
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::{OpId, RecordId};
+use netsplit_sim::base::{OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::RunPrefix;
-use crate::setup::is_counter;
 
 /// The running sums of the increments and of the decrements after each of a series of trace records.
 struct RunningSums(Vec<(RecordId, i128, i128)>);
@@ -29,31 +28,39 @@ impl RunningSums {
     }
 }
 
-/// The reads of the run's main key that missed an acknowledged addition, if that key is a counter CRDT.
-pub(super) fn stale_counter_reads(run: &RunPrefix<'_>) -> Vec<OpId> {
-    if !is_counter(run.scenario) {
-        return Vec::new();
-    }
+/// The reads of the run's main key that missed an acknowledged addition, while that key is only added to. From
+/// `first_loss` on, a wrong value may be due to a lost write instead, so it doesn't count.
+pub(super) fn stale_counter_reads(run: &RunPrefix<'_>, first_loss: Option<SimTime>) -> Vec<OpId> {
     let key = manual_key(run.scenario);
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
     let initial = number(run.scenario.world.data.first().map(|(_, value)| value));
     let (mut begun, mut acknowledged, mut reads) = (Vec::new(), Vec::new(), Vec::new());
     for request in run.operations().iter().filter(|request| request.operation.key == key) {
         let answer = match &request.ended {
-            Some((end, Outcome::Ok { values, .. })) if run.contains(end.record) => Some((end.record, values)),
+            Some((end, Outcome::Ok { values, .. })) if run.contains(end.record) => Some((end, values)),
             _ => None,
         };
-        if let Update::Add(amount) = request.operation.update {
-            begun.push((request.record, amount));
-            acknowledged.extend(answer.map(|(end, _)| (end, amount)));
-        } else if let Some((end, values)) = answer.filter(|_| request.operation.update.is_read()) {
-            reads.push((request, end, number(values.first()) - initial));
+        match (&request.operation.update, answer) {
+            (Update::Add(amount), _) => {
+                begun.push((request.record, *amount));
+                acknowledged.extend(answer.map(|(end, _)| (end.record, *amount)));
+            }
+            (update, _) if !update.is_read() => {
+                // Reads that ended later may have seen this write.
+                reads.retain(|(_, end, _)| *end < request.record);
+                break;
+            }
+            (_, Some((end, values))) if values.len() < 2 && first_loss.is_none_or(|loss| end.at < loss) => {
+                reads.push((request, end.record, number(values.first()) - initial));
+            }
+            _ => {}
         }
     }
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
     reads.retain(|(read, end, added)| {
         let ((must_up, must_down), (may_up, may_down)) = (acknowledged.before(read.record), begun.before(*end));
-        !(must_up + may_down..=must_down + may_up).contains(added)
+        // Too much is a missed decrement only if there was one. Otherwise an addition was applied twice.
+        must_up > 0 && *added < must_up + may_down || must_down < 0 && *added > must_down + may_up
     });
     reads.into_iter().map(|(read, ..)| read.op).collect()
 }

@@ -7,7 +7,7 @@ use netsplit_sim::sim::Contact;
 
 /// The region for each node, in order. The first three are far apart, and no two are the same.
 const DEFAULT_REGIONS: [&str; Scenario::NODES_MAX as usize] =
-    ["virginia", "frankfurt", "tokyo", "sao-paulo", "sydney", "johannesburg", "pune", "washington", "dubai"];
+    ["virginia", "frankfurt", "tokyo", "sydney", "sao-paulo", "johannesburg", "pune", "washington", "dubai"];
 
 /// The delay of a link between regions that has none of its own, as that of a node added during the run.
 const WIDE_AREA_DELAY: Distribution =

@@ -1,5 +1,6 @@
-//! Moves a run between a register and a counter CRDT. A counter can't be overwritten, so each write becomes the addition
-//! that had the same effect at the client's node: writing 9 over a 4 becomes adding 5.
+//! Moves a run between writes and additions. A counter CRDT can't be overwritten, and where siblings are kept, every
+//! blind write would leave one behind. So each write becomes the addition that had the same effect at the client's node:
+//! writing 9 over a 4 becomes adding 5.
 
 use netsplit_check::Facts;
 use netsplit_protocols::leaderless::node::Conflicts;
@@ -16,7 +17,13 @@ use super::members::home_of;
 /// Whether the key that users write is a counter CRDT, which takes additions and rejects writes.
 #[must_use]
 pub fn is_counter(scenario: &Scenario) -> bool {
-    matches!(&scenario.system, System::Leaderless(it) if it.conflicts_of(&manual_key(scenario)) == Conflicts::Counter)
+    conflict_rule(scenario) == Some(Conflicts::Counter)
+}
+
+/// How leaderless replicas resolve conflicts on the key that users write.
+fn conflict_rule(scenario: &Scenario) -> Option<Conflicts> {
+    let System::Leaderless(config) = &scenario.system else { return None };
+    Some(config.conflicts_of(&manual_key(scenario)))
 }
 
 /// Whether a scenario's clients add to a number by themselves.
@@ -29,12 +36,15 @@ fn has_additions(scenario: &Scenario) -> bool {
 }
 
 impl Draft<'_> {
-    /// Turns writes into additions if the key has become a counter, and back if it has ceased to be one. `before` is the
-    /// run before the change.
+    /// Turns writes into additions if the new settings need them, and back if they no longer do. `before` is the run
+    /// before the change.
     pub(super) fn convert_writes(&mut self, before: &Session) {
-        let adds = is_counter(&self.scenario);
-        let added_anyway = || self.versions.iter().rfind(|it| !is_counter(it)).is_some_and(|it| has_additions(it));
-        if adds == is_counter(before.scenario()) || !adds && added_anyway() {
+        let has_siblings = |it: &Scenario| conflict_rule(it) == Some(Conflicts::Siblings);
+        // A scenario about siblings may write blindly on purpose.
+        let needs_additions = |it: &Scenario| is_counter(it) || has_siblings(it) && !has_siblings(self.versions[0]);
+        let adds = needs_additions(&self.scenario);
+        let added_anyway = self.versions.iter().rfind(|it| !needs_additions(it)).is_none_or(|it| has_additions(it));
+        if adds == needs_additions(before.scenario()) || !adds && added_anyway {
             return;
         }
         for workload in self.scenario.world.clients.iter_mut().filter_map(|client| client.workload.as_mut()) {

@@ -6,9 +6,9 @@ use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
 use netsplit_protocols::raft::node::{Breaks, FollowerReads};
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{KnownSystem, Scenario, System};
-use netsplit_sim::base::{SimDuration, SimTime, TimeSpan};
+use netsplit_sim::base::{Distribution, SimDuration, SimTime, TimeSpan};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
-use netsplit_sim::sim::Contact;
+use netsplit_sim::sim::{Contact, Pace};
 
 use super::members::{resize_contact, usual_home};
 use super::{Change, Draft, Mode, Protocol, mode};
@@ -184,6 +184,15 @@ impl<'a> Draft<'a> {
 
     fn enter_map(&mut self) {
         spread_over_the_globe(&mut self.scenario);
+        // A reader in step with a writer would never catch a replica while it lags, so it gets a beat of its own.
+        let mut workloads: Vec<_> =
+            self.scenario.world.clients.iter_mut().filter_map(|it| it.workload.as_mut()).collect();
+        let writer = workloads.iter().find(|it| it.mix.read == 0).map(|it| it.pace);
+        for reader in workloads.iter_mut().filter(|it| it.mix.read > 0 && Some(it.pace) == writer) {
+            if let Pace::Open { interval: Distribution::Constant(beat) } = &mut reader.pace {
+                beat.0 -= beat.0 * 2 / 9;
+            }
+        }
         self.fit_timeouts_to_the_globe();
     }
 
@@ -216,8 +225,11 @@ impl<'a> Draft<'a> {
         world.network.to_clients.delay = before.map_or(usual, |it| it.network.to_clients.delay);
         for client in &mut world.clients {
             let clients = before.map_or(&[][..], |it| &it.clients);
-            let same = clients.iter().find(|it| it.name == client.name).or(clients.last());
-            client.timeout = same.map_or(client.timeout, |it| it.timeout);
+            let same = clients.iter().find(|it| it.name == client.name);
+            client.timeout = same.or(clients.last()).map_or(client.timeout, |it| it.timeout);
+            if let Some((workload, same)) = client.workload.as_mut().zip(same.and_then(|it| it.workload.as_ref())) {
+                workload.pace = same.pace;
+            }
         }
     }
 }
