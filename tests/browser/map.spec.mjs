@@ -4,14 +4,18 @@ import { expect, test } from "./page.mjs";
 
 const OPEN = "?scenario=across-oceans&start=1";
 
-/** The middle of a region's dot, in pixels of the window. */
-const region = (page, name) => middle(page.locator(`.map g[data-place="${name}"] circle`));
+/** The region of Singapore, in pixels of the window: it is found from those of the nodes in Virginia and Tokyo. */
+async function singapore(page) {
+  const [virginia, tokyo] = [await middle(node(page, "n1")), await middle(node(page, "n3"))];
+  const pixelsPerDegree = (tokyo.x - virginia.x) / 219.6;
+  return { x: tokyo.x - 36 * pixelsPerDegree, y: tokyo.y + 37 * pixelsPerDegree };
+}
 
 /** Alice writes, and the run goes on until she has her answer. Returns how long she waited, in milliseconds. */
 async function write(page, until) {
   await choose(page, page.locator("#client-c1"), "Write");
   await playTo(page, until);
-  await details(page, "As a list");
+  await details(page, "Events");
   const time = async (words) => {
     const line = page.locator(".log-lines li").filter({ hasText: words }).first();
     return 1_000 * Number.parseFloat(await line.locator(".time").textContent());
@@ -21,12 +25,10 @@ async function write(page, until) {
   return waited;
 }
 
-test("a server on the map says how far it is from the leader", async ({ page }) => {
+test("the map names the places of its nodes and the round trips between them", async ({ page }) => {
   await at(page, "across-oceans", 7);
-  const name = (server) => page.locator(`.node[data-node="${server}"] .name`);
-  await expect(name("n1")).toHaveText("n1, leader");
-  await expect(name("n2")).toHaveText("n2, 95 ms");
-  await expect(name("n3")).toHaveText("n3, 172 ms");
+  await expect(page.locator(".map-labels .used b")).toContainText(["Virginia", "Frankfurt", "Tokyo"]);
+  await expect(page.locator(".map-labels .trip")).toHaveText(["95 ms", "172 ms", "228 ms"]);
 });
 
 test("a small phone has the map too", async ({ page }) => {
@@ -41,15 +43,16 @@ test("a replica dragged across an ocean makes every write wait longer", { tag: "
   expect(before).toBeGreaterThan(90);
   expect(before).toBeLessThan(105);
 
-  // Held over Singapore, the leader already says what a write would take.
-  const [from, to] = [await middle(node(page, "n2")), await region(page, "Singapore")];
+  // While n2 is held over Singapore, a card already says what a write would take.
+  const [from, to] = [await middle(node(page, "n2")), await singapore(page)];
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 15 });
-  await expect(page.locator(".carried .aimed")).toHaveText("Singapore");
-  await expect(page.locator(".carried")).toContainText("a write: about 172 ms");
+  const card = page.locator(".map-labels .effect");
+  await expect(card).toContainText("Moving n2 from Frankfurt to Singapore");
+  await expect(card).toContainText(/Alice’s writes9\d ms →17\d ms/);
   await page.mouse.up();
-  await expect(page.locator(".carried .aimed")).toHaveCount(0);
+  await expect(card).toHaveCount(0);
   await expect(page.locator("#spoken")).toContainText("Moved to Singapore: 236 ms to n1");
 
   const after = await write(page, 9);
@@ -65,13 +68,13 @@ test("a replica dragged across an ocean makes every write wait longer", { tag: "
 
 test("a drag from Virginia to Tokyo is one command, and one undo", async ({ page }) => {
   await open(page, OPEN);
-  await stroke(page, [await middle(node(page, "n1")), await region(page, "Tokyo")]);
+  await stroke(page, [await middle(node(page, "n1")), await middle(node(page, "n3"))]);
   await expect(node(page, "n1")).toHaveAttribute("aria-label", /in Tokyo/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(node(page, "n1")).toHaveAttribute("aria-label", /in Virginia/);
 });
 
-test("the menu and the arrow keys move servers and people too", async ({ page }) => {
+test("the menu and the arrow keys move nodes and clients too", async ({ page }) => {
   await open(page, OPEN);
   await node(page, "n3").focus();
   await page.keyboard.press("Enter");

@@ -66,8 +66,12 @@ export async function faults(page) {
       const rect = clipped(element, whole);
       if (rect && !isCovered(element, rect)) things.push({ element, name, owner, rect, isText });
     };
-    const ownerOf = (element) =>
-      element.closest("[role=listitem], .handle, .tools, .conflicts") ?? element;
+    /** What lies on the stage and hides whatever is under it. */
+    const SOLIDS = [
+      ".client-card .face, .handle .knob, .conflicts, .stage-labels .pin:not(.link-name), .map-labels :is(.used, .trip, .effect)",
+      ".quorum-tally, .rivalry-stamp, .merge-card, .node-log, .node-tag",
+    ].join();
+    const ownerOf = (element) => element.closest(".node, .client-card, .handle") ?? element.closest(SOLIDS) ?? element;
 
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let text = walker.nextNode(); text; text = walker.nextNode()) {
@@ -77,6 +81,8 @@ export async function faults(page) {
       const { fontSize } = getComputedStyle(element);
       const scale = element instanceof SVGGraphicsElement ? Math.abs(element.getScreenCTM().d) : 1;
       const size = Number.parseFloat(fontSize) * scale;
+      // A size of zero hides the names in a small tally's pips.
+      if (size === 0) continue;
       if (size < 11.95) found.add(`small: "${words}" has ${size.toFixed(1)} px`);
       const range = document.createRange();
       range.selectNodeContents(text);
@@ -89,7 +95,12 @@ export async function faults(page) {
         add(element, `"${words}"`, ownerOf(element), ink, true);
         const key = element.closest("button, .chip, [role=tab]");
         const around = key && box(key.getBoundingClientRect());
-        if (around && (line.left < around.x - 1 || line.right > around.right + 1)) found.add(`sticks out: "${words}" of its key`);
+        if (around && !element.closest(".pin") && (line.left < around.x - 1 || line.right > around.right + 1)) found.add(`sticks out: "${words}" of its key`);
+        const solid = element.closest(SOLIDS)?.getBoundingClientRect();
+        const seen = solid && clipped(element, ink);
+        if (seen && (seen.x < solid.x - 1 || seen.right > solid.right + 1 || seen.y < solid.y - 1 || seen.bottom > solid.bottom + 1)) {
+          found.add(`sticks out: "${words}" of its card`);
+        }
       }
     }
     for (const [words, size] of Object.entries(window.canvasTexts ?? {})) {
@@ -106,16 +117,28 @@ export async function faults(page) {
       }
     }
 
-    const solids = [".node .disc", ".client .card", ".handle .knob", ".tools", ".conflicts"];
-    for (const element of root.querySelectorAll(solids.join(","))) {
+    for (const element of root.querySelectorAll(`.node .disc, ${SOLIDS}`)) {
       if (!isSeen(element)) continue;
       const owner = ownerOf(element);
-      const name = `${(owner.querySelector(".name, .who")?.textContent ?? "").trim()} ${element.getAttribute("class")}`.trim();
-      add(element, name, owner, box(element.getBoundingClientRect()), false);
+      const words = owner.dataset.node ?? owner.getAttribute("aria-label") ?? owner.textContent.trim().slice(0, 24);
+      add(element, `${words} (${element.classList[0]})`, owner, box(element.getBoundingClientRect()), false);
     }
 
-    const meets = (a, b) => Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
-    const sheet = [...root.querySelectorAll(".details")].find((panel) => getComputedStyle(panel).position === "fixed");
+    const isRound = ({ element }) => element.matches(".disc, .knob");
+    /** How far a box reaches into a disc. */
+    const depthIn = (disc, rect) => {
+      const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2];
+      return disc.width / 2 - Math.hypot(Math.max(rect.x - x, 0, x - rect.right), Math.max(rect.y - y, 0, y - rect.bottom));
+    };
+    const meets = (one, other) => {
+      const [a, b] = [one.rect, other.rect];
+      if (isRound(one) && isRound(other)) return Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom) < a.width + b.width - 4;
+      // A role pill sits on the rim of its disc.
+      const slack = [one, other].some(({ element }) => element.closest(".pin.role")) ? 5 : 2;
+      if (isRound(one) || isRound(other)) return (isRound(one) ? depthIn(a, b) : depthIn(b, a)) > slack;
+      return Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
+    };
+    const sheet = root.querySelector(".side-panel:has(#sheet-key[aria-expanded=true])");
     const isOnSheet = (element) => sheet?.contains(element) ?? false;
     for (const [at, a] of things.entries()) {
       for (const b of things.slice(at + 1)) {
@@ -123,14 +146,14 @@ export async function faults(page) {
         // A text lies in its own card, cell or key; two texts never lie on each other.
         if (a.owner === b.owner && !(a.isText && b.isText)) continue;
         // The number of a reason is pinned to the card or disc that it is about. Texts come first among the things.
-        if (a.element.closest(".reason") && b.element.matches(".card, .disc")) continue;
+        if (a.element.closest(".reason") && b.element.matches(".face, .disc")) continue;
         if (a.element.contains(b.element) || b.element.contains(a.element)) {
           // The parts of a text in a picture have one box.
           if (!(a.element === b.element && a.isText && b.isText) || a.element instanceof SVGElement) continue;
         }
-        // What a phone's sheet lies on is seen when the page is scrolled.
+        // What a phone's raised sheet lies on is seen when it is lowered.
         if (isOnSheet(a.element) !== isOnSheet(b.element)) continue;
-        if (meets(a.rect, b.rect)) found.add(`overlap: ${a.name} and ${b.name}`);
+        if (meets(a, b)) found.add(`overlap: ${a.name} and ${b.name}`);
       }
     }
 
@@ -150,17 +173,15 @@ export async function faults(page) {
       const isIn = inner.x >= outer.x - slack && inner.right <= outer.right + slack && inner.y >= outer.y - slack && inner.bottom <= outer.bottom + slack;
       if (!isIn) found.add(`sticks out: ${name}`);
     };
-    for (const [texts, around] of [[".client .lines text", ".card"], [".node .holds text", ".disc"]]) {
-      for (const text of root.querySelectorAll(texts)) {
-        if (isSeen(text) && text.textContent) within(text, text.closest("[role=listitem]").querySelector(around), `"${text.textContent}"`, 2, inkOf(text));
-      }
+    for (const text of root.querySelectorAll(".node .holds text")) {
+      if (isSeen(text) && text.textContent) within(text, text.closest(".node").querySelector(".disc"), `"${text.textContent}"`, 2, inkOf(text));
     }
-    for (const part of root.querySelectorAll(".node .disc, .node text, .client .card, .client text, .handle .knob")) {
-      if (isSeen(part)) within(part, part.closest(".window"), `${part.textContent || part.getAttribute("class")} of the stage`, 1);
+    for (const part of root.querySelectorAll(`.ground :is(.node .disc, .side-note, ${SOLIDS})`)) {
+      if (isSeen(part)) within(part, part.closest(".window"), `${part.textContent.slice(0, 32) || part.getAttribute("class")} of the stage`, 1);
     }
     for (const element of root.querySelectorAll("*")) {
       const { overflowX, textOverflow } = getComputedStyle(element);
-      if (["hidden", "clip"].includes(overflowX) && textOverflow !== "ellipsis" && !element.matches(".unseen, .window, .tools span") && isSeen(element)) {
+      if (["hidden", "clip"].includes(overflowX) && textOverflow !== "ellipsis" && !element.matches(".unseen, .window") && isSeen(element)) {
         if (element.scrollWidth > element.clientWidth + 1) found.add(`cut off: ${element.tagName}.${element.className} by ${element.scrollWidth - element.clientWidth} px`);
       }
     }

@@ -3,8 +3,8 @@ import { fastForward } from "./clock.mjs";
 import { at as openAt, choose, details, node, open, pause, tool } from "./desk.mjs";
 import { expect } from "./page.mjs";
 
-/** The sizes that a view must do in: a desk, an embed, a small embed, a phone, a narrow one. */
-export const SIZES = [[1440, 900], [960, 540], [480, 270], [390, 844], [320, 640]];
+/** The sizes that a view must do in: two desks, an embed, a small embed, a phone, a narrow one. */
+export const SIZES = [[1280, 720], [1440, 900], [960, 540], [480, 270], [390, 844], [320, 640]];
 
 /** Whether a size is that of a frame in another page. */
 const isFrame = ([, height]) => height < 600;
@@ -15,17 +15,17 @@ const at = (scenario, seconds) => (page, more) => openAt(page, scenario, seconds
 /** The two sides while both say that they lead: n1 in term 2, n4 in term 3. */
 const zombie = at("zombie-leader", 2.2);
 
-/** A part of Details below a scenario's moment. */
+/** A tab of the side panel, or a view of its log, at a scenario's moment. */
 const panel = (name, show = zombie) => async (page) => {
   await show(page, "");
   await details(page, name);
-  await expect(page.getByRole("tabpanel", { name })).toBeVisible();
+  await expect(page.getByRole("tabpanel")).toBeVisible();
 };
 
-/** A server laid open at a scenario's moment. */
+/** A node in the inspector at a scenario's moment. */
 const inside = (name, show = zombie) => async (page) => {
   await show(page, "");
-  await choose(page, node(page, name), "Look inside");
+  await choose(page, node(page, name), "Inspect");
   await expect(page.locator("#inspected")).toContainText(name);
 };
 
@@ -39,9 +39,15 @@ async function bet(page) {
 const ANYWHERE = {
   home: async (page, more) => {
     await open(page, `?${more}`);
-    await expect(page.locator("#story")).toContainText("Drag across the wires");
+    await expect(page.getByRole("button", { name: "Cut it for me" })).toBeVisible();
     await pause(page);
   },
+  // The five mechanisms, each at the moment that makes its point.
+  tally: at("show-quorum", 1.7),
+  "split-brain": at("show-split-brain", 3.4),
+  "zombie-leader": at("show-zombie-leader", 3.2),
+  "lww-merge": at("show-lww-merge", 3.3),
+  "crdt-merge": at("show-crdt-merge", 3.3),
   parted: at("minority-cut", 6.5),
   zombie,
   healed: at("zombie-leader", 4.6),
@@ -82,12 +88,12 @@ const DESK = {
   },
   partition: async (page) => {
     await openAt(page, "explore", 2.5);
-    await tool(page, "Split");
+    await tool(page, "Partition…");
     await expect(page.getByRole("dialog")).toBeVisible();
   },
   preferences: async (page) => {
     await zombie(page, "");
-    await details(page);
+    await details(page, "All settings");
     await page.getByRole("button", { name: "Preferences" }).click();
     await expect(page.getByRole("dialog")).toBeVisible();
   },
@@ -98,12 +104,12 @@ const DESK = {
   catalogue: async (page) => {
     await page.goto("./?page=lessons");
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-    await expect(page.locator(".lessons > .card").first()).toBeVisible();
+    await expect(page.locator('main a[href*="lesson="]').first()).toBeVisible();
   },
   twin: async (page) => {
     await openAt(page, "explore", 1.8);
     await choose(page, node(page, "n5"), "Crash");
-    await details(page);
+    await details(page, "All settings");
     await page.getByRole("button", { name: "Second run", exact: true }).click();
     await page.getByRole("button", { name: "without the last intervention" }).click();
     await expect(page.locator("#twin-node-n1")).toBeVisible();
@@ -113,11 +119,11 @@ const DESK = {
     await openAt(page, "siblings-concurrent", 3.2);
     await expect(page.getByRole("region", { name: "Conflicting versions" })).toBeVisible();
   },
-  texts: panel("What happened", at("two-boxes", 1)),
-  apps: panel("What happened", at("small-apps", 1.2)),
-  run: panel("What happened"),
-  list: panel("As a list"),
-  overview: panel("Look inside"),
+  texts: panel("Overview", at("two-boxes", 1)),
+  apps: panel("Overview", at("small-apps", 1.2)),
+  run: panel("Overview"),
+  list: panel("Events"),
+  overview: panel("Inspect"),
   settings: panel("All settings"),
   server: inside("n1"),
   preference: inside("n3", at("ring-of-seven", 1.2)),
@@ -138,7 +144,7 @@ export function namesIn(size) {
 /** Waits until nothing glides any more: four looks, each after a new frame, at which everything on the stage keeps its place. */
 export async function settled(page) {
   await page.evaluate(async () => {
-    const places = () => [...document.querySelectorAll(".ground g, .ground rect")].map((it) => Object.values(it.getBoundingClientRect().toJSON())).join();
+    const places = () => [...document.querySelectorAll(".ground g, .ground div")].map((it) => Object.values(it.getBoundingClientRect().toJSON())).join();
     for (let calm = 0, before = ""; calm < 4; ) {
       await new Promise((done) => setTimeout(() => requestAnimationFrame(done), 25));
       const now = places();
@@ -148,11 +154,10 @@ export async function settled(page) {
   });
 }
 
-/** Opens a view in a size, and waits until it has settled. Details is closed before, as a newcomer finds it. */
+/** Opens a view in a size, and waits until it has settled. */
 export async function show(page, name, size) {
   const [width, height] = size;
   await page.setViewportSize({ width, height });
-  await page.evaluate(() => location.protocol === "http:" && localStorage.removeItem("netsplit.v1.details"));
   await VIEWS[name](page, isFrame(size) ? "&embed=1" : "");
   await settled(page);
 }

@@ -6,7 +6,7 @@ import { rareUnless } from "./tags.mjs";
 import { SIZES, namesIn, show } from "./views.mjs";
 
 /** The views that the default run measures, on a desk and on a phone: one for each kind of stage, board and panel. */
-const MAIN = ["home", "zombie", "map", "lesson-predict", "siblings", "terms", "logs", "lock", "intervals", "run", "settings"];
+const MAIN = ["home", "split-brain", "zombie-leader", "lww-merge", "nine", "map", "lesson-predict", "siblings", "terms", "logs", "lock", "intervals", "run", "settings"];
 
 /** Shows views in a size, and looks for what is wrong in each. */
 async function lookAt(page, names, size, look) {
@@ -23,8 +23,9 @@ async function lookAt(page, names, size, look) {
 for (const size of SIZES) {
   for (const isMain of [true, false]) {
     const names = namesIn(size).filter((name) => MAIN.includes(name) === isMain);
-    const options = rareUnless(isMain && [1440, 390].includes(size[0]), "@fonts");
+    const options = rareUnless(isMain && [1280, 390].includes(size[0]), "@fonts");
     test(`nothing overlaps, sticks out or is under 12 px at ${size.join(" x ")}, ${isMain ? "main" : "other"} views`, options, async ({ page }) => {
+      test.setTimeout(150_000);
       await watchCanvases(page);
       expect(await lookAt(page, names, size, faults)).toEqual({});
     });
@@ -42,7 +43,7 @@ for (const [colorScheme, size] of [["light", [1440, 900]], ["dark", [1440, 900]]
 
 test("what is measured can be wrong: each kind of fault is found", async ({ page }) => {
   await watchCanvases(page);
-  await show(page, "zombie", [1440, 900]);
+  await show(page, "split-brain", [1280, 720]);
   expect(await faults(page)).toEqual([]);
   const spoilt = async (selector, change) => {
     await page.evaluate(([selector, change]) => Object.assign(document.querySelector(selector).style, change), [selector, change]);
@@ -51,14 +52,15 @@ test("what is measured can be wrong: each kind of fault is found", async ({ page
     await page.evaluate(([selector, undone]) => Object.assign(document.querySelector(selector).style, undone), [selector, undone]);
     return list.join("\n");
   };
-  expect(await spoilt(".node .name", { fontSize: "11px" })).toContain("small: ");
-  expect(await spoilt(".ground svg", { transform: "scale(0.6)" }), "a transform counts").toContain("small: ");
-  expect(await spoilt(".telling", { position: "relative", bottom: "5.5rem" }), "the sentence over a server").toMatch(/overlap: .*"Alice has asked/);
-  expect(await spoilt(".client .card", { transform: "translate(300px, 80px)" }), "a person over a server").toMatch(/overlap: /);
-  expect(await spoilt(".node .name", { transform: "translate(0, -80px)" }), "a name over a value").toMatch(/overlap: "/);
-  expect(await spoilt(".client .told", { fontSize: "60px" }), "words out of their card").toMatch(/sticks out: "/);
-  expect(await spoilt(".title h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap" }), "a text cut off").toMatch(/cut off: /);
-  expect(await spoilt(".so-far", { marginRight: "-80px" }), "wider than the window").toContain("sticks out: the page");
+  expect(await spoilt(".client-card .told", { fontSize: "11px" })).toContain("small: ");
+  expect(await spoilt(".ground > svg", { transform: "scale(0.6)" }), "a transform counts").toContain("small: ");
+  expect(await spoilt(".matters", { position: "relative", top: "3.5rem", zIndex: "5" }), "the sentence over a tally").toMatch(/overlap: .*quorum-tally/);
+  expect(await spoilt(".client-card", { transform: "translateX(150px)" }), "a card over a node").toMatch(/overlap: n1 \(disc\) and Alice/);
+  expect(await spoilt(".quorum-tally", { transform: "translateY(50px)" }), "a tally over a role").toMatch(/overlap: .*\(pin\).*quorum-tally/);
+  expect(await spoilt(".node .value", { fontSize: "160px" }), "a value out of its disc").toMatch(/sticks out: "/);
+  expect(await spoilt(".rivalry-stamp .strong", { fontSize: "60px" }), "words out of their card").toMatch(/sticks out: ".*of its card/);
+  expect(await spoilt("h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap", textOverflow: "clip" }), "a text cut off").toMatch(/cut off: /);
+  expect(await spoilt("body", { minWidth: "1400px" }), "wider than the window").toContain("sticks out: the page");
   const canvas = await page.evaluate(() => {
     const pen = document.querySelector("canvas").getContext("2d");
     pen.font = "5px sans-serif";

@@ -20,7 +20,7 @@ async function first(page, query = "") {
 const PLACES = {
   "the first screen": first,
   "a run": (page) => show(page, "parted", [1280, 720]),
-  "a run with Details": (page) => show(page, "run", [1280, 720]),
+  "a run with its log": (page) => show(page, "run", [1280, 720]),
   "a lesson": (page) => show(page, "lesson-run", [1280, 720]),
   "the gallery": async (page) => {
     await page.goto("./?page=explore");

@@ -54,6 +54,8 @@ pub struct ClientAnchor {
     pub home_node: NodeId,
     /// The node that the client's connection is drawn to.
     pub contact: NodeId,
+    /// Whether the client's link to its contact node is cut.
+    pub is_cut_off: bool,
     /// Whether the card needs room for a form.
     pub has_form: bool,
 }
@@ -77,6 +79,8 @@ pub struct StageContents<'a> {
     pub dragged: &'a [(NodeId, f32, f32)],
     /// The node, or on a map also the client, that is being dragged, and its current point on the stage.
     pub held: Option<(Endpoint, Point)>,
+    /// The nodes that have a role pill, and its width.
+    pub roles: &'a [(NodeId, f32)],
     /// The sides of the partition; empty if there is none.
     pub groups: &'a [NodeSet],
     /// The links that are cut or sagging.
@@ -103,6 +107,8 @@ pub struct Layout {
     pub gap: f32,
     /// The nodes, in input order.
     pub nodes: Vec<NodeLayout>,
+    /// The pills that name the roles of nodes.
+    pub roles: Vec<(NodeId, Rect)>,
     /// The area for the collaborative text of each side that has room for it.
     pub text_areas: Vec<(NodeSet, Rect)>,
     /// The links between all pairs of nodes.
@@ -127,25 +133,26 @@ impl Layout {
         let mut layout = Self {
             size: StageSize { width, height },
             font_size: (14.0 * (width / 872.0).min(height / 460.0).sqrt()).clamp(12.0, 16.0),
-            is_tall: width < narrowest || width < 1.15 * height,
+            is_tall: width < narrowest || width < 1.25 * height,
             ..Self::default()
         };
         match &contents.map {
             Some(sites) => layout.place_on_map(contents, sites),
             None => layout.place_on_sheet(contents),
         }
-        if contents.groups.len() > 1 && (layout.tears.is_empty() || !layout.is_crowded()) {
-            layout.place_heal_handle();
-        }
-        if contents.has_text && !layout.is_crowded() {
-            layout.place_texts();
-        }
-        // A held node moves last, so that the tears stay where they are and it can be carried across them.
+        // A held node moves after the sheet is torn, so that it can be carried across the tears.
         if let Some((who, at)) = contents.held {
             let sheet = layout.sheet();
             for node in layout.nodes.iter_mut().filter(|node| who == node.node.into()) {
                 *node = NodeLayout::new(node.node, sheet.grown(-node.radius, -node.radius).clamp(at), node.radius);
             }
+        }
+        layout.place_roles(contents.roles);
+        if contents.groups.len() > 1 && (layout.tears.is_empty() || !layout.is_crowded()) {
+            layout.place_heal_handle();
+        }
+        if contents.has_text && !layout.is_crowded() {
+            layout.place_texts();
         }
         layout.lay_out_links(contents);
         layout

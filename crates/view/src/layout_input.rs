@@ -5,6 +5,7 @@ use netsplit_sim::sim::Contact;
 
 use crate::layout::{ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index};
 use crate::map;
+use crate::marks::role_pills;
 use crate::stage::{LinkState, StageFrame};
 use crate::trace_index::TraceIndex;
 
@@ -13,6 +14,8 @@ use crate::trace_index::TraceIndex;
 pub struct LayoutInput {
     nodes: Vec<NodeId>,
     clients: Vec<ClientAnchor>,
+    /// The nodes that have a role pill, and its width in the widest of the usual fonts.
+    roles: Vec<(NodeId, f32)>,
     /// The groups into which the network is partitioned; empty without a partition.
     groups: Vec<NodeSet>,
     /// The cut and slow links, and how each is drawn.
@@ -45,12 +48,18 @@ impl LayoutInput {
             client: client.id,
             home_node: home_node(frame, at, contacts.get(at)),
             contact: client.contact,
+            is_cut_off: !client.reachable_nodes.contains(client.contact),
             has_form: with_form.contains(&client.id),
+        });
+        let roles = role_pills(frame, false, true).into_iter().map(|pill| {
+            // One more letter than a leader's, since the same node may be called a primary.
+            (pill.node, 44.0 + 7.4 * (pill.mark.look().0.len() + pill.detail.len()) as f32)
         });
         let sites = frame.map.iter().flat_map(|it| &it.sites).map(|(who, site)| (*who, map::project_site(site)));
         Self {
             nodes: frame.nodes.iter().map(|node| node.id).collect(),
             clients: clients.collect(),
+            roles: roles.collect(),
             groups: partition_groups(frame),
             faulty_links: faulty_links.collect(),
             sites: sites.collect(),
@@ -74,7 +83,13 @@ impl LayoutInput {
             if sides.len() > 1 { sides.iter().map(|side| side.nodes).collect() } else { Vec::new() };
         let client = |(at, node): (usize, &Option<NodeId>)| {
             let home_node = node.unwrap_or_else(|| default_home(at, nodes.len()));
-            ClientAnchor { client: ClientId(at as u8), home_node, contact: home_node, has_form: false }
+            ClientAnchor {
+                client: ClientId(at as u8),
+                home_node,
+                contact: home_node,
+                is_cut_off: false,
+                has_form: false,
+            }
         };
         let pairs =
             nodes.iter().flat_map(|one| nodes.iter().filter(move |other| one < other).map(move |other| (*one, *other)));
@@ -84,6 +99,7 @@ impl LayoutInput {
             clients: pinned.iter().enumerate().map(client).collect(),
             faulty_links: pairs.filter(is_torn).map(|(one, other)| (one, other, LinkShape::Cut)).collect(),
             sites: trace_index.sites_at(record).iter().map(|(who, site)| (*who, map::project_site(site))).collect(),
+            roles: Vec::new(),
             has_text: false,
             nodes,
             groups,
@@ -118,6 +134,7 @@ impl LayoutInput {
             clients: &self.clients,
             dragged: places,
             held,
+            roles: &self.roles,
             groups: &self.groups,
             link_shapes: &self.faulty_links,
             map: (!self.sites.is_empty()).then_some(sites),
@@ -198,7 +215,13 @@ mod tests {
         let nodes: Vec<NodeId> = (0..nodes).map(NodeId::from_slot).collect();
         let client = |at: usize| {
             let node = nodes[at % nodes.len()];
-            ClientAnchor { client: ClientId(at as u8), home_node: node, contact: node, has_form: at < 2 }
+            ClientAnchor {
+                client: ClientId(at as u8),
+                home_node: node,
+                contact: node,
+                is_cut_off: false,
+                has_form: at < 2,
+            }
         };
         let clients: Vec<_> = (0..clients).map(client).collect();
         let ends = nodes.iter().map(|node| Endpoint::from(*node));

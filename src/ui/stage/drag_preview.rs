@@ -13,7 +13,7 @@ use super::map::label_at;
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::text_width::Ruler;
 
-/// While a node or client is dragged over the map, marks where it came from and the region where it would land.
+/// While a node or client is dragged over the map, marks where it came from.
 #[component]
 pub(super) fn DragPreview() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
@@ -22,7 +22,6 @@ pub(super) fn DragPreview() -> impl IntoView {
         let map = layout.map.as_ref()?;
         let from = map.to_stage(project_site(frame.map.as_ref()?.site(drag.endpoint)?));
         let over = from.towards(drag.at, 0.5).minus(Point::new(0.0, 0.3 * from.distance(drag.at)));
-        let ring = |at: Point, r: f32| format!("M{:.1} {:.1}a{r} {r} 0 1 0 .1 0", at.x, at.y - r);
         let trail = format!(
             "M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}",
             from.x,
@@ -32,14 +31,18 @@ pub(super) fn DragPreview() -> impl IntoView {
             drag.at.x,
             drag.at.y - 34.0
         );
-        let aim = drag.target.region.map(|_| ring(map.to_stage(project_site(&drag.target.site)), 36.0));
-        Some(ring(from, 13.0) + &trail + &aim.unwrap_or_default())
+        Some(format!("M{:.1} {:.1}a13 13 0 1 0 .1 0", from.x, from.y - 13.0) + &trail)
     };
     view! { <path class="carried" d=marks></path> }
 }
 
-/// The card that says what dropping the dragged node or client would change.
-pub(super) fn move_card(run_state: RunState, placing: LayoutState, drag: &MapDrag) -> Option<AnyView> {
+/// The card that says what dropping the dragged node or client would change. Adds what it covers to `taken`.
+pub(super) fn move_card(
+    run_state: RunState,
+    placing: LayoutState,
+    drag: &MapDrag,
+    taken: &mut Vec<Rect>,
+) -> Option<AnyView> {
     let (frame, layout) = (run_state.frame.read(), placing.layout.read());
     let (map, who) = (frame.map.as_ref()?, drag.endpoint);
     let client = frame.clients.iter().find(|client| who == client.id.into());
@@ -52,7 +55,7 @@ pub(super) fn move_card(run_state: RunState, placing: LayoutState, drag: &MapDra
     // At the bottom right. If nothing is free, it lies over the cards, which can't be used during a drag anyway.
     let wish = Point::new(0.64 * layout.size.width, layout.size.height);
     let last_resort = Rect::new((layout.size.width - size.0) / 2.0, layout.size.height - size.1 - 8.0, size.0, size.1);
-    let rect = layout.free_rect(wish, (size.0 + 24.0, size.1), &[]).unwrap_or(last_resort);
+    let rect = layout.free_rect(wish, (size.0 + 24.0, size.1), taken).unwrap_or(last_resort);
     let row = |MoveEffect { subject, before, after }| {
         let figure = |time: Option<SimDuration>| time.map_or_else(|| "never".to_owned(), format_whole_ms);
         let tone = match after.map_or(u64::MAX, |it| it.0 / 1_000).cmp(&before.map_or(u64::MAX, |it| it.0 / 1_000)) {
@@ -65,7 +68,9 @@ pub(super) fn move_card(run_state: RunState, placing: LayoutState, drag: &MapDra
     let origin = layout.map.as_ref()?.to_stage(project_site(map.site(who)?));
     let was = format!("{name} was in {from}");
     let was_size = (Ruler(12.0).plain_width(&was), 16.0);
-    let was_rect = layout.free_rect(origin.minus(Point::new(20.0 + was_size.0 / 2.0, 10.0)), was_size, &[rect]);
+    taken.push(rect);
+    let was_rect = layout.free_rect(origin.minus(Point::new(20.0 + was_size.0 / 2.0, 10.0)), was_size, taken);
+    taken.extend(was_rect.into_iter().chain([Rect::around(origin, 26.0, 26.0)]));
     let (left, top) = (format!("{:.0}px", rect.centre().x), format!("{:.0}px", rect.centre().y));
     let card = view! {
         {was_rect.filter(|_| from != to).map(|it| label_at("origin", it.centre(), String::new(), was))}

@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_view::layout::{MapLayout, Point, polyline};
+use netsplit_view::layout::{Layout, MapLayout, Point, Rect, polyline};
 use netsplit_view::map::{COAST_UNITS_PER_DEGREE, LabelKind, MapLabel};
 
 use super::drag_preview::move_card;
@@ -28,9 +28,6 @@ pub(crate) fn fetch_coast(run_state: RunState) {
         }
     });
 }
-
-#[component]
-pub(super) fn MapLayer() -> impl IntoView {}
 
 /// The land, and the lines to nodes that are drawn away from their sites.
 pub(super) fn land(run_state: RunState, map: &MapLayout) -> AnyView {
@@ -58,6 +55,8 @@ pub(super) fn MapLabels() -> impl IntoView {
         }
         map
     });
+    // Only a map reads this, so it is computed only there.
+    let mechanisms = Memo::new(move |_| run_state.frame.read().mechanisms.clone());
     let labels = move || {
         let (mut map, layout, drag) = (map.get()?, placing.layout.read(), placing.map_drag.get());
         let held = drag.as_ref().map(|drag| drag.endpoint);
@@ -66,9 +65,15 @@ pub(super) fn MapLabels() -> impl IntoView {
                 site.clone_from(&drag.target.site);
             }
         }
-        let width = |text: &str| Ruler(12.0).bold_width(text);
-        let labels = map.labels(&layout, (held, &placing.round_trips.read()), &contacts(run_state), &width);
-        let mut views = Vec::new();
+        let measure = |text: &str, size, is_bold| {
+            if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) }
+        };
+        let mut taken: Vec<Rect> = mechanisms.read().place(&layout, None, &measure).iter().map(|it| it.0).collect();
+        taken.extend(source_rect(&layout));
+        let mut views: Vec<AnyView> =
+            drag.and_then(|drag| move_card(run_state, placing, &drag, &mut taken)).into_iter().collect();
+        let width = |text: &str| measure(text, 12.0, true);
+        let labels = map.labels((&layout, &taken), (held, &placing.round_trips.read()), &contacts(run_state), &width);
         for MapLabel { kind, text, note, rect } in labels {
             let class = match kind {
                 LabelKind::Used => "place used",
@@ -80,27 +85,22 @@ pub(super) fn MapLabels() -> impl IntoView {
             };
             views.push(label_at(class, rect.centre(), text, note));
         }
-        views.extend(drag.and_then(|drag| move_card(run_state, placing, &drag)));
         Some(views)
     };
     view! { <div class="map-labels" aria-hidden="true">{labels}</div> }
 }
 
+/// The place of the link to the source: in the southern ocean, where no region is. A short map has no room for it.
+fn source_rect(layout: &Layout) -> Option<Rect> {
+    layout.map.as_ref().filter(|_| layout.size.height >= 300.0)?;
+    layout.free_rect(Point::new(0.33 * layout.size.width, layout.size.height), (170.0, 24.0), &[])
+}
+
 /// A link to the source of the map's round-trip times; empty without a map.
 pub(super) fn latency_source_link(placing: LayoutState) -> impl IntoView {
     let run_state = use_run_state();
-    // A shorter map has no room for it.
-    let place = Memo::new(move |_| {
-        let layout = placing.layout.read();
-        // In the southern ocean, where no region is.
-        let wish = Point::new(0.33 * layout.size.width, layout.size.height);
-        layout
-            .map
-            .as_ref()
-            .filter(|_| layout.size.height >= 300.0)
-            .and_then(|_| layout.free_rect(wish, (170.0, 24.0), &[]))
-    });
-    let link = move |rect: netsplit_view::layout::Rect| {
+    let place = Memo::new(move |_| source_rect(&placing.layout.read()));
+    let link = move |rect: Rect| {
         view! {
             <a
                 class="source"

@@ -3,9 +3,8 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_sim::base::NodeId;
-use netsplit_view::layout::{Layout, Rect, SheetPiece};
-use netsplit_view::stage::{Hue, StageFrame};
+use netsplit_view::layout::{Rect, SheetPiece};
+use netsplit_view::stage::Hue;
 
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;
@@ -49,10 +48,6 @@ pub(super) fn Sheet() -> impl IntoView {
         }
     };
     view! { <g class="sheet" aria-hidden="true">{paper}</g> }
-}
-
-pub(super) fn hue_under_node(_: &Layout, _: &StageFrame, _: NodeId) -> Hue {
-    Hue::Neutral
 }
 
 /// The round handle at the top of the tear. Clicking or dragging it heals the partition.

@@ -19,6 +19,8 @@ pub struct ClientLayout {
     pub client: ClientId,
     /// The node that it talks to.
     pub contact: NodeId,
+    /// Whether its link to that node is cut.
+    pub is_cut_off: bool,
     /// Its card.
     pub card: Rect,
     /// The client's location on the map, if there is one and no node is drawn there.
@@ -34,6 +36,7 @@ impl Layout {
         let unplaced = contents.clients.iter().map(|it| ClientLayout {
             client: it.client,
             contact: it.contact,
+            is_cut_off: it.is_cut_off,
             card: Rect::default(),
             map_pin: None,
             curve: None,
@@ -62,7 +65,7 @@ impl Layout {
         let (margin, card_width, tiers): (f32, f32, &[(f32, f32)]) = match (is_slide, is_full_size) {
             (true, _) => (14.0, 172.0, &[(106.0, 106.0), (88.0, 88.0), (56.0, 56.0)]),
             (_, true) => (12.0, 148.0, &[(158.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)]),
-            _ => (8.0, 112.0, &[(68.0, 68.0), (56.0, 56.0)]),
+            _ => (6.0, 112.0, &[(68.0, 68.0), (56.0, 56.0)]),
         };
         for (who, x) in columns.iter_mut().zip([margin, width - margin - card_width]) {
             sort_by(who, |one, other| homes[*one].y.total_cmp(&homes[*other].y));
@@ -75,7 +78,8 @@ impl Layout {
     /// Places two columns of cards at the bottom of the sheet, and returns the room above them.
     fn place_along_bottom(&mut self, contents: &StageContents<'_>, columns: &[Vec<usize>; 2]) -> Rect {
         let sheet = self.sheet();
-        let (width, height) = (((sheet.width - 3.0 * CARD_GAP) / 2.0).min(200.0), 0.43 * sheet.height);
+        let width = ((sheet.width - 3.0 * CARD_GAP) / 2.0).min(200.0);
+        let height = sheet.height * if sheet.height < 160.0 { 0.24 } else { 0.43 };
         for (who, x) in columns.iter().zip([CARD_GAP, sheet.width - CARD_GAP - width]) {
             let column = Rect::new(x, sheet.height - CARD_GAP - height, width, height);
             self.stack(contents, who, column, &[(106.0, 52.0), (52.0, 52.0)]);

@@ -121,7 +121,13 @@ impl Layout {
     pub(super) fn route_client_links(&mut self) {
         for at in 0..self.clients.len() {
             let client = self.clients[at];
-            self.clients[at].curve = self.node(client.contact).map(|node| self.route_client_link(&client, node));
+            self.clients[at].curve = self.node(client.contact).map(|node| {
+                let curve = self.route_client_link(&client, node);
+                // A cut connection across a tear is a stub, like a cut link.
+                let is_torn = client.is_cut_off && self.side_at(client.card.centre()) != self.side_at(node.centre);
+                let stub_end = curve.start.plus(curve.direction_at(0.0).times(0.7 * node.radius));
+                if is_torn { CubicBezier::straight(curve.start, stub_end) } else { curve }
+            });
         }
     }
 

@@ -43,10 +43,12 @@ impl MapLayout {
         point.minus(self.origin).times(1.0 / self.scale.max(0.01))
     }
 
-    /// Scales the map so that the map area `frame` just fits into `room`. It lies above the middle, away from the cards.
+    /// Scales the map so that the map area `frame` just fits into `room`. On a wide stage it lies above the middle, away from the
+    /// cards.
     fn fit(frame: Rect, room: Rect) -> Self {
         let scale = (room.width / frame.width).min(0.9 * room.height / frame.height);
-        let top = room.y + 0.31 * (room.height - scale * frame.height);
+        let top =
+            room.y + if room.width < 1.5 * room.height { 0.55 } else { 0.31 } * (room.height - scale * frame.height);
         let origin = Point::new(room.centre().x - scale * frame.centre().x, top - scale * frame.y);
         Self { origin, scale, leader_lines: Vec::new() }
     }

@@ -27,14 +27,11 @@ pub struct NodeLayout {
     pub radius: f32,
     /// The rectangle around its halo and the role pill above it.
     pub outline: Rect,
-    pub name_rect: Rect,
-    pub is_merged: bool,
 }
 
 impl NodeLayout {
     pub(super) fn new(node: NodeId, centre: Point, radius: f32) -> Self {
-        let mut place =
-            Self { node, centre, radius, outline: Rect::default(), name_rect: Rect::default(), is_merged: false };
+        let mut place = Self { node, centre, radius, outline: Rect::default() };
         let (halo, top) = (place.halo_radius(), radius + ROLE_HEIGHT.min(1.3 * radius));
         place.outline = Rect::new(centre.x - halo, centre.y - top, 2.0 * halo, top + halo);
         place
@@ -118,7 +115,9 @@ impl Layout {
                 one.outline.is_within(room)
                     && self.nodes[..at].iter().all(|other| one.centre.distance(other.centre) >= least)
             };
-            if radius <= MIN_RADIUS || self.nodes.iter().enumerate().all(is_clear) {
+            // A tear must fit between the left and the right half.
+            let is_wide = count < 2 || ring.width >= 2.8 * radius;
+            if radius <= MIN_RADIUS || (is_wide && self.nodes.iter().enumerate().all(is_clear)) {
                 return;
             }
             radius -= 1.0;
@@ -153,7 +152,7 @@ fn ring_bounds(room: Rect, count: usize, radius: f32, has_text: bool) -> Rect {
         _ => 0.0,
     };
     let (top, bottom) = (radius + margin.max(band), radius + if room.height < 220.0 { 8.0 } else { margin });
-    let side = radius * if count <= 3 && radius > 40.0 { 2.3 } else { 2.0 };
+    let side = radius * (1.4 + radius / 60.0).max(1.7);
     let inner = Rect::new(room.x + side, room.y + top, room.width - 2.0 * side, room.height - top - bottom);
     let width = inner.width.min(if count > 2 { 1.75 * inner.height } else { 8.0 * radius });
     let height = inner.height.min(inner.width * if count == 3 { 2.2 } else { 1.25 });

@@ -5,16 +5,25 @@ use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::free_space::nearest_free;
 use super::geometry::{Point, Rect};
-use super::{Layout, NodeLayout};
+use super::{Layout, LinkLayout, NodeLayout};
 
 /// The length of a tally's tail when the tally is directly above its node.
 const TAIL_LENGTH: f32 = 13.0;
+
+/// The room for the count of cut links on a tear.
+const COUNT_SIZE: (f32, f32) = (120.0, 34.0);
+
+/// The height of a role pill.
+const PILL_HEIGHT: f32 = 22.0;
 
 impl Layout {
     /// The bounds of everything that overlays must not cover.
     pub(super) fn occupied_rects(&self) -> Vec<Rect> {
         let mut rects = self.card_rects();
         rects.extend(self.nodes.iter().map(|node| node.outline));
+        rects.extend(self.roles.iter().map(|(_, pill)| *pill));
+        let counted = self.tears.iter().filter(|_| self.is_crowded());
+        rects.extend(counted.map(|tear| Rect::around(tear.middle, COUNT_SIZE.0, COUNT_SIZE.1)));
         rects.extend(self.text_areas.iter().map(|(_, area)| *area));
         rects.extend(self.heal_handle.map(|(at, radius)| Rect::around(at, 2.0 * radius, 2.0 * radius)));
         rects
@@ -26,19 +35,12 @@ impl Layout {
         self.sheet().grown(margin, margin)
     }
 
-    /// The free rectangle whose centre is nearest to `wish`. It covers no node, card, text or handle.
+    /// The free rectangle whose centre is nearest to `wish`. It covers no node, card, pill, text or handle.
     #[must_use]
     pub fn free_rect(&self, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
         let mut blocked = self.occupied_rects();
         blocked.extend_from_slice(taken);
         nearest_free(wish, size, self.inner_sheet(), &blocked).map(|centre| Rect::around(centre, size.0, size.1))
-    }
-
-    /// A free rectangle of this size, as close to the top of a node as possible.
-    #[must_use]
-    pub fn free_rect_near(&self, node: NodeId, width: f32, height: f32) -> Option<Rect> {
-        let place = self.node(node)?;
-        self.free_rect(Point::new(place.centre.x, place.outline.y - height / 2.0), (width, height), &[])
     }
 
     /// The free rectangle nearest to `wish` that lies on the paper of a side, clear of the tears. On whole paper, a side
@@ -54,7 +56,7 @@ impl Layout {
     }
 
     /// The place of a node's tally, and the tip of its tail. The tally is directly above the node, or else in the band
-    /// along the top, or else as near as there is room.
+    /// along the top, or else beside or below it.
     #[must_use]
     pub fn tally_rect(&self, node: NodeId, size: (f32, f32), taken: &[Rect]) -> Option<(Rect, Point)> {
         let (place, inner) = (self.node(node)?, self.inner_sheet());
@@ -70,15 +72,16 @@ impl Layout {
                 && !self.nodes.iter().any(|other| other.disc_rect().overlaps(tail))
         };
         let on_side = |wish: Point| self.free_rect_on(side, wish, size, taken);
+        let is_near = |rect: &Rect| rect.clamp(place.centre).distance(place.centre) < 3.5 * place.radius;
+        let beside = |way: f32| Point::new(x + way * (size.0 / 2.0 + place.radius), place.centre.y);
+        let around = [above, beside(1.0), beside(-1.0), Point::new(x, place.outline.bottom() + size.1)];
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
             .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && points_at_node(rect))
             .or_else(|| on_side(corner).filter(points_at_node))
             .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
-            .or_else(|| {
-                on_side(above).filter(|rect| rect.clamp(place.centre).distance(place.centre) < 3.0 * place.radius)
-            })
-            .or_else(|| self.free_rect(above, size, taken))?;
+            .or_else(|| around.into_iter().filter_map(on_side).find(is_near))
+            .or_else(|| self.free_rect(above, size, taken).filter(is_near))?;
         let towards = rect.clamp(place.centre).minus(place.centre).unit().times(place.halo_radius());
         Some((rect, if points_at_node(&rect) { Point::new(x, tip) } else { place.centre.plus(towards) }))
     }
@@ -102,7 +105,12 @@ impl Layout {
     /// The place of a stamp: on the first tear, or in the middle of whole paper.
     #[must_use]
     pub fn stamp_rect(&self, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
-        self.free_rect(self.tears.first().map_or_else(|| self.ring_centre(), |tear| tear.middle), size, taken)
+        let wish = self.tears.first().map_or_else(|| self.ring_centre(), |tear| tear.middle);
+        let stubs = self.links.iter().filter(|link| !link.is_hidden).filter_map(LinkLayout::loose_ends).flatten();
+        let mut blocked: Vec<Rect> = stubs.map(|end| Rect::around(end, 20.0, 20.0)).collect();
+        blocked.extend_from_slice(taken);
+        let clear_of_stubs = self.free_rect(wish, size, &blocked).filter(|rect| rect.centre().distance(wish) < 30.0);
+        clear_of_stubs.or_else(|| self.free_rect(wish, size, taken))
     }
 
     /// The place of a card among the nodes, which covers links but no disc or client.
@@ -116,6 +124,31 @@ impl Layout {
 
     fn ring_centre(&self) -> Point {
         self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).centre()
+    }
+
+    /// Puts each role pill on the top of its disc, shifted sideways where a card, a disc or the edge is in the way.
+    pub(super) fn place_roles(&mut self, widths: &[(NodeId, f32)]) {
+        for (node, width) in widths {
+            let Some(place) = self.node(*node) else { continue };
+            let width = if self.is_small() { PILL_HEIGHT } else { *width };
+            let wish = Point::new(place.centre.x, place.centre.y - place.radius - 7.0);
+            let mut blocked = self.card_rects();
+            blocked.extend(
+                self.nodes.iter().filter(|other| other.node != *node).map(|it| it.disc_rect().grown(-6.0, -6.0)),
+            );
+            blocked.extend(self.roles.iter().map(|(_, pill)| *pill));
+            let row = Rect::new(8.0, wish.y - PILL_HEIGHT / 2.0, self.size.width - 16.0, PILL_HEIGHT);
+            let centre =
+                nearest_free(wish, (width, PILL_HEIGHT), row, &blocked).filter(|at| at.distance(wish) < width / 2.0);
+            let centre = centre.unwrap_or_else(|| row.grown(-width / 2.0, 0.0).clamp(wish));
+            self.roles.push((*node, Rect::around(centre, width, PILL_HEIGHT)));
+        }
+    }
+
+    /// The centre of a node's role pill, if it has one.
+    #[must_use]
+    pub fn role_centre(&self, node: NodeId) -> Option<Point> {
+        self.roles.iter().find(|(other, _)| *other == node).map(|(_, pill)| pill.centre())
     }
 
     /// Puts the heal handle at the top of the tear, or at the top of the sheet if it is whole.
@@ -133,7 +166,8 @@ impl Layout {
         if sides.is_empty() {
             sides.push(self.nodes.iter().map(|place| place.node).collect());
         }
-        let height = (0.17 * self.size.height).min(76.0);
+        let band = self.nodes.iter().map(|place| place.outline.y - self.inner_sheet().y).fold(76.0, f32::min);
+        let height = band.max(24.0);
         for side in sides {
             let own = self.nodes.iter().filter(|place| side.contains(place.node)).map(NodeLayout::disc_rect);
             let wish = Point::new(own.fold(Rect::default(), Rect::union).centre().x, 0.0);

@@ -45,7 +45,13 @@ impl Cast {
         let nodes: Vec<NodeId> = (0..self.nodes).map(NodeId::from_slot).collect();
         let client = |at: usize| {
             let node = nodes[nearest_node_index(at, self.clients, nodes.len()).unwrap_or_default()];
-            ClientAnchor { client: ClientId(at as u8), home_node: node, contact: node, has_form: at < 2 }
+            ClientAnchor {
+                client: ClientId(at as u8),
+                home_node: node,
+                contact: node,
+                is_cut_off: false,
+                has_form: at < 2,
+            }
         };
         let clients: Vec<ClientAnchor> = (0..self.clients).map(client).collect();
         let pairs =
@@ -61,7 +67,7 @@ impl Cast {
             dragged: &self.dragged,
             held: self.held,
             has_text: self.has_text,
-            map: None,
+            ..StageContents::default()
         };
         Layout::new(StageSize { width, height }, &contents)
     }
@@ -278,6 +284,23 @@ fn overlays_find_the_room_that_is_left_for_them() {
     assert!(whole.middle_rect((296.0, 192.0)).is_some_and(|card| card.contains(whole.sheet().centre())));
     assert_eq!(whole.middle_rect((500.0, 300.0)), None);
     assert_eq!(whole.torn_into(&two_and_three().groups).tear_path(), layout.tear_path());
+}
+
+#[test]
+fn a_wide_role_pill_keeps_clear_of_cards_and_overlays_of_it() {
+    let mut layout = two_and_three().on(DESK);
+    layout.place_roles(&[(NodeId(4), 176.0)]);
+    let (pill, node) = (layout.roles[0].1, layout.nodes[3]);
+    assert!(!pill.overlaps(layout.clients[1].card) && pill.contains(Point::new(node.centre.x, node.outline.y + 2.0)));
+    assert!(layout.free_rect(pill.corners()[0], (20.0, 20.0), &[]).is_some_and(|rect| !rect.overlaps(pill)));
+}
+
+#[test]
+fn a_cut_connection_does_not_cross_the_tear() {
+    let mut layout = two_and_three().on(DESK);
+    (layout.clients[1].contact, layout.clients[1].is_cut_off) = (NodeId(2), true);
+    layout.route_client_links();
+    assert_eq!(layout.clients[1].curve.and_then(|curve| layout.side_at(curve.end)), Some(set(&[3, 4, 5])));
 }
 
 #[test]

@@ -25,6 +25,12 @@ impl Layout {
                 *place = NodeLayout::new(place.node, centre, along(old.radius, place.radius));
             }
         }
+        for (node, pill) in &mut between.roles {
+            if let Some((old, new)) = from.node(*node).zip(self.node(*node)) {
+                let behind = old.centre.minus(new.centre).times(1.0 - share);
+                *pill = Rect::around(pill.centre().plus(behind), pill.width, pill.height);
+            }
+        }
         between.gap = along(from.gap, self.gap);
         if self.tears.is_empty() && self.map.is_none() {
             (between.pieces, between.tears) = (from.pieces.clone(), from.tears.clone());

@@ -47,15 +47,21 @@ pub fn place_name(name: &str) -> &str {
 /// The labels placed so far.
 struct Labels<'a> {
     layout: &'a Layout,
+    /// What else lies on the map.
+    taken: &'a [Rect],
     placed: Vec<MapLabel>,
 }
 
 impl Labels<'_> {
+    fn is_free(&self, rect: Rect) -> bool {
+        self.layout.is_free(rect) && !self.taken.iter().any(|other| other.overlaps(rect))
+    }
+
     /// Adds a label at the first of the `centres` that is free, and `margin` away from other labels.
     fn add(&mut self, label: MapLabel, centres: &[Point], margin: f32) {
         let rects = centres.iter().map(|centre| Rect::around(*centre, label.rect.width, label.rect.height));
         let is_apart = |rect: &Rect| self.placed.iter().all(|other| !other.rect.grown(margin, margin).overlaps(*rect));
-        let free: Vec<Rect> = rects.filter(|rect| self.layout.is_free(*rect) && is_apart(rect)).collect();
+        let free: Vec<Rect> = rects.filter(|rect| self.is_free(*rect) && is_apart(rect)).collect();
         let is_off_links = |rect: &&Rect| {
             let [a, b, c, d] = rect.corners();
             label.kind == LabelKind::RoundTrip || self.layout.links_crossed_by(&[a, b, c, d, a]).is_empty()
@@ -87,18 +93,18 @@ fn around(thing: Rect, Rect { width, height, .. }: Rect) -> Vec<Point> {
 }
 
 impl MapFrame {
-    /// The labels of this map in a layout. `held` is what is being dragged, `contacts` says how each client chooses its
-    /// node, and `width` measures a text.
+    /// The labels of this map in a layout, clear of what is `taken`. `held` is what is being dragged, `contacts` says
+    /// how each client chooses its node, and `width` measures a text.
     #[must_use]
     pub fn labels(
         &self,
-        layout: &Layout,
+        (layout, taken): (&Layout, &[Rect]),
         (held, trips): (Option<Endpoint>, &RoundTrips),
         contacts: &[Contact],
         width: &dyn Fn(&str) -> f32,
     ) -> Vec<MapLabel> {
         let Some(map) = &layout.map else { return Vec::new() };
-        let mut labels = Labels { layout, placed: Vec::new() };
+        let mut labels = Labels { layout, taken, placed: Vec::new() };
         for (who, site) in &self.sites {
             let name = place_name(&site.name);
             let pin = || Some(Rect::around(layout.client(who.client()?)?.map_pin?, 26.0, 26.0));
@@ -129,7 +135,7 @@ impl MapFrame {
             let dot = map.to_stage(place);
             let is_used = self.sites.iter().any(|(_, site)| project_site(site).distance(place) < 1.0);
             let is_covered = labels.placed.iter().any(|label| label.rect.grown(4.0, 4.0).contains(dot));
-            if !is_used && !is_covered && layout.is_free(Rect::around(dot, 36.0, 24.0)) {
+            if !is_used && !is_covered && labels.is_free(Rect::around(dot, 36.0, 24.0)) {
                 let label = unplaced(LabelKind::Region(dot), place_name(region.name).to_owned(), String::new(), width);
                 let centres = around(Rect::around(dot, 4.0, 4.0), label.rect);
                 labels.add(label, &[centres[0], centres[6], centres[7]], 14.0);

@@ -39,14 +39,20 @@ fn labels_name_places_and_round_trips_and_cover_nothing() {
     let positions: Vec<_> = map.sites.iter().map(|(who, site)| (*who, project_site(site))).collect();
     let contents = StageContents {
         nodes: &NODES,
-        clients: &[ClientAnchor { client: BOB, home_node: NODES[2], contact: NODES[2], has_form: true }],
+        clients: &[ClientAnchor {
+            client: BOB,
+            home_node: NODES[2],
+            contact: NODES[2],
+            is_cut_off: false,
+            has_form: true,
+        }],
         map: Some(MapSites { positions: &positions, visible_area: REGIONS_BOUNDS }),
         ..StageContents::default()
     };
     for (width, height) in [(872.0, 460.0), (366.0, 406.0), (460.0, 182.0), (296.0, 260.0)] {
         let layout = Layout::new(StageSize { width, height }, &contents);
         let measure = |text: &str| 7.8 * text.chars().count() as f32;
-        let labels = map.labels(&layout, (None, &map.round_trips), &[Contact::ReadsNear(NODES[2])], &measure);
+        let labels = map.labels((&layout, &[]), (None, &map.round_trips), &[Contact::ReadsNear(NODES[2])], &measure);
         for (at, label) in labels.iter().enumerate() {
             assert!(layout.is_free(label.rect), "{label:?} at {width}");
             assert!(labels[..at].iter().all(|other| !other.rect.overlaps(label.rect)), "{label:?} at {width}");
