@@ -185,11 +185,3 @@ pub(crate) fn response_chip(response: &ResponseMarker, y: f64) -> AnyView {
     }
     .into_any()
 }
-
-/// An SVG label in a rounded frame. `place` reactively returns its left edge, top edge and width.
-pub(crate) fn pill(place: impl Fn() -> (f64, f64, f64) + Copy + Send + Sync + 'static, text: String) -> impl IntoView {
-    view! {
-        <rect x=move || place().0 y=move || place().1 width=move || place().2 height=LABEL_HEIGHT rx=LABEL_HEIGHT / 2.0></rect>
-        <text x=move || place().0 + place().2 / 2.0 y=move || place().1 + LABEL_HEIGHT * 0.7>{text}</text>
-    }
-}

@@ -32,7 +32,7 @@ test("a value that cannot be added is explained, and a lost write is struck out"
   await expect(page.locator(".stage-legend")).toContainText("Where the partition was");
   await alice.getByLabel("Value").fill("five");
   await button(alice, "Add").click();
-  await expect(alice.getByRole("alert")).toHaveText("Type a whole number, up to a million.");
+  await expect(alice.getByRole("alert")).toHaveText("Type a whole number.");
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
   await button(alice, "Read").click();
   await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Read, got 7");

@@ -72,7 +72,7 @@ impl Legend {
         }
         let is_basic = |mark: Mark| matches!(mark, Mark::Message | Mark::Link | Mark::Connection);
         let all = self.entries.iter().map(|(entry, _)| entry);
-        let has_room = all.clone().filter(|entry| !is_basic(entry.mark)).count() <= MAX_ENTRIES_WITH_BASICS;
+        let has_room = all.clone().filter(|entry| entry.mark < Mark::Message).count() <= MAX_ENTRIES_WITH_BASICS;
         all.filter(|entry| has_room || !is_basic(entry.mark)).cloned().collect()
     }
 }

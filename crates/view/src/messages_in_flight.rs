@@ -117,8 +117,10 @@ impl MessageAnimations {
         let mut traffic = Self { in_flight: movers, ..Self::default() };
         traffic.add_recently_ended(playback, seen_by);
         let flying = traffic.in_flight.iter().map(|it| it.message);
-        // Of the messages that a cut link drops, only those with a value matter.
-        let dropped = traffic.dropped.iter().filter(|it| it.carried_write.is_some()).map(|it| it.message);
+        // A cut link drops the same write again and again, right beside its sender. One label says enough.
+        let is_deliberate = |op: OpId| trace_index.operation(op).is_some_and(|op_span| op_span.is_scheduled);
+        let dropped =
+            traffic.dropped.iter().rfind(|it| it.carried_write.is_some_and(is_deliberate)).map(|it| it.message);
         traffic.labels = flying.chain(dropped).filter_map(|message| labels::label(playback, message)).collect();
         traffic
     }

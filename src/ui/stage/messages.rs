@@ -84,15 +84,13 @@ impl Painter<'_> {
         }
         for mark in traffic.dropped.iter().filter(|mark| mark.is_foreground).take(MAX_DOTS) {
             let Some(fall) = layout.falling_message(mark.from, mark.to, mark.progress, mark.age) else { continue };
-            match label_of(mark.message) {
-                Some(label) => {
-                    pills.push((label, Rect::around(fall.point, self.width(label), PILL_HEIGHT), fall.opacity))
-                }
-                None => self.dot(fall.point, 7.0, &self.palette.line, fall.opacity),
-            }
+            self.dot(fall.point, 7.0, &self.palette.line, fall.opacity);
+            let place = |label| (label, Rect::around(fall.point, self.width(label), PILL_HEIGHT), fall.opacity);
+            pills.extend(label_of(mark.message).map(place));
         }
-        // Where messages crowd, as when a leader sends to eight followers, the arrows have to do without some labels.
+        // A label covers no card, no node's value and no other label. Where they crowd, some arrows do without one.
         let mut taken: Vec<Rect> = layout.clients.iter().map(|client| client.card).collect();
+        taken.extend(layout.nodes.iter().map(|node| Rect::around(node.centre, node.radius, node.radius)));
         for (label, rect, opacity) in pills {
             if !taken.iter().any(|other| other.overlaps(rect)) {
                 taken.push(rect);

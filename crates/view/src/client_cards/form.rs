@@ -77,9 +77,10 @@ impl WriteKind {
         let element = || exact.map_or_else(|| Element::Text(typed.into()), Element::Int);
         Ok(match self {
             _ if typed.is_empty() => return Err("Type a value first."),
-            Self::Increment => match number.filter(|amount| amount.unsigned_abs() <= MAX_AMOUNT) {
-                Some(amount) => Update::Add(amount),
-                None => return Err("Type a whole number, up to a million."),
+            Self::Increment => match number {
+                Some(amount) if amount.unsigned_abs() <= MAX_AMOUNT => Update::Add(amount),
+                Some(_) => return Err("Add at most a million."),
+                None => return Err("Type a whole number."),
             },
             _ if typed.chars().count() > MAX_TYPED_CHARS => return Err("Type at most 24 characters."),
             Self::Replace => Update::Write(exact.map_or_else(|| Value::Text(typed.into()), Value::Int)),
@@ -116,8 +117,9 @@ mod tests {
         assert_eq!(WriteKind::Replace.parse("  "), Err("Type a value first."));
         assert_eq!(WriteKind::Replace.parse(&"é".repeat(25)), Err("Type at most 24 characters."));
         assert_eq!(WriteKind::Increment.parse("+5"), Ok(Update::Add(5)));
-        for typed in ["five", "1.5", "1000001", "-9223372036854775808"] {
-            assert_eq!(WriteKind::Increment.parse(typed), Err("Type a whole number, up to a million."));
+        for typed in ["1000001", "-9223372036854775808"] {
+            assert_eq!(WriteKind::Increment.parse(typed), Err("Add at most a million."));
         }
+        assert_eq!(WriteKind::Increment.parse("1.5"), Err("Type a whole number."));
     }
 }

@@ -20,18 +20,6 @@ pub struct LessonStepMarker {
     pub at: Option<SimTime>,
 }
 
-/// A label on the time axis below the timeline or the space-time diagram.
-#[derive(Clone, Debug, PartialEq)]
-pub struct AxisLabel {
-    pub x: f64,
-    /// The step of a lesson that it stands for.
-    pub step_number: Option<usize>,
-    /// Empty for a step that has no room for its title, or is still to come.
-    pub text: String,
-    /// Whether the label is drawn faintly, as for a lesson step that is still to come.
-    pub is_upcoming: bool,
-}
-
 /// A few words on the timeline about something that happened to the cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Note {
@@ -128,9 +116,13 @@ pub(super) fn place_notes(
         let (start, width) = (x(*time) + 6.0, measure(text));
         let meets =
             |left: f64, other: f64, its_width: f64| left < other + its_width + GAP && other < left + width + GAP;
+        // With one row, the responses lie on the strands and reach into the gap between them.
         let is_free = |&(row, left): &(Option<usize>, f64)| {
-            let is_hit =
-                |it: &ResponseMarker| row == Some(it.row) && !it.is_routine() && meets(left, it.left, it.width);
+            let is_hit = |it: &ResponseMarker| {
+                (row == Some(it.row) || row.is_none() && rows == 1)
+                    && !it.is_routine()
+                    && meets(left, it.left, it.width)
+            };
             left + width <= bundle.width
                 && (row.is_some() || bundle.is_open_between(start, left, left + width))
                 && !notes.iter().any(|note| note.row == row && meets(left, note.left, note.width))

@@ -25,6 +25,9 @@ const START_UP_COMPRESSION: f64 = 0.4;
 /// The scale is compressed in steps of this factor, so that labels don't creep while the run continues.
 const GROWTH_FACTOR: f64 = 1.25;
 
+/// How many of the messages that follow a write are searched for the first two that carry it.
+const MESSAGES_SEARCHED: usize = 48;
+
 /// A time at which something happens, with its position on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct ScalePoint {
@@ -156,9 +159,22 @@ fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
     // A request that was made on purpose gets the room for its label.
     let ends = asked.clone().filter(|op_span| op_span.is_scheduled).filter_map(|op_span| op_span.ended.as_ref());
     let ends = ends.filter(|(end, _)| input.is_visible(end)).map(|(end, _)| (end.at, false));
+    // So does the spread of such a write, which is over within a few message delays.
+    let messages = input.trace_index.messages();
+    let first_hops = asked.clone().filter(|op_span| op_span.is_scheduled).flat_map(|op_span| {
+        let sent =
+            messages[messages.partition_point(|it| it.message < op_span.record)..].iter().take(MESSAGES_SEARCHED);
+        let hops = sent.filter(|it| it.carried_write == Some(op_span.op)).take(2).filter_map(|it| it.end);
+        hops.filter(|end| end.record.0 < input.record_count).map(|end| (end.at, false))
+    });
     let turns = periods.iter().map(|period| (period.from, true));
-    let mut all: Vec<(SimTime, bool)> =
-        asked.map(|op_span| (op_span.invoked_at, false)).chain(ends).chain(keys).chain(turns).collect();
+    let mut all: Vec<(SimTime, bool)> = asked
+        .map(|op_span| (op_span.invoked_at, false))
+        .chain(ends)
+        .chain(first_hops)
+        .chain(keys)
+        .chain(turns)
+        .collect();
     netsplit_sim::base::sort_by_key(&mut all, |(time, is_key)| (*time, !*is_key));
     all.dedup_by_key(|(time, _)| *time);
     all
