@@ -23,7 +23,7 @@ pub(crate) fn Header() -> impl IntoView {
     let (run_state, here) = (use_context::<RunState>(), Query::read().section());
     let (is_menu_open, shares_page) = (RwSignal::new(false), RwSignal::new(false));
     let links = SECTIONS.map(|(section, address, name)| {
-        view! { <a href=address aria-current=(Some(section) == here).then_some("page")>{name}</a> }
+        view! { <a href=address data-name=name aria-current=(Some(section) == here).then_some("page")>{name}</a> }
     });
     let name = SECTIONS.iter().find(|(section, ..)| Some(*section) == here).map_or("Menu", |(.., name)| name);
     let share = move |_| match run_state.filter(|run_state| run_state.scenario().is_some()) {
@@ -53,11 +53,4 @@ pub(crate) fn Header() -> impl IntoView {
             {move || shares_page.get().then(|| view! { <SharePage is_open=shares_page /> })}
         </header>
     }
-}
-
-/// The header of a page that lists lessons or runs.
-#[component]
-pub(crate) fn ListHeader(#[prop(optional)] here: &'static str) -> impl IntoView {
-    let _ = here;
-    view! { <Header /> }
 }

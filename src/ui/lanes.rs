@@ -29,6 +29,12 @@ const RIBBON_THICKNESS: f64 = 7.0;
 /// The highest zoom factor of the space-time diagram: enough to tell single messages apart in a run of minutes.
 const ZOOM_MAX: f64 = 400.0;
 
+/// How much one press of a zoom button enlarges the diagram.
+const ZOOM_STEP: f64 = 3.0;
+
+/// Where the zoom buttons put the playhead, as a fraction of the width. What has happened is to its left.
+const PLAYHEAD_AFTER_ZOOM: f64 = 0.8;
+
 /// The space-time diagram of a run: a row for each node and client, with the messages between them. Also a slider for
 /// seeking.
 #[component]
@@ -38,33 +44,8 @@ pub(crate) fn LanesView() -> impl IntoView {
     reasons::keep_updated(run_state);
     slider.viewport.set(Viewport { name_column_width: NAME_COLUMN_WIDTH, zoom: 1.0, scroll_left: 0.0 });
     let count = Memo::new(move |_| run_state.frame.read().nodes.len() + run_state.frame.read().clients.len());
-    let height = move || count.get() as f64 * LANE_HEIGHT + AXIS_HEIGHT;
-    let shown = RwSignal::new(Lanes::default());
-    let drawn = StoredValue::new((f64::MIN, 0_u32, slider.viewport.get_untracked(), 0.0));
-    Effect::new(move |_| {
-        let clock = run_state.status.get();
-        let (view, width) = (slider.viewport.get(), slider.plot_width());
-        let (at, turn, old, had) = drawn.get_value();
-        let is_due =
-            !clock.is_playing || (turn, old, had) != (clock.revision, view, width) || now() - at >= REDRAW_INTERVAL_MS;
-        slider.update(&clock, |playback, sight| {
-            if !is_due && let Some(scale) = slider.compatible_scale(sight) {
-                return scale;
-            }
-            drawn.set_value((now(), clock.revision, view, width));
-            let window = LanesViewport { width, height: height(), zoom: view.zoom, scroll_left: view.scroll_left };
-            let (new, scale) = Lanes::lay_out(
-                &TimelineInput { bad_responses: &find_bad_responses(playback), ..*sight },
-                window,
-                &|text| f64::from(Ruler(13.0).bold_width(text)),
-            );
-            if *shown.read_untracked() != new {
-                shown.set(new);
-            }
-            scale
-        });
-        scroll_to_cursor(slider, clock.is_playing);
-    });
+    let height = move || lanes_height(count.get());
+    let shown = track_lanes(run_state, slider, count);
     view! {
         <div
             class="lanes"
@@ -97,7 +78,67 @@ pub(crate) fn LanesView() -> impl IntoView {
                 </svg>
             </svg>
         </div>
+        {zoom_buttons(slider)}
+        {move || reasons::as_list(&run_state.reasons.read())}
     }
+}
+
+/// The diagram's height in pixels, for this many nodes and clients.
+fn lanes_height(count: usize) -> f64 {
+    count as f64 * LANE_HEIGHT + AXIS_HEIGHT
+}
+
+/// A signal with the laid-out diagram for `count` nodes and clients, recomputed as the run or the viewport changes.
+fn track_lanes(run_state: RunState, slider: Slider, count: Memo<usize>) -> RwSignal<Lanes> {
+    let shown = RwSignal::new(Lanes::default());
+    let drawn = StoredValue::new((f64::MIN, 0_u32, slider.viewport.get_untracked(), 0.0));
+    Effect::new(move |_| {
+        let clock = run_state.status.get();
+        let (view, width) = (slider.viewport.get(), slider.plot_width());
+        let (at, turn, old, had) = drawn.get_value();
+        let is_due =
+            !clock.is_playing || (turn, old, had) != (clock.revision, view, width) || now() - at >= REDRAW_INTERVAL_MS;
+        slider.update(&clock, |playback, sight| {
+            if !is_due && let Some(scale) = slider.compatible_scale(sight) {
+                return scale;
+            }
+            drawn.set_value((now(), clock.revision, view, width));
+            let window = LanesViewport {
+                width,
+                height: lanes_height(count.get()),
+                zoom: view.zoom,
+                scroll_left: view.scroll_left,
+            };
+            let (new, scale) = Lanes::lay_out(
+                &TimelineInput { bad_responses: &find_bad_responses(playback), ..*sight },
+                window,
+                &|text| f64::from(Ruler(12.0).bold_width(text)),
+            );
+            if *shown.read_untracked() != new {
+                shown.set(new);
+            }
+            scale
+        });
+        // Follow a seek too: without a wheel, that is the only way to move through a zoomed diagram.
+        scroll_to_cursor(slider, clock.is_playing || turn != clock.revision);
+    });
+    shown
+}
+
+/// The buttons that zoom the diagram around the playhead.
+fn zoom_buttons(slider: Slider) -> impl IntoView {
+    let button = move |(label, name, factor): (&'static str, &'static str, f64)| {
+        let press = move |_| {
+            let (view, cursor, width) =
+                (slider.viewport.get_untracked(), slider.cursor.get_untracked(), untrack(|| slider.plot_width()));
+            let zoom = (view.zoom * factor).clamp(1.0, ZOOM_MAX);
+            let scroll_left = ((cursor * zoom - PLAYHEAD_AFTER_ZOOM) * width).clamp(0.0, width * (zoom - 1.0));
+            slider.viewport.set(Viewport { zoom, scroll_left, ..view });
+        };
+        view! { <button type="button" class="chip" aria-label=name on:click=press>{label}</button> }
+    };
+    let buttons = [("−", "Zoom out", 1.0 / ZOOM_STEP), ("+", "Zoom in", ZOOM_STEP)].map(button);
+    view! { <div class="lanes-zoom"><span>"Lines are messages. Select one to inspect it."</span> {buttons.into_iter().collect_view()}</div> }
 }
 
 /// The hovered message and the selected one.
@@ -160,11 +201,11 @@ fn response_labels(shown: &Lanes) -> impl IntoView + use<> {
     shown.responses.iter().map(|response| response_chip(response, shown.lanes[response.row].y)).collect_view()
 }
 
-/// Scrolls a zoomed diagram during playback so that the playhead stays visible.
-fn scroll_to_cursor(slider: Slider, is_playing: bool) {
+/// Scrolls a zoomed diagram so that the playhead stays visible, if it `has_moved`.
+fn scroll_to_cursor(slider: Slider, has_moved: bool) {
     let (x, width) = untrack(|| (slider.cursor_x(), slider.plot_width()));
     let is_out = !(0.0..=width * 0.95).contains(&x);
-    if is_playing && is_out {
+    if has_moved && is_out && slider.viewport.read_untracked().zoom > 1.0 {
         slider.viewport.update(|view| view.scroll_left = (view.scroll_left + x - width * 0.3).max(0.0));
     }
 }

@@ -156,7 +156,9 @@ impl Query {
             Route::Main if self.lesson.is_some() => Section::Lessons,
             Route::Main if self.is_interview() => Section::Interview,
             Route::Main if self.system.is_some() => Section::Databases,
-            Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster") => Section::Scenarios,
+            Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && id != "playground") => {
+                Section::Scenarios
+            }
             Route::Main => Section::Playground,
         })
     }

@@ -80,13 +80,13 @@ test("a press back takes back what the last one did", { tag: "@rare" }, async ({
   await expect(story).toBeVisible();
   await joined(page);
   await page.keyboard.press("PageDown");
-  await expect(story).toContainText("Two of five must wait");
+  await expect(story).toContainText("the minority waits");
   await page.keyboard.press("PageDown");
-  await expect(story).toContainText("Both were told ok");
+  await expect(story).toContainText("Both sides acknowledge");
   await page.keyboard.press("PageUp");
-  await expect(story).toContainText("Two of five must wait");
+  await expect(story).toContainText("the minority waits");
   await page.keyboard.press("PageUp");
-  await expect(story).toContainText("Drag across the wires");
+  await expect(story).toContainText("Pull the cable");
   await page.keyboard.press("PageUp");
   await expect.poll(slide).toBe(0);
 });
@@ -146,7 +146,7 @@ test("a deck in a module: with the script alone its remote works, and with the p
     else await page.waitForFunction(() => window.isSceneReady());
     if (press === "click") await page.locator(".controls .navigate-right").click();
     else await page.keyboard.press(press);
-    await expect(frame(1).locator("#story")).toContainText("Two of five must wait");
+    await expect(frame(1).locator("#story")).toContainText("the minority waits");
     expect(await page.evaluate(() => slide())).toBe(1);
   }
 });

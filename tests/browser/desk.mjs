@@ -5,6 +5,7 @@ import { expect } from "./page.mjs";
 /** Opens a run and waits until it stands on the stage. */
 export async function open(page, query = "") {
   await page.goto(`./${query}`);
+  await expect(page.locator("#boot")).toHaveCount(0);
   // Where a board has all the room, the sheet is not seen.
   await expect(page.locator(":is(#node-n1, .board):visible").first()).toBeVisible();
   // The stage has its size, and everything its place.

@@ -1,5 +1,5 @@
 // What the desk says and offers around the stage: broken rules, seeds, words, menus, the sides of a partition.
-import { at, choose, clock, details, link, middle, node, open, part, readings } from "./desk.mjs";
+import { at, choose, clock, details, link, middle, node, open, part, readings, tool } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const notice = (page) => page.locator("#notice");
@@ -8,7 +8,7 @@ test("a cluster without some of its rules says so on each stage, and is announce
   await open(page, "?scenario=broken-hasty-answer");
   const line = page.locator("#rules-off");
   await expect(line).toHaveText(
-    "Switched off, a rule of Raft: acknowledge before replicating. This cluster may lose writes that it acknowledged.",
+    "This run breaks a rule of Raft: “Acknowledge before replicating”. The cluster may lose writes that it acknowledged.",
   );
   await expect(line).toHaveAttribute("role", "status");
   await expect(line).toBeVisible();
@@ -18,12 +18,12 @@ test("a rule that is switched off in the settings or in a second run is said the
   await at(page, "explore", 0.5);
   const line = page.locator("#rules-off");
   await expect(line).toBeHidden();
-  await details(page);
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Second run", exact: true }).click();
   await page.getByRole("button", { name: "confirms before replicating" }).click();
-  await expect(page.locator("#twin-rules-off")).toContainText("acknowledge before replicating");
+  await expect(page.locator("#twin-rules-off")).toContainText("Acknowledge before replicating");
   await expect(line).toBeHidden();
-  await page.getByRole("button", { name: "Close the twin" }).click();
+  await page.getByRole("button", { name: "Second run", exact: true }).click();
   await details(page, "All settings");
   await page.getByLabel("no sessions").check();
   await expect(line).toContainText("no sessions");
@@ -44,6 +44,10 @@ test("a moment that is none is told of, and the run starts at its beginning", as
   await page.goto("./?scenario=explore&start=soon");
   await expect(notice(page)).toContainText("“soon” is not a moment to start at");
   expect(await clock(page)).toBe(0);
+  const before = await page.locator(".window").boundingBox();
+  await page.getByRole("button", { name: "Dismiss" }).click();
+  await expect(notice(page)).toBeEmpty();
+  expect(await page.locator(".window").boundingBox(), "the notice moved nothing").toEqual(before);
 });
 
 test("a good seed and a fragment of other words say nothing", { tag: "@rare" }, async ({ page }) => {
@@ -56,12 +60,11 @@ test("the partition that is offered cuts the leader off with a minority, and say
   await at(page, "home", 1.5);
   const names = await page.locator('[id^="node-"]').evaluateAll((nodes) => nodes.map((node) => node.ariaLabel));
   const leader = names.find((name) => /, leader/.test(name)).split(",")[0];
-  await details(page);
-  await page.getByRole("button", { name: "Split", exact: true }).click();
+  await tool(page, "Partition…");
   await expect(page.getByRole("group", { name: leader, exact: true }).getByLabel("2", { exact: true })).toBeChecked();
-  const lines = page.locator(".preview li");
+  const lines = page.locator(".side-outcomes li");
   await expect(lines).toHaveText([/3 of 5, a majority/, new RegExp(`${leader}.*: 2 of 5, no majority`)]);
-  await page.getByRole("button", { name: "Split the network" }).click();
+  await page.getByRole("button", { name: "Partition the network" }).click();
   await expect(page.locator("#story")).toContainText(new RegExp(`${leader}.* are cut off: 2 of 5 is not a majority`));
 });
 
@@ -107,15 +110,15 @@ const meets = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y 
 
 test("a long menu has the likely entries first and the others one step away", async ({ page }) => {
   await open(page, "?scenario=explore");
-  await node(page, "n2").click();
+  await node(page, "n2").click({ button: "right" });
   const items = page.getByRole("menuitem");
-  await expect(items.first()).toHaveText("Look inside");
-  await expect(page.getByRole("menuitem", { name: "Erase its disk" })).toHaveCount(0);
+  await expect(items.first()).toHaveText("Inspect");
+  await expect(page.getByRole("menuitem", { name: "Wipe disk" })).toHaveCount(0);
   await page.getByRole("menuitem", { name: "More…" }).press("Enter");
-  await expect(page.getByRole("menuitem", { name: "Erase its disk" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "Wipe disk" })).toBeVisible();
   await expect(items.first()).toBeFocused();
   await page.getByRole("menuitem", { name: "Back" }).click();
-  await expect(items.first()).toHaveText("Look inside");
+  await expect(items.first()).toHaveText("Inspect");
   await expect(items.first()).toBeFocused();
 });
 
@@ -165,7 +168,7 @@ test("the arrow at the title takes the same people and the same cut to another d
 
 test("a press on a menu's heading leaves the keys where they were", async ({ page }) => {
   await open(page, "?scenario=explore");
-  await page.locator("#node-n2").click();
+  await page.locator("#node-n2").click({ button: "right" });
   const menu = page.getByRole("menu");
   await menu.locator(".title").click();
   await page.keyboard.press("Escape");

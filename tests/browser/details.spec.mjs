@@ -1,58 +1,69 @@
-// Details below the stage: what happened, as a list, what is chosen, all settings, earlier tries.
-import { fastForward } from "./clock.mjs";
-import { at, choose, clock, details, node, press, readings, shared } from "./desk.mjs";
+// The side panel: its tabs, the inspector, the log with its metrics and branches, and all settings.
+import { at, choose, clock, details, node, mend, press, readings, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const PARTS = ["What happened", "As a list", "Look inside", "All settings"];
+const TABS = ["Setup", "Inspect", "Log", "All settings"];
 
 const tab = (page, name) => page.getByRole("tab", { name, exact: true });
 const reading = (page, title) => page.locator(".reading").filter({ has: page.getByRole("heading", { name: title }) });
 const undo = (page) => page.getByRole("button", { name: "Undo", exact: true }).click();
 
-/** The zombie leader's run at 2.2 s, with a part of Details. */
+/** The zombie leader's run at 2.2 s, with a tab of the panel. */
 async function zombie(page, part) {
   await at(page, "zombie-leader", 2.2);
   await details(page, part);
 }
 
-test("Details opens below the same stage, closes by its button and by Escape, and the page remembers who likes it open", async ({ page }) => {
+test("Log and All settings take everything below the tabs, and no tab moves the stage or overflows the panel", async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
-  const stage = async () => Object.values(await page.locator(".window").boundingBox()).map(Math.round);
+  const stage = () => page.locator(".window").boundingBox();
   const before = await stage();
-  const key = page.getByRole("button", { name: "Details" });
-  await key.click();
-  await expect(page.getByRole("tabpanel", { name: "What happened" })).toBeFocused();
-  expect(await stage(), "the stage keeps its size and place").toEqual(before);
-  await page.reload();
-  await expect(key).toHaveAttribute("aria-expanded", "true");
-  await expect(page.getByRole("tabpanel", { name: "What happened" })).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(page.locator("#details")).toHaveCount(0);
-  await expect(key).toBeFocused();
-  await page.reload();
-  await expect(key).toBeVisible();
-  await expect(page.locator("#details")).toHaveCount(0);
+  for (const name of [...TABS, "Events", "Branches"]) {
+    await details(page, name);
+    await expect(page.getByRole("group", { name: "Show me" }), name).toBeVisible({ visible: ["Setup", "Inspect"].includes(name) });
+    expect(await stage(), name).toEqual(before);
+    expect(await page.locator("#panel").evaluate((panel) => panel.scrollWidth - panel.clientWidth), name).toBe(0);
+  }
+});
+
+test("a selected node shows all logs, and its buttons crash and restart it", async ({ page }) => {
+  await at(page, "show-zombie-leader", 3.15);
+  await node(page, "n2").click();
+  const panel = page.getByRole("tabpanel", { name: "Inspect" });
+  await expect(panel.locator(".log-note")).toContainText("n4’s entries overwrite them");
+  await expect(panel.locator(".log-table .uncommitted b")).toHaveText(["8", "9", "8", "9"]);
+  await panel.getByRole("button", { name: "Crash" }).click();
+  await expect(node(page, "n2")).toHaveAttribute("aria-label", /^n2, down/);
+  await expect(panel.getByRole("button", { name: "Restart" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(node(page, "n2")).toHaveAttribute("aria-label", /^n2, follower/);
 });
 
 test("the readings say what people were told, and lead to what they are about", async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
   await readings(page);
   await expect(reading(page, "So far").locator(".headline.unknown")).toContainText(/requests? by Alice got no clear answer/);
-  await expect(reading(page, "People without a clear answer")).toContainText("Alice");
-  await expect(reading(page, "Promises broken")).toContainText("No confirmed write was lost");
-  await reading(page, "People without a clear answer").getByRole("button").click();
-  await expect(tab(page, "Look inside")).toHaveAttribute("aria-selected", "true");
+  await expect(reading(page, "Requests with an unknown outcome")).toContainText("Alice");
+  await expect(reading(page, "Guarantees violated")).toContainText("No acknowledged write was lost");
+  await reading(page, "Requests with an unknown outcome").getByRole("button").click();
+  await expect(tab(page, "Inspect")).toHaveAttribute("aria-selected", "true");
   await expect(page.locator("#inspected")).toContainText("write x");
 });
 
-test("the readings are a row above the lanes, and both are in sight", async ({ page }) => {
-  await zombie(page, "What happened");
+test("the message diagram is above the metrics, and its buttons zoom it", async ({ page }) => {
+  await zombie(page, "Overview");
   await expect(reading(page, "So far")).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole("slider", { name: "Moment of the run" })).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole("slider", { name: "Moment in the message diagram" })).toBeInViewport({ ratio: 1 });
+  const first = page.locator(".lanes .moment").first();
+  await expect(first).toHaveText("0.0 s");
+  await page.getByRole("button", { name: "Zoom in" }).click();
+  await expect(first).toHaveText(/^[12]\./);
+  await page.getByRole("button", { name: "Zoom out" }).click();
+  await expect(first).toHaveText("0.0 s");
 });
 
 test("a press on a server looks inside, and the next one opens its menu", async ({ page }) => {
-  await zombie(page, "As a list");
+  await zombie(page, "Events");
   const own = node(page, "n1").locator(".disc");
   await own.click({ force: true });
   await expect(page.locator("#inspected")).toContainText("n1");
@@ -64,7 +75,7 @@ test("a press on a server looks inside, and the next one opens its menu", async 
 test("no reading is there before it has a value", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 0.1);
   await details(page);
-  await expect(page.getByRole("slider", { name: "Moment of the run" })).toBeVisible();
+  await expect(page.getByRole("slider", { name: "Moment in the message diagram" })).toBeVisible();
   const empty = page.locator(".reading:visible").filter({ hasText: /Nobody has|nobody has|^[^\n]*–$/ });
   expect(await empty.allInnerTexts()).toEqual([]);
 });
@@ -79,31 +90,32 @@ test("while a confirmed write is lost, it leads, and no verdict is green", { tag
 
 test("beside another run, each has its own headline", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lww-concurrent", 2);
-  await details(page);
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Second run" }).click();
   await page.getByRole("button", { name: "conflicting versions stay side by side" }).click();
+  await details(page);
   const leading = reading(page, "So far");
   await expect(leading.locator(".of-run")).toHaveText(["this run", "conflicting versions stay side by side"]);
   await expect(leading.locator(".headline")).toHaveText([/^Lost: /, /^(?!Lost)/]);
 });
 
 test("readings are only of what a system has", { tag: "@rare" }, async ({ page }) => {
-  const own = ["Copies up to date", "Leader changes", "Entries without a majority"];
+  const own = ["Replicas up to date", "Leader changes", "Log entries without a quorum"];
   const shown = async (scenario) => {
     await at(page, scenario, 2);
     await details(page);
-    await expect(reading(page, "Promises broken")).toBeVisible();
+    await expect(reading(page, "Guarantees violated")).toBeVisible();
     const titles = await page.locator(".reading:not([hidden]) h2").allTextContents();
     return own.filter((title) => titles.includes(title));
   };
-  expect(await shown("zombie-leader")).toEqual(["Leader changes", "Entries without a majority"]);
-  expect(await shown("broken-hint-astray")).toEqual(["Copies up to date"]);
+  expect(await shown("zombie-leader")).toEqual(["Leader changes", "Log entries without a quorum"]);
+  expect(await shown("broken-hint-astray")).toEqual(["Replicas up to date"]);
   expect(await shown("backups-behind"), "nobody is elected, and no majority commits").toEqual([]);
 });
 
-test("the parts go by arrows, and each can be left by Tab", async ({ page }) => {
-  await zombie(page, PARTS[0]);
-  for (const name of [...PARTS.slice(1), PARTS[0]]) {
+test("the arrow keys go through the tabs", async ({ page }) => {
+  await zombie(page, TABS[0]);
+  for (const name of [...TABS.slice(1), TABS[0]]) {
     await page.keyboard.press("ArrowRight");
     await expect(tab(page, name)).toBeFocused();
     await expect(page.getByRole("tabpanel", { name })).toBeVisible();
@@ -111,17 +123,17 @@ test("the parts go by arrows, and each can be left by Tab", async ({ page }) => 
   await page.keyboard.press("End");
   await expect(tab(page, "All settings")).toBeFocused();
   await page.keyboard.press("Home");
-  await expect(tab(page, "What happened")).toBeFocused();
+  await expect(tab(page, "Setup")).toBeFocused();
 });
 
 test("a line of the list leads to its moment and to what it is about", async ({ page }) => {
-  await zombie(page, "As a list");
+  await zombie(page, "Events");
   await page.getByRole("button", { name: "Clients" }).click();
   const line = page.locator(".log-lines li").filter({ hasText: "Alice asks: write note" }).last();
   const time = Number.parseFloat(await line.locator(".time").textContent());
   await line.getByRole("button").click();
   expect(await clock(page)).toBe(time);
-  await details(page, "Look inside");
+  await details(page, "Inspect");
   await expect(page.locator("#inspected")).toContainText("no answer yet");
 });
 
@@ -136,7 +148,7 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   const [heartbeat, third] = [page.getByLabel("Heartbeat every"), node(page, "n3")];
   const was = await heartbeat.inputValue();
   await enter(heartbeat, "20");
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
+  await expect(page.locator("#spoken")).toContainText("20");
   expect(await clock(page)).toBe(time);
   await choose(page, third, "Crash");
   await details(page, "All settings");
@@ -155,25 +167,16 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   await expect(third).toHaveAttribute("aria-label", /down/);
 });
 
-test("beside a server that is laid open, a thin cable leads back in time", async ({ page }) => {
+test("the inspector follows the timeline back in time", async ({ page }) => {
   await zombie(page);
-  await choose(page, node(page, "n1"), "Look inside");
+  await choose(page, node(page, "n1"), "Inspect");
   const [panel, cable] = [page.locator("#panel"), page.getByRole("slider", { name: "Moment of the run" })];
-  await expect(panel.getByText("It has not heard that")).toBeInViewport();
+  await expect(panel.getByText("It has not heard that")).toBeVisible();
   await expect(panel.getByRole("table").first()).toBeInViewport();
   const before = await clock(page);
-  await cable.click({ position: { x: 20, y: 12 } });
+  await cable.click({ position: { x: 70, y: 50 } });
   expect(await clock(page)).toBeLessThan(before);
   await expect(panel).not.toContainText("It has not heard that");
-});
-
-test("the thin cable covers no answer of a bet", async ({ page }) => {
-  await page.goto("./?scenario=minority-cut");
-  await page.locator("#skip").click();
-  await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible());
-  await details(page, "Look inside");
-  const [answer, cable] = [await page.locator(".bet").first().boundingBox(), await page.locator(".cable").boundingBox()];
-  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
 });
 
 test("what cannot be is said beside the setting, and changes nothing", async ({ page }) => {
@@ -187,12 +190,12 @@ test("what cannot be is said beside the setting, and changes nothing", async ({ 
 
 test("who goes back and does something else keeps the earlier try, as it was left", async ({ page }) => {
   await zombie(page);
-  await expect(tab(page, "Earlier tries")).toBeHidden();
+  await details(page, "Branches");
+  await expect(page.locator(".branch")).toHaveCount(1);
   await press(page, "Step back");
   const left = await shared(page);
-  await page.getByRole("button", { name: "Mend", exact: true }).click();
+  await mend(page);
   expect(await shared(page), "another run").not.toBe(left);
-  await tab(page, "Earlier tries").click();
   await expect(page.locator(".branch")).toHaveCount(2);
   await page.getByRole("button", { name: "Go there, to main" }).click();
   await expect(page.getByLabel("Name of this branch")).toHaveValue("main");
@@ -212,17 +215,17 @@ test("Details say at the servers where a read meets the last write", { tag: "@ra
   await at(page, "quorums-meet", 1.13);
   const meets = (server) => page.locator(`.node[data-node="${server}"] .meets`);
   await expect(meets("n3")).toBeHidden();
-  await details(page, "What happened");
+  await details(page, "Overview");
   await expect(meets("n3")).toBeVisible();
   await expect(meets("n3")).toHaveText(", wrote and is read");
   await expect(meets("n4")).toHaveText(", is read");
 });
 
-test("what led to a bad answer has the same numbers in the sentence, on the stage and on the lanes", async ({ page }) => {
+test("what led to a bad answer has the same numbers in the list, on the stage and on the lanes", async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
-  await details(page, "What happened");
+  await details(page, "Overview");
   await expect(page.locator(".reasons li")).toHaveText(["The cable was cut", /messages to or from n1 were lost/, "Alice got no answer"]);
   for (const part of [".ground", ".lanes"]) await expect(page.locator(`${part} .reason`)).toHaveText(["3", "2", "1"]);
-  await page.locator("#details-key").click();
+  await details(page, "Setup");
   await expect(page.locator(".reason, .reasons")).toHaveCount(0);
 });

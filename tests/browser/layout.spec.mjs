@@ -62,3 +62,27 @@ test("works in a sandboxed frame, where its own origin is a foreign one", async 
   const frame = await embed('sandbox="allow-scripts"', "?seed=1&run=1");
   await expect(frame.locator("#trace-hash")).toBeVisible();
 });
+
+test("every page has the same header, with its section marked", async ({ page }) => {
+  const pages = { "": "Playground", "?page=lessons": "Lessons", "?page=databases": "Databases", "?page=explore": "Scenarios", "?page=interview": "Interview" };
+  const places = new Set();
+  for (const [query, name] of Object.entries(pages)) {
+    await page.goto(`./${query}`);
+    await expect(page.locator("header.top [aria-current=page]")).toHaveText(name);
+    places.add(await page.locator("header.top a").evaluateAll((all) => JSON.stringify(all.map((it) => it.getBoundingClientRect().x))));
+    await expect(page.locator("#share")).toBeVisible();
+  }
+  expect([...places]).toHaveLength(1);
+});
+
+test.describe("an address that leads nowhere", () => {
+  test.use({ allowed: ["404"] });
+  for (const query of ["page", "scenario", "lesson"]) {
+    test(`says so for an unknown ${query}`, rareUnless(query !== "lesson"), async ({ page }) => {
+      await page.goto(`./?${query}=nope`);
+      await expect(page.getByRole("heading", { level: 1, name: /not found/i })).toBeVisible();
+      await expect(page.locator(".not-found")).not.toContainText(/404|\.bin/);
+      await expect(page.getByRole("link", { name: "Open the playground" })).toBeVisible();
+    });
+  }
+});

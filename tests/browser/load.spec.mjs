@@ -28,6 +28,24 @@ test("a host that has no type for programs", async ({ page }) => {
   await runs(page);
 });
 
+test("the frame and a still cluster are there before the program, and stay in place when it comes", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  let send;
+  const sent = new Promise((resolve) => (send = resolve));
+  await page.route(PROGRAM, (route) => sent.then(() => route.continue()));
+  await page.goto("./", { waitUntil: "commit" });
+  await expect(page.getByRole("progressbar")).toBeVisible();
+  await expect(page.locator("#boot circle:visible")).toHaveCount(5);
+  const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).flatMap((it) => [it.x, it.y, it.width]));
+  const still = await boxes("#boot :is(nav a, .boot-sheet, circle, .boot-panel)");
+  send();
+  await runs(page);
+  await expect(page.locator("#boot")).toHaveCount(0);
+  const real = await boxes("header nav a, .window, .node .disc, .side-panel");
+  expect(real).toHaveLength(still.length);
+  expect(Math.max(...real.map((value, at) => Math.abs(value - still[at])))).toBeLessThanOrEqual(4);
+});
+
 test.describe("what somebody else put into the page", () => {
   test.use({ allowed: ["elsewhere.invalid"] });
 

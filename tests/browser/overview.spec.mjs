@@ -3,7 +3,7 @@ import { fixFrameRate } from "./clock.mjs";
 import { at, choose, details, link, node, open, pause, play, playTo } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const inspect = (page) => details(page, "Look inside");
+const inspect = (page) => details(page, "Inspect");
 const preferences = (page) => page.getByRole("button", { name: "Preferences" });
 
 test("links are cut and healed in a table, nodes crash and start in a list", async ({ page }) => {
@@ -22,7 +22,7 @@ test("links are cut and healed in a table, nodes crash and start in a list", asy
   await expect(link(page, "n1", "n2")).toHaveAttribute("aria-label", "Link n1–n2, up. Cut");
   await page.getByRole("button", { name: "Crash n4" }).click();
   await expect(node(page, "n4")).toHaveAttribute("aria-label", /^n4, down/);
-  await page.getByRole("button", { name: "Start n4" }).click();
+  await page.getByRole("button", { name: "Restart n4" }).click();
   await expect(node(page, "n4")).toHaveAttribute("aria-label", /^n4, follower/);
 });
 
@@ -47,22 +47,22 @@ test("no server can be started where none could join", async ({ page }) => {
   await open(page, "?scenario=backups-behind");
   await inspect(page);
   await expect(page.getByRole("table", { name: "Links" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Start another server" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Start another node" })).toHaveCount(0);
 });
 
 test("a server is started, taken in, and votes; another is taken out", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1.2);
   await inspect(page);
-  await page.getByRole("button", { name: "Start another server" }).click();
+  await page.getByRole("button", { name: "Start another node" }).click();
   await expect(node(page, "n6")).toHaveAttribute("aria-label", /^n6, not a member/);
-  await choose(page, node(page, "n6"), "Take it into the cluster");
+  await choose(page, node(page, "n6"), "Add to cluster");
   await playTo(page, 2.4, 2);
   await expect(node(page, "n6")).toHaveAttribute("aria-label", /^n6, follower, term [1-9]/);
   const id = await page.locator('[id^="node-"][aria-label*="follower"]').first().getAttribute("id");
   const follower = id.replace("node-", "");
-  await choose(page, node(page, follower), "Take it out of the cluster");
+  await choose(page, node(page, follower), "Remove from cluster");
   await playTo(page, 3.6, 2);
-  await choose(page, node(page, "n6"), "Look inside");
+  await choose(page, node(page, "n6"), "Inspect");
   const members = page.locator("#panel dt", { hasText: /^members$/ }).locator("+ dd");
   await expect(members).not.toContainText(follower);
   await expect(members).toContainText("n6");
@@ -70,7 +70,7 @@ test("a server is started, taken in, and votes; another is taken out", { tag: "@
 
 test("what is preferred acts at once, and is there after a reload", async ({ page }) => {
   await open(page, "?scenario=explore");
-  await details(page);
+  await details(page, "All settings");
   await preferences(page).click();
   const choose = (group, answer) => page.getByRole("group", { name: group }).getByLabel(answer, { exact: true }).check();
   await choose("Theme", "Dark");
@@ -88,6 +88,7 @@ test("what is preferred acts at once, and is there after a reload", async ({ pag
   await page.keyboard.press("p");
   await page.waitForTimeout(300);
   await expect(page.locator("#play"), "the key is off").toHaveAttribute("aria-label", "Play");
+  await details(page, "All settings");
   await preferences(page).click();
   await choose("Single-letter shortcuts", "On");
   await page.keyboard.press("Escape");

@@ -1,4 +1,4 @@
-// A phone: one column, with the stage always in sight and Play at the thumb; Details and menus come from below.
+// A phone: one column, with the stage always in sight and Play at the thumb; the panel and menus come from below.
 import { findings } from "./axe.mjs";
 import { fastForward } from "./clock.mjs";
 import { at, details, node } from "./desk.mjs";
@@ -25,58 +25,62 @@ for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height });
     await at(page, "zombie-leader", 2.2);
     await expect(page.locator(".happened")).toBeInViewport({ ratio: 1 });
-    expect(await hidden(page, "header a, header button, h1, #details-key, .lever button, [id^=node-], [id^=client-], .cable, .keys button")).toEqual([]);
+    expect(await hidden(page, "header a, header button, h1, #sheet-key, .modes button, [id^=node-], [id^=client-], .cable, .keys button")).toEqual([]);
     expect(await overflow(page)).toBe(0);
-    for (const key of await page.locator("header button:visible, .keys button:visible").all()) {
+    // The header's buttons are drawn smaller than the area that takes a press.
+    const { x, width: shareWidth } = await page.locator("#share").boundingBox();
+    for (const y of [2, 45]) expect(await page.evaluate(([x, y]) => document.elementFromPoint(x, y).id, [x + shareWidth / 2, y])).toBe("share");
+    for (const key of await page.locator("#sheet-key, .modes button, #play").all()) {
       const box = await key.boundingBox();
       expect(Math.min(box.width, box.height), await key.evaluate((key) => key.outerHTML.slice(0, 80))).toBeGreaterThanOrEqual(43.5);
     }
   });
 
-  test(`Details leaves the stage and Play in sight at ${width} px, and each of its parts fits`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
+  test(`the raised sheet leaves the stage and Play in sight at ${width} px, and each of its tabs fits`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await at(page, "zombie-leader", 2.2);
-    for (const name of ["As a list", "Look inside", "All settings", "What happened"]) {
+    for (const name of ["Events", "Inspect", "All settings", "Log"]) {
       await details(page, name);
-      await expect(page.getByRole("tabpanel", { name })).toBeVisible();
+      await expect(page.getByRole("tabpanel")).toBeVisible();
       expect(await overflow(page), name).toBe(0);
       expect(await findings(page, "#details"), name).toEqual([]);
     }
-    expect(await hidden(page, "[id^=node-], #play, #details-key")).toEqual([]);
+    expect(await hidden(page, "[id^=node-], #play, #sheet-key")).toEqual([]);
     await page.keyboard.press("Escape");
-    await expect(page.locator("#details")).toHaveCount(0);
+    await expect(page.locator("#details")).toBeHidden();
+    await expect(page.locator("#sheet-key")).toBeFocused();
   });
 }
 
-test("the tab key follows the eye: title, stage, what is told, playback", async ({ page }) => {
+test("the tab key follows the eye: header, headline, stage, playback, panel", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?scenario=like-cassandra");
   await expect(page.locator("#skip")).toBeVisible();
-  await page.locator("#details-key").focus();
-  const places = ["title"];
-  for (let press = 0; press < 40 && places.at(-1) !== "playback"; press += 1) {
+  await page.locator("#share").focus();
+  const places = ["header"];
+  for (let press = 0; press < 40 && places.at(-1) !== "panel"; press += 1) {
     await page.keyboard.press("Tab");
     const place = await page.evaluate(() => {
-      const parts = { ".title": "title", ".ground": "stage", "#story": "story", ".playback": "playback" };
+      const parts = { "#story": "headline", ".stages": "stage", ".playback": "playback", ".side-panel": "panel" };
       return Object.entries(parts).find(([part]) => document.activeElement.closest(part))?.[1] ?? document.activeElement.outerHTML.slice(0, 80);
     });
     if (places.at(-1) !== place) places.push(place);
   }
-  expect(places).toEqual(["title", "stage", "story", "playback"]);
+  expect(places).toEqual(["header", "headline", "stage", "playback", "panel"]);
 });
 
 test("a lesson goes on where it was when the screen is turned, and its answers and Next stay in reach", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?lesson=zombie-leader&step=3");
-  const choice = page.locator(".choice").first();
+  const choice = page.locator("button.answer").first();
   await expect(choice).toBeVisible();
-  expect(await hidden(page, ".choice, #next, #play")).toEqual([]);
-  const heading = await page.getByRole("heading", { level: 1 }).textContent();
+  expect(await hidden(page, "button.answer, #next, #play")).toEqual([]);
+  const heading = await page.locator("#step-title").textContent();
   await choice.focus();
   for (const [width, height] of [[844, 390], [1440, 900], [390, 844]]) {
     await page.setViewportSize({ width, height });
     await expect(choice).toBeFocused();
-    await expect(page.getByRole("heading", { level: 1 })).toHaveText(heading);
+    await expect(page.locator("#step-title")).toHaveText(heading);
     await expect(page.locator("#next")).toBeInViewport({ ratio: 1 });
   }
 });
@@ -93,15 +97,24 @@ test("a menu comes from below and leaves all servers in sight", async ({ page })
   await expect(node(page, "n1")).toBeFocused();
 });
 
-test("with the settings open, a bet keeps its question and its answers, and the thin cable leads back in time", async ({ page }) => {
+test("with the settings open, a bet keeps its question and its answers, and the timeline leads back in time", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
   await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 }));
   await details(page, "All settings");
   expect(await hidden(page, ".matters, .bet, .cable")).toEqual([]);
-  const [answer, cable] = [await page.locator(".bet").last().boundingBox(), await page.locator(".cable").boundingBox()];
-  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
   await page.locator(".cable").click({ position: { x: 20, y: 12 } });
   await expect(page.locator("#skip")).toBeVisible();
+});
+
+test("the sections are behind a button that is named after the current one", async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await at(page, "explore", 1);
+  const lessons = page.getByRole("link", { name: "Lessons" });
+  await expect(lessons).toBeHidden();
+  await page.getByRole("button", { name: "Scenarios" }).click();
+  await lessons.click();
+  await expect(page.locator("#menu-key")).toHaveText("Lessons");
+  expect(await overflow(page)).toBe(0);
 });

@@ -29,8 +29,8 @@ test.use({ allowed: ["Download is disallowed", "Blocked opening", "Clipboard API
 
 test("each dialog closes", async ({ framed }) => {
   const frame = await framed("?scenario=explore");
-  await details(frame);
-  for (const name of ["Split", "Share", "Keyboard", "Preferences", "Second run"]) {
+  await details(frame, "All settings");
+  for (const name of ["Partition…", "Share", "Keyboard", "Preferences", "Second run"]) {
     await frame.getByRole("button", { name, exact: true }).click();
     await frame.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await expect(frame.getByRole("dialog")).toHaveCount(0);
@@ -40,7 +40,6 @@ test("each dialog closes", async ({ framed }) => {
 test("a post is posted and a page saved, by the button and by Enter", async ({ framed }) => {
   const frame = await framed("?scenario=small-apps");
   await playTo(frame, 1);
-  await details(frame);
   const alice = frame.locator(".client-app", { hasText: "Alice’s" });
   for (const [app, label, button] of [["feed", "Say something", "Post"], ["page", "Rewrite the page", "Save"]]) {
     await alice.getByLabel("App").selectOption(app);

@@ -41,42 +41,53 @@ test("a mouse cuts in any direction, and time goes on after that", async ({ scen
   const { frame } = await scene("");
   await expect(frame.locator("#node-n1")).toBeVisible();
   const at = async (name) => middle(frame.locator(`#node-${name}`));
-  const [n5, n2, n4] = [await at("n5"), await at("n2"), await at("n4")];
-  const y = (n2.y + n4.y) / 2;
-  await stroke(frame.owner().page(), [{ x: n5.x - 30, y }, { x: n2.x + 30, y }]);
-  await expect(frame.locator("#story")).toContainText("You cut two of five away.");
+  const [n1, n3, n5] = [await at("n1"), await at("n3"), await at("n5")];
+  const x = (n1.x + n5.x) / 2;
+  await stroke(frame.owner().page(), [{ x, y: n5.y }, { x, y: n3.y }]);
+  await expect(frame.locator("#story")).toContainText("the minority waits");
   await expect(play(frame)).toHaveAttribute("aria-label", "Pause");
 });
 
 test("modes: a slide has no help, a quiz no verdict, and exploring has all tools", async ({ scene }) => {
   const slide = await scene("lesson=the-cut&step=3&mode=present");
   await expect(slide.frame.locator("#step-title")).toBeVisible();
-  for (const hidden of [".recall", ".asides", ".step-line"]) await expect(slide.frame.locator(hidden).first()).toBeHidden();
+  for (const hidden of [".recall", ".asides", "#step-line"]) await expect(slide.frame.locator(hidden).first()).toBeHidden();
   const quiz = await scene("lesson=the-cut&step=4&mode=quiz");
-  await quiz.frame.locator(".choice").first().click();
+  await quiz.frame.locator("button.answer").first().click();
   await expect(quiz.frame.locator(".why").first()).toBeHidden();
   const free = await scene("lesson=the-cut&mode=explore");
-  await expect(free.frame.getByRole("group", { name: "Tools" })).toBeVisible();
+  await expect(free.frame.getByRole("group", { name: "Network" })).toBeVisible();
   await expect(free.frame.getByText("You are on your own now")).toBeVisible();
 });
 
-test("controls: few, all with the switches of PACELC, or only what stops motion", async ({ scene }) => {
+test("controls: few with the CP | AP switch, all, or only what stops motion", async ({ scene }) => {
   const few = await scene(HOME);
   await expect(few.frame.getByRole("button", { name: "Start over" })).toBeVisible();
-  await expect(few.frame.getByRole("group", { name: "Tools" })).toHaveCount(0);
+  await expect(few.frame.getByRole("group", { name: "Network" })).toHaveCount(0);
+  await expect(few.frame.getByRole("button", { name: /^AP/ })).toBeVisible();
   const all = await scene(`${HOME}&controls=full`);
-  await expect(all.frame.getByRole("group", { name: "Tools" })).toBeVisible();
-  await expect(all.frame.getByRole("button", { name: "answers", exact: true })).toBeVisible();
+  await expect(all.frame.getByRole("group", { name: "Network" })).toBeVisible();
+  await expect(all.frame.getByRole("slider", { name: "Moment of the run" })).toBeVisible();
   const none = await scene(`${HOME}&controls=0`);
   await expect(play(none.frame)).toBeVisible();
   await expect(none.frame.getByRole("button", { name: "Start over" })).toHaveCount(0);
+});
+
+test("on a slide the switch replays the same partition under AP", async ({ scene }) => {
+  const { frame } = await scene("scenario=show-zombie-leader&start=3150&mode=present");
+  const mode = (name) => frame.getByRole("button", { name: new RegExp(`^${name}`) });
+  await expect(mode("CP")).toHaveAttribute("aria-pressed", "true");
+  await mode("AP").click();
+  await expect(mode("AP")).toHaveAttribute("aria-pressed", "true");
+  await expect(frame.locator("#node-n1")).not.toHaveAttribute("aria-label", /leader|follower/);
+  await expect(frame.locator("#link-n1-n4")).toHaveAttribute("aria-label", /cut/);
 });
 
 test("panels: notes, history, metrics and log are there if they are asked for", async ({ scene }) => {
   const { frame } = await scene(`${HOME}&panels=history,metrics`);
   await expect(frame.locator("#node-n1"), "the stage stays in sight").toBeInViewport();
   await expect(frame.locator(".lanes")).toBeInViewport();
-  await expect(frame.getByRole("heading", { name: "Promises broken" })).toBeInViewport();
+  await expect(frame.getByRole("heading", { name: "Guarantees violated" })).toBeInViewport();
   const log = await scene(`${HOME}&panels=log`);
   await expect(log.frame.locator(".log-lines li").first()).toBeVisible();
   const bare = await scene("lesson=the-cut&panels=diagram");
@@ -125,7 +136,7 @@ test("edit=0 and links=0: a diagram that is only watched, and no way out of the 
 
 test("answers=show marks the right one from the start", async ({ scene }) => {
   const { frame } = await scene("lesson=the-cut&step=2&answers=show");
-  await expect(frame.locator(".choice.right")).toHaveText("Alice is refused. Bob: 1.");
+  await expect(frame.locator("button.answer.right")).toContainText("Alice is refused. Bob: 1.");
 });
 
 test("preview=1 runs nothing before its reader wants it", async ({ page }) => {
@@ -225,10 +236,10 @@ test("the host cuts, heals, crashes and asks, and sees what that did", async ({ 
   const { frame, heard, tell } = await scene(`${HOME}&api=1`);
   const say = (type, more) => tell({ netsplit: 1, type, ...more });
   await say("fault", { op: "partition", groups: [["n1", "n2"], ["n3", "n4", "n5"]] });
-  const pieces = frame.locator(".sheet path:not(.span)");
+  const pieces = frame.locator(".sheet .piece");
   await expect(pieces).toHaveCount(2);
   await say("fault", { op: "healAll" });
-  await expect(pieces).toHaveCount(1);
+  await expect(frame.locator(".link.cut")).toHaveCount(0);
   await say("fault", { op: "crash", node: "n4" });
   await expect(frame.locator('[data-node="n4"]')).toHaveClass(/down/);
   await say("fault", { op: "restart", node: "n4" });
@@ -247,7 +258,7 @@ test("the host cuts, heals, crashes and asks, and sees what that did", async ({ 
 
 test("a page that the address names is told answers, events and links; others are not", async ({ page, scene }) => {
   const unnamed = await scene("lesson=the-cut&step=2&api=1");
-  await unnamed.frame.locator(".choice").nth(2).click();
+  await unnamed.frame.locator("button.answer").nth(2).click();
   await unnamed.tell({ netsplit: 1, type: "get", what: "share", req: 1 });
   await expect.poll(() => unnamed.heard("error")).toContainEqual(expect.objectContaining({ req: 1, code: "origin" }));
   expect(await unnamed.heard("predict")).toEqual([]);
@@ -256,9 +267,9 @@ test("a page that the address names is told answers, events and links; others ar
   const named = await scene(query);
   const origin = new URL(named.url).origin;
   await page.evaluate((src) => (document.getElementById("scene").src = src), `/netsplit/?embed=1&${query}${encodeURIComponent(origin)}`);
-  await expect(named.frame.locator(".choice").nth(2)).toBeVisible();
+  await expect(named.frame.locator("button.answer").nth(2)).toBeVisible();
   await named.tell({ netsplit: 1, type: "subscribe", events: ["faults", "decisions"] });
-  await named.frame.locator(".choice").nth(2).click();
+  await named.frame.locator("button.answer").nth(2).click();
   await expect.poll(() => named.heard("predict")).toContainEqual(expect.objectContaining({ question: "predict-c", choice: 2 }));
   await named.tell({ netsplit: 1, type: "get", what: "share", req: 2 });
   await expect.poll(() => named.heard("result").then((all) => all.find((it) => it.req === 2)?.value)).toContain("#s=");
@@ -268,7 +279,7 @@ test("a page that the address names is told answers, events and links; others ar
   await named.tell({ netsplit: 1, type: "get", what: "history", req: 3 });
   await expect.poll(() => named.heard("result").then((all) => all.find((it) => it.req === 3)?.value)).toBeInstanceOf(Array);
   await named.tell({ netsplit: 1, type: "step", to: "what-ann-knows" });
-  await named.frame.locator(".choice").first().click();
+  await named.frame.locator("button.answer").first().click();
   await expect.poll(() => named.heard("answer")).toContainEqual(expect.objectContaining({ correct: false, attempt: 1 }));
   await named.tell({ netsplit: 1, type: "step", to: "in-your-words" });
   await expect(named.frame.locator("#own-words")).toBeVisible();
@@ -359,7 +370,7 @@ test.describe("by touch", () => {
     await page.evaluate(() => scrollTo(0, 0));
     const [y, gap] = [(ys[1] + ys[2]) / 2, ys[2] - ys[1]];
     await swipe({ x: xs[0] - 25, y }, { x: xs[4] + 25, y });
-    await expect(frame.locator("#story")).toContainText("You cut two of five away.");
+    await expect(frame.locator("#story")).toContainText(/majority|minority/);
     await expect.poll(async () => {
       const { ys } = await places();
       return ys[2] - ys[1];

@@ -38,7 +38,7 @@ test("the first screen is shared with its story", async ({ page }) => {
   await open(page);
   await page.locator("#play").click();
   await share(page);
-  await expect(page.frameLocator(".preview iframe").locator("#story")).toContainText("Drag across the wires", { timeout: 20_000 });
+  await expect(page.frameLocator(".preview iframe").locator("#story")).toContainText("Pull the cable", { timeout: 20_000 });
 });
 
 test("a still is a picture of its own, as SVG and as PNG", async ({ page }) => {
@@ -51,6 +51,7 @@ test("a still is a picture of its own, as SVG and as PNG", async ({ page }) => {
   const png = await saved("Save as PNG");
   expect(png.subarray(1, 4).toString()).toBe("PNG");
   const svg = (await saved("Save as SVG")).toString();
+  expect(svg, "with the cards, which are HTML on the stage").toContain(">Alice</text>");
   await page.setContent(`<img src="data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}" />`);
   const width = await page.locator("img").evaluate((image) => image.decode().then(() => image.naturalWidth));
   expect(width, "it can be read without the page").toBeGreaterThan(400);

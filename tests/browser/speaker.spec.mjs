@@ -18,7 +18,7 @@ for (const version of VERSIONS) {
 
     await expect(scene(now, 1).locator("#story")).toBeAttached();
     await pressUntil(page, press, async () => (await slide()) === 1);
-    const told = ["Drag across the wires", "Two of five must wait", "Both were told ok"];
+    const told = ["Pull the cable", "the minority waits", "Both sides acknowledge"];
     for (const [at, words] of told.entries()) {
       await expect(story(page), "the audience").toContainText(words);
       await expect(story(now), "the speaker's copy").toContainText(words);

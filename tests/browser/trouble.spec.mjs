@@ -64,7 +64,7 @@ test.describe("without what it needs", () => {
     const at = await middle(link(page, "n1", "n2").locator(".wire"));
     await page.mouse.click(at.x, at.y);
     await expect(link(page, "n1", "n2")).toHaveAttribute("aria-label", "Link n1–n2, cut. Heal");
-    await details(page);
+    await details(page, "All settings");
     await page.evaluate(() => {
       const refuse = () => {
         throw new Error("body");

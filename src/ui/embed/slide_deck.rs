@@ -58,10 +58,11 @@ fn send_navigation_state(scene: Scene, left: Option<(bool, bool, ScenePosition)>
 pub(super) fn handle_deck_message(scene: Scene, message: &IncomingMessage) {
     let is_black = message.is_truthy("black");
     scene.is_blacked_out.set_value(is_black);
-    if is_black {
-        remote::suspend(scene)
-    } else {
-        remote::resume_if_visible(scene)
+    // A preview always counts as blacked out, and must not be stopped on its way to its target.
+    if !is_black {
+        remote::resume_if_visible(scene);
+    } else if scene.preview_target.get_value().is_none() {
+        remote::suspend(scene);
     }
     scene.is_deck_driven.set(true);
     // A deck that asks again may have lost the last answer.
@@ -100,7 +101,13 @@ pub(super) fn handle_show_message(scene: Scene, message: &IncomingMessage) -> Co
         approach_target(
             scene,
             aim,
-            PreviewProgress { is_ahead: false, has_restarted: false, last_press: None, polls_left: MAX_POLLS },
+            PreviewProgress {
+                is_ahead: false,
+                has_restarted: false,
+                skipped: None,
+                last_press: None,
+                polls_left: MAX_POLLS,
+            },
         );
     }
     Ok(JsValue::TRUE)
@@ -113,6 +120,8 @@ struct PreviewProgress {
     is_ahead: bool,
     /// Whether it had to restart the step.
     has_restarted: bool,
+    /// The part of the first screen's story that it has last skipped to the end of while paused.
+    skipped: Option<usize>,
     /// The position at the last press, and how many polls ago that was.
     last_press: Option<(ScenePosition, u32)>,
     /// How many polls remain before it gives up.
@@ -171,7 +180,17 @@ fn press_towards_target(scene: Scene, aim: PreviewTarget, way: &mut PreviewProgr
         skip_to_end(scene);
         return true;
     }
-    if way.is_ahead || is_there && !aim.is_ahead {
+    let run_state = scene.run_state;
+    let is_intro = run_state.is_home.get_untracked() && run_state.reader.read_untracked().is_none();
+    // Something may have paused the story half-way through a part.
+    if is_intro && way.skipped != Some(here.progress) && untrack(|| next_action(run_state)).is_none() {
+        (way.skipped, way.last_press) = (Some(here.progress), None);
+        skip_to_end(scene);
+        return true;
+    }
+    // A press that hasn't begun the story's next part doesn't count.
+    let has_pressed = way.is_ahead && !(is_intro && here.progress == aim.position.progress);
+    if has_pressed || is_there && !aim.is_ahead {
         return false;
     }
     if is_past && !is_there {

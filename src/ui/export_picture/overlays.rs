@@ -24,8 +24,8 @@ extern "C" {
     fn bounds(this: &Range) -> DomRect;
 }
 
-/// What a picture leaves out: the other layers, controls that would do nothing there, and text for screen readers.
-const LEFT_OUT: &str = "svg:not(.icon), canvas, input, .unseen";
+/// What a picture leaves out: the other layers, switches, and text for screen readers.
+const LEFT_OUT: &str = "svg:not(.icon), canvas, label:has([role=switch]), .unseen";
 
 /// Collects the SVG elements, in the stage's own pixels.
 struct Painter {

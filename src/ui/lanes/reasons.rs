@@ -16,8 +16,8 @@ use crate::ui::timeline::Slider;
 const RADIUS: f32 = 10.0;
 
 /// Keeps `run_state.reasons`, the causes that explain a stale read or lost write, up to date while the caller is
-/// mounted. They are shown only for a single paused run, and not while a prediction, a lesson or an embedded view needs
-/// their line below the narration.
+/// mounted. They are shown only for a single paused run, and not in a lesson or an embed, or while a prediction
+/// is open.
 pub(super) fn keep_updated(run_state: RunState) {
     let has_room = use_scene().is_none();
     Effect::new(move |_| {
@@ -32,6 +32,12 @@ pub(super) fn keep_updated(run_state: RunState) {
         }
     });
     on_cleanup(move || drop(run_state.reasons.try_set(Vec::new())));
+}
+
+/// Lists the causes of a stale read or lost write, numbered like their badges.
+pub(super) fn as_list(reasons: &[ExplanationStep]) -> Option<impl IntoView + use<>> {
+    let steps: Vec<_> = reasons.iter().map(|reason| view! { <li>{reason.text.clone()}</li> }).collect();
+    (!steps.is_empty()).then(|| view! { <ol class="reasons" aria-label="What led to it">{steps}</ol> })
 }
 
 /// Draws a numbered badge in the space-time diagram for each cause of a stale read or lost write. On a client's row,
