@@ -33,7 +33,7 @@ async function playTo(page, seconds) {
 test("Firefox: boots, the stage moves, and it can be paused", { tag: "@rare" }, async ({ visit }) => {
   const page = await opened(visit, "./");
   expect(await text(page, "h1")).toBe("Pull the cable and see what your database does.");
-  // The first screen has no clock to read, but people add to the number in its servers.
+  // The first screen has no clock to read, but Alice writes the number on its nodes.
   const held = () => text(page, '[data-node="n1"] .value');
   const before = await held();
   await expect.poll(held).not.toBe(before);
@@ -56,8 +56,7 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
   await page.mouse.click(at.x, at.y);
   await expect.poll(() => label(page, "#link-n1-n2")).toBe("Link n1–n2, cut. Heal");
   const seen = new Set();
-  await page.locator("#details-key").click();
-  for (const name of ["chosen", "list", "settings", "run"]) {
+  for (const name of ["inspect", "log", "settings", "setup"]) {
     await page.locator(`#tab-${name}`).click();
     await page.waitForSelector(`#panel[aria-labelledby="tab-${name}"]`, { visible: true });
     seen.add(await text(page, "#panel"));

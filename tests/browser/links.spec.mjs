@@ -28,7 +28,7 @@ test("a link opens its run, whatever was done to it on its way", { tag: "@rare" 
     await page.goto("about:blank");
     await page.goto(`${base}#${change(run)}`);
     await expect(node(page, "n1"), how).toBeVisible();
-    await expect(page.getByRole("heading", { level: 1, name: "Explore" }), how).toBeVisible();
+    await expect(page, how).toHaveTitle(/^Explore/);
     expect(await clock(page), how).toBe(there);
     await expect(page.locator("#notice"), how).toHaveText("");
   }
@@ -44,10 +44,10 @@ test("a link that cannot be read says so, and nothing else opens", async ({ page
   ]) {
     await page.goto("about:blank");
     await page.goto(`./#${fragment}`);
-    await expect(page.getByRole("alert").filter({ hasText: "This link cannot be opened" })).toContainText(words);
+    await expect(page.getByRole("alert").filter({ hasText: "This link can’t be opened" })).toContainText(words);
     await expect(node(page, "n1")).toHaveCount(0);
   }
-  await page.getByRole("link", { name: "Start with the first run" }).click();
+  await page.getByRole("link", { name: "Open the playground" }).click();
   await expect(node(page, "n1")).toBeVisible();
 });
 

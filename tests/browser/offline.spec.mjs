@@ -40,7 +40,7 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
   await page.getByRole("link", { name: "How a leader comes to be", exact: true }).click();
   await plays(page);
   await page.locator(".logo").click();
-  await expect(page.locator(".desk.first #node-n1")).toBeVisible();
+  await expect(page.locator("#cut-for-me")).toBeVisible();
   await page.goto(`${file}?page=teacher&lesson=mine`);
   const [wall] = await Promise.all([page.waitForEvent("popup"), page.locator("#open-wall").click()]);
   await expect(wall.locator("#question")).toBeVisible();

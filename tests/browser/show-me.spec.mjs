@@ -5,7 +5,7 @@ import { middle, open, pause, shared, stroke } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const POINTS = {
-  Quorum: "Quorum reached: 3 of the 5 nodes.",
+  Quorum: "Quorum reached: 3 of the 5 nodes were enough.",
   "Split brain": "Split brain: two primaries, two histories.",
   "Zombie leader": "Zombie leader: n1 thinks it still leads.",
   "LWW merge": "LWW merge: the last writer wins.",

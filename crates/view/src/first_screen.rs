@@ -23,8 +23,10 @@ pub const FIRST_LESSON: (&str, u8) = ("the-cut", 9);
 
 /// How long before the partition its replay starts.
 const REPLAY_LEAD_IN: SimDuration = SimDuration::from_millis(100);
-/// The amount that each of two clients adds in the replay, and how long after the partition.
-const INCREMENTS: [(i64, SimDuration); 2] = [(5, SimDuration::from_millis(300)), (3, SimDuration::from_millis(500))];
+/// The requests of the replay: which of two clients makes each, and how many milliseconds after the partition. The stale
+/// read shows that the history isn't linearizable.
+const REQUESTS: [(usize, Update, u64); 3] =
+    [(0, Update::Add(5), 300), (1, Update::Read, 450), (1, Update::Add(3), 600)];
 
 /// How far the first minute has got: 0 at the start, 1 once the network is partitioned, 2 during the replay under AP,
 /// and 3 once the partition has healed.
@@ -101,9 +103,12 @@ pub fn replay_as_available(playback: &Playback, earlier: &[Arc<Scenario>]) -> Re
     for client in &frame.clients {
         commands.insert(0, (last_moment_at(SimTime::ZERO), Command::SetWorkload { client: client.id, on: false }));
     }
-    for ((client, node), (amount, after)) in writers_on_both_sides(&frame).into_iter().flatten().zip(INCREMENTS) {
-        let operation = Operation { key: key.clone(), update: Update::Add(amount) };
-        commands.push((last_moment_at(cut_at + after), Command::Invoke { client, operation, contact: Some(node) }));
+    if let Some(writers) = writers_on_both_sides(&frame) {
+        for (writer, update, after) in REQUESTS {
+            let ((client, node), operation) = (writers[writer], Operation { key: key.clone(), update });
+            let moment = last_moment_at(cut_at + SimDuration::from_millis(after));
+            commands.push((moment, Command::Invoke { client, operation, contact: Some(node) }));
+        }
     }
     let end = commands.last().map_or(last_moment_at(cut_at), |(moment, _)| *moment);
     (prepared.record.applied, prepared.record.at) = (commands.len() as u32, end);

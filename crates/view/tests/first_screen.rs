@@ -171,7 +171,9 @@ fn a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
                 let told = story(&playback);
                 let total = format!("The total should be {}, but Alice’s acknowledged +5 is gone.", before + 5 + 3);
                 assert!(told.is_finished && told.detail.ends_with(&total), "{told:?}");
-                (0..30).for_each(|_| drop(playback.tick(FRAME)));
+                for _ in 0..30 {
+                    playback.tick(FRAME);
+                }
             }
         }
     }

@@ -79,7 +79,7 @@ fn played(demo: Demo) -> Shown {
 #[test]
 fn each_reaches_its_point_within_15_s_at_a_pace_that_can_be_followed() {
     let points = [
-        (Phenomenon::Quorum, "Quorum reached: 3 of the 5 nodes."),
+        (Phenomenon::Quorum, "Quorum reached: 3 of the 5 nodes were enough."),
         (Phenomenon::SplitBrain, "Split brain: two primaries, two histories."),
         (Phenomenon::ZombieLeader, "Zombie leader: n1 thinks it still leads."),
         (Phenomenon::LwwMerge, "LWW merge: the last writer wins."),

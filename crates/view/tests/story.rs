@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 use netsplit_session::lesson::{LinkTarget, Scenario};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{OpId, SimTime};
-use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_sim::protocol::Class;
 use netsplit_test_assets::known_systems;
-use netsplit_view::messages_in_flight::MessageAnimations;
+use netsplit_view::client_cards::ResponseStatus;
+use netsplit_view::messages_in_flight::{LabelTone, MessageAnimations};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::ReadingsTracker;
 use netsplit_view::settings::{prepare_rerun, with_class};
-use netsplit_view::stage::{Hue, SeenBy, StageFrame};
+use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::story::{
     Audience, ComparedRun, HEADLINE_MAX, MainEventSearch, StoryAction, StoryChoice, StoryPanel, StoryProgress,
     StorySchedule, commands_after_answer, correct_answer,
@@ -99,7 +99,7 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         assert_eq!(correct_answer(runs[prediction.store].session(), prediction), None, "{id} is not decided yet");
 
         for command in commands_after_answer(prediction, scenario.world.clients.len()) {
-            runs.iter_mut().for_each(|run| run.apply(&command).expect("the network can be mended"));
+            runs.iter_mut().for_each(|run| run.apply(&command).expect("the network can be healed"));
         }
         reader = StoryProgress { answer: Some(Some(0)), ..StoryProgress::new(course, &runs[0]) };
         if runs[0].last_notable_caption().is_some_and(|news| news.at < prediction.at) {
@@ -236,41 +236,24 @@ fn after_healing_both_values_replicate_and_none_is_called_lost_while_shown() {
     for command in
         commands_after_answer(scenario.story.bet.as_ref().expect("it has a bet"), scenario.world.clients.len())
     {
-        playback.apply(&command).expect("the cable can be mended");
+        playback.apply(&command).expect("it can be healed");
     }
     let (mut travelled, mut told) = (BTreeSet::new(), Vec::new());
     playback.play();
     while playback.session().now().time < course.end && playback.is_playing() {
         playback.tick(FRAME);
-        travelled.extend(
-            MessageAnimations::at_cursor(&playback, SeenBy::Observer).payload_labels.into_iter().map(|(_, text)| text),
-        );
+        let labels = MessageAnimations::at_cursor(&playback, SeenBy::Observer).labels.into_iter();
+        travelled.extend(labels.filter(|label| matches!(label.tone, LabelTone::Write(_))).map(|label| label.text));
         let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
         let is_shown = frame.nodes.iter().any(|node| node.disc.items.iter().any(|item| item.text == "19"));
         let says_gone = text(&StoryPanel::at_cursor(&playback, &frame, Audience::Learner)).contains("19 is gone");
         let is_read = |op: &OpId| playback.trace_index().operation(*op).is_some_and(|it| it.operation.update.is_read());
-        assert!(!is_shown || find_bad_responses(&playback).iter().all(is_read), "nor on the cable");
-        told.push((frame.cards[0].response.clone(), is_shown, says_gone));
+        assert!(!is_shown || find_bad_responses(&playback).iter().all(is_read), "nor on the timeline");
+        told.push((frame.cards[0].status, is_shown, says_gone));
     }
     told.dedup();
-    assert_eq!(travelled, ["19", "20"].map(str::to_owned).into());
-    let expected = [("ok", true, false), ("ok, for now", true, false), ("her 19 is gone", false, true)];
-    assert_eq!(told[..3], expected.map(|(card, is_shown, says_gone)| (card.to_owned(), is_shown, says_gone)));
-}
-
-#[test]
-fn during_a_partition_no_write_is_called_kept_because_of_an_earlier_loss() {
-    let fast = with_class(Class::new(OnPartition::Answer, Otherwise::BeFast), &scenario("minority-cut"), &[]);
-    let mut playback =
-        Playback::new(Session::new(&fast, fast.seed).expect("it can run"), Speed::Story { skip_quiet: true });
-    playback.seek(fast.story.bet.as_ref().expect("it has a bet").decided);
-    assert!(
-        ReadingsTracker::default().at_cursor(&playback).has_lost_writes(),
-        "people have overwritten each other before the cut"
-    );
-    let people = StageFrame::at_cursor(&playback, SeenBy::Observer).cards;
-    assert!(people.iter().all(|person| person.hue != Hue::Neutral), "both have written during the cut");
-    assert!(people.iter().all(|person| person.response != "kept"), "{people:?}");
+    assert_eq!(travelled, ["store 19", "store 20"].map(str::to_owned).into());
+    assert_eq!(told[..2], [(ResponseStatus::Ok, true, false), (ResponseStatus::Lost, false, true)]);
 }
 
 /// The narration at the end of a story after switching it to another PACELC class.

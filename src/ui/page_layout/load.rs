@@ -69,7 +69,10 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
         };
         let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, linked).await };
         if let Some(owner) = owner.filter(|_| is_saved) {
-            owner.with(|| saved_cluster::keep_saved(run_state, was_restored));
+            owner.with(|| {
+                saved_cluster::keep_saved(run_state, was_restored);
+                name_the_window(run_state);
+            });
             listen_for_history(run_state);
         }
         loaded.set(came.unwrap_or_else(LoadState::Failed));
@@ -328,6 +331,15 @@ async fn restore(run_state: RunState, saved: SavedView) -> Result<(), String> {
         run_state.play();
     }
     Ok(())
+}
+
+/// Keeps the scenario's title in the window's, since the headline moves on to what happens.
+fn name_the_window(run_state: RunState) {
+    let home_title = document().title();
+    Effect::new(move |_| match run_state.tracked_scenario().filter(|scenario| scenario.id != HOME_SCENARIO) {
+        Some(_) => document().set_title(&format!("{} – Netsplit", run_state.title_and_summary().0)),
+        None => document().set_title(&home_title),
+    });
 }
 
 /// Restores a history entry's cluster when the user goes back or forward to it within the page.

@@ -4,7 +4,6 @@
 use leptos::prelude::*;
 use netsplit_session::lesson;
 use netsplit_view::lessons::prediction::CardPrediction;
-use netsplit_view::timeline::LessonStepMarker;
 
 /// What a lesson, an interview or a host page imposes on the UI: allowed tools, hidden outcomes and highlights. Outside
 /// lessons, nothing is restricted.
@@ -28,10 +27,6 @@ pub(crate) struct Guidance {
     pub(crate) lesson_query: RwSignal<String>,
     /// How many commands of the run are the lesson's own: undo stops there.
     pub(crate) undo_floor: RwSignal<usize>,
-    /// The lesson's steps, as markers on the timeline.
-    pub(crate) steps: RwSignal<Vec<LessonStepMarker>>,
-    /// Called with a step's index when its marker is clicked.
-    pub(crate) go_to_step: StoredValue<Option<Callback<usize>>>,
 }
 
 impl Guidance {
@@ -47,8 +42,6 @@ impl Guidance {
             panels: RwSignal::new(Vec::new()),
             lesson_query: RwSignal::new(String::new()),
             undo_floor: RwSignal::new(0),
-            steps: RwSignal::new(Vec::new()),
-            go_to_step: StoredValue::new(None),
         }
     }
 }

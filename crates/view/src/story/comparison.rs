@@ -42,8 +42,9 @@ impl ComparedRun {
 
     fn describe(&self) -> String {
         let lost = format!(", {} lost", count(self.lost as u64, "write", "writes"));
+        let ended = count(self.ended as u64, "request", "requests");
         let lost = if self.lost > 0 { lost.as_str() } else { "" };
-        format!("{}: {} of {} requests answered{lost}.", self.name, self.answered, self.ended)
+        format!("{}: {} of {ended} answered{lost}.", self.name, self.answered)
     }
 }
 

@@ -172,7 +172,7 @@ impl Situation<'_> {
                     if commits { format!("committed the {}", tally.value) } else { format!("answered {client}") };
                 let rest = if needed < members { ", without waiting for the rest" } else { "" };
                 let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
-                StoryPanel::new(&format!("Quorum reached: {needed} of the {members} nodes."), &detail)
+                StoryPanel::new(&format!("Quorum reached: {needed} of the {members} nodes were enough."), &detail)
                     .offering(tally.is_acknowledged.then_some(StoryChoice::Main(StoryAction::ReplayWithoutQuorum)))
             }
         }
