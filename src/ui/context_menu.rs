@@ -67,7 +67,7 @@ fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
         };
         view! {
             <form on:submit=submit>
-                <input aria-label="Value" maxlength="16" autocomplete="off" value=typed.get_value() on:input=move |event| typed.set_value(event_target_value(&event)) />
+                <input aria-label="Value" autocomplete="off" value=typed.get_value() on:input=move |event| typed.set_value(event_target_value(&event)) />
             </form>
         }
     });

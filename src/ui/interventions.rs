@@ -1,12 +1,12 @@
 //! The user's interventions: each function sends one command to a run. Menus, gestures, keys and dialogs share them.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::hands::{manual_key, manual_value};
+use netsplit_session::lesson::hands::manual_value;
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, LinkSpec, Site};
+use netsplit_view::client_cards::{WriteKind, form_key};
 use netsplit_view::network_edits::is_broken;
-use netsplit_view::setup::is_counter;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
 
 use super::run_state::RunState;
@@ -76,19 +76,18 @@ pub(crate) fn move_to(run_state: RunState, who: Endpoint, to: Site) {
     }
 }
 
-/// Writes a typed value as a client or through a node. On a counter, the value is added.
+/// Writes a typed value as a client or through a node. To a counter, a set or a list, the value is added.
 pub(crate) fn write(run_state: RunState, end: Endpoint, typed: &str) {
-    let (typed, adds) = (typed.trim(), run_state.scenario().is_some_and(|scenario| is_counter(&scenario)));
-    let update = match typed.parse() {
-        Ok(amount) if adds => Update::Add(amount),
-        Ok(number) => Update::Write(Value::Int(number)),
-        Err(_) if adds || typed.is_empty() => {
-            let wanted = if adds { "a whole number to add" } else { "a value to write" };
-            return run_state.main().notice.set(Some(format!("Type {wanted}")));
-        }
-        Err(_) => Update::Write(Value::Text(typed.into())),
-    };
-    request(run_state, end, update);
+    match write_kind(run_state).parse(typed) {
+        Ok(update) => request(run_state, end, update),
+        // The notice adds a full stop of its own.
+        Err(advice) => run_state.main().notice.set(Some(advice.trim_end_matches('.').to_owned())),
+    }
+}
+
+/// The kind of write that suits the key of manual requests.
+pub(crate) fn write_kind(run_state: RunState) -> WriteKind {
+    run_state.with_playback(|playback| WriteKind::of(playback, &form_key(playback))).unwrap_or_default()
 }
 
 /// Writes the suggested value as a client, through the node that the client itself contacts.
@@ -133,13 +132,13 @@ fn pick_client(run_state: RunState, node: NodeId) -> Option<ClientId> {
 
 /// The key that manual reads and writes use.
 fn key_for_manual_requests(run_state: RunState) -> Key {
-    run_state.with_playback(|playback| manual_key(playback.session().scenario())).unwrap_or_else(|| Key::from("x"))
+    run_state.with_playback(form_key).unwrap_or_else(|| Key::from("x"))
 }
 
 /// The value that is offered for the next manual write, derived from the number of operations so far. On a counter it
 /// is 1.
 pub(crate) fn suggested_value(run_state: RunState) -> String {
-    if run_state.scenario().is_some_and(|scenario| is_counter(&scenario)) {
+    if write_kind(run_state) == WriteKind::Increment {
         return "1".to_owned();
     }
     let asked = run_state.with_playback(|playback| {

@@ -10,7 +10,7 @@ use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 use netsplit_view::network_edits::is_broken;
 use netsplit_view::playback::Playback;
-use netsplit_view::setup::{Change, is_counter};
+use netsplit_view::setup::Change;
 use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
 
 use super::endpoint_name;
@@ -149,7 +149,7 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: St
 
 /// The entries that write the typed value and read, through a node or as a client.
 fn request_entries(run_state: RunState, end: Endpoint, typed: StoredValue<String>) -> Vec<MenuEntry> {
-    let label = if run_state.scenario().is_some_and(|scenario| is_counter(&scenario)) { "Add" } else { "Write" };
+    let label = interventions::write_kind(run_state).label();
     let write = entry(label, move || interventions::write(run_state, end, &typed.try_get_value().unwrap_or_default()));
     vec![
         MenuEntry { takes_value: true, ..write.needs(Tool::Write) },

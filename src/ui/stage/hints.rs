@@ -14,6 +14,9 @@ use super::nodes::path;
 use crate::ui::embed::is_touch_device;
 use crate::ui::run_state::RunState;
 
+/// A stage that is lower than this has no room for the home page's hints, in pixels.
+const MIN_STAGE_HEIGHT: f32 = 300.0;
+
 /// A gesture that a hint teaches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Hint {
@@ -39,7 +42,7 @@ pub(super) fn hints(run_state: RunState, placing: LayoutState, gestures: Gesture
     });
     move || {
         let (layout, used) = (placing.layout.read(), gestures.used_hints.read());
-        let is_due = |hint: Hint| is_calm.get() && !used.contains(&hint);
+        let is_due = |hint: Hint| is_calm.get() && layout.size.height >= MIN_STAGE_HEIGHT && !used.contains(&hint);
         let stroke = suggested_stroke(&layout).filter(|_| is_due(Hint::Cut));
         let cue = run_state.guided.cued_tool.get().filter(|_| !used.contains(&Hint::Cue));
         let pills = [
@@ -91,5 +94,7 @@ fn cue_hint(layout: &Layout, tool: Tool) -> Option<Pill> {
         }
         _ => return None,
     };
-    Some(pill(Point::new(0.0, 22.0), icon, bold, plain))
+    // Tallies take the top of the stage, and the names of the sides its bottom corners.
+    let room = layout.free_rect(Point::new(0.38 * layout.size.width, layout.size.height), (270.0, 28.0), &[])?;
+    Some(pill(room.centre(), icon, bold, plain))
 }

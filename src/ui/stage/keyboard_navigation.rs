@@ -21,6 +21,8 @@ pub(super) fn on_key_down(run_state: RunState, placing: LayoutState, gestures: G
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
     }
+    // The key stops here if it is used, before the window's listener could cancel a drag.
+    gestures.cancel_on_escape(event);
     let key = event.key();
     let is_used = match gestures.moving.get_untracked() {
         Some(who) if gestures.can_move_on_map() => {

@@ -108,8 +108,11 @@ fn actions_button(run_state: RunState, placing: LayoutState, gestures: Gestures)
     let Selected::Node(node) = run_state.selected.get().filter(|_| !gestures.opens_menu_at_once())? else {
         return None;
     };
-    let place = *placing.layout.read().node(node)?;
-    let at = place.centre.plus(Point::new(place.halo_radius() + 15.0, 0.0));
+    let layout = placing.layout.read();
+    let place = layout.node(node)?;
+    // On the outer side, where it covers no links.
+    let outwards = (place.centre.x - layout.size.width / 2.0).signum();
+    let at = place.centre.plus(Point::new(outwards * (place.halo_radius() + 15.0), 0.0));
     let pill = Pill { at, class: "actions", icon: "", bold: "…".to_owned(), plain: String::new() };
     let name = format!("Actions for {node}");
     Some(pill_button(pill, name, -1, Box::new(move || gestures.open_menu(Selected::Node(node)))))

@@ -42,10 +42,7 @@ fn conflict_prompt(run_state: RunState, conflict: Conflict) -> impl IntoView {
     let frame = run_state.frame.get_untracked();
     let name = frame.clients.iter().find(|it| it.id == conflict.client).map(|it| it.name.clone()).unwrap_or_default();
     let count = conflict.values.len();
-    let says = run_state.with_key_names(&format!(
-        "{name} has read {count} conflicting versions of {}. Which one should stay?",
-        conflict.key
-    ));
+    let says = run_state.with_key_names(&format!("{name} has read {count} conflicting versions of {}.", conflict.key));
     let ways = conflict.resolutions().into_iter().map(|(words, value)| {
         let conflict = conflict.clone();
         view! {
