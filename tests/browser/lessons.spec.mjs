@@ -330,7 +330,7 @@ test("a link to one of the runs that a step compares leads to that run", { tag: 
 });
 
 test("a step's run opens in the playground, and the browser's Back returns to the step", async ({ page }) => {
-  await open(page, "zombie-leader", "predict-write");
+  await open(page, "zombie-leader", "write");
   const [own, time] = [await page.locator(".ground .link.cut").count(), await clock(page)];
   expect(own).toBeGreaterThan(0);
   await page.locator("#roam").click();
@@ -338,7 +338,7 @@ test("a step's run opens in the playground, and the browser's Back returns to th
   await expect(page.locator(".ground .link.cut")).toHaveCount(own);
   expect(await clock(page)).toBe(time);
   await page.goBack();
-  await expect(page.locator("#step-title")).toHaveText("What will Alice be told?");
+  await expect(page.locator("#step-title")).toHaveText("Meanwhile, on the other side");
 });
 
 test("the list of steps leads to any step, and the browser's Back and Forward follow", async ({ page }) => {
@@ -529,7 +529,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
   await page.evaluate(() => {
     window.places = new Set();
     const look = () => {
-      window.places.add(document.querySelector(".cable .now").getAttribute("transform"));
+      window.places.add(document.querySelector(".cable .now").getBoundingClientRect().x);
       requestAnimationFrame(look);
     };
     look();
@@ -559,7 +559,7 @@ test("who has cut off more than was asked has not reached the goal", { tag: "@ra
   const all = ["n1", "n2", "n3", "Alice", "Bob"];
   // Alice stands behind the cut too: nobody could refuse her.
   await part(page, ["n2", "n3", "Alice", "Bob"], all);
-  await expect(page.locator(".client .tie.cut")).toHaveCount(1);
+  await expect(page.locator("#why-not")).toContainText("Alice can no longer reach n1.");
   await expect(next(page)).toBeDisabled();
   await part(page, ["n2", "n3", "Bob"], all);
   await expect(next(page)).toHaveText("Next: Choosing C");
@@ -646,7 +646,7 @@ test("progress is kept over a reload", async ({ page }) => {
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
   await expect(page.locator("#zombie-leader")).toContainText("Step 2 of 12");
-  await page.getByRole("link", { name: "Continue: The zombie leader" }).click();
+  await page.getByRole("link", { name: /^Continue.*The zombie leader/ }).click();
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
   await page.getByRole("button", { name: "Forget it" }).click();

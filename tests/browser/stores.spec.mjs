@@ -31,7 +31,9 @@ test("a run takes over the settings of a known system, and undo gives it back", 
   await details(page, "All settings");
   const shortest = page.getByLabel("Election timeout, shortest");
   const before = await shortest.inputValue();
-  await page.getByRole("button", { name: "etcd", exact: true }).click();
+  await details(page, "Setup");
+  await page.getByLabel("Protocol or database").selectOption({ label: "etcd" });
+  await details(page, "All settings");
   await expect(shortest).toHaveValue("1000");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(shortest).toHaveValue(before);
