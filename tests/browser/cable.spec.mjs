@@ -3,7 +3,7 @@ import { at, details, node, play, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 /** The lanes' slider if they are open, and otherwise the timeline. */
-const slider = (page) => page.getByRole("slider", { name: "Moment of the run" }).last();
+const slider = (page) => page.getByRole("slider", { name: /^Moment (of the run|in the message diagram)$/ }).last();
 
 const now = async (page) => Number(await slider(page).getAttribute("aria-valuenow"));
 /** Opens the lanes in the Log tab. */
@@ -95,7 +95,7 @@ test("going back and forward gives the same picture and the same hash", { tag: "
 /** The first place on the lanes, from the left, where a message lights up. */
 async function findMessage(page) {
   const box = await slider(page).boundingBox();
-  for (let x = box.x + 90; x < box.x + box.width - 20; x += 7) {
+  for (let x = box.x + 50; x < box.x + box.width - 20; x += 7) {
     for (const lane of [0.35, 0.5, 0.65]) {
       const place = { x, y: box.y + lane * (box.height - 20) };
       await page.mouse.move(place.x, place.y);
@@ -119,7 +119,7 @@ test("the wheel enlarges the lanes with Ctrl alone", async ({ page }) => {
   await lanes(page);
   const picture = () => page.locator(".lanes svg").first().innerHTML();
   const box = await slider(page).boundingBox();
-  await page.mouse.move(box.x + 400, box.y + 4);
+  await page.mouse.move(box.x + 100, box.y + 4);
   const before = await picture();
   await page.mouse.wheel(0, 5);
   expect(await picture()).toBe(before);

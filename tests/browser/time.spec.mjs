@@ -66,13 +66,13 @@ test("a twin runs beside on the same clock and says where the two part", async (
   await expect(page.locator("#twin-link-n1-n4")).toHaveAttribute("aria-label", /up/);
   await expect(link(page, "n1", "n4")).toHaveAttribute("aria-label", /cut/);
   await expect(page.locator(".parting")).toContainText("They diverge at");
-  await page.getByRole("button", { name: "Close the twin" }).click();
+  await page.getByRole("button", { name: "Close the second run" }).click();
   await expect(page.locator("#twin-node-n1")).toHaveCount(0);
 });
 
 /** Opens a twin of the run: what is different is named on its button. */
 async function twin(page, name) {
-  await details(page);
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Second run", exact: true }).click();
   await page.getByRole("button", { name, exact: true }).click();
   await expect(page.locator("#twin-node-n1")).toBeVisible();
@@ -113,7 +113,7 @@ test("two runs stop where they part, and go on from there", { tag: "@rare" }, as
   await page.keyboard.press("Home");
   await expect(page.locator(".stages .parting")).toContainText("So far both runs are identical");
   await play(page);
-  await fastForward(page, () => expect(page.locator(".stages .parting")).toContainText("Both are paused here", { timeout: 40_000 }));
+  await fastForward(page, () => expect(page.locator(".stages .parting")).toContainText("They diverge at", { timeout: 40_000 }));
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
   await expect(page.locator(".parts-here").first()).toBeVisible();
   const parted = await clock(page);

@@ -35,7 +35,6 @@ pub struct MessageAnimations {
     pub streaks: Vec<Streak>,
     /// The labels of the messages that are worth following. All others are drawn as small dots.
     pub labels: Vec<MessageLabel>,
-    pub payload_labels: Vec<(OpId, String)>,
 }
 
 /// A message in flight.

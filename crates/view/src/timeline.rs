@@ -11,7 +11,7 @@ mod strand_colours;
 
 pub use bundle::StrandPath;
 pub use groups::{ConnectivityPeriod, connectivity_periods};
-pub use notes::{LessonStepMarker, Note, slider_value_text};
+pub use notes::{Note, slider_value_text};
 pub(crate) use response_labels::place_labels as place_answers;
 pub use response_labels::{ResponseMarker, client_rows, find_bad_responses};
 pub use scale::TimeScale;

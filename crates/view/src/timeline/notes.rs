@@ -10,16 +10,6 @@ use crate::describe::format_time;
 use crate::stage::SeenBy;
 use crate::trace_index::{KeyEventKind, LeadershipRole, LeadershipSpan, LockEvent, OutageKind, TraceIndex};
 
-/// A lesson step to mark on the timeline.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LessonStepMarker {
-    /// Its number, from 1.
-    pub number: usize,
-    pub title: String,
-    /// Where it begins; none while it is still to come.
-    pub at: Option<SimTime>,
-}
-
 /// A few words on the timeline about something that happened to the cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Note {
