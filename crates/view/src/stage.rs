@@ -25,7 +25,7 @@ pub use links::{LinkFrame, LinkState};
 pub use nodes::{DisplayRole, NodeFrame, QuorumProgress};
 pub(crate) use overlap::last_write_quorum;
 pub use overlap::show_overlap;
-pub use partition::{side_colour, side_label, side_name, side_size};
+pub use partition::{side_label, side_name, side_size};
 pub use text_on_sheet::{TextVersion, newly_merged_chars};
 pub use value_colours::WriteColours;
 pub(crate) use value_colours::client_hue;

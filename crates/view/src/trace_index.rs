@@ -22,7 +22,7 @@ mod waits;
 
 pub use clock_events::ClockEvent;
 pub use key_events::{KeyEvent, KeyEventKind, QuorumTally, StepDownCause};
-pub use kinds::{MessageKind, MessageShape, Outline};
+pub use kinds::MessageKind;
 pub use locks::LockEvent;
 pub use replica_events::{HintEvent, ReplicaEvent};
 pub use spans::{

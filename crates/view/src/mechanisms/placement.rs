@@ -101,6 +101,18 @@ impl<'a> Placer<'a, '_> {
             .find_map(|(x, y)| self.free_near(place.centre.plus(Point::new(x * across, y * down)), size))
     }
 
+    /// The place directly above or below a node, with its centre `down` from the node's, if nothing else is there. Only
+    /// the node's own outline, which has a margin, is ignored.
+    fn attached(&self, node: NodeId, size: (f32, f32), down: f32) -> Option<Rect> {
+        let layout = self.layout;
+        let rect = Rect::around(layout.node(node)?.centre.plus(Point::new(0.0, down)), size.0, size.1);
+        let others = layout.nodes.iter().filter(|other| other.node != node).map(|other| other.outline);
+        let mut blocked =
+            others.chain(layout.clients.iter().map(|client| client.card)).chain(self.taken.iter().copied());
+        let stage = Rect::new(4.0, 4.0, layout.size.width - 8.0, layout.size.height - 8.0);
+        (rect.is_within(stage) && !blocked.any(|other| other.overlaps(rect))).then_some(rect)
+    }
+
     fn add_merge(&mut self, card: &'a MergeCard) {
         let middle = Point::new(self.layout.size.width / 2.0, self.layout.size.height / 2.0);
         let layout = self.layout;
@@ -132,7 +144,7 @@ impl<'a> Placer<'a, '_> {
         // The width doesn't follow every change of the words, or the card would twitch with each acknowledgement.
         let words = (self.measure)(&title, 14.0, true).max((self.measure)(&detail, 12.0, false)).max(138.0);
         let full = (28.0 * pips + 42.0 + words, 60.0);
-        let small = (13.0 * pips + 32.0 + (self.measure)(&title, 12.0, true).max(108.0), 30.0);
+        let small = ((self.measure)(&title, 12.0, true).max(13.0 * pips + 4.0).max(108.0) + 16.0, 40.0);
         for (size, is_small) in [(full, false), (small, true)] {
             let fits = is_small || !(self.layout.is_tall || self.layout.is_small());
             if let Some((rect, tip)) = self.layout.tally_rect(tally.node, size, &self.taken).filter(|_| fits) {
@@ -145,22 +157,25 @@ impl<'a> Placer<'a, '_> {
     fn add_logs(&mut self, logs: &'a [NodeLog]) {
         for log in logs {
             let size = (30.0 * log.entries.len() as f32 - 2.0, 32.0);
-            let rect = self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]);
+            let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
+            let rect =
+                below.or_else(|| self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]));
             self.add(rect, Overlay::Log(log));
         }
     }
 
     /// Places a tag on the side of its node that faces away from the links.
     fn add_tag(&mut self, tag: &'a NodeTag) {
-        let Some(centre) = self.layout.node(tag.node).map(|place| place.centre) else { return };
+        let Some((centre, radius)) = self.layout.node(tag.node).map(|it| (it.centre, it.radius)) else { return };
         let width = (self.measure)(tag.text, 12.0, false) + (self.measure)(&tag.strong, 13.0, true) + 18.0;
         let out = if centre.x < self.layout.size.width / 2.0 { -1.0 } else { 1.0 };
-        let directions = match (centre.y < 0.4 * self.layout.size.height, tag.hue) {
-            (true, None) => [(out, 0.0), (0.0, -1.0), (0.0, 1.0), (-out, 0.0)],
-            (true, Some(_)) => [(0.0, -0.85), (out, 0.0), (0.0, 1.0), (-out, 0.0)],
-            (false, _) => [(0.0, 1.0), (out, 0.0), (-out, 0.0), (0.0, -1.0)],
+        let (down, directions) = match centre.y < 0.4 * self.layout.size.height {
+            true => (-1.0, [(out, 0.0), (0.0, -1.0), (0.0, 1.0), (-out, 0.0)]),
+            false => (1.0, [(0.0, 1.0), (out, 0.0), (-out, 0.0), (0.0, -1.0)]),
         };
-        self.add(self.beside(tag.node, (width, 22.0), directions), Overlay::Tag(tag));
+        // A replaced value touches the disc that held it.
+        let touching = tag.hue.and_then(|_| self.attached(tag.node, (width + 4.0, 24.0), down * (radius + 12.5)));
+        self.add(touching.or_else(|| self.beside(tag.node, (width, 22.0), directions)), Overlay::Tag(tag));
     }
 
     fn add_note(&mut self, note: &'a SideNote) {
@@ -168,6 +183,10 @@ impl<'a> Placer<'a, '_> {
         for (strong, text) in long.into_iter().chain(note.short.as_ref().map(|(strong, text)| (strong.as_str(), *text)))
         {
             let size = ((self.measure)(strong, 13.0, true) + (self.measure)(text, 13.0, false), 19.0);
+            // A line across most of a phone's stage belongs to no side.
+            if size.0 > 0.5 * self.layout.size.width {
+                continue;
+            }
             if self.add(self.layout.label_rect(note.nodes, size, &self.taken), Overlay::Note(note, strong, text)) {
                 return;
             }

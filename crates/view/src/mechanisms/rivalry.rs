@@ -15,6 +15,8 @@ pub struct Rivalry {
     pub new: NodeId,
     pub new_term: u64,
     pub kind: RivalryKind,
+    /// Whether the two are primaries of epochs, rather than leaders of terms.
+    pub has_primary: bool,
 }
 
 /// What harm a superseded leader does.
@@ -33,7 +35,8 @@ impl Rivalry {
     #[must_use]
     pub fn stamp(self) -> Option<(&'static str, &'static str)> {
         match self.kind {
-            RivalryKind::Zombie => Some(("No split brain", "the old leader can’t acknowledge")),
+            RivalryKind::Zombie if self.has_primary => Some(("No split brain", "the old primary can’t acknowledge")),
+            RivalryKind::Zombie => Some(("No split brain", "only the majority can acknowledge")),
             RivalryKind::TwoPrimaries => None,
             RivalryKind::SplitBrain => Some(("Split brain", "both sides acknowledge writes")),
         }
@@ -61,5 +64,5 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     } else {
         RivalryKind::Zombie
     };
-    Some(Rivalry { old, old_term, new, new_term, kind })
+    Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup() })
 }

@@ -43,7 +43,7 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
                 Some(note(format!("{old} doesn’t know it was replaced"), String::new()))
             }
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
-                Some(note(format!("{new} was promoted without {old}"), String::new()))
+                Some(note(format!("{new} was promoted when {old} went silent"), String::new()))
             }
             _ if side.total_voters == 0 => missing_replicas(now, side).map(|(strong, text)| note(strong, text)),
             _ if side.size() == 0 => None,

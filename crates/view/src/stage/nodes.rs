@@ -73,24 +73,6 @@ pub enum DisplayRole {
 }
 
 impl DisplayRole {
-    /// The symbol on the role's badge. No role uses C or A, which are reserved for CAP.
-    #[must_use]
-    pub fn badge(self, has_primary: bool) -> &'static str {
-        match self {
-            Self::Leader | Self::StaleLeader if has_primary => "P",
-            Self::Follower if has_primary => "B",
-            Self::Leader | Self::StaleLeader => "L",
-            Self::Candidate => "↑",
-            Self::Follower => "F",
-            Self::Learner => "N",
-            Self::Arbiter => "V",
-            Self::Replica => "R",
-            Self::Down => "✕",
-            Self::Unknown => "?",
-            Self::Storage => "S",
-        }
-    }
-
     /// The CSS classes of its colours and shape.
     #[must_use]
     pub fn class(self) -> &'static str {

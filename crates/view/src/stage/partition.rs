@@ -1,7 +1,5 @@
 //! The sides of a partition, with labels that say what each can still do.
 
-use std::cmp::Reverse;
-
 use netsplit_sim::base::{Endpoint, NodeSet};
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
@@ -26,14 +24,6 @@ pub(super) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
 pub fn side_name(nodes: NodeSet) -> String {
     let all = list(nodes.iter());
     if nodes.len() == 1 { format!("{all} alone") } else { all }
-}
-
-/// The colour index of the partition side with index `at`, ranked by size with the largest first. A side keeps its
-/// colour when its availability changes.
-#[must_use]
-pub fn side_colour(sides: &[Side], at: usize) -> usize {
-    let rank = |side: &Side| (Reverse(side.nodes.len()), side.nodes.iter().next());
-    sides.iter().filter(|other| rank(other) < rank(&sides[at])).count()
 }
 
 /// The label of a side's area. The nodes are already named there, so it says what they can do: "2 of 5, no majority".

@@ -8,10 +8,9 @@ use netsplit_sim::sim::Command;
 use netsplit_test_assets::scenario;
 
 use super::{DiscItem, NodeFrame, SeenBy, StageFrame};
-use crate::client_cards::{ClientCardContent, explain_bad_response, response_counters};
+use crate::client_cards::{ClientCardContent, explain_bad_response};
 use crate::pace::Speed;
 use crate::playback::Playback;
-use crate::readings::ReadingsTracker;
 
 fn playback(id: &str, ms: u64) -> Playback {
     played(&scenario(id), ms)
@@ -49,12 +48,12 @@ fn cards(frame: &StageFrame) -> Vec<String> {
 fn values_of_two_sides_conflict_until_all_nodes_agree() {
     let cut = frame("lww-concurrent", 1_000);
     assert_eq!(discs(&cut), ["a first", "b second", "b second"]);
-    assert_eq!(cards(&cut), ["Alice sets the text to a: ok (ok, first)", "Bob sets the text to b: ok (ok, second)"]);
+    assert_eq!(cards(&cut), ["Alice Write a: acknowledged (ok, first)", "Bob Write b: acknowledged (ok, second)"]);
     let after = frame("lww-concurrent", 3_500);
-    assert_eq!(discs(&after), ["b calm", "b calm", "b calm"]);
+    assert_eq!(discs(&after), ["b second"; 3], "the winner keeps its colour beside the merge card");
     assert_eq!(
         cards(&after),
-        ["Alice sets the text to a: her a is gone (broken, first)", "Bob sets the text to b: kept (ok, second)"]
+        ["Alice Write a: acknowledged (broken, first)", "Bob Write b: acknowledged (ok, second)"]
     );
 }
 
@@ -73,7 +72,7 @@ fn a_number_keeps_its_colour_until_it_is_replaced() {
             seen.push(disc);
         }
     }
-    assert_eq!(seen, ["5 calm", "6 first", "8 calm"]);
+    assert_eq!(seen, ["5 calm", "6 first", "8 second"]);
 }
 
 #[test]
@@ -81,7 +80,7 @@ fn isolated_leaders_write_is_dashed() {
     assert_eq!(discs(&frame("zombie-leader", 900)), ["1 calm"; 5]);
     let old = frame("zombie-leader", 2_300);
     assert_eq!(discs(&old), ["b first?", "b first?", "1 calm", "1 calm", "1 calm"]);
-    assert_eq!(cards(&old)[0], "Alice sets the note to b: no answer (unknown, first)");
+    assert_eq!(cards(&old)[0], "Alice Write b: timed out (unknown, first)");
     assert_eq!(discs(&frame("zombie-leader", 3_500)), ["b first?", "b first?", "c second", "c second", "c second"]);
     assert_eq!(discs(&frame("zombie-leader", 5_500)), ["c calm"; 5]);
 }
@@ -90,14 +89,11 @@ fn isolated_leaders_write_is_dashed() {
 fn stale_value_is_pale() {
     let stale = frame("stale-read", 3_500);
     assert_eq!(discs(&stale), ["1 old", "1 old", "2 second", "2 second", "2 second"]);
-    assert_eq!(cards(&stale)[0], "Alice reads the price: 1, old (stale, calm)");
+    assert_eq!(cards(&stale)[0], "Alice Read: got 1, stale (stale, calm)");
     // The primary acknowledged Alice's write, and is cut off before any backup has received it.
     let alone = frame("failover-loses-write", 3_000);
     assert_eq!(discs(&alone), ["1 first", "0 old", "0 old"]);
-    assert_eq!(
-        cards(&frame("failover-loses-write", 10_000))[0],
-        "Alice sets the price to 1: her 1 is gone (broken, first)"
-    );
+    assert_eq!(cards(&frame("failover-loses-write", 10_000))[0], "Alice Write 1: acknowledged (broken, first)");
 }
 
 #[test]
@@ -147,19 +143,7 @@ fn only_bad_responses_have_an_explanation() {
 fn participants_do_not_see_conflicts() {
     let of = |seen_by| StageFrame::at_cursor(&playback("lww-concurrent", 1_000), seen_by);
     let alice = of(SeenBy::Client(ClientId(0)));
-    assert_eq!(cards(&alice), ["Alice sets the text to a: ok (ok, calm)"]);
+    assert_eq!(cards(&alice), ["Alice Write a: acknowledged (ok, calm)"]);
     let n1 = of(SeenBy::Node(NodeId(1)));
     assert_eq!((discs(&n1)[0].as_str(), n1.cards.len()), ("a calm", 0));
-}
-
-#[test]
-fn counters_start_with_the_first_response() {
-    let tallies = |ms| {
-        let playback = playback("lww-concurrent", ms);
-        let all = response_counters(&playback, &ReadingsTracker::default().at_cursor(&playback));
-        all.iter().map(|it| format!("{} {}", it.count, it.label)).collect::<Vec<_>>()
-    };
-    assert_eq!(tallies(400), Vec::<String>::new());
-    assert_eq!(tallies(1_000), ["2 answers", "0 lost, so far"]);
-    assert_eq!(tallies(3_500), ["3 answers", "0 old", "1 lost"]);
 }

@@ -55,20 +55,6 @@ impl ReplicaKeyState {
     pub(crate) fn short_number(&self) -> Option<i64> {
         if let [only] = &self.versions[..] { only.number } else { None }
     }
-
-    /// While the key is being read, a label that says whether this node is in the last write's quorum, the read's
-    /// quorum, or both.
-    #[must_use]
-    pub fn quorum_overlap_label(&self) -> Option<&'static str> {
-        let answers =
-            self.participation.is_some_and(|part| !part.is_write && part.status == ParticipationStatus::Responded);
-        match (self.in_write_quorum, answers) {
-            (true, true) => Some("wrote and is read"),
-            (true, false) => Some("wrote"),
-            (false, true) => Some("is read"),
-            (false, false) => None,
-        }
-    }
 }
 
 /// One entry of a version's metadata: a version vector entry "n1:3", a counter share "n1:+3", or a timestamp.

@@ -1,4 +1,4 @@
-//! Message kinds, with the shape and the label of each in diagrams and legends. Knows no concrete message.
+//! Message kinds, with the label of each. Knows no concrete message.
 
 /// A protocol-independent classification of messages, for drawing and labeling them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,84 +51,7 @@ pub enum MessageKind {
     Reset,
 }
 
-/// How a message is drawn: requests filled, replies open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct MessageShape {
-    pub outline: Outline,
-    pub is_filled: bool,
-}
-
-/// The outline of the symbol that a message is drawn as.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outline {
-    /// Used for replication messages.
-    Triangle,
-    /// Used for elections and Merkle tree comparisons.
-    Diamond,
-    /// Used for pre-votes, which are not binding.
-    Star,
-    /// Used for snapshots.
-    Square,
-    /// Used for client messages, and for messages that nodes exchange on a client's behalf.
-    Circle,
-}
-
 impl MessageKind {
-    /// All kinds, in the order of the legend.
-    pub const ALL: [Self; 23] = [
-        Self::Request,
-        Self::Reply,
-        Self::Reset,
-        Self::Append,
-        Self::AppendAck,
-        Self::Heartbeat,
-        Self::HeartbeatAck,
-        Self::Snapshot,
-        Self::PreVoteRequest,
-        Self::PreVote,
-        Self::VoteRequest,
-        Self::Vote,
-        Self::TimeoutNow,
-        Self::ReadIndex,
-        Self::ReadIndexReply,
-        Self::Forward,
-        Self::Version,
-        Self::VersionAck,
-        Self::Query,
-        Self::QueryReply,
-        Self::MerkleCompare,
-        Self::MerkleDiff,
-        Self::Gossip,
-    ];
-
-    /// The symbol that messages of this kind are drawn as: its outline, filled for requests and open for replies.
-    #[must_use]
-    pub fn shape(self) -> MessageShape {
-        let outline = match self {
-            Self::Append
-            | Self::AppendAck
-            | Self::Heartbeat
-            | Self::HeartbeatAck
-            | Self::Version
-            | Self::VersionAck
-            | Self::Gossip => Outline::Triangle,
-            Self::PreVoteRequest | Self::PreVote => Outline::Star,
-            Self::Snapshot => Outline::Square,
-            Self::VoteRequest | Self::Vote | Self::TimeoutNow | Self::MerkleCompare | Self::MerkleDiff => {
-                Outline::Diamond
-            }
-            Self::ReadIndex
-            | Self::ReadIndexReply
-            | Self::Forward
-            | Self::Query
-            | Self::QueryReply
-            | Self::Request
-            | Self::Reply
-            | Self::Reset => Outline::Circle,
-        };
-        MessageShape { outline, is_filled: !self.is_reply() }
-    }
-
     /// Whether it is a reply.
     #[must_use]
     pub fn is_reply(self) -> bool {
@@ -187,33 +110,5 @@ impl MessageKind {
             Self::Reply => "reply",
             Self::Reset => "broken connection",
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn labels_are_unique_and_requests_and_replies_share_an_outline() {
-        let words: BTreeSet<_> = MessageKind::ALL.iter().map(|kind| kind.label()).collect();
-        assert_eq!(words.len(), MessageKind::ALL.len());
-        // A snapshot is acknowledged like the entries that it replaces, so it has no reply of its own shape.
-        for kind in MessageKind::ALL.into_iter().filter(|kind| *kind != MessageKind::Snapshot) {
-            let shape = kind.shape();
-            let other = MessageShape { is_filled: !shape.is_filled, ..shape };
-            assert!(MessageKind::ALL.iter().any(|other_kind| other_kind.shape() == other), "{kind:?}");
-        }
-    }
-
-    #[test]
-    fn votes_pre_votes_appends_and_snapshots_have_distinct_shapes() {
-        use MessageKind::{Append, PreVote, PreVoteRequest, Snapshot, Vote, VoteRequest};
-        let shapes: BTreeSet<_> = [Append, Snapshot, PreVoteRequest, PreVote, VoteRequest, Vote]
-            .into_iter()
-            .map(MessageKind::shape)
-            .collect();
-        assert_eq!(shapes.len(), 6);
     }
 }

@@ -1,0 +1,105 @@
+//! Merge cards.
+
+use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::sim::Command;
+use netsplit_view::mechanisms::{MergeCard, MergeRule, Phenomenon};
+use netsplit_view::stage::{Hue, SeenBy, StageFrame};
+
+use super::{changes, frame, notes, played, tags};
+use crate::runs::scenario;
+
+fn card(frame: &StageFrame) -> &MergeCard {
+    frame.mechanisms.merge.as_ref().expect("a merge card")
+}
+
+fn columns(card: &MergeCard) -> Vec<(&str, [u64; 3])> {
+    card.columns().iter().map(|column| (column.label.as_str(), column.cells)).collect()
+}
+
+#[test]
+fn the_later_timestamp_wins_and_the_loser_is_gone_once_no_replica_holds_it() {
+    let fates = changes(&scenario("show-lww-merge"), (2_600, 3_500, 10), |frame| {
+        frame.mechanisms.merge.as_ref().map(|card| (card.fate(0), card.fate(1), card.is_complete))
+    });
+    assert_eq!(fates, [None, Some(("Loses", "Later, wins", false)), Some(("Discarded", "Later, wins", true))]);
+    let merged = frame("show-lww-merge", 3_500);
+    let shown = card(&merged);
+    assert_eq!(shown.brief()[1..3], ["9 at 1.910 s", "7 at 2.510 s"]);
+    assert_eq!(shown.versions.each_ref().map(|it| it.action.as_str()), ["wrote 4 + 5", "wrote 4 + 3"]);
+    assert_eq!(tags(&merged), ["n1: was 9", "n2: was 9"]);
+    assert_eq!(notes(&merged), ["n1, n2 replace their 9 with 7", "n3, n4, n5 keep their 7"]);
+    assert!(merged.nodes.iter().all(|node| node.disc.hue == Hue::Second) && shown.former_sides.len() == 2);
+}
+
+#[test]
+fn equal_timestamps_show_the_tie_break() {
+    let mut scenario = scenario("lww-concurrent");
+    for (time, _) in scenario.world.schedule.iter_mut().filter(|(time, _)| *time == SimTime::from_millis(700)) {
+        *time = SimTime::from_millis(600);
+    }
+    let merged = StageFrame::at_cursor(&played(&scenario, 2_500), SeenBy::Observer);
+    let shown = card(&merged);
+    assert_eq!(shown.title(), "Same time: the higher node wins");
+    assert_eq!([shown.timestamp(0), shown.timestamp(1)], ["0.601 s, n1", "0.601 s, n2"]);
+    assert_eq!((shown.fate(1), shown.result.as_str()), ("Wins the tie", "b"));
+}
+
+#[test]
+fn a_later_write_with_a_slow_clock_loses() {
+    let mut seen = changes(&scenario("lww-skew"), (0, 4_000, 50), |frame| frame.mechanisms.merge.clone());
+    let shown = seen.pop().flatten().expect("a merge card");
+    assert_eq!(shown.brief()[1..3], ["a at 0.201 s", "b at 0.151 s"]);
+    assert!(shown.versions[1].is_gone && shown.former_sides.is_empty());
+}
+
+#[test]
+fn a_counter_takes_the_maximum_of_each_count() {
+    let merged = frame("show-crdt-merge", 3_500);
+    let shown = card(&merged);
+    let expected = [("n1", [6, 1, 6]), ("n2", [1, 1, 1]), ("n3", [0, 0, 0]), ("n4", [2, 5, 5]), ("n5", [0, 0, 0])];
+    assert_eq!(columns(shown), expected);
+    assert_eq!(shown.conclusion(), "4 + 5 + 3 = 12");
+    assert!(merged.nodes.iter().all(|node| node.disc.merged_hues == Some((Hue::First, Hue::Second))));
+    assert_eq!(card(&frame("counter-crdt", 4_000)).conclusion(), "5 + 1 + 1 = 7", "a read leaves the card");
+    let stock = frame("stock-below-zero", 4_000);
+    assert_eq!(columns(card(&stock))[3..], [("−n1", [1, 0, 1]), ("−n2", [0, 1, 1])]);
+}
+
+#[test]
+fn a_set_merges_its_elements_and_siblings_are_both_kept() {
+    let cart = frame("cart-set", 2_500);
+    assert!(matches!(card(&cart).rule, MergeRule::Set { name: "OR-Set", .. }));
+    assert_eq!(columns(card(&cart)), [("cup", [1, 1, 1]), ("book", [0, 1, 0]), ("lamp", [0, 1, 1])]);
+    let siblings = frame("siblings-concurrent", 2_500);
+    assert_eq!(siblings.mechanisms.phenomenon(), Some(Phenomenon::Siblings));
+    assert_eq!((card(&siblings).fate(0), card(&siblings).fate(1)), ("Kept", "Kept"));
+}
+
+#[test]
+fn ordinary_replication_is_no_merge() {
+    let cards = |scenario, until| changes(&scenario, (0, until, 50), |frame| frame.mechanisms.merge.is_some());
+    for id in ["show-lww-merge", "show-crdt-merge"] {
+        let mut healthy = scenario(id);
+        healthy.world.schedule.retain(|(_, command)| !command.cuts_links());
+        assert_eq!(cards(healthy, 3_500), [false], "{id} without a partition");
+        let mut one_sided = scenario(id);
+        one_sided.world.schedule.retain(|(time, _)| *time != SimTime::from_millis(2_500));
+        assert_eq!(cards(one_sided, 3_500), [false], "{id} with writes on one side only");
+    }
+    assert_eq!(cards(scenario("quorums-meet"), 3_000), [false]);
+    let own = StageFrame::at_cursor(&played(&scenario("lww-concurrent"), 2_500), SeenBy::Node(NodeId(3)));
+    assert_eq!(own.mechanisms.merge, None);
+}
+
+#[test]
+fn a_card_goes_with_the_next_write_or_partition() {
+    let original = scenario("lww-concurrent");
+    let repeats = |is_wanted: fn(&Command) -> bool| {
+        let mut scenario = original.clone();
+        let (_, command) = scenario.world.schedule.iter().find(|(_, it)| is_wanted(it)).expect("it is there").clone();
+        scenario.world.schedule.push((SimTime::from_millis(3_500), command));
+        changes(&scenario, (0, 4_000, 100), |frame| frame.mechanisms.merge.is_some())
+    };
+    assert_eq!(repeats(Command::cuts_links), [false, true, false]);
+    assert_eq!(repeats(|command| matches!(command, Command::Invoke { .. })), [false, true, false]);
+}

@@ -1,0 +1,157 @@
+//! Tallies, tags and dashed values.
+
+use netsplit_session::session::Session;
+use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::sim::Command;
+use netsplit_view::mechanisms::{Mechanisms, TallyState, TallySubject};
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::{Hue, SeenBy, StageFrame};
+
+use super::{changes, discs, frame, notes, played, tags, tallies};
+use crate::runs::scenario;
+
+#[test]
+fn each_acknowledgement_fills_a_pip_and_the_third_commits() {
+    let seen = changes(&scenario("show-quorum"), (1_562, 1_700, 1), |frame| tallies(frame).join(""));
+    let expected = [
+        "n1 | 1 of 5, needs 3 | 9 isn’t committed yet",
+        "n1 n2 | 2 of 5, needs 3 | 9 isn’t committed yet",
+        "n1 n2 n5 | 3 of 5, committed | 9 has its quorum",
+        "n1 n2 n5 | 3 of 5, committed | 9 is acknowledged",
+        "n1 n2 n5 n3 | 4 of 5, committed | 9 is acknowledged",
+        "n1 n2 n5 n3 n4 | 5 of 5, committed | 9 is acknowledged",
+    ];
+    assert_eq!(seen, expected);
+}
+
+#[test]
+fn followers_are_dashed_from_storing_until_they_learn_of_the_commit() {
+    let waiting = frame("show-quorum", 1_595);
+    assert_eq!(discs(&waiting), "9? 9? 9? 4 9?");
+    assert_eq!(
+        tags(&waiting),
+        ["n2: Stored, ack counted", "n3: Stored, ack on its way", "n4: Not stored yet", "n5: Stored, ack on its way"]
+    );
+    assert_eq!(discs(&frame("show-quorum", 1_612)), "9 9? 9? 9? 9?");
+    assert_eq!(discs(&frame("show-quorum", 1_900)), "9 9 9 9 9");
+}
+
+#[test]
+fn a_read_counts_the_nodes_that_confirm_the_leader() {
+    let seen = changes(&scenario("show-quorum"), (1_310, 1_360, 2), |frame| tallies(frame).join(""));
+    assert_eq!(
+        seen[..3],
+        [
+            "n1 | 1 of 5, needs 3 | checks that it still leads",
+            "n1 n2 | 2 of 5, needs 3 | checks that it still leads",
+            "n1 n2 n5 | 3 of 5, still leader | it can answer the read"
+        ]
+    );
+}
+
+#[test]
+fn automatic_traffic_on_a_healthy_cluster_shows_nothing() {
+    for id in ["playground", "home"] {
+        let seen = changes(&scenario(id), (0, 4_000, 10), |frame| frame.mechanisms.clone());
+        assert_eq!(seen, [Mechanisms::default()], "{id}");
+    }
+}
+
+#[test]
+fn automatic_traffic_that_is_stuck_is_counted() {
+    let mut scenario = scenario("playground");
+    let crashes =
+        [3, 4, 5].map(|node| (SimTime::from_millis(1_500), Command::Crash { node: NodeId(node), keep_some: false }));
+    scenario.world.schedule.extend(crashes);
+    let stuck = StageFrame::at_cursor(&played(&scenario, 2_100), SeenBy::Observer);
+    assert_eq!(tallies(&stuck), ["n1 n2 | Stuck at 2 of 5 | nothing acknowledged"]);
+}
+
+#[test]
+fn an_election_counts_votes() {
+    let seen = changes(&scenario("first-election"), (0, 1_000, 5), |frame| tallies(frame).join(""));
+    assert_eq!(
+        seen[1..3],
+        ["n1 | 1 of 5, needs 3 | have voted for it", "n1 n3 n4 | 3 of 5 votes | elected by a majority"]
+    );
+}
+
+#[test]
+fn a_primary_counts_its_synchronous_backups_or_nobody() {
+    let waits = changes(&scenario("synchronous-copies"), (0, 5_000, 50), tallies).concat();
+    assert_eq!(
+        waits,
+        ["n1 n2 | 2 of 3, needs 3 | 7 isn’t committed yet", "n1 n2 n3 | 3 of 3, committed | 7 is acknowledged"]
+    );
+    assert_eq!(tallies(&frame("show-split-brain", 1_200)), ["n1 | Needs no quorum | acknowledged alone"]);
+}
+
+#[test]
+fn leaderless_requests_count_towards_r_and_w() {
+    let seen = changes(&scenario("quorums-meet"), (0, 3_000, 20), tallies).concat();
+    for expected in [
+        "n1 | 1 of 5, needs W = 3 | 2 isn’t acknowledged yet",
+        "n1 n3 n2 | 3 of 5, W = 3 met | 2 is acknowledged",
+        "n5 n4 | 2 of 5, needs R = 3 | the read waits for replies",
+        "n5 n4 n3 | 3 of 5, R = 3 met | it can answer the read",
+    ] {
+        assert!(seen.iter().any(|tally| tally == expected), "{expected} in {seen:#?}");
+    }
+    let rejected = changes(&scenario("strict-unavailable"), (0, 5_000, 50), |it| (tallies(it), notes(it)));
+    assert_eq!(rejected[2].0, ["n3 | 1 of 3, needs 2 | too few seem alive"]);
+    assert_eq!(rejected[2].1, ["1 of 3 replicas: too few for R = 2 or W = 2"]);
+}
+
+/// The trace index counts from messages. The nodes' own state is an independent witness.
+#[test]
+fn every_open_count_equals_the_nodes_own() {
+    for id in ["show-quorum", "zombie-leader", "quorums-meet", "quorums-miss", "synchronous-copies", "partial-write"] {
+        let scenario = scenario(id);
+        let session = Session::new(&scenario, scenario.seed).expect("it can run");
+        let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
+        let mut compared = 0;
+        while playback.step() && playback.session().now().time < SimTime::from_millis(2_000) {
+            let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+            let requests = playback.trace_index().operations().iter();
+            let latest = requests.filter(|it| it.record.0 < playback.records_at_cursor()).map(|it| it.op).max();
+            for tally in frame.mechanisms.tallies.iter().filter(|it| it.op == latest && it.op.is_some()) {
+                let own = frame.node(tally.node).and_then(|node| node.quorum_progress);
+                // A leader's own count is that of its oldest open entry, which is this one until a write gets stuck.
+                let is_same = tally.state == TallyState::Counting && (tally.value != "b" || !tally.has_leader);
+                if let Some(own) =
+                    own.filter(|_| is_same && (tally.subject == TallySubject::Write || !tally.has_leader))
+                {
+                    let counted = (tally.counted.len() as u8, tally.members, tally.needed);
+                    assert_eq!(counted, (own.received, own.members, own.needed), "{id}: {tally:?}");
+                    compared += 1;
+                }
+            }
+        }
+        assert!(compared > 0, "{id} counted nothing");
+    }
+}
+
+#[test]
+fn each_side_says_whether_it_has_a_quorum_and_takes_a_colour_only_by_acknowledging() {
+    let cut = frame("zombie-leader", 1_050);
+    assert_eq!(
+        tallies(&cut),
+        ["n3 n4 n5 | 3 of 5, needs 3 | enough to commit", "n1 n2 | 2 of 5, needs 3 | too few to commit"]
+    );
+    let hues = |frame: &StageFrame| frame.sides.iter().map(|side| frame.side_hue(side.nodes)).collect::<Vec<_>>();
+    assert_eq!(hues(&frame("zombie-leader", 2_300)), [Hue::Neutral, Hue::Neutral]);
+    let later = frame("zombie-leader", 3_500);
+    assert_eq!(notes(&later), ["Majority: 3 of 5, has a quorum", "Minority: 2 of 5, no quorum"]);
+    assert_eq!(hues(&later), [Hue::Second, Hue::Neutral]);
+}
+
+#[test]
+fn a_node_knows_only_its_own_count_and_a_client_none() {
+    let playback = played(&scenario("zombie-leader"), 3_500);
+    let own = StageFrame::at_cursor(&playback, SeenBy::Node(NodeId(1)));
+    assert_eq!(tallies(&own), ["n1 n2 | 2 of 5, needs 3 | b isn’t committed yet"], "it can't know that it is stuck");
+    let Mechanisms { rivalry, logs, side_notes, tags, .. } = own.mechanisms;
+    assert!(rivalry.is_none() && logs.is_empty() && side_notes.is_empty() && tags.is_empty());
+    assert_eq!(StageFrame::at_cursor(&playback, SeenBy::Client(ClientId(0))).mechanisms, Mechanisms::default());
+}

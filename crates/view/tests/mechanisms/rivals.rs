@@ -1,0 +1,56 @@
+//! Zombie leaders and split brain.
+
+use netsplit_sim::base::NodeId;
+use netsplit_view::mechanisms::RivalryKind::{self, SplitBrain, TwoPrimaries, Zombie};
+use netsplit_view::mechanisms::{LogCell, NodeLog};
+
+use super::{changes, frame, notes, tallies};
+use crate::runs::scenario;
+
+fn kinds(id: &str, until: u64, step: usize) -> Vec<Option<RivalryKind>> {
+    changes(&scenario(id), (0, until, step), |frame| frame.mechanisms.rivalry.map(|rivalry| rivalry.kind))
+}
+
+fn log_text(log: &NodeLog) -> String {
+    let cell = |it: &LogCell| format!(" {}/t{}{}", it.text, it.term, if it.is_committed { "" } else { "?" });
+    format!("{}:{}", log.node, log.entries.iter().map(cell).collect::<String>())
+}
+
+#[test]
+fn split_brain_begins_when_both_primaries_have_acknowledged_a_write() {
+    assert_eq!(kinds("two-coasts", 52_000, 500), [None, Some(TwoPrimaries), Some(SplitBrain), None]);
+    let one = frame("two-coasts", 19_000).mechanisms;
+    assert_eq!(one.rivalry.and_then(|rivalry| rivalry.stamp()), None, "only the east has written");
+    let both = frame("two-coasts", 25_000);
+    assert!(both.mechanisms.keeps_crown(NodeId(1)));
+    assert_eq!(
+        tallies(&both),
+        ["n4 | Needs no quorum | acknowledged alone", "n1 | Needs no quorum | acknowledged alone"]
+    );
+    assert_eq!(notes(&both), ["n4 was promoted when n1 went silent", "n1 doesn’t know it was replaced"]);
+    assert!(both.mechanisms.summary().starts_with("Split brain: both sides acknowledge writes."));
+}
+
+#[test]
+fn no_split_brain_is_claimed_without_two_primaries_that_acknowledge() {
+    assert_eq!(kinds("two-and-two", 6_000, 100), [None], "neither half has a leader");
+    assert_eq!(kinds("lww-concurrent", 3_000, 100), [None], "there are no primaries");
+    assert_eq!(kinds("failover-after-lease", 9_000, 100), [None, Some(Zombie), None], "the old primary is fenced");
+    assert!(!kinds("replicas-in-touch", 30_000, 500).contains(&Some(SplitBrain)));
+    assert_eq!(kinds("crash-and-return", 5_000, 100), [None], "a leader that is down is no zombie");
+}
+
+#[test]
+fn a_zombie_is_stuck_and_its_entries_are_overwritten() {
+    assert_eq!(kinds("zombie-leader", 6_000, 100), [None, Some(Zombie), None]);
+    let cut = frame("zombie-leader", 3_500);
+    assert!(!cut.mechanisms.keeps_crown(NodeId(1)));
+    assert_eq!(
+        tallies(&cut),
+        ["n4 n3 n5 | 3 of 5, committed | c is acknowledged", "n1 n2 | Stuck at 2 of 5 | nothing acknowledged"]
+    );
+    let logs = |ms| frame("zombie-leader", ms).mechanisms.logs.iter().map(log_text).collect::<Vec<_>>();
+    assert_eq!(logs(3_500), ["n1: a/t2? b/t2?", "n2: a/t2? b/t2?", "n3: c/t3", "n4: c/t3", "n5: c/t3"]);
+    assert_eq!(logs(4_600)[..2], ["n1: c/t3", "n2: c/t3"]);
+    assert_eq!(logs(900), [""; 0], "the logs agree");
+}

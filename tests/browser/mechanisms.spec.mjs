@@ -1,0 +1,115 @@
+// Quorums, split brain, zombie leaders and merges, each made by hand from the bare address and found drawn and named.
+import { at, mend, open, part, play } from "./desk.mjs";
+import { expect, test } from "./page.mjs";
+
+const SLOW = { timeout: 30_000 };
+const card = (page, name) => page.getByRole("group", { name, exact: true });
+const drawn = (page, selector) => page.locator(`.mechanisms ${selector}`);
+const spoken = (page) => drawn(page, "> .unseen");
+
+/** Opens the playground, and stops its automatic traffic once a value has been written. */
+async function quietPlayground(page) {
+  await open(page);
+  await expect(page.locator("#client-c1")).toHaveAccessibleName(/acknowledged/, SLOW);
+  await expect(drawn(page, "> *")).toHaveCount(0);
+  for (const name of ["Alice", "Bob"]) await card(page, name).getByLabel("Auto").uncheck();
+}
+
+async function send(page, name, value) {
+  await card(page, name).getByLabel("Value").fill(String(value));
+  await card(page, name).getByRole("button", { name: /^(Write|Add)$/ }).click();
+}
+
+async function cutOffAlice(page) {
+  await part(page, ["n1", "n2", "Alice"]);
+  await play(page);
+}
+
+/** Lets both clients change the value on their own side of a partition, and heals it. */
+async function diverge(page) {
+  await cutOffAlice(page);
+  await send(page, "Alice", 50);
+  await expect(page.locator("#client-c1")).toHaveAccessibleName(/ 50, acknowledged/, SLOW);
+  await send(page, "Bob", 30);
+  await expect(page.locator("#client-c2")).toHaveAccessibleName(/ 30, acknowledged/, SLOW);
+  await expect(drawn(page, ".merge-card")).toHaveCount(0);
+  await mend(page);
+  await play(page);
+}
+
+test("a write made by hand fills a tally up to its quorum", async ({ page }) => {
+  await quietPlayground(page);
+  await send(page, "Alice", 99);
+  const tally = drawn(page, ".quorum-tally");
+  await expect(tally).toContainText(/of 5, committed\s*99 is acknowledged/, SLOW);
+  await expect(tally.locator(".counted").first()).toHaveText("n1");
+  await expect(tally.locator(".quorum-pips > :nth-child(3)")).toHaveClass("counted last");
+  await expect(spoken(page)).toContainText("Quorum at n1");
+});
+
+test("a leader that is cut off becomes a zombie, which is no split brain", async ({ page }) => {
+  await quietPlayground(page);
+  await cutOffAlice(page);
+  await send(page, "Alice", 99);
+  await expect(drawn(page, ".quorum-tally").filter({ hasText: "Stuck at 2 of 5" })).toBeVisible(SLOW);
+  await expect(drawn(page, ".rivalry-stamp")).toContainText("No split brain", SLOW);
+  await expect(page.locator(".ground").getByText("Zombie leader")).toBeVisible();
+  await expect(drawn(page, ".node-log").filter({ has: page.locator(".uncommitted", { hasText: "99" }) })).toHaveCount(2);
+  await expect(drawn(page, ".side-note").filter({ hasText: "Minority" })).toHaveText("Minority: 2 of 5, no quorum");
+  await mend(page);
+  await play(page);
+  await expect(drawn(page, ".rivalry-stamp")).toHaveCount(0, SLOW);
+  await expect(drawn(page, ".uncommitted").filter({ hasText: "99" })).toHaveCount(0, SLOW);
+});
+
+test("split brain is stamped once two primaries have both acknowledged a write", async ({ page }) => {
+  await quietPlayground(page);
+  await page.getByLabel("Protocol or database").selectOption({ label: "Primary/backup" });
+  await page.getByLabel("Fence the old primary").uncheck();
+  await cutOffAlice(page);
+  await send(page, "Alice", 99);
+  await expect(drawn(page, ".quorum-tally").filter({ hasText: "acknowledged alone" })).toBeVisible(SLOW);
+  await expect(drawn(page, ".side-note").filter({ hasText: "n1 doesn’t know it was replaced" })).toBeVisible(SLOW);
+  await expect(drawn(page, ".rivalry-stamp")).toHaveCount(0);
+  await send(page, "Bob", 77);
+  await expect(drawn(page, ".rivalry-stamp")).toHaveText(/^Split brain/, SLOW);
+  await expect(drawn(page, ".quorum-tally").filter({ hasText: "Needs no quorum" })).toHaveCount(2);
+});
+
+test("last writer wins compares two timestamps and strikes out the earlier version", async ({ page }) => {
+  await quietPlayground(page);
+  await page.getByRole("button", { name: /^AP/ }).click();
+  await page.getByRole("button", { name: "LWW", exact: true }).click();
+  await diverge(page);
+  const merge = drawn(page, ".merge-card");
+  await expect(merge).toContainText("Compare the timestamps", SLOW);
+  await expect(merge.locator(".loser")).toContainText(/Alice.*Discarded/, SLOW);
+  const [alice, bob] = (await merge.locator(".timestamp").allTextContents()).map(Number.parseFloat);
+  expect(alice).toBeLessThan(bob);
+  await expect(drawn(page, ".was")).toHaveCount(2);
+  await expect(drawn(page, ".quorum-tally")).toHaveCount(0);
+  await send(page, "Bob", 1);
+  await expect(merge).toHaveCount(0);
+});
+
+test("a counter merges by the maximum of each replica's count", async ({ page }) => {
+  await quietPlayground(page);
+  await page.getByRole("button", { name: /^AP/ }).click();
+  await page.getByRole("button", { name: "CRDT", exact: true }).click();
+  await diverge(page);
+  const merge = drawn(page, ".merge-card");
+  await expect(merge).toContainText("PN-Counter", SLOW);
+  const [, before, total] = (await merge.locator(".verdict-pill").textContent()).match(/^(\d+) \+ 50 \+ 30 = (\d+)/);
+  expect(Number(total)).toBe(Number(before) + 80);
+  await expect(page.locator("#node-n2")).toHaveAccessibleName(new RegExp(`= ${total}`), SLOW);
+  await expect(spoken(page)).toContainText("n4 counts 30");
+});
+
+test("an open prediction hides the counts, and a phone gets a smaller card", async ({ page }) => {
+  await open(page, "?scenario=lww-concurrent");
+  await expect(page.locator("button.bet").first()).toBeVisible(SLOW);
+  await expect(drawn(page, ".quorum-tally")).toHaveCount(0);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await at(page, "show-lww-merge", 3.29);
+  await expect(drawn(page, ".merge-card.brief .loser")).toHaveText("9 at 1.910 s");
+});
