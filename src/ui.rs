@@ -37,6 +37,7 @@ pub(crate) mod misclick_guard;
 pub(crate) mod network_buttons;
 pub(crate) mod new_window;
 pub(crate) mod not_found;
+pub(crate) mod other_pages;
 pub(crate) mod page_layout;
 pub(crate) mod panic_screen;
 pub(crate) mod partition_preview;
@@ -66,5 +67,19 @@ use leptos::prelude::*;
 /// Mounts the page. From here on, a panic is also shown on the page.
 pub fn mount() {
     panic_screen::install_panic_hook();
-    mount_to_body(app::App);
+    let query = url_parameters::Query::read();
+    if !other_pages::are_needed(&query) {
+        return mount_to_body(|| view! { <app::App query /> });
+    }
+    wasm_bindgen_futures::spawn_local(async move {
+        match other_pages::load().await {
+            Ok(renderer) => mount_to_body(move || {
+                provide_context(renderer);
+                view! { <app::App query /> }
+            }),
+            Err(other_pages::LoadError) => panic_screen::show_error(
+                "Part of its program could not be loaded. Check the connection, then load the page again.",
+            ),
+        }
+    });
 }

@@ -2,6 +2,10 @@
 //! command line embeds. The page embeds none of them, and must not be recompiled when they change.
 
 fn main() {
+    if cfg!(feature = "split") {
+        // The splitter follows relocations to see which code only the second module needs.
+        println!("cargo::rustc-link-arg-bin=netsplit-page=--emit-relocs");
+    }
     println!("cargo::rerun-if-changed=src/cli/build.rs");
     if cfg!(feature = "cli") {
         for folder in ["scenarios", "lessons", "interviews"] {

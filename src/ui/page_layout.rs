@@ -13,12 +13,11 @@ use super::icon::Icon;
 use super::legend::Legend;
 use super::network_buttons::NetworkButtons;
 use super::not_found::problem;
+use super::other_pages::OtherPage;
 use super::panic_screen::remove_boot_message;
 use super::run_state::{RunState, use_run_state};
 use super::url_parameters::Query;
 use crate::ui::first_screen::home;
-use crate::ui::interview::InterviewPanel;
-use crate::ui::lessons::LessonPanel;
 use crate::ui::playback::listen_for_undo_keys;
 use crate::ui::side_by_side::Stages;
 use crate::ui::story::NarrationPanel;
@@ -66,8 +65,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                 <div class="side-panel">
                     {move || match shown.get() {
                         LoadState::Scenario => view! { <PlaygroundPanel /> }.into_any(),
-                        LoadState::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-                        LoadState::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
+                        LoadState::Lesson(lesson, step, linked) => OtherPage::Lesson(lesson, step, linked).view(),
+                        LoadState::Interview(questions, first) => OtherPage::Interview(questions, first).view(),
                         _ => ().into_any(),
                     }}
                 </div>

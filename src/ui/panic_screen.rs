@@ -42,18 +42,19 @@ pub(crate) fn remove_boot_message() {
     }
 }
 
-/// Reveals the error screen in `index.html`, with the panic's message and location and a link to the run so far.
+/// Shows a panic's message and location, and a link to the run so far.
 fn show_panic(info: &PanicHookInfo<'_>) {
-    let document = document();
-    let (Some(trouble), Some(text)) =
-        (document.get_element_by_id("trouble"), document.get_element_by_id("trouble-text"))
-    else {
-        return;
-    };
     let place = info.location().map(|at| format!(" ({}:{})", at.file(), at.line())).unwrap_or_default();
     let message = info.payload_as_str().unwrap_or("no message");
-    text.set_text_content(Some(&format!("This is a bug in Netsplit, not a mistake of yours: {message}{place}")));
-    offer_run(&document);
+    offer_run(&document());
+    show_error(&format!("This is a bug in Netsplit, not a mistake of yours: {message}{place}"));
+}
+
+/// Reveals the error screen in `index.html` with this text.
+pub(crate) fn show_error(message: &str) {
+    let by_id = |id: &str| document().get_element_by_id(id);
+    let (Some(trouble), Some(text)) = (by_id("trouble"), by_id("trouble-text")) else { return };
+    text.set_text_content(Some(message));
     remove_boot_message();
     // Hidden by an attribute and not by an inline style, which the content security policy forbids.
     let _ = trouble.remove_attribute("hidden");

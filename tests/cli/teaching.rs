@@ -39,7 +39,7 @@ fn the_embedded_page_reads_what_this_program_compiles() {
         assert!(packed::pack(&packed::unpack::<Lesson>(&bytes).expect("it can be unpacked")) == bytes, "{mend}");
     }
     assert!(
-        !String::from_utf8_lossy(&embedded_file(".wasm")).contains("registry/src"),
+        !String::from_utf8_lossy(&embedded_file("_bg.wasm")).contains("registry/src"),
         "it names folders of a machine"
     );
 }

@@ -14,6 +14,7 @@ mod nearest;
 mod paths;
 mod process;
 mod report;
+mod split;
 mod stage;
 mod styles;
 mod tasks;

@@ -15,7 +15,10 @@ pub(super) fn html(site: &Site) -> String {
     let named = |ending: &str| site.0.keys().find(|name| name.ends_with(ending) && page.contains(*name));
     let text = |ending| named(ending).map(|name| site.text(name)).unwrap_or_default();
     let packed = |bytes: &[u8]| BASE64_STANDARD.encode(gzip(bytes));
-    let data = site.0.iter().filter(|(name, _)| name.ends_with(".bin") || name.ends_with(".txt"));
+    // The program's script asks for its second module by name, as it does for data.
+    let is_data =
+        |name: &str| [".bin", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm");
+    let data = site.0.iter().filter(|(name, _)| is_data(name));
     let mut files: BTreeMap<&str, String> = data.map(|(name, bytes)| (name.as_str(), packed(bytes))).collect();
     if let Some(program) = named("_bg.wasm") {
         files.insert("program.wasm", packed(&site.0[program]));

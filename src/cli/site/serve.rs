@@ -58,10 +58,10 @@ pub(crate) fn serve(arguments: &ServeArguments) -> Result<bool, Failure> {
     let mut files = BTreeMap::new();
     reload_changed(&arguments.lessons, &mut files, &page);
     let served = RwLock::new(Arc::new(build_snapshot(&site, &files)));
-    // A whole class downloads the WebAssembly module at once, and it is most of the page's size, so compress it up
+    // A whole class downloads the WebAssembly modules at once, and they are most of the page's size, so compress them up
     // front.
-    let program =
-        site.0.iter().find(|(name, _)| name.ends_with(".wasm")).map(|(_, bytes)| gzip(bytes)).unwrap_or_default();
+    let modules = site.0.iter().filter(|(name, _)| name.ends_with(".wasm"));
+    let gzipped: BTreeMap<&str, Vec<u8>> = modules.map(|(name, bytes)| (name.as_str(), gzip(bytes))).collect();
     print_line(&format!("Netsplit is at {page}?page=lessons (Ctrl-C ends it)"));
     if address.ip().is_unspecified() {
         print_line(
@@ -74,7 +74,7 @@ pub(crate) fn serve(arguments: &ServeArguments) -> Result<bool, Failure> {
                 while !interrupt::is_requested() {
                     let Ok(Some(request)) = server.recv_timeout(POLL_INTERVAL) else { continue };
                     let now = served.read().unwrap_or_else(PoisonError::into_inner).clone();
-                    let response = handle_request(&request, &now, &program);
+                    let response = handle_request(&request, &now, &gzipped);
                     // If the browser has disconnected, the response doesn't matter.
                     drop(request.respond(response));
                 }
@@ -143,8 +143,12 @@ fn build_snapshot(site: &Site, files: &BTreeMap<PathBuf, WatchedFile>) -> SiteSn
     SiteSnapshot { site, edition: lessons.iter().fold(0, |all, lesson| all ^ lesson_hash(lesson)), problems }
 }
 
-/// Answers an HTTP request from the in-memory site. `program` is the gzipped WebAssembly module.
-fn handle_request(request: &Request, served: &SiteSnapshot, program: &[u8]) -> Response<Cursor<Vec<u8>>> {
+/// Answers an HTTP request from the in-memory site. `gzipped` has the compressed WebAssembly modules, by name.
+fn handle_request(
+    request: &Request,
+    served: &SiteSnapshot,
+    gzipped: &BTreeMap<&str, Vec<u8>>,
+) -> Response<Cursor<Vec<u8>>> {
     let name = request.url().split('?').next().unwrap_or_default().trim_start_matches('/');
     let name = if name.is_empty() { "index.html" } else { name };
     // Only the author's own browser live-reloads, so learners neither lose their place nor see unfinished work.
@@ -159,13 +163,13 @@ fn handle_request(request: &Request, served: &SiteSnapshot, program: &[u8]) -> R
             let now = serde_json::json!({ "edition": served.edition.to_string(), "problems": served.problems });
             Response::from_data(now.to_string())
         }
-        (_, Some(_)) if name.ends_with(".wasm") && takes_gzip => {
-            Response::from_data(program).with_header(header("Content-Encoding", "gzip"))
+        (_, Some(_)) if takes_gzip && let Some(module) = gzipped.get(name) => {
+            Response::from_data(module.as_slice()).with_header(header("Content-Encoding", "gzip"))
         }
         (_, Some(bytes)) => Response::from_data(&**bytes),
         (_, None) => return Response::from_string("There is nothing at this address.").with_status_code(404),
     };
-    // The WebAssembly module's name contains a hash of its content.
+    // A WebAssembly module's name contains a hash of its content.
     let kept = if name.ends_with(".wasm") { "max-age=31536000, immutable" } else { "no-cache" };
     let headers =
         [("Content-Type", content_type(name)), ("Cache-Control", kept), ("X-Content-Type-Options", "nosniff")];

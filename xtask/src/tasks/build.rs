@@ -9,18 +9,19 @@ use crate::environment::variable;
 use crate::paths;
 use crate::process;
 use crate::report::{self, Outcome};
+use crate::split;
 use crate::tools::{self, Need, Toolbox, WASM_TARGET};
 use std::env;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Stdio;
 
-/// A build of the page. Both have the same files and the same content security policy.
+/// A build of the page. Both have the same content security policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Page {
-    /// The page that ships: as small as fat LTO, `wasm-opt` and brotli can make it, which takes minutes.
+    /// The page that ships: in two modules, as small as fat LTO, `wasm-opt` and brotli can make it, which takes minutes.
     Release,
-    /// The page for tests: optimised, but compiled incrementally and without those three.
+    /// The page for tests: optimised, but in one module, compiled incrementally and without those three.
     Test,
 }
 
@@ -44,7 +45,9 @@ impl Page {
     /// The tools that its build needs.
     pub(super) const fn needs(self) -> &'static [Need] {
         match self {
-            Page::Release => &[Need::WasmTarget, Need::Node, Need::Trunk, Need::WasmBindgen, Need::WasmOpt],
+            Page::Release => {
+                &[Need::WasmTarget, Need::Node, Need::Trunk, Need::WasmBindgen, Need::WasmSplit, Need::WasmOpt]
+            }
             Page::Test => &[Need::WasmTarget, Need::Node, Need::Trunk, Need::WasmBindgen],
         }
     }
@@ -70,15 +73,18 @@ impl Page {
         let (mut trunk, folder) = (tools.command("trunk"), self.folder());
         if self == Page::Release {
             cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
-            // Trunk runs `wasm-opt` only in release mode.
             trunk
-                .args(["build", "--release"])
+                .args(["build", "--features", "split"])
                 .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", without_local_paths());
         } else {
             trunk.arg("build");
         }
         trunk.args(["--cargo-profile", self.profile(), "--dist"]).arg(&folder);
         process::run(&mut trunk, "trunk build")?;
+        if self == Page::Release {
+            let program = paths::target().join(WASM_TARGET).join(self.profile()).join("netsplit-page.wasm");
+            split::replace_program(tools, &program, &folder)?;
+        }
         let policy = dist::finish(&folder)?;
         digest::compress(&folder, if self == Page::Release { Effort::Smallest } else { Effort::Quick })?;
         report::note(format!("policy (in _headers, nginx.conf and Caddyfile): {policy}"));

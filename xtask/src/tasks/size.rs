@@ -1,13 +1,14 @@
 //! The size budget: the bytes of the page's first load, compressed as an ordinary host would.
 //!
-//! The first load is the page itself with its script, program, styles and icon. Scenarios and lessons are fetched when they are
-//! opened.
+//! The first load is the page itself with its script, program, styles and icon. Scenarios, lessons and the code of the pages other
+//! than the playground are fetched when they are opened.
 
 use super::build::Page;
 use crate::args::Args;
 use crate::digest;
 use crate::paths;
 use crate::report::{self, Failure, Outcome};
+use crate::split;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -64,13 +65,13 @@ pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
         // The error page is sent only for wrong addresses, two scripts are for other pages, and the worker comes later.
         let is_elsewhere =
             ["404.html", "net-split.js", "netsplit-deck.js", "sw.js"].iter().any(|name| file.ends_with(name));
-        if !loaded || is_elsewhere {
+        let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        if !loaded || is_elsewhere || name.starts_with(split::LAZY_PREFIX) {
             continue;
         }
         let raw = fs::metadata(&file).map_err(missing)?.len();
         // A file that does not shrink is sent uncompressed.
         let packed = |ending| fs::metadata(digest::compressed(&file, ending)).map_or(raw, |data| data.len());
-        let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
         sizes.push(Sizes { name, raw, gzip: packed("gz"), brotli: packed("br") });
     }
     sizes.sort_by(|a, b| a.name.cmp(&b.name));

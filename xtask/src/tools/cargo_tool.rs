@@ -1,4 +1,4 @@
-//! Tools that are Rust packages: Trunk and wasm-bindgen.
+//! Tools that are Rust packages: Trunk, wasm-bindgen and the splitter.
 
 use super::conda::Manager;
 use super::install;
@@ -22,6 +22,10 @@ pub(crate) struct CargoTool {
     pub(crate) is_on_conda_forge: bool,
     /// The dependencies that are optimised if it has to be compiled.
     pub(crate) optimised: &'static [&'static str],
+    /// The features that its programs need.
+    pub(crate) features: &'static str,
+    /// Whether it knows `--version`. If not, only our own build of it can be trusted.
+    pub(crate) reports_version: bool,
 }
 
 /// Settings that compile a tool quickly. With the packages' own settings, each takes several minutes.
@@ -71,7 +75,8 @@ impl CargoTool {
     }
 
     fn on_path(&self) -> bool {
-        self.programs.iter().all(|program| paths::on_path(program).is_some())
+        self.reports_version
+            && self.programs.iter().all(|program| paths::on_path(program).is_some())
             && self.programs.first().is_some_and(|program| self.is_right_version(Path::new(program)))
     }
 
@@ -90,7 +95,7 @@ impl CargoTool {
         };
         report::note(format!("installing {} {}{where_to}", self.package, self.version));
         install::once(&self.home(), |fresh| {
-            if self.download(fresh, output, &log) || self.compile(fresh, output, &log) {
+            if (self.reports_version && self.download(fresh, output, &log)) || self.compile(fresh, output, &log) {
                 return Ok(());
             }
             let hint = if output == Output::Log { format!("; see {}", log.display()) } else { String::new() };
@@ -130,6 +135,7 @@ impl CargoTool {
         let mut command = cargo("install", home);
         // The default features are TLS and update checks, which nothing here needs.
         command.args(["--locked", "--no-default-features", "--version", &self.version, self.package]);
+        command.args(["--features", self.features]);
         command.arg("--target-dir").arg(&build).envs(CHEAP);
         for package in self.optimised {
             command.arg("--config").arg(format!("profile.release.package.{package}.opt-level=1"));

@@ -33,6 +33,8 @@ pub(crate) enum Need {
     Trunk,
     /// `wasm-bindgen` and its test runner, of exactly the locked version.
     WasmBindgen,
+    /// `wasm-split-cli`, which splits the release page in two modules.
+    WasmSplit,
     /// `wasm-opt`, which makes release pages small.
     WasmOpt,
     /// Node.js with npm.
@@ -47,6 +49,9 @@ pub(crate) enum Need {
 
 /// Trunk's version. 0.22 needs a newer Rust than this project's.
 const TRUNK: &str = "0.21.14";
+
+/// The splitter's version. `split.rs` depends on the names of its files and imports.
+const WASM_SPLIT: &str = "0.2.4";
 
 /// Installs what is missing, and returns where the tools are.
 ///
@@ -85,6 +90,8 @@ fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
             version: TRUNK.to_owned(),
             is_on_conda_forge: true,
             optimised: &[],
+            features: "",
+            reports_version: true,
         });
     }
     if needs.contains(&Need::WasmBindgen) {
@@ -92,7 +99,26 @@ fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
         let programs = &["wasm-bindgen", "wasm-bindgen-test-runner"];
         // It runs after every edit, and takes half a minute each time unless these are optimised.
         let optimised = &["walrus", "wasmparser", "wasm-encoder", "wasm-bindgen-cli-support", "leb128", "leb128fmt"];
-        tools.push(CargoTool { package: "wasm-bindgen-cli", programs, version, is_on_conda_forge: false, optimised });
+        tools.push(CargoTool {
+            package: "wasm-bindgen-cli",
+            programs,
+            version,
+            is_on_conda_forge: false,
+            optimised,
+            features: "",
+            reports_version: true,
+        });
+    }
+    if needs.contains(&Need::WasmSplit) {
+        tools.push(CargoTool {
+            package: "wasm_split_cli_support",
+            programs: &["wasm-split-cli"],
+            version: WASM_SPLIT.to_owned(),
+            is_on_conda_forge: false,
+            optimised: &[],
+            features: "build-binary",
+            reports_version: false,
+        });
     }
     Ok(tools)
 }

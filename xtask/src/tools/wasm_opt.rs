@@ -1,4 +1,4 @@
-//! Binaryen's `wasm-opt` from npm, which Trunk calls on release pages.
+//! Binaryen's `wasm-opt` from npm, which optimises the release page.
 
 use super::{install, node};
 use crate::report::{self, Outcome};

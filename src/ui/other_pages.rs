@@ -1,0 +1,84 @@
+//! Everything that the playground doesn't need: lessons, interviews, embeds and the lists. In the release page their code is a
+//! second WebAssembly module, which is loaded only if the address asks for one of them.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_interview::Interview;
+use netsplit_session::lesson::Lesson;
+
+use super::databases::DatabasesPage;
+use super::embed::ScenePage;
+use super::gallery::GalleryPage;
+use super::interview::InterviewPanel;
+use super::lessons::{CataloguePage, LessonPanel, SharedRun, TeachersPage};
+use super::runs::RunsPage;
+use super::url_parameters::{Query, Route};
+
+/// A page or side panel whose code is in the second module.
+pub(crate) enum OtherPage {
+    Runs(Query),
+    Catalogue,
+    TeacherPack(Query),
+    Teacher(Query),
+    Gallery,
+    Databases,
+    Embed(Query),
+    /// A lesson, the step to begin with, and the run of a link, if there is one.
+    Lesson(Arc<Lesson>, usize, SharedRun),
+    /// The interview questions, and the one to begin with.
+    Interview(Arc<Vec<Interview>>, Option<usize>),
+}
+
+/// Context: renders the other pages. The splitter moves whatever only this function reaches, so nothing may call it by name.
+#[derive(Clone, Copy)]
+pub(crate) struct Renderer(fn(OtherPage) -> AnyView);
+
+/// The second module could not be loaded.
+pub(crate) struct LoadError;
+
+#[cfg(feature = "split")]
+impl From<wasm_split_helpers::SplitLoaderError> for LoadError {
+    fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
+        Self
+    }
+}
+
+/// Whether the address asks for anything but the playground. Pages change only by loading an address, so this holds for the visit.
+pub(crate) fn are_needed(query: &Query) -> bool {
+    query.route() != Route::Main || query.is_scene || query.lesson.is_some() || query.is_interview()
+}
+
+/// Loads the second module. The macro makes this function asynchronous.
+#[cfg(feature = "split")]
+#[wasm_split_helpers::wasm_split(other_pages, fallible)]
+pub(crate) fn load() -> Result<Renderer, LoadError> {
+    Ok(Renderer(render))
+}
+
+/// Builds other than the release page have one module, so there is nothing to load.
+#[cfg(not(feature = "split"))]
+pub(crate) async fn load() -> Result<Renderer, LoadError> {
+    Ok(Renderer(render))
+}
+
+impl OtherPage {
+    /// Renders the page. `mount` has loaded its code, because the address asks for it.
+    pub(crate) fn view(self) -> AnyView {
+        expect_context::<Renderer>().0(self)
+    }
+}
+
+fn render(page: OtherPage) -> AnyView {
+    match page {
+        OtherPage::Runs(query) => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
+        OtherPage::Catalogue => view! { <CataloguePage /> }.into_any(),
+        OtherPage::TeacherPack(query) => view! { <TeachersPage query is_pack=true /> }.into_any(),
+        OtherPage::Teacher(query) => view! { <TeachersPage query is_pack=false /> }.into_any(),
+        OtherPage::Gallery => view! { <GalleryPage /> }.into_any(),
+        OtherPage::Databases => view! { <DatabasesPage /> }.into_any(),
+        OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
+        OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+        OtherPage::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
+    }
+}
