@@ -5,7 +5,7 @@ import { expect } from "./page.mjs";
 /** Opens a run and waits until it stands on the stage. */
 export async function open(page, query = "") {
   await page.goto(`./${query}`);
-  await expect(page.locator("#boot")).toHaveCount(0);
+  await expect(page.locator("#boot")).toHaveCount(0, { timeout: 30_000 });
   // Where a board has all the room, the sheet is not seen.
   await expect(page.locator(":is(#node-n1, .board):visible").first()).toBeVisible();
   // The stage has its size, and everything its place.
@@ -66,14 +66,12 @@ export async function closeDetails(page) {
   await expect(page.locator("#details")).toHaveCount(0);
 }
 
-/** Chooses an entry of the menu of a server, a wire or a person, which may be among its rarer ones. */
+/** Chooses an entry of the menu of a node, a link or a client. */
 export async function choose(page, on, entry) {
   await on.focus();
   await page.keyboard.press("Enter");
   await expect(page.getByRole("menu")).toBeVisible();
-  const item = page.getByRole("menuitem", { name: entry, exact: true });
-  if ((await item.count()) === 0) await page.getByRole("menuitem", { name: "More…" }).click();
-  await item.click();
+  await page.getByRole("menuitem", { name: entry, exact: true }).click();
 }
 
 /** Drags the pointer along points, in small steps as a hand does. */

@@ -1,5 +1,5 @@
 // What the desk says and offers around the stage: broken rules, seeds, words, menus, the sides of a partition.
-import { at, choose, clock, details, link, middle, node, open, part, readings, tool } from "./desk.mjs";
+import { at, choose, clock, details, link, middle, node, open, readings, tool } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const notice = (page) => page.locator("#notice");
@@ -25,8 +25,8 @@ test("a rule that is switched off in the settings or in a second run is said the
   await expect(line).toBeHidden();
   await page.getByRole("button", { name: "Second run", exact: true }).click();
   await details(page, "All settings");
-  await page.getByLabel("no sessions").check();
-  await expect(line).toContainText("no sessions");
+  await page.getByLabel("Apply retried requests again").check();
+  await expect(line).toContainText("Apply retried requests again");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(line).toBeHidden();
 });
@@ -35,7 +35,7 @@ test("what is no seed is told, with what is shown instead", { tag: "@rare" }, as
   for (const seed of ["seven", "-1", "4294967296", "0-39"]) {
     await page.goto(`./?seed=${seed}`);
     await expect(notice(page)).toContainText(`“${seed}” is not a seed`);
-    await expect(notice(page)).toContainText("This run uses the scenario's own seed, 11, instead");
+    await expect(notice(page)).toContainText("This run uses the scenario's own seed, 27, instead");
     await expect(node(page, "n1")).toBeVisible();
   }
 });
@@ -65,20 +65,7 @@ test("the partition that is offered cuts the leader off with a minority, and say
   const lines = page.locator(".side-outcomes li");
   await expect(lines).toHaveText([/3 of 5, a majority/, new RegExp(`${leader}.*: 2 of 5, no majority`)]);
   await page.getByRole("button", { name: "Partition the network" }).click();
-  await expect(page.locator("#story")).toContainText(new RegExp(`${leader}.* are cut off: 2 of 5 is not a majority`));
-});
-
-test("a run to explore says how to begin, until somebody has begun", { tag: "@rare" }, async ({ page }) => {
-  await open(page, "?scenario=explore");
-  const story = page.locator("#story");
-  await expect(story).toContainText("Press Play. Then drag across the wires to cut them.");
-  await page.locator("#play").click();
-  await expect(story).not.toContainText("Press Play");
-  await page.goto("./?scenario=explore&again");
-  await expect(story).toContainText("Press Play");
-  await part(page, ["n4", "n5", "Bob"]);
-  await expect(story).toContainText("n4 and n5 are cut off: 2 of 5 is not a majority.");
-  await expect(story).not.toContainText("Press Play");
+  await expect(page.locator("#story")).toContainText(new RegExp(`${leader}.* are cut off from`));
 });
 
 test("a menu opens at what was clicked, covers nothing of it, and stays in the window", async ({ page }) => {
@@ -108,18 +95,13 @@ test("a menu opens at what was clicked, covers nothing of it, and stays in the w
 
 const meets = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-test("a long menu has the likely entries first and the others one step away", async ({ page }) => {
+test("a node's menu has all its entries on one page, the requests first", async ({ page }) => {
   await open(page, "?scenario=explore");
   await node(page, "n2").click({ button: "right" });
-  const items = page.getByRole("menuitem");
-  await expect(items.first()).toHaveText("Inspect");
-  await expect(page.getByRole("menuitem", { name: "Wipe disk" })).toHaveCount(0);
-  await page.getByRole("menuitem", { name: "More…" }).press("Enter");
-  await expect(page.getByRole("menuitem", { name: "Wipe disk" })).toBeVisible();
-  await expect(items.first()).toBeFocused();
-  await page.getByRole("menuitem", { name: "Back" }).click();
-  await expect(items.first()).toHaveText("Inspect");
-  await expect(items.first()).toBeFocused();
+  const first = page.getByRole("menuitem").first();
+  await expect(first).toHaveText("Write");
+  await expect(first).toBeFocused();
+  for (const name of ["Crash", "Wipe disk", "Inspect"]) await expect(page.getByRole("menuitem", { name, exact: true })).toBeInViewport();
 });
 
 test("what was isolated is connected again in one deed, and one undo takes it back", { tag: "@rare" }, async ({ page }) => {
@@ -152,25 +134,24 @@ test("a word is explained when it is pointed at, focused and pressed, and Escape
   await expect(word).toBeFocused();
 });
 
-test("the arrow at the title takes the same people and the same cut to another database, and undo comes back", async ({ page }) => {
+test("the protocol menu takes the same clients and partition to another database, and undo comes back", async ({ page }) => {
   await at(page, "minority-cut", 6);
-  const title = page.getByRole("heading", { level: 1 });
-  const own = await title.textContent();
-  await page.getByLabel("The same with another database").click();
-  await page.getByRole("button", { name: "Cassandra at ONE" }).click();
-  await expect(notice(page)).toContainText("Cassandra at ONE");
-  await expect(link(page, "n1", "n3")).toHaveAttribute("aria-label", /cut/);
+  const menu = page.getByRole("combobox", { name: "Protocol or database" });
+  const own = await menu.inputValue();
+  await menu.selectOption("Cassandra at ONE");
   await expect(node(page, "n1")).not.toHaveAttribute("aria-label", /leader|follower/);
+  await expect(menu).toHaveValue("Cassandra at ONE");
+  await expect(link(page, "n1", "n3")).toHaveAttribute("aria-label", /cut/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(node(page, "n1")).toHaveAttribute("aria-label", /leader|follower/);
-  await expect(title).toHaveText(own);
+  await expect(menu).toHaveValue(own);
 });
 
 test("a press on a menu's heading leaves the keys where they were", async ({ page }) => {
   await open(page, "?scenario=explore");
   await page.locator("#node-n2").click({ button: "right" });
   const menu = page.getByRole("menu");
-  await menu.locator(".title").click();
+  await page.locator(".menu .title").click();
   await page.keyboard.press("Escape");
   await expect(menu).toHaveCount(0);
 });

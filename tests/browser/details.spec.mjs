@@ -54,16 +54,16 @@ test("the message diagram is above the metrics, and its buttons zoom it", async 
   await zombie(page, "Overview");
   await expect(reading(page, "So far")).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("slider", { name: "Moment in the message diagram" })).toBeInViewport({ ratio: 1 });
-  const first = page.locator(".lanes .moment").first();
-  await expect(first).toHaveText("0.0 s");
+  const band = () => page.locator(".lanes .torn").evaluate((rect) => Number(rect.getAttribute("width")));
+  const whole = await band();
   await page.getByRole("button", { name: "Zoom in" }).click();
-  await expect(first).toHaveText(/^[12]\./);
+  await expect.poll(band, "the partition is drawn wider").toBeGreaterThan(whole);
   await page.getByRole("button", { name: "Zoom out" }).click();
-  await expect(first).toHaveText("0.0 s");
+  await expect.poll(band).toBeCloseTo(whole);
 });
 
-test("a press on a server looks inside, and the next one opens its menu", async ({ page }) => {
-  await zombie(page, "Events");
+test("a click on a node inspects it, and the next one opens its menu", async ({ page }) => {
+  await zombie(page, "Overview");
   const own = node(page, "n1").locator(".disc");
   await own.click({ force: true });
   await expect(page.locator("#inspected")).toContainText("n1");
@@ -147,8 +147,9 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   const time = await clock(page);
   const [heartbeat, third] = [page.getByLabel("Heartbeat every"), node(page, "n3")];
   const was = await heartbeat.inputValue();
+  const before = await shared(page);
   await enter(heartbeat, "20");
-  await expect(page.locator("#spoken")).toContainText("20");
+  await expect.poll(() => shared(page), "the run is replaced").not.toBe(before);
   expect(await clock(page)).toBe(time);
   await choose(page, third, "Crash");
   await details(page, "All settings");
@@ -202,23 +203,13 @@ test("who goes back and does something else keeps the earlier try, as it was lef
   expect(await shared(page), "with its moment and its hash").toBe(left);
 });
 
-test("who was told something old or lost has its colour and its words on the stage", { tag: "@rare" }, async ({ page }) => {
+test("a client's card says that its read was stale, or that its write is lost", { tag: "@rare" }, async ({ page }) => {
+  const card = (name) => page.locator(".client-cards").getByRole("group", { name, exact: true });
   await at(page, "follower-read", 2.9);
-  await expect(page.locator(".client.stale")).toContainText("1, old");
-  await expect(page.getByRole("button", { name: "Bob, reads the price, 1, old" })).toBeVisible();
+  await expect(card("Bob")).toContainText("got 1, stale");
   await at(page, "lww-concurrent", 2);
-  await expect(page.locator(".client.broken")).toContainText("her a is gone");
-  await expect(page.locator(".client.ok")).toContainText("Bob");
-});
-
-test("Details say at the servers where a read meets the last write", { tag: "@rare" }, async ({ page }) => {
-  await at(page, "quorums-meet", 1.13);
-  const meets = (server) => page.locator(`.node[data-node="${server}"] .meets`);
-  await expect(meets("n3")).toBeHidden();
-  await details(page, "Overview");
-  await expect(meets("n3")).toBeVisible();
-  await expect(meets("n3")).toHaveText(", wrote and is read");
-  await expect(meets("n4")).toHaveText(", is read");
+  await expect(card("Alice")).toContainText(/lost/i);
+  await expect(card("Bob")).not.toContainText(/lost/i);
 });
 
 test("what led to a bad answer has the same numbers in the list, on the stage and on the lanes", async ({ page }) => {

@@ -59,8 +59,10 @@ fn follow_selection(run_state: RunState, details: DetailsState) {
     Effect::new(move |_| {
         let tab = details.tab.get_untracked();
         let is_next = match selected.get() {
-            Some(Selected::Node(_)) => tab == DetailsTab::Setup,
-            Some(Selected::Message(_) | Selected::Operation(_)) => matches!(tab, DetailsTab::Setup | DetailsTab::Run),
+            // The list of events stays, because it can be filtered by the selection.
+            Some(Selected::Node(_) | Selected::Message(_) | Selected::Operation(_)) => {
+                matches!(tab, DetailsTab::Setup | DetailsTab::Run)
+            }
             Some(Selected::Link(..) | Selected::Client(_)) | None => false,
         };
         if is_next {
