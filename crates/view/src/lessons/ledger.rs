@@ -11,7 +11,7 @@ use crate::readings::{LinearizabilityResult, Readings};
 use crate::trace_index::OperationSpan;
 
 /// How many requests a card lists.
-pub const MAX_ROWS: usize = 4;
+const MAX_ROWS: usize = 4;
 
 /// How many of the latest requests are considered for the list.
 const REQUESTS_SEARCHED: usize = 64;
@@ -195,5 +195,7 @@ fn was_partitioned(playback: &Playback) -> bool {
     let (session, now) = (playback.session(), playback.session().now());
     let planned = session.scenario().world.schedule.iter().filter(|(at, _)| *at <= now.time).map(|(_, it)| it);
     let given = session.active_branch().commands().iter().filter(|(at, _)| *at <= now).map(|(_, it)| it);
-    planned.chain(given).any(|it| matches!(it, Command::Cut(_) | Command::Partition { .. } | Command::Isolate(_)))
+    planned
+        .chain(given)
+        .any(|it| matches!(it, Command::Cut(_) | Command::CutMany(_) | Command::Partition { .. } | Command::Isolate(_)))
 }
