@@ -159,5 +159,6 @@ export async function show(page, name, size) {
   const [width, height] = size;
   await page.setViewportSize({ width, height });
   await VIEWS[name](page, isFrame(size) ? "&embed=1" : "");
+  await expect(page.locator("#boot")).toHaveCount(0);
   await settled(page);
 }

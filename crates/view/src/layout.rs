@@ -148,6 +148,9 @@ impl Layout {
             }
         }
         layout.place_roles(contents.roles);
+        if layout.is_crowded() {
+            layout.place_counts();
+        }
         if contents.groups.len() > 1 && (layout.tears.is_empty() || !layout.is_crowded()) {
             layout.place_heal_handle();
         }

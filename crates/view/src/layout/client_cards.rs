@@ -42,6 +42,12 @@ impl Layout {
             curve: None,
         });
         self.clients = unplaced.collect();
+        if self.is_tall && self.size.height < 300.0 && (3..=4).contains(&homes.len()) {
+            // A second row would leave the nodes no height.
+            let mut row: Vec<Vec<usize>> = (0..homes.len()).map(|at| vec![at]).collect();
+            sort_by(&mut row, |one, other| homes[one[0]].x.total_cmp(&homes[other[0]].x));
+            return self.place_along_bottom(contents, &row);
+        }
         let mut columns = [Vec::new(), Vec::new()];
         for (at, home) in homes.iter().enumerate() {
             let wish = if home.x.abs() < 0.01 { at % 2 } else { usize::from(home.x > 0.0) };
@@ -75,14 +81,16 @@ impl Layout {
         self.sheet().grown(if homes.is_empty() { 0.0 } else { -margin - card_width }, 0.0)
     }
 
-    /// Places two columns of cards at the bottom of the sheet, and returns the room above them.
-    fn place_along_bottom(&mut self, contents: &StageContents<'_>, columns: &[Vec<usize>; 2]) -> Rect {
+    /// Places two or more columns of cards at the bottom of the sheet, and returns the room above them.
+    fn place_along_bottom(&mut self, contents: &StageContents<'_>, columns: &[Vec<usize>]) -> Rect {
         let sheet = self.sheet();
-        let width = ((sheet.width - 3.0 * CARD_GAP) / 2.0).min(200.0);
+        let count = columns.len() as f32;
+        let width = ((sheet.width - (count + 1.0) * CARD_GAP) / count).min(200.0);
         let height = sheet.height * if sheet.height < 160.0 { 0.24 } else { 0.43 };
-        for (who, x) in columns.iter().zip([CARD_GAP, sheet.width - CARD_GAP - width]) {
+        for (at, who) in columns.iter().enumerate() {
+            let x = CARD_GAP + (sheet.width - 2.0 * CARD_GAP - width) * at as f32 / (count - 1.0);
             let column = Rect::new(x, sheet.height - CARD_GAP - height, width, height);
-            self.stack(contents, who, column, &[(106.0, 52.0), (52.0, 52.0)]);
+            self.stack(contents, who, column, &[(if count > 2.0 { 52.0 } else { 106.0 }, 52.0), (52.0, 52.0)]);
         }
         Rect { height: self.clients.iter().fold(sheet.height, |top, it| top.min(it.card.y)), ..sheet }
     }

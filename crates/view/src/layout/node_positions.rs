@@ -116,7 +116,7 @@ impl Layout {
                     && self.nodes[..at].iter().all(|other| one.centre.distance(other.centre) >= least)
             };
             // A tear must fit between the left and the right half.
-            let is_wide = count < 2 || ring.width >= 2.8 * radius;
+            let is_wide = count < 2 || ring.width >= 3.0 * radius;
             if radius <= MIN_RADIUS || (is_wide && self.nodes.iter().enumerate().all(is_clear)) {
                 return;
             }

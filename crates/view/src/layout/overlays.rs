@@ -11,7 +11,7 @@ use super::{Layout, LinkLayout, NodeLayout};
 const TAIL_LENGTH: f32 = 13.0;
 
 /// The room for the count of cut links on a tear.
-const COUNT_SIZE: (f32, f32) = (120.0, 34.0);
+const COUNT_SIZE: (f32, f32) = (116.0, 30.0);
 
 /// The height of a role pill.
 const PILL_HEIGHT: f32 = 22.0;
@@ -143,6 +143,17 @@ impl Layout {
             let centre = centre.unwrap_or_else(|| row.grown(-width / 2.0, 0.0).clamp(wish));
             self.roles.push((*node, Rect::around(centre, width, PILL_HEIGHT)));
         }
+    }
+
+    /// Moves the middle of each tear to where its count of cut links covers nothing.
+    pub(super) fn place_counts(&mut self) {
+        let mut tears = std::mem::take(&mut self.tears);
+        let mut taken = Vec::new();
+        for tear in &mut tears {
+            tear.middle = self.free_rect(tear.middle, COUNT_SIZE, &taken).map_or(tear.middle, Rect::centre);
+            taken.push(Rect::around(tear.middle, COUNT_SIZE.0, COUNT_SIZE.1));
+        }
+        self.tears = tears;
     }
 
     /// The centre of a node's role pill, if it has one.

@@ -41,7 +41,7 @@ impl SheetPiece {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tear {
     pub sides: [NodeSet; 2],
-    /// The point halfway along it.
+    /// The point halfway along it or, on a crowded stage, the nearest with room for its count of cut links.
     pub middle: Point,
     /// The number of links between the two sides.
     pub cut_links: usize,

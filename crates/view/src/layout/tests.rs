@@ -252,6 +252,9 @@ fn three_sides_of_nine_nodes_have_a_count_on_each_tear() {
     let layout = Cast::new(9, 3, &[set(&[1, 2, 3, 4]), set(&[5, 6]), set(&[7, 8, 9])]).on(DESK);
     assert_eq!(layout.tears.iter().map(|tear| tear.cut_links).collect::<Vec<_>>(), [8, 12, 6]);
     assert_eq!(layout.links.iter().filter(|link| link.is_hidden).count(), 26);
+    let phone = Cast::new(9, 2, &split_evenly(9, 2)).on(PHONE);
+    let count = Rect::around(phone.tears[0].middle, 110.0, 26.0);
+    assert!(phone.nodes.iter().all(|node| !node.outline.overlaps(count)));
 }
 
 #[test]
