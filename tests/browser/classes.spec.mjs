@@ -44,10 +44,10 @@ test("after the switch, a story's verdict and its title no longer pass for those
   await fastForward(page, () => page.getByRole("button", { name: /Bob's/ }).click({ timeout: 60_000 }));
   await fastForward(page, () => expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 }));
   await mode(page, "CP").click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Like Cassandra at ONE (changed)");
+  await expect(page).toHaveTitle(/^Like Cassandra at ONE \(changed\)/);
   await fastForward(page, () => expect(page.getByRole("link", { name: "Another run" })).toBeVisible({ timeout: 60_000 }));
-  await expect(page.locator("#story")).toContainText(/Nothing that was confirmed is lost.*Alice (got no answer|had to wait)/);
-  await expect(page.locator("#story")).not.toContainText(/is gone|You were right|You said/);
+  await expect(page.locator("#story")).toContainText(/No acknowledged write is lost.*Alice (got no answer|had to wait)/);
+  await expect(page.locator("#story")).not.toContainText(/is gone|You were right|You predicted/);
   await expect(page.locator("#notice"), "nothing moves the stage").toBeEmpty();
   await details(page, "All settings");
   await expect(page.locator("#stands-for")).toContainText("PC/EC");
@@ -59,12 +59,12 @@ test("a story that ends cut after the switch can be mended, and then says what i
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
   await mode(page, "AP").click();
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
+  await expect(page).toHaveTitle(/\(changed\)/);
   expect(await page.locator("#story").textContent(), "what was lost before the story is no news").not.toContain("is gone");
-  await fastForward(page, () => expect(page.locator("#story")).toContainText("57 has yet to meet 64", { timeout: 60_000 }));
+  await fastForward(page, () => expect(page.locator("#story")).toContainText(/\d+ has yet to meet \d+/, { timeout: 60_000 }));
   await page.locator("#mend").click();
   await fastForward(page, () => expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 }));
-  await expect(page.locator("#story")).toContainText("Alice lost a change");
+  await expect(page.locator("#story")).toContainText("Alice lost a write");
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });
 
@@ -78,7 +78,7 @@ test("a setting is a sentence that says where another value leads, and it does",
   await expect(writes.getByText("How many replicas")).toBeVisible();
   await writes.getByRole("textbox").fill("2");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("(changed)");
+  await expect(page).toHaveTitle(/\(changed\)/);
   await page.locator("#measure-class").click();
   await expect(page.locator("#measured")).toContainText("Measured: PC/EL", { timeout: 120_000 });
 });

@@ -13,7 +13,7 @@ async function cut(page, query) {
 
 test("a database is found by what people call it, and says who was told ok and why it is gone", async ({ page }) => {
   await cut(page, "?system=pg");
-  await expect(page.locator("h1")).toHaveText("PostgreSQL with Patroni, cut in two");
+  await expect(page).toHaveTitle(/^PostgreSQL with Patroni, cut in two/);
   await expect(page.locator(".protocol-menu")).toContainText("Patroni makes a standby the primary");
   await fastForward(page, () => expect(told(page)).toHaveText("Alice was told ok, and what she wrote is gone.", { timeout: 40_000 }));
   await expect(page.locator("#story .matters")).toContainText("n1 confirmed the prices alone");
@@ -23,27 +23,29 @@ test("a database is found by what people call it, and says who was told ok and w
 
 test("the setting that matters runs beside it, with what it saves and costs", async ({ page }) => {
   await open(page, "?system=redis&beside=redis-min-replicas");
-  await expect(page.locator(".stages .label")).toHaveText(["min-replicas-to-write = 0", "min-replicas-to-write = 1"]);
+  await expect(page.locator(".stages .label")).toHaveText([/^min-replicas-to-write = 0/, /^min-replicas-to-write = 1/]);
   await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText("Without a replica in touch, nobody can write.", { timeout: 60_000 }));
-  await expect(page.locator(".receipts li")).toHaveText(["7 ok gone", "8 ok gone", "9 ok gone", "7 ok gone", "8 refused", "9 refused"]);
+  const lost = "acknowledged, later lost";
+  const outcomes = page.locator(".ledger li").filter({ hasText: "Alice" }).locator("b");
+  await expect(outcomes).toHaveText([lost, lost, lost, lost, "rejected", "rejected"]);
 });
 
 test("a setting of reads shows in a read, and has its price in milliseconds", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=dynamodb&beside=dynamodb-strong");
   await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText(/a read takes [\d.]+ ms in this model/, { timeout: 60_000 }));
-  await expect(page.locator(".receipts li:last-child")).toHaveText(["read 6, old", "read refused"]);
+  await expect(page.locator(".ledger li:last-child b")).toHaveText([/6, stale$/, "rejected"]);
 });
 
 test("frames and lessons take a database", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?embed=1&system=redis&beside=etcd");
-  await expect(page.locator(".stages .label")).toHaveText(["Redis", "etcd"]);
+  await expect(page.locator(".stages .label")).toHaveText([/^Redis/, /^etcd/]);
   await expect(page.locator("#notice")).toHaveText("");
   await open(page, "?lesson=zombie-leader&step=5&system=redis");
   await page.getByRole("button", { name: "This run on Redis" }).click();
-  await expect(page.locator('[data-node="n1"] .name')).toContainText("primary");
-  await expect(page.locator(".client .told").first()).toHaveText("ok");
+  await expect(page.locator("#node-n1")).toHaveAccessibleName(/primary/);
+  await expect(page.locator("#client-c1")).toHaveAccessibleName(/acknowledged/);
   await page.getByRole("button", { name: "Back to the lesson" }).click();
-  await expect(page.locator(".client .told").first()).toHaveText("no answer");
+  await expect(page.locator("#client-c1")).toHaveAccessibleName(/timed out/);
 });
 
 test("the page of all databases finds yours, and shows what a cut does to it", async ({ page }) => {
@@ -59,9 +61,10 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
 
 test("a database that is not there says so, and a scenario runs on one that is", async ({ page }) => {
   await page.goto("./?system=nosuchthing");
-  await expect(page.locator("#unlisted")).toContainText("There is no database “nosuchthing” here yet");
+  await expect(page.getByRole("main")).toContainText("There is no database “nosuchthing”");
   await open(page, "?scenario=minority-cut&system=etcd");
-  await expect(page.locator("h1")).toContainText("on etcd");
+  await expect(page).toHaveTitle(/on etcd/);
+  await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("etcd");
 });
 
 test("questions in people's own words find what answers them", async ({ page }) => {
@@ -73,5 +76,5 @@ test("questions in people's own words find what answers them", async ({ page }) 
 test("the protocol menu leads to another database, with its own name and story", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=pg");
   await page.getByRole("combobox", { name: "Protocol or database" }).selectOption("ZooKeeper");
-  await expect(page.locator("h1")).toHaveText("ZooKeeper, cut in two");
+  await expect(page).toHaveTitle(/^ZooKeeper, cut in two/);
 });

@@ -50,14 +50,15 @@ test("two versions that have not seen each other are offered, and what is chosen
 
 test("a knife through a ring of seven leaves two sides that both take writes", { tag: "@rare" }, async ({ page }) => {
   await at(page, "ring-of-seven", 1.5);
-  // n1, n5 and n7 have the key, and stand in one shape. The stroke parts n1 from the rest.
+  // n1, n5 and n7 have the key. The stroke separates n1 from the other two.
   const [n1, n7] = await Promise.all(["n1", "n7"].map((name) => middle(node(page, name))));
   const x = (n1.x + n7.x) / 2;
+  const sheet = await page.locator(".ground").boundingBox();
   await stroke(page, [
-    { x, y: n1.y - 70 },
-    { x, y: n7.y + 70 },
+    { x, y: sheet.y + 8 },
+    { x, y: sheet.y + sheet.height - 8 },
   ]);
-  await expect(page.getByRole("button", { name: "Mend the cable" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Heal the partition" }).first()).toBeVisible();
   const sides = await page.locator("#stage-summary").textContent();
   expect(sides).toMatch(/One side has .+ One side has /);
   for (const [, name] of sides.matchAll(/One side has (n\d)/g)) {
@@ -71,6 +72,5 @@ test("a knife through a ring of seven leaves two sides that both take writes", {
   await playTo(page, (await clock(page)) + 4);
   await expect(hints).toHaveCount(0);
   // Neither side's writer had seen the other: each of the key's own replicas holds both versions.
-  await expect(page.locator(".shape .value")).toHaveCount(2);
   for (const name of ["n1", "n5", "n7"]) await expect(node(page, name)).toHaveAccessibleName(/x = \d+ \| \d+$/);
 });
