@@ -13,7 +13,7 @@ const WINDOWS = [[320, 256], [480, 270], [640, 360], [390, 844], [360, 640], [76
 async function first(page, query = "") {
   await open(page, query);
   await page.getByRole("button", { name: "Cut it for me" }).press("Enter");
-  await fastForward(page, () => expect(page.locator("#story")).toContainText("must wait", { timeout: 20_000 }));
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("the minority waits", { timeout: 20_000 }));
   await page.locator("#play").click();
 }
 

@@ -56,17 +56,17 @@ fn latency_phrases(quorum: &WriteQuorum, trips: &RoundTrips, client_rtt: Option<
     let Some(wait) = quorum_latency(quorum, trips) else {
         let why = match quorum.kind {
             QuorumKind::Majority => "because no majority can be reached",
-            QuorumKind::Replicas(_) => "because too few copies can be reached",
+            QuorumKind::Replicas(_) => "because too few replicas can be reached",
             QuorumKind::Backups => "because a backup cannot be reached",
         };
-        return ("a write: not confirmed".to_owned(), why.to_owned());
+        return ("a write: not acknowledged".to_owned(), why.to_owned());
     };
     let why = match quorum.kind {
-        _ if quorum.required == 0 => "it waits for no other copy".to_owned(),
+        _ if quorum.required == 0 => "it waits for no other replica".to_owned(),
         QuorumKind::Majority => "the round trip to the nearest majority".to_owned(),
-        QuorumKind::Replicas(copies) => format!("the round trip to the nearest {copies} copies"),
+        QuorumKind::Replicas(count) => format!("the round trip to the nearest {count} replicas"),
         QuorumKind::Backups if quorum.required == 1 => "the round trip to the nearest backup".to_owned(),
-        QuorumKind::Backups => "the round trip to the backups that must confirm".to_owned(),
+        QuorumKind::Backups => "the round trip to the backups that must acknowledge it".to_owned(),
     };
     let about = |latency| format!("a write: about {}", format_whole_ms(latency));
     let Some(client_rtt) = client_rtt.filter(|client_rtt| *client_rtt >= MIN_CLIENT_RTT) else {
@@ -109,12 +109,12 @@ mod tests {
         let far = trips(&[Some(172), Some(95), Some(201), Some(17)]);
         let told = |count, whom| describe_latency(&waits(count, whom), &far, None);
         assert_eq!(told(2, QuorumKind::Majority), "a write: about 95 ms, the round trip to the nearest majority");
-        assert_eq!(told(2, QuorumKind::Replicas(3)), "a write: about 95 ms, the round trip to the nearest 3 copies");
-        assert_eq!(told(0, QuorumKind::Replicas(1)), "a write: at once, it waits for no other copy");
-        assert_eq!(told(0, QuorumKind::Backups), "a write: at once, it waits for no other copy");
+        assert_eq!(told(2, QuorumKind::Replicas(3)), "a write: about 95 ms, the round trip to the nearest 3 replicas");
+        assert_eq!(told(0, QuorumKind::Replicas(1)), "a write: at once, it waits for no other replica");
+        assert_eq!(told(0, QuorumKind::Backups), "a write: at once, it waits for no other replica");
         assert_eq!(
             told(4, QuorumKind::Backups),
-            "a write: about 201 ms, the round trip to the backups that must confirm"
+            "a write: about 201 ms, the round trip to the backups that must acknowledge it"
         );
     }
 
