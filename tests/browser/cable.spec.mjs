@@ -76,7 +76,7 @@ for (const [name, open] of [["the timeline", () => {}], ["the lanes", lanes]]) {
 
 test("going back and forward gives the same picture and the same hash", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
-  const picture = () => page.locator(".cable svg").innerHTML();
+  const picture = () => page.locator(".cable .layers").innerHTML();
   await slider(page).focus();
   await page.keyboard.press("ArrowLeft");
   const before = await picture();
