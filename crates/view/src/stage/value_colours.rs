@@ -239,21 +239,16 @@ impl WriteColours {
             let all = self.writes.iter_mut().zip(is_replaced);
             all.filter(|(_, is_replaced)| *is_replaced).for_each(|(write, _)| write.is_live = false);
         }
-        let element = op_span.and_then(|op_span| match &op_span.operation.update {
-            Update::Include(element) | Update::Exclude(element) | Update::Append(element) => Some(element.clone()),
-            _ => None,
-        });
-        let op = op_span.map(|op_span| op_span.op);
         let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
         let (key, is_open) = (key.clone(), !had_no_effect);
         let is_added = op_span.is_some_and(|op_span| matches!(op_span.operation.update, Update::Add(_)));
         self.writes.push(ColouredWrite {
             issued: made,
             node,
-            op,
+            op: op_span.map(|op_span| op_span.op),
             client,
             key,
-            element,
+            element: op_span.and_then(|op_span| touched_element(&op_span.operation.update)),
             value,
             is_increment: is_added,
             reached_nodes: reach,
@@ -280,6 +275,14 @@ impl Connectivity<'_> {
     /// Whether every group contains one of the nodes that a write has reached.
     fn reached_every_side(&self, reach: NodeSet) -> bool {
         self.groups.iter().all(|group| !group.intersection(reach).is_empty())
+    }
+}
+
+/// The element that an update adds to a collection or removes from it.
+fn touched_element(update: &Update) -> Option<Element> {
+    match update {
+        Update::Include(element) | Update::Exclude(element) | Update::Append(element) => Some(element.clone()),
+        _ => None,
     }
 }
 
