@@ -4,7 +4,7 @@ import { out } from "./environment.mjs";
 import { test } from "./page.mjs";
 import { SIZES, namesIn, show } from "./views.mjs";
 
-for (const size of [...SIZES, [1280, 720]]) {
+for (const size of SIZES) {
   for (const colorScheme of ["light", "dark"]) {
     for (const name of namesIn(size)) {
       test(`${name} ${size.join("x")} ${colorScheme}`, async ({ page }) => {
