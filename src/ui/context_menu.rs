@@ -59,18 +59,7 @@ fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
     let typed = StoredValue::new(interventions::suggested_value(run_state));
     let groups = entries::groups_for(run_state, gestures, opened, typed);
     let write = groups.first().and_then(|group| group.entries.first()).filter(|entry| entry.takes_value).cloned();
-    let field = write.map(|write| {
-        let submit = move |event: leptos::ev::SubmitEvent| {
-            event.prevent_default();
-            close();
-            (write.action)();
-        };
-        view! {
-            <form on:submit=submit>
-                <input aria-label="Value" autocomplete="off" value=typed.get_value() on:input=move |event| typed.set_value(event_target_value(&event)) />
-            </form>
-        }
-    });
+    let field = write.map(|write| value_field(write, typed, close));
     let (title, cue) = (title(run_state, opened.target), run_state.guided.cued_tool.get_untracked());
     view! {
         <div
@@ -98,6 +87,28 @@ fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
             {field}
             <div role="menu" aria-label=title>{groups.into_iter().map(|group| group_view(group, cue, close)).collect_view()}</div>
         </div>
+    }
+}
+
+/// The field for the value that the entry `write` sends. Enter chooses that entry.
+fn value_field(write: MenuEntry, typed: StoredValue<String>, close: impl Fn() + Send + 'static) -> impl IntoView {
+    // Not a form, which a sandboxed frame can't submit.
+    let write_on_enter = move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            event.prevent_default();
+            close();
+            (write.action)();
+        }
+    };
+    view! {
+        <input
+            aria-label="Value"
+            autocomplete="off"
+            enterkeyhint="send"
+            value=typed.get_value()
+            on:input=move |event| typed.set_value(event_target_value(&event))
+            on:keydown=write_on_enter
+        />
     }
 }
 

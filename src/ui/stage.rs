@@ -27,7 +27,7 @@ use crate::ui::deferred::use_deferred_mount;
 use crate::ui::lanes::reasons;
 use crate::ui::locks::LockBoard;
 use crate::ui::log_board::LogBoardView;
-use crate::ui::run_state::use_run_state;
+use crate::ui::run_state::{RunState, use_run_state};
 use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
 pub(crate) use gestures::{Gestures, MENU_MARGIN, MenuPage, OpenMenu};
@@ -60,12 +60,7 @@ pub(crate) fn Stage() -> impl IntoView {
     provide_context(placing);
     let gestures = Gestures::new(run_state, placing, svg);
     provide_context(gestures);
-    let escape = window_event_listener(leptos::ev::keydown, move |event| gestures.cancel_on_escape(&event));
-    on_cleanup(move || escape.remove());
-    let summary = Memo::new(move |_| match run_state.guided.hides_outcomes.get() {
-        true => run_state.frame.read().summary_without_spoilers(),
-        false => run_state.frame.read().summary.clone(),
-    });
+    gestures.listen_for_escape();
     let id = move |part: &str| format!("{}stage-{part}", run_state.id_prefix);
     let view_box = move || {
         let size = placing.size.get();
@@ -76,7 +71,7 @@ pub(crate) fn Stage() -> impl IntoView {
     view! {
         <section class="stage" aria-labelledby=id("heading")>
             <h2 id=id("heading") class="unseen">{if run_state.id_prefix.is_empty() { "Cluster" } else { "Second run" }}</h2>
-            <p id=id("summary") class="unseen">{summary}</p>
+            <p id=id("summary") class="unseen">{summary(run_state)}</p>
             <p id=id("help") class="unseen">
                 "Arrow keys go from node to node, square brackets through its links. Enter opens actions, Space cuts or heals a link."
             </p>
@@ -125,4 +120,12 @@ pub(crate) fn Stage() -> impl IntoView {
             </Show>
         </section>
     }
+}
+
+/// The stage in a sentence or two, for screen readers.
+fn summary(run_state: RunState) -> Memo<String> {
+    Memo::new(move |_| match run_state.guided.hides_outcomes.get() {
+        true => run_state.frame.read().summary_without_spoilers(),
+        false => run_state.frame.read().summary.clone(),
+    })
 }

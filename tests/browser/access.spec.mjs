@@ -82,7 +82,11 @@ test("the diagram is one stop of the tab key, and there is a way out", async ({ 
   const inside = await page.evaluate(() => document.activeElement.id);
   expect(inside).toMatch(/^node-/);
   await page.keyboard.press("Tab");
-  expect(await page.evaluate(() => Boolean(document.activeElement.closest(".ground")))).toBe(false);
+  const isWithin = (part) => page.evaluate((part) => Boolean(document.activeElement.closest(part)), part);
+  expect(await isWithin(".ground > svg")).toBe(false);
+  // The clients' forms follow, each with a field, two buttons and a switch.
+  for (let stops = 0; stops < 8 && (await isWithin(".ground")); stops += 1) await page.keyboard.press("Tab");
+  expect(await isWithin(".ground")).toBe(false);
 });
 
 // The sizes of `views.mjs` are looked at in `views.spec.mjs`; this one is a desk's, enlarged four times.

@@ -21,6 +21,8 @@ pub enum RoleMark {
     Down,
     Paused,
     Removed,
+    /// It has been started, but has never been a member.
+    Spare,
     Slow,
     /// Its clock is wrong.
     Skewed,
@@ -41,6 +43,7 @@ impl RoleMark {
             Self::Down => ("Down", "cross", "role fault"),
             Self::Paused => ("Paused", "pause", "role minor"),
             Self::Removed => ("Removed", "", "role minor"),
+            Self::Spare => ("Not a member", "", "role minor"),
             Self::Slow => ("Slow", "", "role minor"),
             Self::Skewed => ("", "clock", "role minor"),
         }
@@ -72,6 +75,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -
             DisplayRole::Leader | DisplayRole::StaleLeader => RoleMark::Leader,
             _ if node.is_paused => RoleMark::Paused,
             DisplayRole::Storage => RoleMark::Storage,
+            _ if node.is_removed && node.term == Some(0) => RoleMark::Spare,
             _ if node.is_removed => RoleMark::Removed,
             DisplayRole::Candidate => RoleMark::Candidate,
             DisplayRole::Learner => RoleMark::Learner,
@@ -190,6 +194,8 @@ mod tests {
         (frame.nodes[0].is_paused, frame.nodes[1].is_paused, frame.nodes[2].is_removed) = (true, true, true);
         assert_eq!(pills(&frame, false), ["n1 Leader paused", "n2 Paused", "n3 Removed"]);
         assert_eq!(link_weight(&frame, NodeId(1), NodeId(3), None), LinkWeight::Unused);
+        frame.nodes[2].term = Some(0);
+        assert_eq!(pills(&frame, false)[2], "n3 Not a member");
     }
 
     #[test]

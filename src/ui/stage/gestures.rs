@@ -335,7 +335,13 @@ impl Gestures {
         if is_covered { None } else { super::messages::message_at(self.run_state, &layout, at) }
     }
 
-    /// Abandons the gesture in progress if Escape is pressed, wherever the focus is.
+    /// Lets Escape cancel a gesture wherever the focus is.
+    pub(super) fn listen_for_escape(self) {
+        let listener = window_event_listener(leptos::ev::keydown, move |event| self.cancel_on_escape(&event));
+        on_cleanup(move || listener.remove());
+    }
+
+    /// Abandons the gesture in progress if the key is Escape.
     pub(super) fn cancel_on_escape(self, event: &web_sys::KeyboardEvent) {
         if event.key() == "Escape" && *self.gesture.read_untracked() != Gesture::Idle {
             event.prevent_default();

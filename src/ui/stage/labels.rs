@@ -52,10 +52,10 @@ pub(super) fn Labels() -> impl IntoView {
     let role_views = move || {
         let layout = placing.layout.read();
         let pill = |role: &RolePill| {
-            let (place, (name, icon, class)) = (layout.node(role.node)?, role.mark.look());
+            let (at, (name, icon, class)) = (layout.role_centre(role.node)?, role.mark.look());
             let is_bare = layout.is_small() && !icon.is_empty();
             let (bold, plain) = if is_bare { Default::default() } else { (name.to_owned(), role.detail.clone()) };
-            Some(Pill { at: place.centre.minus(Point::new(0.0, place.radius + 7.0)), class, icon, bold, plain }.view())
+            Some(Pill { at, class, icon, bold, plain }.view())
         };
         roles.read().iter().filter_map(pill).collect_view()
     };
