@@ -104,7 +104,10 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         reader = StoryProgress { answer: Some(Some(0)), ..StoryProgress::new(course, &runs[0]) };
         if runs[0].last_notable_caption().is_some_and(|news| news.at < prediction.at) {
             let told = narration(&runs[0], &reader, None);
-            let line = text(&told);
+            // The headline falls back to how the cluster stands, which the last caption may have said too.
+            let frame = StageFrame::at_cursor(&runs[0], SeenBy::Observer);
+            let state = StoryPanel::at_cursor(&runs[0], &frame, Audience::Predictor).headline;
+            let line = if told.headline == state { told.detail } else { text(&told) };
             assert!(before.is_none_or(|before| !line.contains(&before)), "{id} repeats itself after the bet: {line}");
         }
         let all = event + until_prediction + play(&mut runs, SimTime(u64::MAX));
@@ -275,11 +278,12 @@ fn a_story_with_other_settings_ends_with_its_own_outcome() {
     };
     for (id, to, words, is_broken) in [
         ("lww-concurrent", strict, "No acknowledged write is lost. Alice got no answer. Bob was answered.", false),
-        // Losses from before the partition are not attributed to it, and Alice's card has said "no answer".
+        // Losses from before the partition are not attributed to it.
         (
             "minority-cut",
             fast,
-            "Alice had to wait once. Bob read a stale value twice. The partition hasn’t healed. Earlier, 2 writes were lost.",
+            "Alice was always answered. Bob read a stale value once. The partition hasn’t healed: 63 has yet to meet 64. \
+             Earlier, 3 writes were lost.",
             false,
         ),
         (

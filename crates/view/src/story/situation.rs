@@ -262,9 +262,9 @@ impl<'a> Situation<'a> {
         Some(StoryPanel::new("Healed, and no acknowledged write is lost.", detail).offering(next))
     }
 
-    /// The offer to partition a cluster that can be partitioned.
+    /// The offer to partition a cluster that can be partitioned, unless a replay is about to.
     fn cut_offer(&self) -> Option<StoryChoice> {
-        (self.frame.nodes.len() > 1).then_some(StoryChoice::Main(StoryAction::Partition))
+        (self.frame.nodes.len() > 1 && !self.has_commands_ahead()).then_some(StoryChoice::Main(StoryAction::Partition))
     }
 
     /// The narration while there is no partition: the latest request or event, or else how the cluster stands.
