@@ -24,7 +24,7 @@ pub(crate) fn change_setup(run_state: RunState, change: Change) {
 }
 
 /// Replays the run with a change, and returns once the new run is shown.
-pub(crate) async fn change_setup_now(run_state: RunState, change: Change) {
+async fn change_setup_now(run_state: RunState, change: Change) {
     let run_state = run_state.main();
     let earlier = run_state.scenarios_by_class;
     let prepared = run_state.with_playback(|playback| {

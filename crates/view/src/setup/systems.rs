@@ -114,11 +114,11 @@ impl<'a> Draft<'a> {
             true
         });
         for workload in self.scenario.world.clients.iter_mut().filter_map(|client| client.workload.as_mut()) {
-            workload.start = workload.start + delay;
+            workload.start += delay;
             workload.stop.iter_mut().for_each(postpone);
         }
         postpone(&mut self.scenario.until);
-        self.cursor = self.cursor + delay;
+        self.cursor += delay;
     }
 
     /// The latest version of the scenario that passes a test.
