@@ -215,7 +215,7 @@ test("a client's card says that its read was stale, or that its write is lost", 
 test("what led to a bad answer has the same numbers in the list, on the stage and on the lanes", async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
   await details(page, "Overview");
-  await expect(page.locator(".reasons li")).toHaveText(["The cable was cut", /messages to or from n1 were lost/, "Alice got no answer"]);
+  await expect(page.locator(".reasons li")).toHaveText(["The network was partitioned", /messages to or from n1 were lost/, "Alice timed out"]);
   for (const part of [".ground", ".lanes"]) await expect(page.locator(`${part} .reason`)).toHaveText(["3", "2", "1"]);
   await details(page, "Setup");
   await expect(page.locator(".reason, .reasons")).toHaveCount(0);

@@ -1,7 +1,6 @@
 //! Client cards: each client's name, its last request and the outcome.
 
 mod causes;
-mod counters;
 mod form;
 mod stale_and_lost;
 #[cfg(test)]
@@ -9,7 +8,6 @@ mod tests;
 pub(crate) mod wording;
 
 pub use causes::{ExplanationStep, explain_bad_response};
-pub use counters::{ResponseCounter, response_counters};
 pub use form::{WriteKind, form_key};
 pub(crate) use stale_and_lost::{is_outdated, is_still_served, lost_writes, lost_writes_since};
 pub use stale_and_lost::{is_stale_read, misses_an_addition};

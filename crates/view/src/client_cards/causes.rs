@@ -38,14 +38,14 @@ pub fn explain_bad_response(playback: &Playback) -> Vec<ExplanationStep> {
     let steps = |op_span: &OperationSpan, is_lost: bool| {
         let ((end, outcome), node) = (op_span.ended.as_ref()?, op_span.attempts.last()?.to);
         let what = match outcome {
-            Outcome::Ok { .. } if is_lost => "was told ok all the same".to_owned(),
+            Outcome::Ok { .. } if is_lost => "was acknowledged anyway".to_owned(),
             Outcome::Ok { values, .. } if is_stale_read(playback, op_span) => {
                 format!("read {}", unquoted(&format_values(values)))
             }
             Outcome::Failed(Refusal::Down | Refusal::Unavailable | Refusal::NotLeader { hint: None }) => {
-                "was refused".to_owned()
+                "was rejected".to_owned()
             }
-            Outcome::Unknown => "got no answer".to_owned(),
+            Outcome::Unknown => "timed out".to_owned(),
             Outcome::Ok { .. } | Outcome::Failed(_) => return None,
         };
         let mut steps = match outcome {
@@ -82,7 +82,7 @@ fn explain_stale_read(
         })?;
     let value = unquoted(write.operation.update.written()?);
     Some(vec![
-        new_step(format!("{} was told ok for {value}", names.client(write.client)), acked_at, write.client),
+        new_step(format!("{}’s write of {value} was acknowledged", names.client(write.client)), acked_at, write.client),
         new_step(format!("{node} answered without it"), read.attempts.last()?.started.at, node),
     ])
 }
@@ -95,9 +95,9 @@ fn fault_start(trace_index: &TraceIndex, what: &OutageKind, when: TracePoint) ->
 
 /// The step that explains a failed request, if the contacted node was down or paused.
 fn explain_stopped_node(trace_index: &TraceIndex, end: TracePoint, node: NodeId) -> Option<Vec<ExplanationStep>> {
-    [(OutageKind::Down(node), "went down"), (OutageKind::Paused(node), "froze")].into_iter().find_map(|(what, verb)| {
-        Some(vec![new_step(format!("{node} {verb}"), fault_start(trace_index, &what, end)?.at, node)])
-    })
+    [(OutageKind::Down(node), "crashed"), (OutageKind::Paused(node), "was paused")].into_iter().find_map(
+        |(what, verb)| Some(vec![new_step(format!("{node} {verb}"), fault_start(trace_index, &what, end)?.at, node)]),
+    )
 }
 
 /// The steps that explain a bad response if the client was cut off from the node, or the node from its peers: the
@@ -133,6 +133,7 @@ fn explain_partition(
         1 => format!("1 message to or from {name} was lost"),
         count => format!("{count} messages to or from {name} were lost"),
     };
-    let cut = ExplanationStep { is_partition: true, ..new_step("The cable was cut".to_owned(), from.at, who) };
+    let cut =
+        ExplanationStep { is_partition: true, ..new_step("The network was partitioned".to_owned(), from.at, who) };
     Some(vec![cut, new_step(text, lost.last().copied().unwrap_or(end.at), who)])
 }

@@ -82,18 +82,11 @@ pub fn client_rows(periods: &[ConnectivityPeriod]) -> Vec<usize> {
     }
 }
 
-/// Lays out the response labels that fit. `rows` gives each client's row, `x` maps times to x coordinates, and
-/// `measure` returns a text's width.
-pub(crate) fn place_labels(
-    input: &TimelineInput<'_>,
-    colours: &StrandColours,
-    rows: &[usize],
-    // The width already taken at the start of each row.
-    named: [f64; 2],
-    width: f64,
-    x: &dyn Fn(SimTime) -> f64,
-    measure: &dyn Fn(&str) -> f64,
-) -> Vec<ResponseMarker> {
+/// A response that could get a label: whether it is routine, its time, status and colour, and its operation.
+type Candidate<'a> = (bool, SimTime, ResponseStatus, Hue, &'a OperationSpan);
+
+/// The responses that the viewpoint may see, the most important first.
+fn candidates<'a>(input: &TimelineInput<'a>, colours: &StrandColours) -> Vec<Candidate<'a>> {
     let is_seen = |op_span: &&OperationSpan| match input.seen_by {
         SeenBy::Observer => true,
         SeenBy::Client(client) => op_span.client == client,
@@ -105,7 +98,7 @@ pub(crate) fn place_labels(
         .iter()
         .take_while(|op_span| op_span.record.0 < input.record_count)
         .filter(is_seen);
-    let mut all: Vec<(bool, SimTime, ResponseStatus, Hue, &OperationSpan)> = Vec::new();
+    let mut all: Vec<Candidate<'a>> = Vec::new();
     // A client that is waiting for a lock retries constantly.
     let is_failed_acquire = |op_span: &OperationSpan| {
         op_span.operation.update.lock() == Some(LockOp::Acquire)
@@ -124,13 +117,28 @@ pub(crate) fn place_labels(
     netsplit_sim::base::sort_by_key(&mut all, |(is_routine, at, status, ..)| {
         (*is_routine, *status != ResponseStatus::Lost, *at)
     });
+    all
+}
+
+/// Lays out the response labels that fit. `rows` gives each client's row, `x` maps times to x coordinates, and
+/// `measure` returns a text's width.
+pub(crate) fn place_labels(
+    input: &TimelineInput<'_>,
+    colours: &StrandColours,
+    rows: &[usize],
+    // The width already taken at the start of each row.
+    named: [f64; 2],
+    width: f64,
+    x: &dyn Fn(SimTime) -> f64,
+    measure: &dyn Fn(&str) -> f64,
+) -> Vec<ResponseMarker> {
     let count = rows.iter().max().map_or(0, |last| last + 1);
     let mut taken: Vec<Vec<(f64, f64)>> =
         (0..count).map(|row| named.get(row).map(|end| (0.0, *end)).into_iter().collect()).collect();
     let mut labels = Vec::new();
     // In a long run, dozens of responses share a position. It is enough to format and measure one of them.
     let mut tried = vec![f64::MIN; count];
-    for (is_routine, at, status, hue, op_span) in all {
+    for (is_routine, at, status, hue, op_span) in candidates(input, colours) {
         let (x, Some(&row)) = (x(at), rows.get(op_span.client.slot())) else { continue };
         if (x - tried[row]).abs() < LABEL_GAP {
             continue;

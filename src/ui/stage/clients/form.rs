@@ -35,7 +35,8 @@ pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
     let suggestion = SUGGESTIONS[client.slot() % SUGGESTIONS.len()];
     let typed = StoredValue::new(suggestion.to_owned());
     let problem = RwSignal::new("");
-    let write = move |event: leptos::ev::SubmitEvent| {
+    // A sandboxed frame fires no `submit` event. Enter in the field clicks the button, too.
+    let write = move |event: leptos::ev::MouseEvent| {
         event.prevent_default();
         let parsed = shown.read_untracked().card.write_kind.parse(&typed.read_value());
         problem.set(parsed.as_ref().err().copied().unwrap_or_default());
@@ -57,9 +58,9 @@ pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
         shown.read().card.is_automatic == Some(true)
     };
     view! {
-        <form on:submit=write on:focusout=move |_| problem.set("")>
+        <form on:focusout=move |_| problem.set("")>
             <input type="text" aria-label="Value" autocomplete="off" value=suggestion on:input=edit />
-            <button type="submit">{move || shown.read().card.write_kind.label()}</button>
+            <button type="submit" on:click=write>{move || shown.read().card.write_kind.label()}</button>
             <button type="button" disabled=move || !run_state.allows(Tool::Read) on:click=move |_| send(run_state, client, Update::Read)>
                 "Read"
             </button>
