@@ -142,7 +142,8 @@ fn choose_round<'a>(now: &Now<'_>, rounds: &[&'a QuorumRound], is_divided: bool)
     if let Some(round) = rounds.iter().find(|round| is_scheduled(now, round)).filter(|round| !has_lingered(round)) {
         return Some((round, round_tally(now, round)?));
     }
-    let (mut seen, mut best): (Vec<(NodeId, TallySubject)>, Option<(u8, &QuorumRound, Tally)>) = (Vec::new(), None);
+    let mut seen: Vec<(NodeId, TallySubject)> = Vec::new();
+    let mut best: Option<(u8, &QuorumRound, Tally)> = None;
     for round in rounds {
         let Some(tally) = round_tally(now, round) else { continue };
         let is_settled = tally.state != TallyState::Counting || now.age(round.from) > SLOW;
