@@ -51,7 +51,7 @@ test("with both classes side by side, each has a column, and the better figure i
   const lag = table(page).locator('tr:has(th:text-is("Behind by")) + tr');
   await expect(lag.getByRole("cell")).toHaveText(["–", /^\s*[\d.]+ (µs|ms)\s+worst \d+ ms$/]);
   expect(await findings(page, "#details")).toEqual([]);
-  await page.getByRole("button", { name: "Close the second run" }).click();
+  await page.locator("#details").getByRole("button", { name: "Close the second run" }).click();
   await expect(table(page).getByRole("columnheader")).toHaveCount(0);
 });
 
