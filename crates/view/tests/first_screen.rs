@@ -196,7 +196,9 @@ fn the_first_minute_carries_its_number_from_cp_to_ap() {
     let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
     assert_eq!(mode(playback.session().scenario()), Some(Mode::Ap));
     assert_eq!(numbers(&playback), [number; 5]);
-    play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
+    // A remote, and reduced motion, skip to the first action that is offered.
+    play_until(&mut playback, |playback| story(playback).main_action().is_some()).expect("both sides write");
+    assert_eq!(story(&playback).main_action(), Some(StoryAction::Heal));
     assert_eq!(story(&playback).headline, "Both sides acknowledge, so replicas diverge.");
     playback.apply(&Command::HealAll).expect("it can be healed");
     play_until(&mut playback, offers(StoryAction::AskDatabase)).expect("the replicas merge");

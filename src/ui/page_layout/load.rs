@@ -1,4 +1,4 @@
-//! Loads what the URL asks for: a scenario by name, a run from a link, a lesson, or the home screen's run.
+//! Loads what the URL asks for: a scenario by name, a run from a link, a lesson, or the home run.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ pub(crate) const POSITIONS_PARAMETER: &str = "positions";
 pub(crate) enum LoadState {
     /// Loading is pending.
     Waiting,
-    /// The home screen.
+    /// The home run.
     Home,
     /// A scenario, or a run from a link.
     Scenario,
@@ -256,7 +256,7 @@ async fn load_interview(run_state: RunState, query: &Query) -> Result<LoadState,
     Ok(LoadState::Interview(questions, first))
 }
 
-/// Fetches the scenario that the URL names, or else the first screen's.
+/// Fetches the scenario that the URL names, or else the home run's.
 async fn requested_scenario(query: &Query) -> Result<(Rc<Scenario>, ScenarioRef), String> {
     if let Some(source) = &query.source {
         let scenario = catalogue::fetch_external(source).await?;

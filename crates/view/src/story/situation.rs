@@ -87,6 +87,13 @@ impl<'a> Situation<'a> {
         !has_traffic && !self.has_commands_ahead() && self.frame.clients.iter().all(|client| client.pending_count == 0)
     }
 
+    /// Whether the latest request that wasn't automatic is still waiting for its outcome.
+    fn is_manual_request_pending(&self) -> bool {
+        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        let latest = all.iter().rfind(|request| request.is_scheduled && request.record.0 < seen);
+        latest.is_some_and(|request| request.ended.as_ref().is_none_or(|(end, _)| end.record.0 >= seen))
+    }
+
     /// The requests that were sent since the latest partition began, and have been acknowledged.
     fn acknowledged(&self) -> impl DoubleEndedIterator<Item = &'a OperationSpan> + use<'a> {
         let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
@@ -158,7 +165,9 @@ impl<'a> Situation<'a> {
             config.w == 1 && config.r == 1 && !config.one_owner && config.n == self.scenario().world.nodes;
         let writing = self.frame.sides.iter().filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count();
         if writing < 2 && is_available {
-            let write = what_if.map(|_| StoryChoice::Main(StoryAction::WriteOnBothSides));
+            let write = what_if
+                .filter(|_| !self.is_manual_request_pending())
+                .map(|_| StoryChoice::Main(StoryAction::WriteOnBothSides));
             let detail = "With R = W = 1, any node answers on its own, so reads can be stale and writes can conflict.";
             return StoryPanel::new("AP: every side of the partition keeps answering.", detail)
                 .offering(write.or(heal.map(StoryChoice::Optional)));
