@@ -47,6 +47,8 @@ test("a stage that starts in a frame of no size has its places once it is shown"
   const frame = await embed("hidden", "?scenario=explore");
   await expect(frame.locator("#node-n1")).toBeAttached();
   await page.locator("iframe").evaluate((frame) => frame.removeAttribute("hidden"));
+  // In so small a frame the whole page scrolls.
+  await frame.locator(".window").scrollIntoViewIfNeeded();
   const nodes = ["n1", "n2", "n3", "n4", "n5"].map((name) => frame.locator(`#node-${name} .disc`));
   for (const node of nodes) await expect(node).toBeInViewport({ ratio: 1 });
   const places = await Promise.all(nodes.map((node) => node.boundingBox()));
