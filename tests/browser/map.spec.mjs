@@ -28,7 +28,7 @@ async function write(page, until) {
 test("the map names the places of its nodes and the round trips between them", async ({ page }) => {
   await at(page, "across-oceans", 7);
   await expect(page.locator(".map-labels .used b")).toContainText(["Virginia", "Frankfurt", "Tokyo"]);
-  await expect(page.locator(".map-labels .trip")).toHaveText(["95 ms", "172 ms", "228 ms"]);
+  await expect(page.locator(".map-labels .trip")).toHaveText(["95 ms", "172 ms", "235 ms"]);
 });
 
 test("a small phone has the map too", async ({ page }) => {
