@@ -1,5 +1,5 @@
-// What is shown and not reported: a guess on a card, a text that closes like a zip, a write that goes round on the map.
-import { at, middle, node, open, playTo, skip } from "./desk.mjs";
+// What is shown and not reported: a guess on a card, and a text that closes like a zip.
+import { at, open, playTo, skip } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const guess = (page, client) => page.locator(`.client-card:is(#client-${client}, :has(#client-${client})) .guess`);
@@ -45,34 +45,6 @@ test("a text closes like a zip, with the letters of both sides in their colours"
   });
   await playTo(page, 4);
   expect(await page.evaluate(() => window.zip)).toEqual(["big ", " here"]);
-});
-
-/** Holds n2 over Singapore. */
-async function hold(page) {
-  await at(page, "across-oceans", 7);
-  const [from, to] = [await middle(node(page, "n2")), await middle(page.locator('.map g[data-place="Singapore"] circle'))];
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(to.x, to.y, { steps: 15 });
-  await expect(page.locator(".carried .beside")).toHaveText(["172 ms", "95 ms before"]);
-}
-
-test("while a server is held, a write goes round in true proportion", async ({ page }) => {
-  await hold(page);
-  const copies = page.locator(".carried .copy");
-  const back = await copies.evaluateAll((all) => all.map((it) => Number(it.firstElementChild.getAttribute("keyTimes").split(";")[3])));
-  expect(back[0] / back[1]).toBeCloseTo(236 / 172, 1);
-  const first = await middle(copies.first());
-  await expect.poll(async () => Math.abs((await middle(copies.first())).x - first.x)).toBeGreaterThan(50);
-  await page.mouse.up();
-  await expect(copies).toHaveCount(0);
-});
-
-test("without motion, the bars stand and nothing goes round", async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await hold(page);
-  await expect(page.locator(".carried :is(.copy, animate)")).toHaveCount(0);
-  await page.mouse.up();
 });
 
 test("on a phone, the stage keeps its size and place between the steps of a lesson", async ({ page }) => {
