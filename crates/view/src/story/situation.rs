@@ -14,6 +14,7 @@ use super::state::{cut_link_count, describe_cluster, describe_fault, describe_st
 use crate::client_cards::lost_writes_since;
 use crate::describe::{Names, list};
 use crate::first_screen::writers_on_both_sides;
+use crate::locks::LockFrame;
 use crate::mechanisms::{RivalryKind, TallyState};
 use crate::partition_preview::{AvailabilityRule, describe_current_partition};
 use crate::playback::Playback;
@@ -125,6 +126,9 @@ impl<'a> Situation<'a> {
 
     /// The narration of the run. Only the playground offers to replay it with other settings.
     pub(super) fn narrate(&self) -> StoryPanel {
+        if let Some(warning) = self.frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
+            return StoryPanel::new("The lock seems to have more than one holder.", &warning);
+        }
         let mut panel = self.first_zombie().or_else(|| self.conflict()).unwrap_or_else(|| match self.frame.sides[..] {
             [] => self.aftermath().unwrap_or_else(|| self.connected()),
             _ => self.partitioned(),
