@@ -130,12 +130,12 @@ fn only_bad_responses_have_an_explanation() {
     assert_eq!(steps("refresh-shows-old", 1_040), [""; 0], "she has not read yet");
     assert_eq!(
         steps("refresh-shows-old", 1_200),
-        ["Alice was told ok for 1", "n3 answered without it", "Alice read 0"]
+        ["Alice’s write of 1 was acknowledged", "n3 answered without it", "Alice read 0"]
     );
     let zombie = steps("zombie-leader", 2_200);
-    assert_eq!([&zombie[0], &zombie[2]], ["The cable was cut", "Alice got no answer"]);
+    assert_eq!([&zombie[0], &zombie[2]], ["The network was partitioned", "Alice timed out"]);
     assert!(zombie[1].ends_with("messages to or from n1 were lost"), "{zombie:?}");
-    assert_eq!(steps("lww-concurrent", 3_500)[2], "Alice was told ok all the same");
+    assert_eq!(steps("lww-concurrent", 3_500)[2], "Alice was acknowledged anyway");
     assert_eq!(steps("leader-disk-hangs", 4_000), [""; 0], "no cut is to blame");
 }
 
