@@ -73,7 +73,9 @@ test("a lesson goes on where it was when the screen is turned, and its answers a
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?lesson=zombie-leader&step=3");
   const choice = page.locator("button.answer").first();
-  await expect(choice).toBeVisible();
+  await expect(choice).toBeInViewport({ ratio: 1 });
+  // A long step scrolls above Back and Next.
+  await page.locator("button.answer").last().evaluate((last) => last.scrollIntoView({ block: "center" }));
   expect(await hidden(page, "button.answer, #next, #play")).toEqual([]);
   const heading = await page.locator("#step-title").textContent();
   await choice.focus();
@@ -89,7 +91,7 @@ test("a menu comes from below and leaves all servers in sight", async ({ page })
   await page.setViewportSize({ width: 390, height: 844 });
   await at(page, "explore", 1);
   await node(page, "n1").click();
-  const menu = await page.getByRole("menu").boundingBox();
+  const menu = await page.locator(".menu").boundingBox();
   expect(Math.round(menu.y + menu.height)).toBe(844);
   expect(await hidden(page, "[id^=node-]")).toEqual([]);
   await page.getByRole("menuitem", { name: "Close" }).click();
