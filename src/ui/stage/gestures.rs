@@ -401,8 +401,13 @@ impl Gestures {
 
     /// Where a point of the layout appears after zooming, in pixels from the stage's corner.
     pub(crate) fn on_screen(self, point: Point) -> Point {
-        let zoom = self.zoom.get_untracked();
-        point.minus(zoom.corner).times(zoom.scale)
+        point.minus(self.zoom.get_untracked().corner).times(self.screen_scale())
+    }
+
+    /// The pixels on screen per pixel of the layout. Apart from the zoom, embeds and slides enlarge the whole stage.
+    fn screen_scale(self) -> f32 {
+        let shown = self.svg.get_untracked().map_or(0.0, |svg| svg.get_bounding_client_rect().width() as f32);
+        Some(shown / self.size().0).filter(|scale| scale.is_normal()).unwrap_or(1.0)
     }
 
     /// The area available to a menu (the window minus a margin) and the area of the stage (the cluster diagram), in
@@ -469,7 +474,7 @@ impl Gestures {
     fn pointer_position(self, event: &MouseEvent) -> Point {
         let Some(svg) = self.svg.get_untracked() else { return Point::default() };
         let rect = svg.get_bounding_client_rect();
-        let scale = f64::from(self.zoom.get_untracked().scale);
+        let scale = f64::from(self.screen_scale());
         let along = |client: i32, edge: f64| ((f64::from(client) - edge) / scale) as f32;
         Point::new(along(event.client_x(), rect.x()), along(event.client_y(), rect.y()))
     }
