@@ -355,7 +355,7 @@ test.describe("by touch", () => {
       await devTools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     };
     const { xs, ys } = await places();
-    const x = (xs[2] + xs[3]) / 2;
+    const x = (xs[1] + xs[2]) / 2;
     await swipe({ x, y: ys[4] }, { x, y: ys[0] });
     await expect.poll(() => page.evaluate(() => scrollY), "the article has scrolled").toBeGreaterThan(20);
     await expect(frame.locator(".link.cut")).toHaveCount(0);
@@ -368,13 +368,10 @@ test.describe("by touch", () => {
       }
     });
     await page.evaluate(() => scrollTo(0, 0));
-    const [y, gap] = [(ys[1] + ys[2]) / 2, ys[2] - ys[1]];
-    await swipe({ x: xs[0] - 25, y }, { x: xs[4] + 25, y });
+    // From between n1 and n2 to between n5 and n4, and a little beyond both.
+    await swipe({ x: xs[0] - 30, y: ys[2] + 10 }, { x: xs[4], y: (ys[0] + ys[2]) / 2 - 10 });
+    await expect(frame.locator(".sheet .piece"), "the sheet tears").toHaveCount(2);
     await expect(frame.locator("#story")).toContainText(/majority|minority/);
-    await expect.poll(async () => {
-      const { ys } = await places();
-      return ys[2] - ys[1];
-    }, "the halves part").toBeGreaterThan(gap + 10);
   });
 });
 
