@@ -133,8 +133,8 @@ export async function faults(page) {
     const meets = (one, other) => {
       const [a, b] = [one.rect, other.rect];
       if (isRound(one) && isRound(other)) return Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom) < a.width + b.width - 4;
-      // A role pill sits on the rim of its disc.
-      const slack = [one, other].some(({ element }) => element.closest(".pin.role")) ? 5 : 2;
+      // A role pill sits on the rim of its disc: by 4 px, or by 5 and the dashed outline for a zombie.
+      const slack = [one, other].some(({ element }) => element.closest(".pin.role")) ? 7 : 2;
       if (isRound(one) || isRound(other)) return (isRound(one) ? depthIn(a, b) : depthIn(b, a)) > slack;
       return Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
     };
