@@ -306,9 +306,9 @@ mod tests {
         let contacts = |class: Class, from: &Scenario| -> Vec<Contact> {
             with_class(class, from, &[]).world.clients.iter().map(|client| client.contact).collect()
         };
-        let (n4, n5, pinned) = (NodeId(4), NodeId(5), Contact::Pinned(NodeId(2)));
-        assert_eq!(contacts(PA_EL, &first), [Contact::Near(n5), Contact::Near(n4), pinned]);
-        assert_eq!(contacts(PC_EL, &first), [Contact::ReadsNear(n5), Contact::ReadsNear(n4), pinned]);
+        let (n1, n4, pinned) = (NodeId(1), NodeId(4), Contact::Pinned(NodeId(2)));
+        assert_eq!(contacts(PA_EL, &first), [Contact::Near(n1), Contact::Near(n4), pinned]);
+        assert_eq!(contacts(PC_EL, &first), [Contact::ReadsNear(n1), Contact::ReadsNear(n4), pinned]);
         assert_eq!(contacts(PC_EC, &with_class(PC_EL, &first, &[])), [Contact::Sticky, Contact::Sticky, pinned]);
     }
 
@@ -322,7 +322,7 @@ mod tests {
             reassign_cut_off_clients(&mut there, &[(Moment::default(), command)]);
             there.world.clients[0].contact
         };
-        assert_eq!(contact(Command::Isolate(n1)), Contact::Near(NodeId(5)), "nothing lies between them");
+        assert_eq!(contact(Command::Isolate(n5)), Contact::Near(NodeId(1)), "nothing lies between them");
         assert_eq!(
             contact(Command::Partition { groups: vec![vec![alice, n2], vec![n1, n5]] }),
             Contact::Near(NodeId(2))
