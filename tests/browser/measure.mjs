@@ -56,6 +56,9 @@ export async function faults(page) {
       const over = document.elementFromPoint(left, top);
       if (!over) return false;
       if (menu?.contains(over) && !menu.contains(element)) return true;
+      // What covers it from within the flow of the page is a fault.
+      const isAloft = (it) => it !== null && (it.matches(".side-panel") || !["static", "relative"].includes(getComputedStyle(it).position) || isAloft(it.parentElement));
+      if (!isAloft(over)) return false;
       const mine = element.closest(".stage") ?? element;
       return ![mine, element].some((it) => it.contains(over) || over.contains(it));
     };
