@@ -111,19 +111,21 @@ impl ReadingsTracker {
         let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
         let first_loss = promises.lost_writes.iter().chain(by_rule.clone()).map(|write| write.at).min();
         let readers = lost::find_read_coverage(&run, promises.lost_writes.iter().chain(by_rule));
+        let register_reads = self.checker.reads.before(run.record_count).iter();
+        let mut stale_reads: Vec<OpId> = register_reads.filter_map(|read| read.missed.map(|_| read.op)).collect();
+        stale_reads.extend(counter_reads::stale_counter_reads(&run, first_loss));
         let parts = headline::HeadlineInput {
             consistency: &report,
             violations: &promises,
             convergence: replicas.as_ref(),
             unresolved: &untold,
             leaders: &leaders,
-            reads: self.checker.reads.before(run.record_count),
+            stale_reads: &stale_reads,
         };
         Readings {
             now: run.now,
             headline: headline::choose_headline(&run, &parts),
-            stale_reads: [headline::collect_stale_reads(&parts), counter_reads::stale_counter_reads(&run, first_loss)]
-                .concat(),
+            stale_reads,
             read_coverage: readers,
             availability: availability::measure_availability(&run),
             unresolved: untold,

@@ -6,7 +6,6 @@ use netsplit_sim::sim::Outcome;
 
 use super::linearizability::{LinearizabilityReport, LinearizabilityResult};
 use super::lost::LostWrite;
-use super::observed_reads::ObservedRead;
 use super::{
     Leaders, MEASUREMENT_WINDOW, ReplicaConvergence, RunPrefix, UnresolvedOperations, Violations, describe_with_outcome,
 };
@@ -57,8 +56,8 @@ pub(super) struct HeadlineInput<'a> {
     pub(super) convergence: Option<&'a ReplicaConvergence>,
     pub(super) unresolved: &'a UnresolvedOperations,
     pub(super) leaders: &'a Leaders,
-    /// What each successful read observed.
-    pub(super) reads: &'a [ObservedRead],
+    /// The reads that missed an acknowledged write. Each is wrong on its own.
+    pub(super) stale_reads: &'a [OpId],
 }
 
 /// The headline for the worst thing that has happened so far.
@@ -96,22 +95,12 @@ fn invariant_headline(violations: &Violations, wrong: Option<&Headline>) -> Opti
     )
 }
 
-/// The reads that missed an acknowledged write. Each is wrong on its own.
-fn stale_read_ids(parts: &HeadlineInput<'_>) -> impl Iterator<Item = OpId> {
-    parts.reads.iter().filter(|read| read.missed.is_some()).map(|read| read.op)
-}
-
-/// The reads that missed an acknowledged write.
-pub(super) fn collect_stale_reads(parts: &HeadlineInput<'_>) -> Vec<OpId> {
-    stale_read_ids(parts).collect()
-}
-
 /// The headline for a stale read, or for responses that are each plausible but not linearizable together.
 fn wrong_response_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) -> Option<Headline> {
     let offender = non_linearizable_operation(run, parts.consistency).filter(|op_span| version_count(op_span) < 2);
     let detail = parts.consistency.why_not_guaranteed().unwrap_or_default();
-    let is_stale = |op_span: &&OperationSpan| stale_read_ids(parts).any(|op| op == op_span.op);
-    let first = || run.trace_index.operation(stale_read_ids(parts).next()?);
+    let is_stale = |op_span: &&OperationSpan| parts.stale_reads.contains(&op_span.op);
+    let first = || run.trace_index.operation(*parts.stale_reads.first()?);
     let (op_span, text) = match offender.filter(is_stale).or_else(first) {
         Some(op_span) => {
             (op_span, format!("Wrong answer: {}, which had been replaced", describe_response(run, op_span)))
