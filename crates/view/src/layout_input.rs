@@ -106,11 +106,10 @@ impl LayoutInput {
         }
     }
 
-    /// Whether both have the same partition, the same clients beside the same nodes, and the same positions on the map.
+    /// Whether both have the same partition and the same positions on the map.
     #[must_use]
     pub fn has_same_placement(&self, other: &Self) -> bool {
         (&self.groups, &self.sites) == (&other.groups, &other.sites)
-            && self.clients.iter().zip(&other.clients).all(|(one, other)| one.home_node == other.home_node)
     }
 
     /// Computes the layout, with dragged nodes where the user dropped them (`places`, in fractions of the diagram's

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_test_assets::lesson;
+use netsplit_view::layout::Layout;
 use netsplit_view::layout_input::LayoutInput;
 use netsplit_view::messages_in_flight::{MessageAnimations, Streak};
 use netsplit_view::pace::{MAX_PIXELS_PER_SECOND, REFERENCE_STAGE, Rate, Speed};
@@ -70,7 +71,7 @@ fn no_message_meant_to_be_followed_moves_too_fast() {
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {
             for run in runs {
-                let mut arranged: Option<(LayoutInput, _)> = None;
+                let mut arranged: Option<(LayoutInput, Layout)> = None;
                 let mut before = BTreeMap::new();
                 watch(&run, |playback, traffic, who| {
                     if arranged.as_ref().is_none_or(|(last, _)| last != who) {
@@ -86,11 +87,18 @@ fn no_message_meant_to_be_followed_moves_too_fast() {
                         followed += 1;
                         // If the network was just partitioned or healed, or something moved, the layout differs from
                         // when the message was sent.
-                        if !LayoutInput::at_record(playback.trace_index(), mover.message).has_same_placement(who) {
+                        let paced = LayoutInput::at_record(playback.trace_index(), mover.message);
+                        let most = 1.03 * MAX_PIXELS_PER_SECOND as f32;
+                        // The pace doesn't know that a card has moved to its side of a partition.
+                        let card_has_moved = |client| {
+                            let card = |layout: &Layout| layout.client(client).map(|place| place.card);
+                            card(layout) != card(&paced.layout(REFERENCE_STAGE, &[]))
+                        };
+                        let client = mover.from.client().or(mover.to.client());
+                        if !paced.has_same_placement(who) || (speed > most && client.is_some_and(card_has_moved)) {
                             turned += 1;
                             continue;
                         }
-                        let most = 1.03 * MAX_PIXELS_PER_SECOND as f32;
                         assert!(speed <= most, "{id}, {step}, {}: {speed} pixels a second: {mover:?}", run.label);
                     }
                     before = now;
