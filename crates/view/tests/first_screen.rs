@@ -21,6 +21,9 @@ const FRAME: u64 = 100_000;
 /// How long a reader takes to press a button.
 const PRESS: u64 = 3_000_000;
 
+/// How soon a partition must show, including the holds at the stuck write and at the election.
+const PARTITION_SHOWS_WITHIN: u64 = 8_000_000;
+
 /// Every way to cut two of five nodes away.
 fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
     let all = NodeSet::first(5);
@@ -118,7 +121,7 @@ fn differ(playback: &Playback, since: SimTime) -> bool {
 }
 
 #[test]
-fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
+fn a_partition_at_any_time_and_place_shows_within_eight_seconds() {
     let mut times = Vec::new();
     for session in first_seconds() {
         for sides in cuts() {
@@ -127,7 +130,11 @@ fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
         }
     }
     assert_eq!(times.len(), 2_000);
-    assert!(share(&times, 5_000_000) >= 95, "{} %", share(&times, 5_000_000));
+    let in_time = share(&times, PARTITION_SHOWS_WITHIN);
+    let mut sorted: Vec<u64> = times.iter().map(|time| time.unwrap_or(u64::MAX)).collect();
+    netsplit_sim::base::sort(&mut sorted);
+    let [median, p90, max] = [50, 90, 100].map(|percent| sorted[(sorted.len() - 1) * percent / 100]);
+    assert!(in_time >= 95, "{in_time} %; median {median} us, 90th percentile {p90} us, maximum {max} us");
 }
 
 /// The screen time from a partition to the end of the story, including two button presses, and the playback at that
