@@ -95,7 +95,7 @@ fn no_message_meant_to_be_followed_moves_too_fast() {
                             card(layout) != card(&paced.layout(REFERENCE_STAGE, &[]))
                         };
                         let client = mover.from.client().or(mover.to.client());
-                        if !paced.has_same_placement(who) || (speed > most && client.is_some_and(card_has_moved)) {
+                        if speed > most && (!paced.has_same_placement(who) || client.is_some_and(card_has_moved)) {
                             turned += 1;
                             continue;
                         }
@@ -106,7 +106,10 @@ fn no_message_meant_to_be_followed_moves_too_fast() {
             }
         }
     }
-    assert!(followed > 100_000 && turned < followed / 20, "{followed} steps of messages, {turned} while all moved");
+    assert!(
+        followed > 100_000 && turned < followed / 20,
+        "{followed} steps of messages, {turned} too fast after a move"
+    );
 }
 
 /// Steps in which more moves at once, since that is what they are about.
