@@ -1,87 +1,22 @@
-// Interview questions: each is designed, run, followed up, graded and kept, by mouse, by keys and on a phone, and without a network once
+// Interview questions: one is designed, run, followed up, graded and kept, by mouse, by keys and on a phone, and without a network once
 // the page is there.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { findings } from "./axe.mjs";
-import { dist } from "./environment.mjs";
+import { all, choose, finish, finishQuestion, headline, next, open, part, questions, run } from "./interview.mjs";
 import { faults } from "./measure.mjs";
 import { expect, overflow, test } from "./page.mjs";
-import { sweep } from "./tags.mjs";
 import { rareUnless } from "./tags.mjs";
-
-const all = JSON.parse(readFileSync(join(dist, "interviews", "index.json"), "utf8")).questions;
-const questions = all.filter((question) => !question.is_exercise);
-const next = (page) => page.locator("#next");
-const headline = (page) => page.locator(".outcome:not(.before) .headline");
-const part = (page, name) => page.locator(".parts-of-talk").getByRole("button", { name }).click();
 
 // A browser may ask for the tab's icon again when the address changes.
 test.use({ contextOptions: { reducedMotion: "reduce" }, allowed: ["/icon-"] });
 
-async function open(page, id) {
-  await page.goto(`./?page=interview&question=${id}`);
-  await expect(next(page)).toBeVisible({ timeout: 20_000 });
-}
-
-async function choose(page, ...ids) {
-  for (const id of ids) await page.locator(`.alternative[data-id="${id}"]`).click();
-}
-
-/** Skips to the end of the run that plays. A short one may be over by then. */
-async function finish(page) {
-  await page.evaluate(() => [document.querySelector("#next")].filter((key) => key.textContent === "Skip to the end").forEach((key) => key.click()));
-  await expect(headline(page)).not.toBeEmpty({ timeout: 20_000 });
-}
-
-async function run(page) {
-  await expect(next(page)).toHaveText("Run it");
-  await next(page).click();
-  await finish(page);
-}
-
 // The browser may keep it for the next page otherwise.
 test.afterEach(async ({ context }) => context.setOffline(false));
 
-const options = sweep(questions.map(({ id }) => id), ["global-stock"]);
-for (const question of questions) {
-  test(`${question.id} is designed, run, followed up and graded`, options(question.id), async ({ page, context }) => {
-    test.setTimeout(120_000);
-    await page.goto("./?page=interview");
-    await expect(page.locator(".interview .answer")).toHaveCount(all.length, { timeout: 20_000 });
-    // From here on, nothing may be fetched.
-    await page.waitForLoadState("networkidle");
-    await context.setOffline(true);
-    await page.getByRole("button", { name: question.title }).click();
-    await expect(page).toHaveURL(new RegExp(`question=${question.id}$`));
-    await page.locator(".questions .answer").first().click();
-    await page.locator("#estimate-0").fill(String(Math.ceil(1.2 * question.estimates[0].is)));
-    await page.keyboard.press("Enter");
-    await expect(page.locator(".came")).toContainText([/\w/, "Near enough"]);
-    await next(page).click();
-    await expect(page.locator("#why-not")).toHaveText("Make each choice first.");
-    let runs = 0;
-    for (; (await page.locator(".rubric").count()) === 0; runs += 1) {
-      const open = page.locator(".decision:not(:has([aria-pressed=true])) .alternative");
-      while ((await open.count()) > 0) await open.first().click();
-      await run(page);
-      await next(page).click();
-    }
-    expect(runs).toBeGreaterThanOrEqual(3);
-    await page.getByRole("button", { name: "I said it" }).first().click();
-    await next(page).click();
-    await expect(page.getByRole("button", { name: "See the run" })).toHaveCount(question.answer.filter((it) => it.run).length);
-    await next(page).click();
-    await expect(page.locator("#comes-back")).toContainText("comes back tomorrow");
-    await expect(page.locator(".sheet-to-print .counts")).toHaveCount(runs);
-    expect(await overflow(page)).toBe(0);
-    const download = page.waitForEvent("download");
-    await page.locator("#anki").click();
-    const cards = readFileSync(await (await download).path(), "utf8");
-    expect(cards.trim().split("\n").filter((line) => !line.startsWith("#"))).toHaveLength(question.cards.length);
-    await next(page).click();
-    await expect(page.getByRole("button", { name: question.title })).toContainText("done");
-  });
-}
+// `sweep.spec.mjs` does this with every question.
+test("global-stock is designed, run, followed up and graded", async ({ page }) => {
+  await finishQuestion(page, questions.find(({ id }) => id === "global-stock"));
+});
 
 // The test drives the page's time, so that the seconds are those of the run's pace, whatever the machine does.
 for (const question of all) {

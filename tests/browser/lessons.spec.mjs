@@ -1,52 +1,11 @@
-// Lessons: each is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+// Lessons: one is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
 import { fastForward } from "./clock.mjs";
-import { choose, clock, details, part, pauseAt, skip, tool } from "./desk.mjs";
-import { dist } from "./environment.mjs";
+import { choose, clock, details, part, pauseAt, tool } from "./desk.mjs";
+import { doStep, finishLesson, ids, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine } from "./lesson.mjs";
 import { expect, overflow, test } from "./page.mjs";
-import { sweep } from "./tags.mjs";
 import { rareUnless } from "./tags.mjs";
 
-const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
-const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
-
-const next = (page) => page.locator("#next");
-const stepLine = (page) => page.locator("#step-line");
-
-// A short run can start and end between two polls, so the page itself notes whether one has started since the last click.
 test.beforeEach(({ page }) => page.addInitScript(noteRuns));
-
-function noteRuns() {
-  let wasRunning = false;
-  addEventListener("click", () => (window.hasRun = false), true);
-  new MutationObserver(() => {
-    const isRunning = document.querySelector("#next")?.textContent.trim() === "Skip to the end";
-    if (isRunning && !wasRunning) window.hasRun = true;
-    wasRunning = isRunning;
-  }).observe(document, { childList: true, characterData: true, subtree: true });
-}
-
-/** Waits until the last click has started a run. */
-const runStarted = (page) => page.waitForFunction(() => window.hasRun, null, { timeout: 30_000 });
-
-/** Skips to the end of the run that the last click starts. */
-async function skipRun(page) {
-  await runStarted(page);
-  await skip(page);
-}
-
-/** Waits until the step stands still and can be left or done. */
-async function settled(page) {
-  await expect(page.locator("#why-not")).not.toContainText("One moment", { timeout: 30_000 });
-}
-
-/** Opens a lesson and waits for its first step. */
-async function open(page, id, step = "") {
-  await page.goto(`./?lesson=${id}${step && `&step=${step}`}`);
-  await expect(stepLine(page)).toBeVisible({ timeout: 20_000 });
-  await settled(page);
-}
 
 /** Cuts a link by a click on a place where nothing lies over it, as a hand would look for one. */
 async function cutLink(page, link) {
@@ -67,109 +26,17 @@ async function cutLink(page, link) {
   }).toPass({ timeout: 10_000 });
 }
 
-/** Runs every option of a step that compares. */
-async function compare(page) {
-  const options = page.locator(".option");
-  for (let at = 0; at < (await options.count()); at += 1) {
-    await options.nth(at).click();
-    await skipRun(page);
-    await expect(page.locator(".came")).toHaveCount(at + 1);
-  }
-}
-
-/** Watches two runs side by side: to where they diverge, if they begin alike, and on to their ends. */
-async function watchPair(page) {
-  await expect(page.locator(".stages .beside")).toHaveCount(2);
-  await expect(next(page)).toHaveText("Play both");
-  await next(page).click();
-  // They may diverge in the first moment.
-  await expect(next(page)).toHaveText(/^(Skip to the end|Play on)$/);
-  await skip(page);
-  await expect(next(page)).not.toHaveText("Skip to the end");
-  if ((await next(page).textContent()) === "Play on") {
-    await expect(page.locator(".lesson .parting")).toContainText(/The same until /);
-    await expect(page.locator(".stages .parts-here")).not.toHaveCount(0);
-    await expect(page.locator(".came"), "neither has come to its end").toHaveCount(0);
-    await next(page).click();
-    await skipRun(page);
-  } else {
-    await expect(page.locator(".lesson .parting"), "they differ from the start").toHaveCount(0);
-  }
-  await expect(page.locator(".came")).toHaveCount(2);
-}
-
-/** Does the present step so that it can be left. `goal` reaches a goal; without it, the page shows how. */
-async function doStep(page, step, goal) {
-  const kind = Object.keys(step.kind)[0] ?? step.kind;
-  const word = typeof step.kind === "string" ? step.kind : kind;
-  switch (word) {
-    case "predict":
-      await expect(next(page)).toHaveAttribute("aria-disabled", "true");
-      await page.locator(".question .answer").first().click();
-      break;
-    case "observe":
-      await page.locator(".question .answer").last().click();
-      await expect(page.locator(".lit")).toBeVisible();
-      break;
-    case "run":
-      // Where "Next: watch" has led here it plays already.
-      if ((await next(page).textContent()) === "Play") await next(page).click();
-      await skipRun(page);
-      break;
-    case "goal":
-      await expect(next(page)).toHaveAttribute("aria-disabled", "true");
-      await expect(page.locator("#why-not")).toContainText("Reach the goal first");
-      await (goal ?? (async () => page.locator("#show-me").click()))();
-      await skip(page);
-      break;
-    case "vary":
-      await compare(page);
-      break;
-    case "twin":
-      await watchPair(page);
-      break;
-    case "explain":
-      await page.locator("#own-words").fill("Nobody promised anything.");
-      await page.locator("#compare").click();
-      await expect(page.locator(".model")).toBeVisible();
-      break;
-    case "explore":
-      break;
-    default:
-      throw new Error(`a step of an unknown kind: ${word}`);
-  }
-  await expect(next(page)).toHaveText(/^(Next|All lessons)/, { timeout: 30_000 });
-  await expect(next(page)).toHaveAttribute("aria-disabled", "false");
-}
-
 test.describe("with reduced motion", () => {
   // What moves is looked at below and in other files, and takes a good part of the time that a lesson takes.
   test.use({ contextOptions: { reducedMotion: "reduce" } });
-  // This lesson has every kind of step, and its goal is reached by hand.
-  const options = sweep(ids, ["zombie-leader"]);
-  for (const id of ids) {
-    test(`${id} is finished by mouse`, options(id), async ({ page }) => {
-      test.setTimeout(240_000);
-      const { steps } = lesson(id);
-      const cut = async () => {
-        for (const link of ["n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5"]) await cutLink(page, link);
-      };
-      await open(page, id);
-      for (const [at, step] of steps.entries()) {
-        await settled(page);
-        await expect(stepLine(page)).toContainText(`Step ${at + 1} of ${steps.length}`);
-        await expect(page.locator("#step-title")).toHaveText(step.title);
-        await doStep(page, step, id === "zombie-leader" ? cut : undefined);
-        // The picture, for those who do not see it.
-        if (step.kind.run || step.kind.goal || step.kind.twin) await expect(page.locator("#spoken")).toHaveText(step.alt);
-        expect(await overflow(page)).toBe(0);
-        if (at + 1 < steps.length) await next(page).click();
-      }
-      await expect(page.locator(".learnt")).toContainText("Now you can:");
-      await page.goto("./?page=lessons");
-      await expect(page.locator(`#${id}`)).toContainText("Done");
-    });
-  }
+  // This lesson has every kind of step, and its goal is reached by hand. `sweep.spec.mjs` finishes every lesson.
+  test("zombie-leader is finished by mouse", async ({ page }) => {
+    test.setTimeout(240_000);
+    const goal = async () => {
+      for (const link of ["n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5"]) await cutLink(page, link);
+    };
+    await finishLesson(page, "zombie-leader", { goal });
+  });
 });
 
 /** Presses Tab until something has the focus. */

@@ -194,3 +194,81 @@ export async function faults(page) {
     return [...found];
   });
 }
+
+/** What a window of a usual size is also held to, a line each: every text is there in full, and nothing hides a node or a client. */
+export async function hiddenThings(page) {
+  return page.evaluate(() => {
+    const root = document.querySelector("dialog[open]") ?? document.body;
+    const found = new Set();
+    const quote = (text) => `"${text.trim().replace(/\s+/g, " ").slice(0, 48)}"`;
+    const named = (element) => element.id || element.closest("[class]")?.classList[0];
+    const isSeen = (element) => {
+      const { width, height } = element.getBoundingClientRect();
+      return width > 2 && height > 2 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".unseen");
+    };
+    const scrolls = (overflow) => overflow === "auto" || overflow === "scroll";
+
+    /** The innermost thing that cuts off a line of text for good. What can be scrolled to isn't cut off. */
+    const cutter = (element, line) => {
+      // Letters fill about three quarters of the height that a line has.
+      const [top, bottom] = [line.top + line.height / 8, line.bottom - line.height / 8];
+      let [isFixedAcross, isFixedDown] = [true, true];
+      const leaves = (edge, across, down) =>
+        (across && isFixedAcross && (line.left < edge.left - 1 || line.right > edge.right + 1)) || (down && isFixedDown && (top < edge.top - 1 || bottom > edge.bottom + 1));
+      for (let around = element; around !== document.body; around = around.parentElement) {
+        if (around instanceof SVGElement && around.ownerSVGElement) continue;
+        const { overflowX, overflowY, textOverflow, display } = getComputedStyle(around);
+        if (display === "contents" || (display === "inline" && around instanceof HTMLElement)) continue;
+        isFixedAcross &&= !scrolls(overflowX);
+        isFixedDown &&= !scrolls(overflowY);
+        const edge = around.getBoundingClientRect();
+        // For screen readers only.
+        if (overflowX !== "visible" && Math.min(edge.width, edge.height) <= 2) return null;
+        if (around.matches(".window") && leaves(edge, true, true)) return "leaves the sheet";
+        if (leaves(edge, overflowX !== "visible", overflowY !== "visible")) return textOverflow === "ellipsis" ? "shortened" : `cut off by ${named(around)}`;
+      }
+      const { clientWidth, scrollHeight } = document.documentElement;
+      return leaves({ left: -scrollX, right: clientWidth, top: -scrollY, bottom: scrollHeight - scrollY }, true, true) ? "leaves the window" : null;
+    };
+
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    for (let text = walker.nextNode(); text; text = walker.nextNode()) {
+      const [element, words] = [text.parentElement, text.data.trim()];
+      if (!words || !isSeen(element)) continue;
+      const range = document.createRange();
+      range.selectNodeContents(text);
+      const lines = [...range.getClientRects()].filter(({ width }) => width > 1);
+      const report = (kind) => found.add(`${kind}: ${quote(words)} in ${named(element)}`);
+      const cut = lines.map((line) => cutter(element, line)).find(Boolean);
+      if (cut) report(cut);
+      // Dots are also how a button says that it asks first, and how a client says that it waits.
+      else if (/\S…/.test(words) && !element.closest("button, [role=menuitem]") && !words.endsWith("waiting…")) report("shortened");
+      if (words.length < 24 && element.closest("button")?.textContent.trim() === words && lines.some(({ top }) => top > lines[0].top + 4)) report("a short label wraps");
+    }
+
+    const targets = [...root.querySelectorAll(".node .disc, .client-card .face")].filter(isSeen);
+    for (const element of root.querySelectorAll(":not(svg *)")) {
+      const { overflowX, overflowY, position, backgroundColor } = getComputedStyle(element);
+      const isAloft = position === "absolute" || position === "fixed";
+      if (!(isAloft || scrolls(overflowX) || scrolls(overflowY)) || !isSeen(element)) continue;
+      const { clientWidth, clientHeight, scrollWidth, scrollHeight } = element;
+      if (!element.matches("textarea, input")) {
+        if (scrolls(overflowY) && scrollHeight > clientHeight + 2 && clientHeight < 0.35 * innerHeight) found.add(`strip: ${named(element)} scrolls ${scrollHeight} px in ${clientHeight}`);
+        if (scrolls(overflowX) && scrollWidth > clientWidth + 1) found.add(`sideways: ${named(element)} scrolls ${scrollWidth} px in ${clientWidth}`);
+      }
+      // A role and the number of a reason are pinned to the rim of what they are about.
+      if (!isAloft || backgroundColor === "rgba(0, 0, 0, 0)" || element.closest(".client-card, .pin.role, .reason")) continue;
+      const over = element.getBoundingClientRect();
+      for (const target of targets) {
+        const isAbove = !element.contains(target) && (position === "fixed" || target.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING);
+        const { left, top, right, bottom, width } = target.getBoundingClientRect();
+        // The corners of a disc's box are empty.
+        const rim = target.matches(".disc") ? 0.15 * width : 2;
+        const meets = over.left < right - rim && over.right > left + rim && over.top < bottom - rim && over.bottom > top + rim;
+        const owner = target.closest(".node, .client-card");
+        if (isAbove && meets) found.add(`covers: ${named(element)} ${quote(element.textContent)} lies on ${owner.id}`);
+      }
+    }
+    return [...found];
+  });
+}

@@ -1,0 +1,144 @@
+// How a learner goes through a lesson, in words that tests share.
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { skip } from "./desk.mjs";
+import { dist } from "./environment.mjs";
+import { expect } from "./page.mjs";
+
+export const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
+export const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
+
+export const next = (page) => page.locator("#next");
+export const stepLine = (page) => page.locator("#step-line");
+
+/** An init script. A short run can start and end between two polls, so the page itself notes whether one has started since the last click. */
+export function noteRuns() {
+  let wasRunning = false;
+  addEventListener("click", () => (window.hasRun = false), true);
+  new MutationObserver(() => {
+    const isRunning = document.querySelector("#next")?.textContent.trim() === "Skip to the end";
+    if (isRunning && !wasRunning) window.hasRun = true;
+    wasRunning = isRunning;
+  }).observe(document, { childList: true, characterData: true, subtree: true });
+}
+
+/** Waits until the last click has started a run. */
+export const runStarted = (page) => page.waitForFunction(() => window.hasRun, null, { timeout: 30_000 });
+
+/** Skips to the end of the run that the last click starts. */
+export async function skipRun(page) {
+  await runStarted(page);
+  await skip(page);
+}
+
+/** Waits until the step stands still and can be left or done. */
+export async function settled(page) {
+  await expect(page.locator("#why-not")).not.toContainText("One moment", { timeout: 30_000 });
+}
+
+/** Opens a lesson and waits for its first step. */
+export async function open(page, id, step = "") {
+  await page.goto(`./?lesson=${id}${step && `&step=${step}`}`);
+  await expect(stepLine(page)).toBeVisible({ timeout: 20_000 });
+  await settled(page);
+}
+
+/** Runs every option of a step that compares. */
+async function compare(page) {
+  const options = page.locator(".option");
+  for (let at = 0; at < (await options.count()); at += 1) {
+    await options.nth(at).click();
+    await skipRun(page);
+    await expect(page.locator(".came")).toHaveCount(at + 1);
+  }
+}
+
+/** Watches two runs side by side: to where they diverge, if they begin alike, and on to their ends. */
+async function watchPair(page) {
+  await expect(page.locator(".stages .beside")).toHaveCount(2);
+  await expect(next(page)).toHaveText("Play both");
+  await next(page).click();
+  // They may diverge in the first moment.
+  await expect(next(page)).toHaveText(/^(Skip to the end|Play on)$/);
+  await skip(page);
+  await expect(next(page)).not.toHaveText("Skip to the end");
+  if ((await next(page).textContent()) === "Play on") {
+    await expect(page.locator(".lesson .parting")).toContainText(/The same until /);
+    await expect(page.locator(".stages .parts-here")).not.toHaveCount(0);
+    await expect(page.locator(".came"), "neither has come to its end").toHaveCount(0);
+    await next(page).click();
+    await skipRun(page);
+  } else {
+    await expect(page.locator(".lesson .parting"), "they differ from the start").toHaveCount(0);
+  }
+  await expect(page.locator(".came")).toHaveCount(2);
+}
+
+/** Does the present step so that it can be left. `goal` reaches a goal; without it, the page shows how. */
+export async function doStep(page, step, goal) {
+  const kind = Object.keys(step.kind)[0] ?? step.kind;
+  const word = typeof step.kind === "string" ? step.kind : kind;
+  switch (word) {
+    case "predict":
+      await expect(next(page)).toHaveAttribute("aria-disabled", "true");
+      await page.locator(".question .answer").first().click();
+      break;
+    case "observe":
+      await page.locator(".question .answer").last().click();
+      await expect(page.locator(".lit")).toBeVisible();
+      break;
+    case "run":
+      // Where "Next: watch" has led here it plays already.
+      if ((await next(page).textContent()) === "Play") await next(page).click();
+      await skipRun(page);
+      break;
+    case "goal":
+      await expect(next(page)).toHaveAttribute("aria-disabled", "true");
+      await expect(page.locator("#why-not")).toContainText("Reach the goal first");
+      await (goal ?? (async () => page.locator("#show-me").click()))();
+      await skip(page);
+      break;
+    case "vary":
+      await compare(page);
+      break;
+    case "twin":
+      await watchPair(page);
+      break;
+    case "explain":
+      await page.locator("#own-words").fill("Nobody promised anything.");
+      await page.locator("#compare").click();
+      await expect(page.locator(".model")).toBeVisible();
+      break;
+    case "explore":
+      break;
+    default:
+      throw new Error(`a step of an unknown kind: ${word}`);
+  }
+  await expect(next(page)).toHaveText(/^(Next|All lessons)/, { timeout: 30_000 });
+  await expect(next(page)).toHaveAttribute("aria-disabled", "false");
+}
+
+/** Finishes a lesson by mouse. `goal` is as for `doStep`; `look` is called before and after each step, with the name of that moment. */
+export async function finishLesson(page, id, { goal, look }) {
+  const { steps } = lesson(id);
+  await open(page, id);
+  for (const [at, step] of steps.entries()) {
+    await settled(page);
+    await expect(stepLine(page)).toContainText(`Step ${at + 1} of ${steps.length}`);
+    await expect(page.locator("#step-title")).toHaveText(step.title);
+    if (look && step.kind.run && at > 0) {
+      // "Next: watch" has started the run already.
+      await page.locator("#again").click();
+      await expect(next(page)).toHaveText("Play");
+    }
+    await look?.(`step=${step.id} before`);
+    await doStep(page, step, goal);
+    // The picture, for those who do not see it.
+    if (step.kind.run || step.kind.goal || step.kind.twin) await expect(page.locator("#spoken")).toHaveText(step.alt);
+    await look?.(`step=${step.id} after`);
+    if (at + 1 < steps.length) await next(page).click();
+  }
+  await expect(page.locator(".learnt")).toContainText("Now you can:");
+  await page.goto("./?page=lessons");
+  await expect(page.locator(`#${id}`)).toContainText("Done");
+}
