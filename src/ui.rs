@@ -19,7 +19,6 @@ pub(crate) mod dialogs;
 pub(crate) mod embed;
 pub(crate) mod export_picture;
 pub(crate) mod fetch;
-pub(crate) mod first_screen;
 pub(crate) mod gallery;
 pub(crate) mod glossary;
 pub(crate) mod header;

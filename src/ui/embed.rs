@@ -29,7 +29,6 @@ use super::prefs::{self, Theme, use_theme};
 use super::run_state::RunState;
 use super::url_parameters::Query;
 use super::{canvas_colours, new_window};
-use crate::ui::first_screen::home;
 use crate::ui::lessons::{LessonPanel, LessonPlayer};
 use crate::ui::playback::{IconButton, PlayButton, UndoButton, listen_for_undo_keys};
 use crate::ui::setup::ModeSwitch;
@@ -152,8 +151,8 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     let (options, problems) = EmbedOptions::parse(&Query::pairs());
     let run_state = RunState::new();
     provide_context(run_state);
-    if query.is_first_screen() {
-        home::enter(run_state);
+    if query.is_home() {
+        run_state.set_home(true);
     }
     if let Some(moves) = options.has_motion {
         prefs::override_motion(moves);
@@ -210,7 +209,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     };
     // The switch would replace a lesson's run, and is an edit like any other.
     let has_switch = Memo::new(move |_| {
-        let is_run = matches!(*loaded.read(), LoadState::Home | LoadState::Scenario);
+        let is_run = matches!(*loaded.read(), LoadState::Scenario);
         is_run && scene.controls.get() != Controls::None && run_state.guided.allowed_tools.read().is_none()
     });
     let (has_tools, has_log) = (Memo::new(move |_| scene.has_tools()), Memo::new(move |_| scene.has_log()));
@@ -285,7 +284,7 @@ fn set_up_run(scene: Scene) {
     });
     let is_free = StoredValue::new(false);
     Effect::new(move |_| match scene.loaded.get() {
-        LoadState::Home | LoadState::Scenario => {
+        LoadState::Scenario => {
             scene.initial_session.set_value(run_state.with_playback(|playback| playback.session().clone()));
             run_state.update(|playback| playback.stop_at(end));
             remote::resume_if_visible(scene);

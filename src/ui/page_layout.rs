@@ -17,7 +17,6 @@ use super::other_pages::OtherPage;
 use super::panic_screen::remove_boot_message;
 use super::run_state::{RunState, use_run_state};
 use super::url_parameters::Query;
-use crate::ui::first_screen::home;
 use crate::ui::playback::listen_for_undo_keys;
 use crate::ui::side_by_side::Stages;
 use crate::ui::story::NarrationPanel;
@@ -30,8 +29,8 @@ pub(crate) use opened_files::SavedRuns;
 pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     let run_state = RunState::new();
     provide_context(run_state);
-    if query.is_first_screen() {
-        home::enter(run_state);
+    if query.is_home() {
+        run_state.set_home(true);
     }
     let loaded = start_loading(run_state, &query);
     let saved = SavedRuns(loaded);
@@ -40,11 +39,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     let details = provide_details(run_state);
     let mount = use_deferred_mount();
     mount.on_mounted(move || listen_for_undo_keys(run_state));
-    // The first screen and a scenario share one panel, which must keep the focus when one becomes the other.
-    let shown = Memo::new(move |_| match loaded.get() {
-        LoadState::Home => LoadState::Scenario,
-        other => other,
-    });
+    // Opening a file sets the same state again, and the panel must keep the focus then.
+    let shown = Memo::new(move |_| loaded.get());
     // The still frame of `index.html` covers this one until there is something to show.
     Effect::new(move |_| {
         if !matches!(*shown.read(), LoadState::Waiting) {

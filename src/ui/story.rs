@@ -1,16 +1,25 @@
 //! The head above the stage: the page's headline, a line under it, and the user's choices. Also steers a run that is
 //! played as a story.
 
+pub(crate) mod actions;
 mod head;
 
 use leptos::prelude::*;
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
-use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, heal_commands};
+use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute, heal_commands};
 
 use crate::ui::prefs;
 use crate::ui::run_state::RunState;
 pub(crate) use head::NarrationPanel;
+
+/// Starts the home run, which was just loaded. It plays if `plays` is set, unless the user prefers reduced motion.
+pub(crate) fn start_first_minute(run_state: RunState, plays: bool) {
+    run_state.update(|playback| playback.seek(first_minute::START_TIME));
+    if plays && !prefs::prefers_reduced_motion() {
+        run_state.play();
+    }
+}
 
 /// Starts narrating a run that was just opened, following the schedule `course`. It plays if `plays` is set; under
 /// reduced motion it pauses at the main event, or at the point of a demonstration.
@@ -85,7 +94,7 @@ fn answer_prediction(run_state: RunState, answer: Option<usize>) {
 }
 
 /// Heals the partition in a narrated run, extends the narration to cover that, and resumes playback.
-pub(crate) fn heal_and_continue(run_state: RunState) {
+fn heal_and_continue(run_state: RunState) {
     let (people, reader) = (run_state.frame.read_untracked().clients.len(), run_state.reader.get_untracked());
     heal_commands(people).iter().for_each(|command| run_state.apply(command));
     if let Some(reader) = reader {

@@ -136,7 +136,7 @@ impl Query {
     }
 
     /// Whether the URL names no page, lesson, scenario or run, so that the home page's intro is shown.
-    pub(crate) fn is_first_screen(&self) -> bool {
+    pub(crate) fn is_home(&self) -> bool {
         !self.names_run() && !self.is_interview() && self.route() == Route::Main
     }
 
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn unknown_page_is_not_found_unless_the_address_names_a_run() {
         let unknown = Query { page: Some("nope".to_owned()), ..Query::default() };
-        assert_eq!((unknown.route(), unknown.section(), unknown.is_first_screen()), (Route::NotFound, None, false));
+        assert_eq!((unknown.route(), unknown.section(), unknown.is_home()), (Route::NotFound, None, false));
         let with_run = Query { scenario: Some("home".to_owned()), ..unknown };
         assert_eq!((with_run.route(), with_run.section()), (Route::Main, Some(Section::Scenarios)));
     }

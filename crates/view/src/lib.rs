@@ -14,7 +14,6 @@ pub mod decisive;
 pub mod describe;
 pub mod disabled_rules;
 mod family;
-pub mod first_screen;
 pub mod gallery;
 pub mod hash_ring;
 pub mod inspector;

@@ -4,6 +4,7 @@
 
 mod comparison;
 mod demo;
+pub mod first_minute;
 mod narration;
 mod panel;
 mod phenomena;

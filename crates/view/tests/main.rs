@@ -7,7 +7,7 @@ mod clock_board;
 mod comparison_runs;
 mod costs;
 mod cut_markers;
-mod first_screen;
+mod first_minute;
 mod gallery;
 mod goal;
 mod grades;

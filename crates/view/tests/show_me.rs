@@ -10,7 +10,7 @@ use netsplit_view::setup::{Change, Mode, prepare_change};
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::story::{Audience, Demo, HEADLINE_MAX, StoryAction, StoryPanel, StoryProgress, StorySchedule};
 
-use super::first_screen::replayed;
+use super::first_minute::replayed;
 use super::runs::scenario;
 
 /// The length of a frame, in microseconds.

@@ -6,9 +6,9 @@ use netsplit_session::session::ScenarioRef;
 use wasm_bindgen::JsCast;
 
 use super::{Scene, events_to_host};
-use crate::ui::first_screen::story::{advance as advance_story, has_more};
 use crate::ui::playback::undo;
 use crate::ui::prefs;
+use crate::ui::story::actions::{advance as advance_story, has_more};
 
 /// The direction of a press on a presentation remote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

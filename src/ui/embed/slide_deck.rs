@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use netsplit_sim::base::SimTime;
-use netsplit_view::first_screen;
+use netsplit_view::story::first_minute;
 use wasm_bindgen::JsValue;
 
 use super::commands_from_host::{CommandResult, reject};
 use super::message::IncomingMessage;
 use super::remote::{self, RemotePress};
 use super::{Scene, events_to_host};
-use crate::ui::first_screen::story::{advance as advance_story, next_action};
 use crate::ui::prefs;
+use crate::ui::story::actions::{advance as advance_story, next_action};
 
 /// How far a presentation has advanced within an embedded view: the lesson step and the progress through it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ fn current_position(scene: Scene) -> Option<ScenePosition> {
     let plays = scene.run_state.status.get().is_playing;
     let (step, shown) = match scene.player.get() {
         Some(player) => player.position()?,
-        None if scene.run_state.is_home.get() => (0, scene.run_state.with_playback(first_screen::progress_step)?),
+        None if scene.run_state.is_home.get() => (0, scene.run_state.with_playback(first_minute::progress_step)?),
         None => (0, usize::from(remote::has_begun(scene))),
     };
     Some(ScenePosition { step, progress: shown, is_playing: plays })
@@ -120,7 +120,7 @@ struct PreviewProgress {
     is_ahead: bool,
     /// Whether it had to restart the step.
     has_restarted: bool,
-    /// The part of the first screen's story that it has last skipped to the end of while paused.
+    /// The part of the first minute that it has last skipped to the end of while paused.
     skipped: Option<usize>,
     /// The position at the last press, and how many polls ago that was.
     last_press: Option<(ScenePosition, u32)>,

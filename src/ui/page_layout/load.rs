@@ -17,7 +17,6 @@ use netsplit_view::stage::SeenBy;
 use netsplit_view::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 
 use crate::ui::deferred::use_deferred_mount;
-use crate::ui::first_screen::home;
 use crate::ui::lessons::{self, SharedRun};
 use crate::ui::run_state::{ComparisonRun, RunState};
 use crate::ui::stage::fetch_coast;
@@ -36,9 +35,7 @@ pub(crate) const POSITIONS_PARAMETER: &str = "positions";
 pub(crate) enum LoadState {
     /// Loading is pending.
     Waiting,
-    /// The home run.
-    Home,
-    /// A scenario, or a run from a link.
+    /// The home run, a scenario, or a run from a link.
     Scenario,
     /// A lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
@@ -136,8 +133,8 @@ async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, 
     let mut run = LoadedRun::new(&scenario, seed, reference)?;
     if scenario.id == HOME_SCENARIO && query.source.is_none() && query.start.is_none() {
         run_state.load(run.session, run.reference);
-        home::start(run_state, !query.is_scene);
-        return Ok(LoadState::Home);
+        story::start_first_minute(run_state, !query.is_scene);
+        return Ok(LoadState::Scenario);
     }
     let start = requested_start(run_state, query);
     if start > SimTime::ZERO {
@@ -307,7 +304,7 @@ pub(crate) async fn replace_with_scenario(run_state: RunState, id: &str) -> Resu
     run_state.load(run.session, run.reference);
     match demo {
         Some(demo) => story::start_story(run_state, demo, true),
-        None => home::start(run_state, true),
+        None => story::start_first_minute(run_state, true),
     }
     Ok(())
 }

@@ -18,8 +18,8 @@ use super::hints::Hint;
 use super::layout_state::LayoutState;
 use super::zoom::{self, Zoom};
 use crate::ui::embed::use_scene;
-use crate::ui::first_screen::story::resume;
 use crate::ui::run_state::{RunState, Selected};
+use crate::ui::story::actions::resume;
 
 /// A press becomes a drag after this many pixels.
 const DRAG_THRESHOLD: f32 = 4.0;

@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_view::first_screen::FIRST_LESSON;
 use netsplit_view::stage::SeenBy;
+use netsplit_view::story::first_minute::FIRST_LESSON;
 use netsplit_view::story::{Audience, ComparedRun, StoryAction, StoryChoice, StoryPanel, correct_answer};
 
+use super::actions::perform;
 use super::{answer_prediction, skip_to, track_story_progress};
 use crate::ui::databases::PopularDatabases;
-use crate::ui::first_screen::story::perform;
 use crate::ui::icon::Icon;
 use crate::ui::lessons::playground_link;
 use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};

@@ -8,12 +8,12 @@ use netsplit_sim::protocol::{OnPartition, Otherwise, Update};
 use netsplit_sim::sim::Command;
 
 use super::demo::{Demo, HOME_SCENARIO, is_playground};
+use super::first_minute::writers_on_both_sides;
 use super::panel::{StoryAction, StoryChoice, StoryPanel, headline_or};
 use super::sentence::current_sentence;
 use super::state::{cut_link_count, describe_cluster, describe_fault, describe_state, number_word};
 use crate::client_cards::lost_writes_since;
 use crate::describe::{Names, list};
-use crate::first_screen::writers_on_both_sides;
 use crate::locks::LockFrame;
 use crate::mechanisms::{RivalryKind, TallyState};
 use crate::partition_preview::{AvailabilityRule, describe_current_partition};

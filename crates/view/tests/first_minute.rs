@@ -4,13 +4,13 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::first_screen::{FIRST_LESSON, START_TIME, partition_command, replay_as_available};
 use netsplit_view::pace::Speed;
 use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::settings::Rerun;
 use netsplit_view::setup::{Change, Mode, mode, prepare_change};
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::story::first_minute::{FIRST_LESSON, START_TIME, partition_command, replay_as_available};
 use netsplit_view::story::{Audience, HEADLINE_MAX, HOME_SCENARIO, StoryAction, StoryPanel};
 use netsplit_view::trace_index::OperationSpan;
 

@@ -1,5 +1,4 @@
-//! What the buttons of the playground's first minute do to the run: the partition, and its replay under AP. The
-//! narration is in `story`.
+//! What the buttons of the playground's first minute do to the run: the partition, and its replay under AP.
 
 use std::sync::Arc;
 
@@ -67,7 +66,7 @@ pub fn partition_command(sides: &[NodeSet], people: usize) -> Command {
 
 /// Two clients, each with a node that it can reach, on different sides of the partition. `None` if there are no such
 /// clients.
-pub(crate) fn writers_on_both_sides(frame: &StageFrame) -> Option<[(ClientId, NodeId); 2]> {
+pub(super) fn writers_on_both_sides(frame: &StageFrame) -> Option<[(ClientId, NodeId); 2]> {
     let side_of = |node: NodeId| frame.sides.iter().position(|side| side.nodes.contains(node));
     let is_running = |node: NodeId| frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
     let writer = |client: &ClientFrame, taken: Option<usize>| {

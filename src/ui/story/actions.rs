@@ -3,17 +3,16 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_view::first_screen;
 use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::setup::{Change, Mode};
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel};
+use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute};
 
+use super::heal_and_continue;
 use crate::ui::run_state::RunState;
 use crate::ui::settings::run_again::run_again;
 use crate::ui::setup::change_setup;
-use crate::ui::story::heal_and_continue;
 use crate::ui::{interventions, prefs, show_me};
 
 /// The most frames that are simulated to skip to the next narration: 20 s in all.
@@ -77,7 +76,7 @@ pub(crate) fn advance(run_state: RunState) -> bool {
 /// Partitions the cluster into the suggested sides on the user's behalf, and resumes playback.
 fn partition_cluster(run_state: RunState) {
     let frame = run_state.frame.get_untracked();
-    run_state.apply(&first_screen::partition_command(&suggested_sides(&frame), frame.clients.len()));
+    run_state.apply(&first_minute::partition_command(&suggested_sides(&frame), frame.clients.len()));
     resume(run_state);
 }
 
@@ -94,7 +93,7 @@ fn heal_cluster(run_state: RunState) {
 fn rerun_as_available(run_state: RunState) {
     let earlier = run_state.scenarios_by_class;
     let prepared =
-        run_state.with_playback(|playback| first_screen::replay_as_available(playback, &earlier.get_value()));
+        run_state.with_playback(|playback| first_minute::replay_as_available(playback, &earlier.get_value()));
     let Some(Ok(prepared)) = prepared else { return };
     // Switching back to CP restores these settings.
     earlier.update_value(|earlier| earlier.extend(run_state.scenario()));
