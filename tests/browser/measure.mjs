@@ -71,7 +71,7 @@ export async function faults(page) {
     };
     /** What lies on the stage and hides whatever is under it. */
     const SOLIDS = [
-      ".client-card .face, .handle .knob, .conflicts, .stage-labels .pin:not(.link-name), .map-labels :is(.used, .trip, .effect)",
+      ".client-card :is(.face, .guess), .handle .knob, .conflicts, .stage-labels .pin:not(.link-name), .map-labels :is(.used, .trip, .effect)",
       ".quorum-tally, .rivalry-stamp, .merge-card, .node-log, .node-tag",
     ].join();
     const ownerOf = (element) => element.closest(".node, .client-card, .handle") ?? element.closest(SOLIDS) ?? element;
@@ -145,6 +145,7 @@ export async function faults(page) {
     const isOnSheet = (element) => sheet?.contains(element) ?? false;
     for (const [at, a] of things.entries()) {
       for (const b of things.slice(at + 1)) {
+        if (a.rect.right < b.rect.x || b.rect.right < a.rect.x || a.rect.bottom < b.rect.y || b.rect.bottom < a.rect.y) continue;
         if (menu && menu.contains(a.element) !== menu.contains(b.element)) continue;
         // A text lies in its own card, cell or key; two texts never lie on each other.
         if (a.owner === b.owner && !(a.isText && b.isText)) continue;
@@ -206,6 +207,14 @@ export async function hiddenThings(page) {
       const { width, height } = element.getBoundingClientRect();
       return width > 2 && height > 2 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".unseen");
     };
+    const styles = new Map();
+    const styleOf = (element) => {
+      if (!styles.has(element)) {
+        const { overflowX, overflowY, textOverflow, display, position } = getComputedStyle(element);
+        styles.set(element, { overflowX, overflowY, textOverflow, display, position });
+      }
+      return styles.get(element);
+    };
     const scrolls = (overflow) => overflow === "auto" || overflow === "scroll";
 
     /** The innermost thing that cuts off a line of text for good. What can be scrolled to isn't cut off. */
@@ -217,7 +226,8 @@ export async function hiddenThings(page) {
         (across && isFixedAcross && (line.left < edge.left - 1 || line.right > edge.right + 1)) || (down && isFixedDown && (top < edge.top - 1 || bottom > edge.bottom + 1));
       for (let around = element; around !== document.body; around = around.parentElement) {
         if (around instanceof SVGElement && around.ownerSVGElement) continue;
-        const { overflowX, overflowY, textOverflow, display } = getComputedStyle(around);
+        const { overflowX, overflowY, textOverflow, display } = styleOf(around);
+        if (overflowX === "visible" && overflowY === "visible" && !around.matches(".window")) continue;
         if (display === "contents" || (display === "inline" && around instanceof HTMLElement)) continue;
         isFixedAcross &&= !scrolls(overflowX);
         isFixedDown &&= !scrolls(overflowY);
@@ -242,22 +252,34 @@ export async function hiddenThings(page) {
       const cut = lines.map((line) => cutter(element, line)).find(Boolean);
       if (cut) report(cut);
       // Dots are also how a button says that it asks first, and how a client says that it waits.
-      else if (/\S…/.test(words) && !element.closest("button, [role=menuitem]") && !words.endsWith("waiting…")) report("shortened");
-      if (words.length < 24 && element.closest("button")?.textContent.trim() === words && lines.some(({ top }) => top > lines[0].top + 4)) report("a short label wraps");
+      else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions") && !words.endsWith("waiting…")) report("shortened");
+      const button = words.length < 24 && lines.some(({ top }) => top > lines[0].top + 4) && element.closest("button");
+      // A tile has two lines for its label, under its picture.
+      const isTile = button && button.firstElementChild?.getBoundingClientRect().bottom <= lines[0].top + 2;
+      if (button && !isTile && button.textContent.trim() === words) report("a short label wraps");
     }
 
-    const targets = [...root.querySelectorAll(".node .disc, .client-card .face")].filter(isSeen);
+    /** Whether nothing around it scrolls it out of sight, as on a phone the second of two stages. */
+    const isScrolledTo = (element) => {
+      const { top, bottom } = element.getBoundingClientRect();
+      for (let around = element; around; around = around.parentElement) {
+        const edge = scrolls(styleOf(around).overflowY) && around.getBoundingClientRect();
+        if (edge && (top < edge.top || bottom > edge.bottom)) return false;
+      }
+      return true;
+    };
+    const targets = [...root.querySelectorAll(".node .disc, .client-card .face")].filter((it) => isSeen(it) && isScrolledTo(it));
     for (const element of root.querySelectorAll(":not(svg *)")) {
-      const { overflowX, overflowY, position, backgroundColor } = getComputedStyle(element);
+      const { overflowX, overflowY, position } = styleOf(element);
       const isAloft = position === "absolute" || position === "fixed";
       if (!(isAloft || scrolls(overflowX) || scrolls(overflowY)) || !isSeen(element)) continue;
       const { clientWidth, clientHeight, scrollWidth, scrollHeight } = element;
       if (!element.matches("textarea, input")) {
-        if (scrolls(overflowY) && scrollHeight > clientHeight + 2 && clientHeight < 0.35 * innerHeight) found.add(`strip: ${named(element)} scrolls ${scrollHeight} px in ${clientHeight}`);
-        if (scrolls(overflowX) && scrollWidth > clientWidth + 1) found.add(`sideways: ${named(element)} scrolls ${scrollWidth} px in ${clientWidth}`);
+        if (scrolls(overflowY) && scrollHeight > clientHeight + 2 && clientHeight < 0.35 * innerHeight) found.add(`strip: ${named(element)} scrolls in ${clientHeight} px`);
+        if (scrolls(overflowX) && scrollWidth > clientWidth + 1) found.add(`sideways: ${named(element)} scrolls in ${clientWidth} px`);
       }
       // A role and the number of a reason are pinned to the rim of what they are about.
-      if (!isAloft || backgroundColor === "rgba(0, 0, 0, 0)" || element.closest(".client-card, .pin.role, .reason")) continue;
+      if (!isAloft || getComputedStyle(element).backgroundColor === "rgba(0, 0, 0, 0)" || element.closest(".client-card, .pin.role, .reason")) continue;
       const over = element.getBoundingClientRect();
       for (const target of targets) {
         const isAbove = !element.contains(target) && (position === "fixed" || target.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING);
@@ -265,8 +287,8 @@ export async function hiddenThings(page) {
         // The corners of a disc's box are empty.
         const rim = target.matches(".disc") ? 0.15 * width : 2;
         const meets = over.left < right - rim && over.right > left + rim && over.top < bottom - rim && over.bottom > top + rim;
-        const owner = target.closest(".node, .client-card");
-        if (isAbove && meets) found.add(`covers: ${named(element)} ${quote(element.textContent)} lies on ${owner.id}`);
+        const owner = target.closest(".node")?.id ?? `the card ${quote(target.textContent)}`;
+        if (isAbove && meets) found.add(`covers: ${named(element)} ${quote(element.textContent)} lies on ${owner}`);
       }
     }
     return [...found];
