@@ -1,6 +1,6 @@
 // The layout sweep: every lesson step, database, listed scenario, interview question, list and kind of embed can be read in full, on a
 // laptop and on a phone. Each is visited once and measured in both sizes; with reduced motion, runs jump to their ends.
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { open } from "./desk.mjs";
 import { dist } from "./environment.mjs";
@@ -49,6 +49,7 @@ const test = base.extend({
         if (lasting.length > 0) await page.screenshot({ path: info.outputPath(`${size.width}-${moment.replace(/\W+/g, "-")}.png`) });
       }
     });
+    if (report.length > 0) writeFileSync(info.outputPath("faults.txt"), `${info.title}\n${report.join("\n")}\n`);
     expect(report).toEqual([]);
   },
 });
