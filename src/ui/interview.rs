@@ -72,25 +72,27 @@ fn QuestionView() -> impl IntoView {
         }
     });
     view! {
-        <header class="so-far">
-            // Without a run, the page has no headline above a stage.
-            <h1 class="unseen" hidden=move || interview.shown_run.read().is_some()>"Interview"</h1>
-            <h2 id="step-title" tabindex="-1" node_ref=interview.heading>{question.title.clone()}</h2>
-            {(!question.is_exercise).then(|| view! { <nav class="parts-of-talk" aria-label="Parts of the question">{ways.collect_view()}</nav> })}
-        </header>
-        <div class="lesson-column talk" class:no-stage=move || interview.shown_run.read().is_none() tabindex="0" role="group" aria-label=move || part.get().title()>
-            {move || match part.get() {
-                InterviewPhase::Ask => view! { <requirements::Requirements /> }.into_any(),
-                InterviewPhase::Design | InterviewPhase::FollowUps => view! { <design::Design /> }.into_any(),
-                InterviewPhase::Grade => view! { <rubric::Rubric /> }.into_any(),
-                InterviewPhase::Model => view! { <rubric::ModelAnswer /> }.into_any(),
-                InterviewPhase::Keep => view! { <summary::SummaryPart /> }.into_any(),
-            }}
-            <pacelc::ResultingClass />
-            <LessonDetails />
+        <div class="above-keys">
+            <header class="so-far">
+                // Without a run, the page has no headline above a stage.
+                <h1 class="unseen" hidden=move || interview.shown_run.read().is_some()>"Interview"</h1>
+                <h2 id="step-title" tabindex="-1" node_ref=interview.heading>{question.title.clone()}</h2>
+                {(!question.is_exercise).then(|| view! { <nav class="parts-of-talk" aria-label="Parts of the question">{ways.collect_view()}</nav> })}
+            </header>
+            <div class="lesson-column talk" class:no-stage=move || interview.shown_run.read().is_none() tabindex="0" role="group" aria-label=move || part.get().title()>
+                {move || match part.get() {
+                    InterviewPhase::Ask => view! { <requirements::Requirements /> }.into_any(),
+                    InterviewPhase::Design | InterviewPhase::FollowUps => view! { <design::Design /> }.into_any(),
+                    InterviewPhase::Grade => view! { <rubric::Rubric /> }.into_any(),
+                    InterviewPhase::Model => view! { <rubric::ModelAnswer /> }.into_any(),
+                    InterviewPhase::Keep => view! { <summary::SummaryPart /> }.into_any(),
+                }}
+                <pacelc::ResultingClass />
+                <LessonDetails />
+            </div>
+            <outcome::Outcomes />
+            {(!question.is_exercise).then(|| view! { <AnswerEditor /> })}
         </div>
-        <outcome::Outcomes />
-        {(!question.is_exercise).then(|| view! { <AnswerEditor /> })}
         <back_and_next::BackAndNext />
     }
 }

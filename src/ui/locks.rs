@@ -30,6 +30,7 @@ pub(crate) fn LockBoard() -> impl IntoView {
         <Show when=move || is_there.get()>
             <div class="board lock" class:rivals=has_two role="group" aria-label="The lock">
                 <div class="holders">
+                    <p class="beliefs">"What the clients believe"</p>
                     {move || holders.get().map(|(all, terms)| all.into_iter().filter_map(|it| holder_view(run_state, it, terms)).collect_view())}
                     <p class="nobody">"No client believes that it holds the lock."</p>
                 </div>

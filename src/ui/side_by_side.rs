@@ -145,7 +145,7 @@ fn ComparisonBar(comparison: ComparisonRun, found: Memo<Option<Divergence>>) -> 
     let is_store = comparison.is_second_store();
     let told = move || match found.get() {
         _ if is_store => "Two stores on the same nodes: every fault hits both.".into_any(),
-        Some(found) if found.is_unrelated => "The same clients and the same faults in both runs.".into_any(),
+        Some(found) if found.is_unrelated => "Same clients, same faults.".into_any(),
         Some(found) => {
             let at = found.at();
             view! {

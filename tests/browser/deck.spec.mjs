@@ -29,7 +29,7 @@ for (const { version, ways, clicks } of TALKS) {
       const on = () => WAYS[ways[at - 1]][0](page);
       await pressUntil(page, on, async () => (await slide()) === at);
       await expect(frame(at).locator("#node-n1")).toBeVisible();
-      if (at === 2) await expect(frame(at).locator("#step-title"), "it begins with its first step").toHaveText("Choosing C");
+      if (at === 2) await expect(frame(at).locator("#step-title"), "it begins with its first step").toHaveText("Choosing consistency");
       if (clicks) await frame(at).locator(".stage, .scene").first().click({ position: { x: 4, y: 4 } });
       await joined(page);
       counts.push(await pressUntil(page, on, async () => (await slide()) > at));

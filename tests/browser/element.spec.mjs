@@ -39,7 +39,7 @@ test("the element from the tarball shows a scene, and tells what happens in it",
   await page.goto(site.url);
   const steps = page.evaluate(() => new Promise((done) => addEventListener("netsplit-step", ({ detail }) => detail.index === 3 && done(detail.id))));
   const frame = page.frameLocator("net-split:first-of-type iframe");
-  await expect(frame.locator("#step-title")).toHaveText("Choosing C", { timeout: 20_000 });
+  await expect(frame.locator("#step-title")).toHaveText("Choosing consistency", { timeout: 20_000 });
   const { version } = JSON.parse(readFileSync(join(inside, "package.json"), "utf8"));
   const ready = await page.evaluate(() => new Promise((done) => {
     addEventListener("netsplit-ready", ({ detail }) => done(detail));
@@ -71,7 +71,7 @@ test("a bundler that moves the element is told what it lacks, and then it works"
     await page.goto(site.url);
     await expect(page.locator("#lost")).toHaveText('Say where Netsplit is: at="/netsplit/index.html"');
     const frame = page.frameLocator("net-split iframe");
-    await expect(frame.locator("#step-title")).toHaveText("Cut one off");
+    await expect(frame.locator("#step-title")).toHaveText("Partition the cluster");
     await expect(frame.locator("#notice"), "any id is a name").toHaveText("");
     await site.stop();
   }
@@ -83,9 +83,9 @@ test("in an article that is itself in a sandbox the element steers its scene", a
   await page.goto(site.url);
   const inner = page.frameLocator("iframe");
   const scene = inner.frameLocator("net-split iframe");
-  await expect(scene.locator("#step-title")).toHaveText("Cut one off");
+  await expect(scene.locator("#step-title")).toHaveText("Partition the cluster");
   await inner.locator("net-split").evaluate((element) => element.step(3));
-  await expect(scene.locator("#step-title")).not.toHaveText("Cut one off");
+  await expect(scene.locator("#step-title")).not.toHaveText("Partition the cluster");
   await inner.locator("net-split").evaluate((element) => element.play());
   await expect(scene.locator("#play")).toHaveAttribute("aria-label", "Pause");
   await site.stop();

@@ -172,7 +172,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     await open(page, "flash-sale");
     const look = async (name) => {
       // At the end of the sheet, nothing lies under Back and Next.
-      await page.locator(".interview").evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
+      await page.locator(".above-keys").evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
       expect.soft([...(await faults(page)), ...(await findings(page))], name).toEqual([]);
     };
     await look("Requirements");

@@ -212,13 +212,13 @@ test("the list of steps leads to any step, and the browser's Back and Forward fo
   await open(page, "the-cut", "predict-c");
   await stepLine(page).click();
   const steps = page.getByRole("list", { name: "Steps" });
-  await expect(steps, "a title would give the outcome away").not.toContainText("n1 on its own");
-  await steps.getByRole("button", { name: "Choosing A" }).click();
+  await expect(steps, "a title would give the outcome away").not.toContainText("The minority side");
+  await steps.getByRole("button", { name: "Choosing availability" }).click();
   await expect(page).toHaveURL(/step=predict-a$/);
   await page.goBack();
-  await expect(page.locator("#step-title")).toHaveText("Choosing C");
+  await expect(page.locator("#step-title")).toHaveText("Choosing consistency");
   await page.goForward();
-  await expect(page.locator("#step-title")).toHaveText("Choosing A");
+  await expect(page.locator("#step-title")).toHaveText("Choosing availability");
 });
 
 test("a link whose run does not fit its step is free to explore", { tag: "@rare" }, async ({ page }) => {
@@ -332,7 +332,7 @@ test("a step opens the part of the details that it needs, and the next one close
 test("a newcomer is told where to begin, and the way asks for nothing that comes later", async ({ page }) => {
   await page.goto("./?page=lessons");
   const start = page.locator(".card.next .go");
-  await expect(start).toHaveText("Start: C or A");
+  await expect(start).toHaveText("Start: CAP: CP or AP?");
   const order = await page.locator(".lessons > .card").evaluateAll((cards) => cards.map((card) => card.id));
   expect(order).toHaveLength(ids.length);
   for (const [at, id] of order.entries()) {
@@ -340,9 +340,9 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
   }
   await start.click();
   await settled(page);
-  await expect(page.locator("#step-title")).toHaveText("Cut one off");
+  await expect(page.locator("#step-title")).toHaveText("Partition the cluster");
   await page.goto("./?page=lessons");
-  await expect(start).toHaveText("Continue: C or A");
+  await expect(start).toHaveText("Continue: CAP: CP or AP?");
   await expect(page.locator("#the-cut .lesson-picture circle")).toHaveCount(3);
 });
 
@@ -429,7 +429,7 @@ test("who has cut off more than was asked has not reached the goal", { tag: "@ra
   await expect(page.locator("#why-not")).toContainText("Alice can no longer reach n1.");
   await expect(next(page)).toBeDisabled();
   await part(page, ["n2", "n3", "Bob"], all);
-  await expect(next(page)).toHaveText("Next: Choosing C");
+  await expect(next(page)).toHaveText("Next: a question");
 });
 
 test("who has made a prediction is told whether it was right, whichever run comes first", { tag: "@rare" }, async ({ page }) => {

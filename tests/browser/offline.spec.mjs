@@ -37,7 +37,7 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
   await page.goto(file);
   await page.getByRole("link", { name: "Lessons" }).click();
   await expect(page.locator("#mine")).toBeVisible();
-  await page.getByRole("link", { name: "How a leader comes to be", exact: true }).click();
+  await page.getByRole("link", { name: "Leader election", exact: true }).click();
   await plays(page);
   await page.locator(".logo").click();
   await expect(page.locator("#cut-for-me")).toBeVisible();

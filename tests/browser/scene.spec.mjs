@@ -136,7 +136,7 @@ test("edit=0 and links=0: a diagram that is only watched, and no way out of the 
 
 test("answers=show marks the right one from the start", async ({ scene }) => {
   const { frame } = await scene("lesson=the-cut&step=2&answers=show");
-  await expect(frame.locator("button.answer.right")).toContainText("Alice is refused. Bob: 1.");
+  await expect(frame.locator("button.answer.right")).toContainText("Write is rejected, Bob reads 1");
 });
 
 test("preview=1 runs nothing before its reader wants it", async ({ page }) => {
@@ -216,15 +216,15 @@ test("the host steers it by messages, and is told what happens", async ({ scene 
   };
   expect((await heard("ready"))[0]).toMatchObject({ id: "scene.1#ä", protocol: [1], lesson: "the-cut", steps: 10, embed: true });
   await ask("step", { to: "predict-c" });
-  await expect(frame.locator("#step-title")).toHaveText("Choosing C");
-  expect((await heard("step")).at(-1)).toMatchObject({ index: 2, id: "predict-c", title: "Choosing C", count: 10 });
+  await expect(frame.locator("#step-title")).toHaveText("Choosing consistency");
+  expect((await heard("step")).at(-1)).toMatchObject({ index: 2, id: "predict-c", title: "Choosing consistency", count: 10 });
   await ask("step", { by: 1 });
   await ask("play");
   await expect(play(frame)).toHaveAttribute("aria-label", "Pause");
   await ask("pause");
   expect((await ask("get", { what: "state" })).value).toMatchObject({ status: "paused", step: 3 });
   await ask("reset");
-  await expect(frame.locator("#step-title")).toHaveText("Cut one off");
+  await expect(frame.locator("#step-title")).toHaveText("Partition the cluster");
   expect(await ask("step", { to: 99 })).toMatchObject({ type: "error", code: "order" });
   expect(await ask("set", { theme: "blue" })).toMatchObject({ type: "error", code: "order" });
   await ask("set", { theme: "dark", controls: "full", speed: 2 });

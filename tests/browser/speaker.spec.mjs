@@ -34,8 +34,8 @@ for (const version of VERSIONS) {
     const steps = await pressUntil(page, press, async () => (await slide()) === 2);
     expect(steps).toBeGreaterThanOrEqual(2);
     const title = (deck) => scene(deck, 2).locator("#step-title");
-    for (const deck of [page, now]) await expect(title(deck)).toHaveText("Choosing C");
-    await expect(title(ahead), "the lesson's next step").not.toHaveText("Choosing C");
+    for (const deck of [page, now]) await expect(title(deck)).toHaveText("Choosing consistency");
+    await expect(title(ahead), "the lesson's next step").not.toHaveText("Choosing consistency");
     await expect.poll(() => indices("#upcoming-slide")).toBe(2);
     await pressUntil(page, press, async () => (await slide()) === 3);
     const play = (deck) => scene(deck, 3).locator("#play");

@@ -5,16 +5,16 @@ import { expect, test } from "./page.mjs";
 
 test("a cut happens to both stores, an operation to one, and a link brings both back", async ({ page }) => {
   await at(page, "cart-and-ledger", 1);
-  await expect(page.locator(".stages .label")).toHaveText(["cart: leaderless replication", "ledger: Raft"]);
+  await expect(page.locator(".stages .label")).toHaveText(["Cart leaderless replication", "Ledger Raft"]);
   await link(page, "n1", "n2").focus();
   await page.keyboard.press("Space");
   for (const own of [link(page, "n1", "n2"), page.locator("#twin-link-n1-n2")]) await expect(own).toHaveAccessibleName(/cut/);
   await page.getByRole("button", { name: "Swap sides" }).click();
-  await expect(page.locator(".stages .label")).toHaveText(["ledger: Raft", "cart: leaderless replication"]);
+  await expect(page.locator(".stages .label")).toHaveText(["Ledger Raft", "Cart leaderless replication"]);
   const address = await shared(page);
   await page.goto("about:blank");
   await page.goto(address);
-  await expect(page.locator(".stages .label")).toHaveText(["cart: leaderless replication", "ledger: Raft"]);
+  await expect(page.locator(".stages .label")).toHaveText(["Cart leaderless replication", "Ledger Raft"]);
   for (const own of [link(page, "n1", "n2"), page.locator("#twin-link-n1-n2")]) await expect(own).toHaveAccessibleName(/cut/);
   await expect(page.locator("#notice")).toHaveText("");
 });

@@ -203,7 +203,8 @@ fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
     assert_eq!(next_label(&lesson, run), "Next: watch");
     assert_eq!(name_in_list(&lesson, run, asked, true), lesson.steps[run].title);
     assert_eq!(name_in_list(&lesson, run, run, false), lesson.steps[run].title);
-    assert_eq!(next_label(&lesson, asked), "Next: Choosing C");
+    assert_eq!(next_label(&lesson, asked), "Next: a question", "its title is too long");
+    assert_eq!(next_label(&lesson, 8), "Next: Pick two?");
 }
 
 #[test]
@@ -227,4 +228,5 @@ fn a_thumbnail_tears_between_the_sides_and_links_only_nodes_that_reach_each_othe
     let picture = LessonThumbnail::of(&StageFrame::at_cursor(&playback, SeenBy::Observer));
     assert_eq!((picture.tears.matches('M').count(), picture.links.matches('M').count()), (1, 1));
     assert_eq!(picture.discs.iter().map(|disc| disc.text.as_str()).collect::<Vec<_>>(), ["1", "1", "1"]);
+    assert!(picture.pieces.is_empty(), "no side has acknowledged a write");
 }

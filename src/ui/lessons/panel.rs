@@ -1,5 +1,5 @@
-//! The panel that guides through a lesson: its progress, one scrolling column with the step's text, question and
-//! feedback, and a fixed footer.
+//! The panel that guides through a lesson: one scrolling column with its progress and the step's text, question
+//! and feedback, and a fixed footer.
 
 use std::sync::Arc;
 
@@ -89,8 +89,8 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
     let is_listed = RwSignal::new(false);
     view! {
         <section class="lesson" aria-labelledby="step-title">
-            {lesson_header(player, is_listed)}
             <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
+                {lesson_header(player, is_listed)}
                 {move || is_listed.get().then(|| step_list(player, is_listed))}
                 {move || {
                     let here = player.current_step.get();

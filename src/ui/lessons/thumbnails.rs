@@ -31,7 +31,7 @@ pub(super) async fn compute(id: &str) -> Option<LessonThumbnail> {
 }
 
 /// Draws a thumbnail. The card's text says what the lesson is about, so it is hidden from screen readers.
-pub(super) fn thumbnail_view(LessonThumbnail { tears, links, discs }: LessonThumbnail) -> AnyView {
+pub(super) fn thumbnail_view(LessonThumbnail { pieces, tears, links, discs }: LessonThumbnail) -> AnyView {
     let disc = |ThumbnailDisc { x, y, radius, class, text, is_leader }| {
         view! {
             <g class=class transform=format!("translate({x:.0} {y:.0})")>
@@ -43,6 +43,7 @@ pub(super) fn thumbnail_view(LessonThumbnail { tears, links, discs }: LessonThum
     };
     view! {
         <svg viewBox=format!("0 0 {} {}", SIZE.0, SIZE.1) aria-hidden="true">
+            {pieces.into_iter().map(|(hue, data)| view! { <path class=format!("piece {}", hue.class()) d=data /> }).collect_view()}
             <path class="torn" d=tears />
             <path d=links />
             {discs.into_iter().map(disc).collect_view()}

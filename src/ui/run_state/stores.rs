@@ -49,7 +49,11 @@ impl RunState {
             let names = scenario.stores.iter().flat_map(|stores| stores.names());
             let name =
                 names.zip([self, run_state]).find(|(_, of)| of.id_prefix == run_state.id_prefix).map(|(name, _)| name);
-            Some(format!("{}: {}", name?, run_state.scenario()?.system.title()))
+            let mut label = name?.to_owned();
+            if let Some(first) = label.get_mut(..1) {
+                first.make_ascii_uppercase();
+            }
+            Some(label)
         };
         let store = self.new_comparison();
         let own_reference = ScenarioRef::Inline(Box::new(session.scenario().clone()));

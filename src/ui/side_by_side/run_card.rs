@@ -12,6 +12,9 @@ use crate::ui::details::SharedMetrics;
 use crate::ui::icon::Icon;
 use crate::ui::run_state::{ComparisonRun, RunState};
 
+/// The longest label that leaves room for the protocol on its line, in bytes.
+const MAX_LABEL_BESIDE_PROTOCOL: usize = 10;
+
 /// The name and protocol of the main run (`side` 0) or the comparison run (1), and a mark if it diverged first.
 pub(super) fn heading(main: RunState, pair: &ComparisonRun, side: usize, found: Memo<Option<Divergence>>) -> AnyView {
     let (run_state, given) = if side == 0 { (main, &pair.main_label) } else { (pair.run_state, &pair.label) };
@@ -22,8 +25,8 @@ pub(super) fn heading(main: RunState, pair: &ComparisonRun, side: usize, found: 
         Some(class) if given.is_none() => class.name().into_any(),
         _ => run_label(given.clone(), class).into_any(),
     };
-    // A store's label names its protocol already.
-    let protocol = (!pair.is_second_store()).then(|| scenario.system.title());
+    let is_short = |label: &Option<String>| label.as_ref().is_none_or(|it| it.len() <= MAX_LABEL_BESIDE_PROTOCOL);
+    let protocol = (is_short(&pair.main_label) && is_short(&pair.label)).then(|| scenario.system.title());
     let (since, has_remedy) = (pair.lesson_start.unwrap_or_default(), pair.remedy.is_some());
     let diverges = move || {
         let is_first = |found: &Divergence| found.is_first_in(side) && found.at() >= since && !found.is_unrelated;

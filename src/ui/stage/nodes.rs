@@ -128,6 +128,9 @@ fn shapes(look: &NodeLook) -> impl IntoView + use<> {
 /// The smallest font size in a disc, in pixels. A value that needs less is truncated instead.
 const MIN_FONT_SIZE: f32 = 12.0;
 
+/// A value up to this wide, in pixels, may overhang a small disc: truncated, it would say nothing.
+const SHORT_WORD_WIDTH: f32 = 36.0;
+
 /// The text in a disc: one value as large as fits with the name below it, or up to three lines with the name on the
 /// rim.
 fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
@@ -136,7 +139,7 @@ fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
     let items = &disc.items[..disc.items.len().min(if disc.overflow_count > 0 { 2 } else { 3 })];
     let more = disc.overflow_count + disc.items.len() - items.len();
     let count = items.len() + usize::from(more > 0);
-    let step = radius * if count == 3 { 0.54 } else { 0.64 };
+    let step = (radius * if count == 3 { 0.54 } else { 0.64 }).max(MIN_FONT_SIZE - 1.0);
     let (largest, middle) = match count {
         1 if look.shows_name => ((0.95 * radius).min(1.15 * radius - 7.6), -0.15 * radius),
         1 => (radius, 0.0),
@@ -146,7 +149,9 @@ fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
         let y = middle + step * (at as f32 - (count as f32 - 1.0) / 2.0);
         let room = 1.7 * (radius * radius - y * y).max(0.0).sqrt();
         let size = (largest * (room / Ruler(largest).bold_width(&item.text).max(1.0)).min(1.0)).max(MIN_FONT_SIZE);
-        let text = ellipsize(&item.text, |text| size > MIN_FONT_SIZE || Ruler(size).bold_width(text) <= 1.05 * room);
+        let text = ellipsize(&item.text, |text| {
+            size > MIN_FONT_SIZE || Ruler(size).bold_width(text) <= (1.05 * room).max(SHORT_WORD_WIDTH)
+        });
         let hue = if count > 1 { item.hue.class() } else { "" };
         let (class, text) = if item.is_missing { ("value gap", "–".to_owned()) } else { ("value", text) };
         (format!("{class} {hue}"), text, size, y + 0.355 * size)

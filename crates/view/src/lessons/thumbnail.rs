@@ -3,7 +3,9 @@
 use std::f32::consts::TAU;
 use std::fmt::Write as _;
 
-use crate::stage::{DisplayRole, NodeFrame, StageFrame};
+use netsplit_sim::base::NodeSet;
+
+use crate::stage::{DisplayRole, Hue, NodeFrame, StageFrame};
 
 /// The size of the paper.
 pub const SIZE: (f32, f32) = (219.0, 100.0);
@@ -11,6 +13,8 @@ pub const SIZE: (f32, f32) = (219.0, 100.0);
 /// A still picture of a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonThumbnail {
+    /// The hue and SVG path data of each piece of paper whose side has acknowledged a write.
+    pub pieces: Vec<(Hue, String)>,
     /// SVG path data of the tears between the sides of a partition.
     pub tears: String,
     /// SVG path data of the links that work in both directions.
@@ -47,6 +51,10 @@ impl LessonThumbnail {
             }
             let count = nodes.len() as f32;
             let width = SIZE.0 * (count + 1.0) / (frame.nodes.len() + sides.len()) as f32;
+            let hue = frame.side_hue(NodeSet::EMPTY.with(nodes[0].id));
+            if hue != Hue::Neutral {
+                picture.pieces.push((hue, format!("M{left:.0} 0h{width:.0}v{}H{left:.0}z", SIZE.1)));
+            }
             let reach = if nodes.len() > 1 { ((width / 2.0 - radius - 12.0).min(62.0), 30.0) } else { (0.0, 0.0) };
             let start = if nodes.len() == 2 { 0.625 } else { 0.5 };
             for (at, node) in nodes.iter().enumerate() {
