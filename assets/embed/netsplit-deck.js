@@ -4,6 +4,7 @@
   const KEYS = { next: "PageDown", prev: "PageUp" };
   // A scene that is silent for so long must not stop the talk.
   const PATIENCE = 1500;
+  const GRACE = 300;
   // The speaker's window has two more decks in it: one shows what the audience sees, the other what comes next.
   const isPreview = /[?&]receiver/i.test(location.search);
   const isAhead = isPreview && /[?&]controls=false/.test(location.search);
@@ -51,7 +52,9 @@
       else if (!deck.isPaused()) {
         const scene = find(way).contentWindow;
         const req = ++presses;
-        asked.set(req, { way, timer: setTimeout(() => turn(req, scene), PATIENCE) });
+        // A scene on the deck's own thread may have been busy all the while, and then its answer is queued behind the first timer.
+        const waitAgain = () => asked.set(req, { way, timer: setTimeout(() => turn(req, scene), GRACE) });
+        asked.set(req, { way, timer: setTimeout(waitAgain, PATIENCE - GRACE) });
         tell(scene, "key", { key: KEYS[way], req });
       }
       return true;

@@ -13,6 +13,7 @@ use netsplit_view::describe::format_duration;
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::Header;
+use crate::ui::other_pages::list_place;
 
 /// The profiles of real-world databases, each with its measured PACELC class and latencies.
 type Databases = Arc<Vec<MeasuredSystem>>;
@@ -72,7 +73,8 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
 /// The searchable overview of databases: a PACELC grid, a table of behaviour in a partition, and details of each.
 #[component]
 fn DatabaseList(all: Databases) -> impl IntoView {
-    let search = RwSignal::new(String::new());
+    let search = RwSignal::new(list_place::initial_search());
+    list_place::restore_and_keep();
     let (shown, mapped, cards, pair) = (all.clone(), all.clone(), all.clone(), all);
     let count = move || search_databases(&shown, &search.read()).len();
     let rows = {

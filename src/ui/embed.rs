@@ -19,7 +19,7 @@ use leptos::prelude::*;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Moment, SimTime};
 
-use super::details::{DetailsPanel, DetailsTab, provide_details, use_details};
+use super::details::{DetailsPanel, DetailsTab, focus, provide_details, use_details};
 use super::dialogs::Dialogs;
 use super::icon::Icon;
 use super::network_buttons::NetworkButtons;
@@ -67,8 +67,8 @@ pub(crate) struct Scene {
     is_deck_driven: RwSignal<bool>,
     /// Whether the presenter has blanked the deck's screen.
     is_blacked_out: StoredValue<bool>,
-    /// The position to reach, if this scene is a presenter's preview.
-    preview_target: StoredValue<Option<slide_deck::PreviewTarget>>,
+    /// The way to the audience's position, if this scene is a presenter's preview.
+    preview: StoredValue<Option<slide_deck::Preview>>,
 }
 
 /// The state of the embedded view (scene); `None` unless the app is embedded in another page or a slide.
@@ -179,7 +179,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
         wants_to_play: StoredValue::new(options.autoplay),
         is_deck_driven: RwSignal::new(false),
         is_blacked_out: StoredValue::new(false),
-        preview_target: StoredValue::new(None),
+        preview: StoredValue::new(None),
     };
     provide_context(scene);
     provide_details(run_state);
@@ -213,6 +213,19 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
         is_run && scene.controls.get() != Controls::None && run_state.guided.allowed_tools.read().is_none()
     });
     let (has_tools, has_log) = (Memo::new(move |_| scene.has_tools()), Memo::new(move |_| scene.has_log()));
+    // A menu's Inspect opens the tabs even if the address doesn't ask for them.
+    let is_open = use_details().is_open;
+    let has_tabs = Memo::new(move |_| has_log.get() || is_open.get());
+    let tabs = move || {
+        let hide = move |_| {
+            is_open.set(false);
+            focus("lab");
+        };
+        view! {
+            <DetailsPanel has_setup=false />
+            <button type="button" class="go quiet" id="close-details" hidden=has_log on:click=hide>"Hide"</button>
+        }
+    };
     let lesson = move || match loaded.get() {
         LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }),
         _ => None,
@@ -228,7 +241,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             class:unlinked=options.has_no_links
             class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
             class:alone=move || !has_text()
-            class:with-panel=move || has_text() || has_log.get()
+            class:with-panel=move || has_text() || has_tabs.get()
             id="lab"
             on:click=move |event| links::handle_click(scene, &event)
         >
@@ -245,9 +258,9 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
                 false => view! { <div class="scene-foot" role="group" aria-label="Playback"><PlayButton /></div> }.into_any(),
             }}
             <NarrationPanel />
-            <div class="scene-text">
+            <div class="side-panel">
                 {lesson}
-                {move || has_log.get().then(|| view! { <DetailsPanel has_setup=false /> })}
+                {move || has_tabs.get().then(tabs)}
             </div>
             {scene.is_projector().then(|| view! { <projector::ProjectorOverlay scene /> })}
             <Dialogs />
@@ -280,6 +293,8 @@ fn set_up_run(scene: Scene) {
             details.show(DetailsTab::Run);
         } else if scene.has_panel(EmbedPanel::Log) {
             details.show(DetailsTab::EventLog);
+        } else {
+            details.is_open.set(false);
         }
     });
     let is_free = StoredValue::new(false);

@@ -12,6 +12,7 @@ use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, Scenari
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::Header;
+use crate::ui::other_pages::list_place;
 use picture::{ThumbnailQueue, ThumbnailView};
 use search::ScenarioSearch;
 
@@ -57,7 +58,8 @@ fn GalleryFailed(error: FetchError) -> impl IntoView {
 /// The Scenarios page's content: the sandbox's card, the scenario search, and the groups of featured runs.
 #[component]
 fn Gallery(index: Arc<ScenarioIndex>) -> impl IntoView {
-    let search = RwSignal::new(String::new());
+    let search = RwSignal::new(list_place::initial_search());
+    list_place::restore_and_keep();
     let is_searching = Memo::new(move |_| !search.read().trim().is_empty());
     let pictures = ThumbnailQueue::new();
     let groups =

@@ -1,6 +1,8 @@
 //! Everything that the playground doesn't need: lessons, interviews, embeds and the lists. In the release page their code is a
 //! second WebAssembly module, which is loaded only if the address asks for one of them.
 
+pub(crate) mod list_place;
+
 use std::sync::Arc;
 
 use leptos::prelude::*;

@@ -100,12 +100,16 @@ test("nothing overlaps, sticks out or is under 12 px at 320 x 256", { tag: ["@fo
 
 test.describe("in forced colours", () => {
   test.use({ contextOptions: { forcedColors: "active" } });
-  test("shapes keep their outlines and links their lines", async ({ page }) => {
+  test("nodes and cards keep their outlines, and links their lines", async ({ page }) => {
     await open(page, "?scenario=explore");
     const strokes = await page.evaluate(() =>
       [".node .disc", ".link .wire"].map((part) => getComputedStyle(document.querySelector(part)).stroke),
     );
     for (const stroke of strokes) expect(stroke).not.toBe("none");
+    // Cards are HTML, and lose their shadows and backgrounds.
+    const card = page.locator(".client-card .face").first();
+    await expect(card).toHaveCSS("border-top-style", "solid");
+    await expect(card).toHaveCSS("border-top-color", await card.evaluate((it) => getComputedStyle(it).color));
   });
 });
 

@@ -77,6 +77,23 @@ test("every page has the same header, with its section marked", async ({ page })
   expect([...places]).toHaveLength(1);
 });
 
+for (const [list, words] of [["explore", "leader"], ["lessons", "a"], ["databases", "a"]]) {
+  test(`Back finds the search and the scroll position of ?page=${list} as they were`, rareUnless(list === "explore"), async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 600 });
+    await page.goto(`./?page=${list}`);
+    await page.locator("#search").fill(words);
+    const run = page.locator("main a:is([href^='?scenario='], [href^='?lesson='], [href^='?system=']):visible").last();
+    await run.scrollIntoViewIfNeeded();
+    const top = await page.evaluate(() => scrollY);
+    expect(top).toBeGreaterThan(100);
+    await run.dispatchEvent("click");
+    await expect(page.locator(".frame")).toBeVisible();
+    await page.goBack();
+    await expect(page.locator("#search")).toHaveValue(words);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBe(top);
+  });
+}
+
 test.describe("an address that leads nowhere", () => {
   test.use({ allowed: ["404"] });
   for (const query of ["page", "scenario", "lesson"]) {

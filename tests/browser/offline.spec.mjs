@@ -50,6 +50,31 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
   await context.close();
 });
 
+/** An address of each page whose code is in the second module, and something that only that page shows. */
+const OTHER_PAGES = {
+  "?page=lessons": "#first-election",
+  "?lesson=the-cut": "#step-title",
+  "?page=pack&lesson=the-cut": "h1:has-text('C or A')",
+  "?page=databases": ".pacelc",
+  "?page=explore": ".card svg",
+  "?page=interview&question=concert-seats": ".talk",
+  "?page=runs": ".runs h1",
+  "?embed=1&scenario=across-oceans": ".scene #node-n1",
+};
+
+for (const [which, words] of [["the built page", ["--page", dist]], ["the command line's own page", []]]) {
+  test(`one file of ${which} has every other page, without a network`, { tag: "@rare" }, async ({ page, context }) => {
+    test.slow();
+    execFileSync(netsplit(), ["page", ...words, "--out", "netsplit.html"], { cwd: folder() });
+    await context.setOffline(true);
+    for (const [query, shown] of Object.entries(OTHER_PAGES)) {
+      await page.goto(pathToFileURL(join(folder(), "netsplit.html")).href + query);
+      await expect(page.locator(shown).first(), query).toBeVisible({ timeout: 30_000 });
+      await expect(page.locator(".trouble:visible, .not-found"), query).toHaveCount(0);
+    }
+  });
+}
+
 test("one file plays from a disk in Firefox", { tag: "@rare" }, async ({ visit }) => {
   await plays(await visit(`${oneFile()}?lesson=first-election`));
 });

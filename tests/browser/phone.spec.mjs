@@ -20,6 +20,20 @@ async function hidden(page, selector) {
   });
 }
 
+/** Which of these are under 44 px wide or high. A control may be drawn smaller than the area that takes a press. */
+async function tooSmall(page, selector) {
+  return page.locator(selector).evaluateAll((all) => {
+    const isLargeEnough = (element) => {
+      element.scrollIntoView({ block: "center" });
+      const { left, top, width, height } = element.getBoundingClientRect();
+      const takes = (dx, dy) => element.contains(document.elementFromPoint(left + width / 2 + dx, top + height / 2 + dy));
+      return (width >= 43.5 || (takes(-21.5, 0) && takes(21.5, 0))) && (height >= 43.5 || (takes(0, -21.5) && takes(0, 21.5)));
+    };
+    const small = all.filter((element) => element.checkVisibility() && !isLargeEnough(element));
+    return small.map((element) => element.ariaLabel ?? element.textContent.trim());
+  });
+}
+
 for (const [width, height] of SIZES) {
   test(`all that a run needs is in sight at ${width} px, each key large enough for a thumb`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -27,13 +41,9 @@ for (const [width, height] of SIZES) {
     await expect(page.locator(".happened")).toBeInViewport({ ratio: 1 });
     expect(await hidden(page, "header a, header button, h1, #sheet-key, .modes button, [id^=node-], [id^=client-], .cable, .keys button")).toEqual([]);
     expect(await overflow(page)).toBe(0);
-    // The header's buttons are drawn smaller than the area that takes a press.
-    const { x, width: shareWidth } = await page.locator("#share").boundingBox();
-    for (const y of [2, 45]) expect(await page.evaluate(([x, y]) => document.elementFromPoint(x, y).id, [x + shareWidth / 2, y])).toBe("share");
-    for (const key of await page.locator("#sheet-key, .modes button, #play").all()) {
-      const box = await key.boundingBox();
-      expect(Math.min(box.width, box.height), await key.evaluate((key) => key.outerHTML.slice(0, 80))).toBeGreaterThanOrEqual(43.5);
-    }
+    expect(await tooSmall(page, "header :is(a, button), #story button, .keys button, .side-panel button")).toEqual([]);
+    await details(page, "Setup");
+    expect(await tooSmall(page, ".side-panel :is(button, select, label:has(input)), .network-buttons button")).toEqual([]);
   });
 
   test(`the raised sheet leaves the stage and Play in sight at ${width} px, and each of its tabs fits`, rareUnless(width === 390, "@fonts"), async ({ page }) => {
@@ -51,6 +61,15 @@ for (const [width, height] of SIZES) {
     await expect(page.locator("#sheet-key")).toBeFocused();
   });
 }
+
+test("on its side, a small phone has the whole stage, Play and the switch in sight", async ({ page }) => {
+  await page.setViewportSize({ width: 667, height: 375 });
+  await at(page, "zombie-leader", 2.2);
+  expect(await hidden(page, "header button, h1, #sheet-key, .modes button, [id^=node-], [id^=client-], .cable, .keys button")).toEqual([]);
+  await details(page, "Log");
+  expect(await hidden(page, "[id^=node-], #play, #sheet-key, [role=tab]")).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(375);
+});
 
 test("the tab key follows the eye: header, headline, stage, playback, panel", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -106,6 +125,8 @@ test("with the settings open, a bet keeps its question and its answers, and the 
   await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 }));
   await details(page, "All settings");
   expect(await hidden(page, ".matters, .bet, .cable")).toEqual([]);
+  const [answer, cable] = [await page.locator(".bet").last().boundingBox(), await page.locator(".cable").boundingBox()];
+  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
   await page.locator(".cable").click({ position: { x: 20, y: 12 } });
   await expect(page.locator("#skip")).toBeVisible();
 });

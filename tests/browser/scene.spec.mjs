@@ -83,6 +83,16 @@ test("on a slide the switch replays the same partition under AP", async ({ scene
   await expect(frame.locator("#link-n1-n4")).toHaveAttribute("aria-label", /cut/);
 });
 
+test("Inspect opens the tabs in a frame that has none, and Hide gives their room back", async ({ scene }) => {
+  const { frame } = await scene(HOME);
+  await expect(frame.getByRole("tablist")).toHaveCount(0);
+  await frame.locator("#node-n2").press("Enter");
+  await frame.getByRole("menuitem", { name: "Inspect", exact: true }).click();
+  await expect(frame.getByRole("tabpanel", { name: "Inspect" }).getByRole("heading", { name: /n2/ }).first()).toBeInViewport();
+  await frame.getByRole("button", { name: "Hide" }).click();
+  await expect(frame.locator(".side-panel")).toBeHidden();
+});
+
 test("panels: notes, history, metrics and log are there if they are asked for", async ({ scene }) => {
   const { frame } = await scene(`${HOME}&panels=history,metrics`);
   await expect(frame.locator("#node-n1"), "the stage stays in sight").toBeInViewport();

@@ -1,6 +1,6 @@
 // What the Share dialog gives to other pages and slides.
 import { readFile } from "node:fs/promises";
-import { at, open } from "./desk.mjs";
+import { at, middle, node, open, pause, stroke } from "./desk.mjs";
 import { host } from "./host.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -32,6 +32,45 @@ test("Embed shows the scene, and gives lines to copy that open it", async ({ pag
   await page.goto(slide.url);
   await expect(page.frameLocator("iframe").locator(".scene.present")).toBeVisible({ timeout: 20_000 });
   await slide.stop();
+});
+
+test("a link and a slide carry the cluster that was built, and the slide's switch keeps it", async ({ page }) => {
+  const mode = (root, name) => root.getByRole("button", { name: new RegExp(`^${name}`) });
+  await open(page);
+  await pause(page);
+  await page.getByRole("button", { name: "More nodes" }).click();
+  await expect(node(page, "n6")).toBeVisible();
+  await page.getByRole("button", { name: "Add client" }).click();
+  await expect(page.locator(".stages")).toContainText("Carol");
+  await mode(page, "AP").click();
+  await expect(mode(page, "AP")).toHaveAttribute("aria-pressed", "true");
+  await page.locator("#link-n1-n2").press("Space");
+  // n1 is on the left until it is dragged past the rightmost node.
+  const right = Math.max(...(await page.locator(".node .disc").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().right))));
+  const stage = await page.locator(".stages").boundingBox();
+  await stroke(page, [await middle(node(page, "n1").locator(".disc")), { x: right, y: stage.y + 60 }]);
+  const isAsBuilt = async (root, chosen) => {
+    await expect(mode(root, chosen)).toHaveAttribute("aria-pressed", "true", { timeout: 20_000 });
+    await expect(root.locator("[id^=node-]")).toHaveCount(6);
+    await expect(root.locator(".stages")).toContainText("Carol");
+    await expect(root.locator("#link-n1-n2")).toHaveAttribute("aria-label", /cut/);
+    const x = async (name) => (await middle(node(root, name).locator(".disc"))).x;
+    await expect.poll(async () => (await x("n1")) - (await x("n3"))).toBeGreaterThan(50);
+  };
+  await isAsBuilt(page, "AP");
+  await page.locator("#share").click();
+  const link = await page.locator("#share-link").inputValue();
+  await page.getByRole("tab", { name: "Embed" }).click();
+  await page.locator("#embed-for").selectOption("reveal.js");
+  const slide = await host((await page.locator("#embed-code").inputValue()).replace("data-src", "src"));
+  await page.goto(slide.url);
+  const frame = page.frameLocator("iframe");
+  await isAsBuilt(frame, "AP");
+  await mode(frame, "CP").click();
+  await isAsBuilt(frame, "CP");
+  await slide.stop();
+  await page.goto(link);
+  await isAsBuilt(page, "AP");
 });
 
 test("the first screen is shared with its story", async ({ page }) => {

@@ -40,9 +40,7 @@ for (const version of VERSIONS) {
     await pressUntil(page, press, async () => (await slide()) === 3);
     const play = (deck) => scene(deck, 3).locator("#play");
     await expect(frame(3).locator("#node-n1")).toBeVisible();
-    // The audience's scene may come to its end meanwhile.
-    const label = (deck) => play(deck).getAttribute("aria-label");
-    await expect.poll(async () => (await label(now)) === (await label(page)), "a preview plays while the audience's scene does").toBe(true);
+    for (const deck of [page, now]) await expect(play(deck), "a preview plays while the audience's scene does").toHaveAttribute("aria-label", "Pause");
     await pressUntil(page, press, async () => (await slide()) === 4);
     for (const id of ["#current-slide", "#upcoming-slide"]) await expect.poll(() => indices(id)).toBe(4);
     await speaker.close();

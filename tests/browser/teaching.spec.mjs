@@ -56,7 +56,7 @@ for (const id of ids) {
 /** What cannot be read from the last row: texts that are too small at 1280 by 720, or cut off. */
 function unreadable(page) {
   return page.evaluate(() => {
-    const box = document.querySelector(".scene-text").getBoundingClientRect();
+    const box = document.querySelector(".side-panel").getBoundingClientRect();
     const words = [...document.querySelectorAll(".lesson :is(h2, h3, p, label, .answer, .came)")].filter((it) => it.checkVisibility() && it.textContent.trim());
     const isBad = (it) => parseFloat(getComputedStyle(it).fontSize) < 27 || it.getBoundingClientRect().top < box.top - 2 || it.getBoundingClientRect().bottom > box.bottom + 2;
     return words.filter(isBad).map((it) => it.textContent);

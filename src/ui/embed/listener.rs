@@ -97,7 +97,7 @@ fn on_slide_entered(scene: Scene) {
 /// Pauses when the deck leaves this slide, and starts over if the URL asks for that.
 fn on_slide_left(scene: Scene) {
     scene.is_slide_inactive.set_value(true);
-    scene.preview_target.set_value(None);
+    scene.preview.set_value(None);
     remote::suspend(scene);
     scene.wants_to_play.set_value(false);
     if scene.options.with_value(|options| options.restarts_on_reentry) {

@@ -152,9 +152,10 @@ pub(super) fn resume_if_visible(scene: Scene) {
     play(scene);
 }
 
-/// Pauses an embedded view that has been hidden, and remembers to resume it.
+/// Pauses an embedded view that has been hidden, and remembers to resume it. A presenter's preview goes on, because it
+/// follows the audience's scene and nothing would resume it.
 pub(super) fn suspend(scene: Scene) {
-    if scene.run_state.status.get_untracked().is_playing {
+    if scene.run_state.status.get_untracked().is_playing && scene.preview.read_value().is_none() {
         scene.wants_to_play.set_value(true);
         scene.run_state.pause();
     }

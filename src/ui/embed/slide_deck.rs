@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
-use netsplit_sim::base::SimTime;
+use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::story::first_minute;
 use wasm_bindgen::JsValue;
 
@@ -28,7 +28,7 @@ pub(super) struct ScenePosition {
 
 /// The position that a presenter's preview should reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct PreviewTarget {
+struct PreviewTarget {
     position: ScenePosition,
     /// Whether to go one press further, to show what comes next.
     is_ahead: bool,
@@ -58,11 +58,10 @@ fn send_navigation_state(scene: Scene, left: Option<(bool, bool, ScenePosition)>
 pub(super) fn handle_deck_message(scene: Scene, message: &IncomingMessage) {
     let is_black = message.is_truthy("black");
     scene.is_blacked_out.set_value(is_black);
-    // A preview always counts as blacked out, and must not be stopped on its way to its target.
-    if !is_black {
-        remote::resume_if_visible(scene);
-    } else if scene.preview_target.get_value().is_none() {
+    if is_black {
         remote::suspend(scene);
+    } else {
+        remote::resume_if_visible(scene);
     }
     scene.is_deck_driven.set(true);
     // A deck that asks again may have lost the last answer.
@@ -78,7 +77,8 @@ fn current_position(scene: Scene) -> Option<ScenePosition> {
     let (step, shown) = match scene.player.get() {
         Some(player) => player.position()?,
         None if scene.run_state.is_home.get() => (0, scene.run_state.with_playback(first_minute::progress_step)?),
-        None => (0, usize::from(remote::has_begun(scene))),
+        // The press counts at once, although time moves only with a later frame.
+        None => (0, usize::from(plays || remote::has_begun(scene))),
     };
     Some(ScenePosition { step, progress: shown, is_playing: plays })
 }
@@ -95,27 +95,30 @@ pub(super) fn handle_show_message(scene: Scene, message: &IncomingMessage) -> Co
     let place = ScenePosition { step, progress: shown, is_playing: !is_ahead && message.is_truthy("plays") };
     let aim = PreviewTarget { position: place, is_ahead };
     prefs::disable_storage();
-    if scene.preview_target.get_value() != Some(aim) {
-        scene.preview_target.set_value(Some(aim));
+    let before = scene.preview.get_value();
+    if before.is_none_or(|before| before.target != aim) {
+        let under_way = before.filter(|before| before.polls_left > 0);
+        scene.preview.set_value(Some(Preview {
+            target: aim,
+            is_ahead: false,
+            has_restarted: false,
+            skipped: None,
+            // A press that is still taking effect must not be made twice.
+            last_press: under_way.and_then(|before| before.last_press),
+            polls_left: MAX_POLLS,
+        }));
         scene.wants_to_play.set_value(false);
-        approach_target(
-            scene,
-            aim,
-            PreviewProgress {
-                is_ahead: false,
-                has_restarted: false,
-                skipped: None,
-                last_press: None,
-                polls_left: MAX_POLLS,
-            },
-        );
+        if under_way.is_none() {
+            approach_target(scene);
+        }
     }
     Ok(JsValue::TRUE)
 }
 
-/// The state of a presenter's preview while it replays remote presses to reach a `PreviewTarget`.
+/// The state of a presenter's preview, which replays remote presses to reach its target.
 #[derive(Clone, Copy)]
-struct PreviewProgress {
+pub(super) struct Preview {
+    target: PreviewTarget,
     /// Whether it has reached the target and made the one extra press.
     is_ahead: bool,
     /// Whether it had to restart the step.
@@ -124,7 +127,7 @@ struct PreviewProgress {
     skipped: Option<usize>,
     /// The position at the last press, and how many polls ago that was.
     last_press: Option<(ScenePosition, u32)>,
-    /// How many polls remain before it gives up.
+    /// How many polls remain before it gives up; 0 once it has stopped.
     polls_left: u32,
 }
 
@@ -134,34 +137,35 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_POLLS_PER_PRESS: u32 = 60;
 /// How many polls in all a presenter's preview spends on reaching the audience's position before it gives up.
 const MAX_POLLS: u32 = 600;
+/// How far a presenter's preview skips in a run that has no story and no `end`. Simulating all of a long run would block
+/// the audience's window too, which shares its thread.
+const MAX_SKIP: SimDuration = SimDuration::from_millis(10_000);
 
-/// Moves a presenter's preview one remote press towards the position `aim` and polls again shortly, until it arrives or
-/// the target changes.
-fn approach_target(scene: Scene, aim: PreviewTarget, mut way: PreviewProgress) {
-    let is_aim = scene.preview_target.try_get_value().flatten() == Some(aim);
-    if !is_aim || way.polls_left == 0 {
-        return;
-    }
-    way.polls_left -= 1;
-    let goes_on = match (untrack(|| current_position(scene)), &mut way.last_press) {
-        (None, _) => true,
+/// Moves a presenter's preview one remote press towards its target and polls again shortly, until it arrives.
+fn approach_target(scene: Scene) {
+    let Some(mut way) = scene.preview.try_get_value().flatten().filter(|way| way.polls_left > 0) else { return };
+    match (untrack(|| current_position(scene)), &mut way.last_press) {
+        (None, _) => {}
         (Some(here), Some((place, looks))) if *place == here && *looks < MAX_POLLS_PER_PRESS => {
             *looks += 1;
-            true
+            way.polls_left -= 1;
         }
         (Some(here), _) => {
             way.last_press = Some((here, 0));
-            press_towards_target(scene, aim, &mut way, here)
+            let has_pressed = press_towards_target(scene, &mut way, here);
+            way.polls_left = if has_pressed { way.polls_left - 1 } else { 0 };
         }
-    };
-    if goes_on {
-        set_timeout(move || approach_target(scene, aim, way), POLL_INTERVAL);
+    }
+    scene.preview.set_value(Some(way));
+    if way.polls_left > 0 {
+        set_timeout(move || approach_target(scene), POLL_INTERVAL);
     }
 }
 
-/// Takes the next action (advance, skip or restart) that moves a presenter's preview from `here` towards `aim`. Returns
-/// whether there was one.
-fn press_towards_target(scene: Scene, aim: PreviewTarget, way: &mut PreviewProgress, here: ScenePosition) -> bool {
+/// Takes the next action (advance, skip or restart) that moves a presenter's preview from `here` towards its target.
+/// Returns whether there was one.
+fn press_towards_target(scene: Scene, way: &mut Preview, here: ScenePosition) -> bool {
+    let aim = way.target;
     let is_same_step = here.step == aim.position.step;
     let is_past = !is_same_step || here.progress > aim.position.progress;
     // A question that was answered before is never shown as new again.
@@ -221,9 +225,11 @@ fn skip_to_end(scene: Scene) {
         () if run_state.is_home.get_untracked() => run_state.pause(),
         () => {
             let until = run_state.scenario().map_or(SimTime::ZERO, |scenario| scenario.until);
+            let story_end = run_state.reader.read_untracked().as_ref().map(|reader| reader.schedule.end);
             run_state.update(|playback| {
+                let soon = until.min(playback.session().now().time + MAX_SKIP);
                 playback.pause();
-                playback.seek(scene.end_time().unwrap_or(until));
+                playback.seek(scene.end_time().or(story_end).unwrap_or(soon));
             });
         }
     }

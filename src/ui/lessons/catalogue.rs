@@ -12,6 +12,7 @@ use super::saved_progress::{self, LessonProgress};
 use super::{fetching, thumbnails};
 use crate::ui::header::Header;
 use crate::ui::icon::Icon;
+use crate::ui::other_pages::list_place;
 
 /// What the learner has set at the top of the list.
 #[derive(Clone, Default)]
@@ -39,7 +40,8 @@ struct Card {
 #[component]
 pub(crate) fn CataloguePage() -> impl IntoView {
     document().set_title("Lessons – Netsplit");
-    let (lessons, filter) = (RwSignal::new(None), RwSignal::new(Filter::default()));
+    let filter = RwSignal::new(Filter { search: list_place::initial_search(), ..Filter::default() });
+    let lessons = RwSignal::new(None);
     spawn_local(async move { lessons.set(Some(fetching::fetch_index().await)) });
     let toggle = move |_| filter.update(|it| (it.is_for_teachers, it.topic) = (!it.is_for_teachers, None));
     let topic = |(_, topic, _): (&str, Topic, &str)| {
@@ -62,6 +64,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
                     autocomplete="off"
                     aria-label="Find a lesson"
                     placeholder="Search: Raft, stale, clock…"
+                    prop:value=list_place::initial_search()
                     on:input=move |event| filter.update(|it| it.search = event_target_value(&event))
                 />
             </div>
@@ -86,6 +89,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
 /// The parts of the course with the lessons that pass the filter. Starts computing their pictures.
 fn course_view(lessons: Vec<LessonEntry>, filter: RwSignal<Filter>) -> AnyView {
     let lessons: Vec<_> = lessons.into_iter().map(|lesson| (lesson, RwSignal::new(None))).collect();
+    list_place::restore_and_keep();
     let pending = lessons.clone();
     spawn_local(async move {
         for (lesson, picture) in pending {
