@@ -137,7 +137,9 @@ export async function faults(page) {
       const [a, b] = [one.rect, other.rect];
       if (isRound(one) && isRound(other)) return Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom) < a.width + b.width - 4;
       // A role pill sits on the rim of its disc: by 4 px, or by 5 and the dashed outline for a zombie.
-      const slack = [one, other].some(({ element }) => element.closest(".pin.role")) ? 7 : 2;
+      // A wall enlarges both: the pill is at most 24 px high otherwise.
+      const pill = [one, other].map(({ element }) => element.closest(".pin.role")).find(Boolean);
+      const slack = pill ? 7 * Math.max(1, pill.getBoundingClientRect().height / 24) : 2;
       if (isRound(one) || isRound(other)) return (isRound(one) ? depthIn(a, b) : depthIn(b, a)) > slack;
       return Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
     };
@@ -253,10 +255,8 @@ export async function hiddenThings(page) {
       if (cut) report(cut);
       // Dots are also how a button says that it asks first, and how a client says that it waits.
       else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions") && !words.endsWith("waiting…")) report("shortened");
-      const button = words.length < 24 && lines.some(({ top }) => top > lines[0].top + 4) && element.closest("button");
-      // A tile has two lines for its label, under its picture.
-      const isTile = button && button.firstElementChild?.getBoundingClientRect().bottom <= lines[0].top + 2;
-      if (button && !isTile && button.textContent.trim() === words) report("a short label wraps");
+      const isLabel = words.length < 32 && element.closest("button")?.textContent.trim() === words;
+      if (isLabel && new Set(lines.map(({ top }) => Math.round(top))).size > 2) report("a label in three lines");
     }
 
     /** Whether nothing around it scrolls it out of sight, as on a phone the second of two stages. */

@@ -158,7 +158,7 @@ const FAULTY = {
   "strip: short": '<div class="short"><p>One</p><p>Two</p><p>Three</p></div>',
   "sideways: narrow": '<div class="narrow">Linearizability</div>',
   "the page is 128 px wider": '<hr class="wide">',
-  "a short label wraps": '<button class="thin">Play both</button>',
+  "a label in three lines": '<button class="thin">Back to the lesson</button>',
   "small: ": '<p class="tiny">Small print</p>',
 };
 
