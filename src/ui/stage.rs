@@ -61,6 +61,7 @@ pub(crate) fn Stage() -> impl IntoView {
     let gestures = Gestures::new(run_state, placing, svg);
     provide_context(gestures);
     gestures.listen_for_escape();
+    let hints = hints::due_hints(run_state, placing, gestures);
     let id = move |part: &str| format!("{}stage-{part}", run_state.id_prefix);
     let view_box = move || {
         let size = placing.size.get();
@@ -108,8 +109,8 @@ pub(crate) fn Stage() -> impl IntoView {
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 <Messages />
-                <MapLabels />
-                <Labels />
+                <MapLabels hints />
+                <Labels hints />
                 <ClientCards />
                 <Mechanisms />
             </div></div>

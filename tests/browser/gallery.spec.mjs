@@ -51,7 +51,7 @@ for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto("./?page=explore");
-    await expect(page.locator(".gallery svg").first()).toBeVisible({ timeout: 20_000 });
+    await expect(page.locator(".sketch svg").first()).toBeVisible({ timeout: 20_000 });
     expect(await overflow(page)).toBe(0);
     expect(await findings(page)).toEqual([]);
     await page.getByRole("searchbox").fill("clock");

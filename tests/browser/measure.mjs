@@ -89,9 +89,10 @@ export async function faults(page) {
       if (size < 11.95) found.add(`small: "${words}" has ${size.toFixed(1)} px`);
       const range = document.createRange();
       range.selectNodeContents(text);
-      // Of a line that ends in dots the browser gives two boxes, with the dots and without.
       const isCut = getComputedStyle(element).textOverflow === "ellipsis";
-      const lines = element instanceof SVGElement || isCut ? [element.getBoundingClientRect()] : [...range.getClientRects()];
+      const boxes = element instanceof SVGElement || isCut ? [element.getBoundingClientRect()] : [...range.getClientRects()];
+      // Of a line that ends in dots the browser gives two boxes, with the dots and without.
+      const lines = boxes.filter((line, at) => boxes.findLastIndex((other) => other.y === line.y) === at);
       for (const line of lines) {
         // Letters fill about three quarters of the height that a line has.
         const ink = box({ x: line.x, y: line.y + line.height / 8, width: line.width, height: line.height * 0.75 });
@@ -133,14 +134,25 @@ export async function faults(page) {
       const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2];
       return disc.width / 2 - Math.hypot(Math.max(rect.x - x, 0, x - rect.right), Math.max(rect.y - y, 0, y - rect.bottom));
     };
+    /** The disc whose top is nearest to the lower edge of a role pill. */
+    const nearestDisc = (pill) => {
+      const { x, width, bottom } = pill.getBoundingClientRect();
+      const far = (disc) => {
+        const rect = disc.getBoundingClientRect();
+        return Math.hypot((rect.x + rect.width / 2 - x - width / 2) / 8, rect.y - bottom);
+      };
+      return [...pill.closest(".ground").querySelectorAll(".node .disc")].sort((one, other) => far(one) - far(other))[0];
+    };
     const meets = (one, other) => {
       const [a, b] = [one.rect, other.rect];
       if (isRound(one) && isRound(other)) return Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom) < a.width + b.width - 4;
-      // A role pill sits on the rim of its disc: by 4 px, or by 5 and the dashed outline for a zombie.
-      // A wall enlarges both: the pill is at most 24 px high otherwise.
-      const pill = [one, other].map(({ element }) => element.closest(".pin.role")).find(Boolean);
-      const slack = pill ? 7 * Math.max(1, pill.getBoundingClientRect().height / 24) : 2;
-      if (isRound(one) || isRound(other)) return (isRound(one) ? depthIn(a, b) : depthIn(b, a)) > slack;
+      if (isRound(one) || isRound(other)) {
+        const [round, flat] = isRound(one) ? [one, other] : [other, one];
+        // A role pill sits 4 px deep on the rim of its own disc, as it is drawn in the design. It may touch no other.
+        const pill = flat.element.closest(".pin.role");
+        const isOwn = pill && pill.getBoundingClientRect().bottom < round.rect.y + round.rect.height / 2 && nearestDisc(pill) === round.element;
+        return depthIn(round.rect, flat.rect) > (isOwn ? 4 * round.element.getScreenCTM().d + 1 : 2);
+      }
       return Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
     };
     const sheet = root.querySelector(".side-panel:has(#sheet-key[aria-expanded=true])");

@@ -50,6 +50,19 @@ test("a node that is dropped across the tear joins that side, and one undo takes
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(link(page, "n1", "n3")).toHaveAttribute("aria-label", /cut\. Heal/);
   await expect(link(page, "n3", "n4")).toHaveAttribute("aria-label", /up\. Cut/);
+  await expect.poll(() => place(page, "n3"), "the node is back on its side").toEqual(n3);
+});
+
+test("a node follows the pointer on every kind of stage", { tag: "@rare" }, async ({ page }) => {
+  const stages = ["?lesson=zombie-leader&step=3", "?lesson=the-cut&step=both-write", "?system=postgresql", "?system=postgresql&beside=kafka"];
+  for (const query of [...stages, "?scenario=cart-and-ledger", "?embed=1", "?embed=1&mode=present&lesson=the-cut&step=2"]) {
+    await open(page, query);
+    for (const id of await page.locator('[id$="node-n2"]').evaluateAll((nodes) => nodes.map((node) => node.id))) {
+      const from = await middle(page.locator(`#${id}`));
+      await stroke(page, [from, { x: from.x - 16, y: from.y }]);
+      await expect.poll(async () => (await middle(page.locator(`#${id}`))).x, `${id} of ${query}`).toBeLessThan(from.x - 10);
+    }
+  }
 });
 
 test("a click selects a node, whose menu writes a typed value and leads to its links", async ({ page }) => {
@@ -189,15 +202,20 @@ test("a stroke tears the sheet: the majority elects, the old leader is a zombie,
   await stroke(page, await tearLine(page));
   await expect(page.locator("#stage-summary")).toContainText("3 of 5, majority");
   await expect(page.locator(".link.cut")).toHaveCount(6);
+  await expect(page.locator("#story")).toContainText(/majority/);
+  await expect(page.locator(".sheet .piece"), "the sheet is in two pieces").toHaveCount(2);
   await playTo(page, 6, 3);
   const names = await page.locator('[id^="node-"]').evaluateAll((nodes) => nodes.map((node) => node.ariaLabel));
   expect(names.filter((name) => /^n[345], leader, term [2-9]/.test(name))).toHaveLength(1);
+  expect(names.filter((name) => /^n[12], .*leader, term 1/.test(name))).toHaveLength(1);
   await expect(pills(page).filter({ hasText: /Zombie leader\s*term 1/ })).toHaveCount(1);
   await expect(pills(page).filter({ hasText: /^Leader\s*term [2-9]/ })).toHaveCount(1);
   await expect(page.locator('.node[data-node="n1"]'), "Alice's writes are stuck").toHaveClass(/\bopen\b/);
   await expect(page.locator("#client-c2")).toHaveAttribute("aria-label", /^Bob, .*got/);
-  await page.locator("#handle").click();
+  await expect(page.locator("#client-c1")).toHaveAttribute("aria-label", /^Alice, .*(timed out|waiting)/);
+  await page.getByRole("button", { name: "Heal the partition" }).and(page.locator("#handle")).click();
   await expect(page.locator(".link.cut")).toHaveCount(0);
+  await expect(page.locator(".sheet .piece"), "the sheet is whole").toHaveCount(0);
 });
 
 test("halves that are pushed together are whole again, and what lets go too early stays torn", async ({ page }) => {

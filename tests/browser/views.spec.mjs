@@ -57,7 +57,7 @@ test("what is measured can be wrong: each kind of fault is found", async ({ page
   expect(await spoilt(".matters", { position: "relative", top: "3.5rem", zIndex: "5" }), "the sentence over a tally").toMatch(/overlap: .*quorum-tally/);
   expect(await spoilt(".client-card", { transform: "translateX(150px)" }), "a card over a node").toMatch(/overlap: n1 \(disc\) and Alice/);
   expect(await spoilt(".quorum-tally", { marginTop: "130px" }), "a tally over a card").toMatch(/overlap: .*\(face\).*quorum-tally/);
-  expect(await spoilt(".pin.role", { marginTop: "12px" }), "a role deep in its disc").toMatch(/overlap: .*\(disc\).*\(pin\)/);
+  expect(await spoilt(".pin.role", { marginTop: "3px" }), "a role deep in its disc").toMatch(/overlap: .*\(disc\).*\(pin\)/);
   expect(await spoilt(".node .value", { fontSize: "160px" }), "a value out of its disc").toMatch(/sticks out: "/);
   expect(await spoilt(".rivalry-stamp .strong", { fontSize: "60px" }), "words out of their card").toMatch(/sticks out: ".*of its card/);
   expect(await spoilt("h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap", textOverflow: "clip" }), "a text cut off").toMatch(/cut off: /);

@@ -17,6 +17,7 @@ mod messages;
 mod neighbours;
 mod node_positions;
 mod overlays;
+mod role_pills;
 mod tears;
 #[cfg(test)]
 mod tests;
@@ -31,6 +32,7 @@ pub use map::{MapLayout, MapSites};
 pub use messages::{FallingMessage, MessagePosition};
 pub use neighbours::Direction;
 pub use node_positions::{NodeLayout, nearest_node_index};
+pub use role_pills::{PillForm, PillLayout};
 pub use tears::{SheetPiece, Tear};
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet};
@@ -79,8 +81,8 @@ pub struct StageContents<'a> {
     pub dragged: &'a [(NodeId, f32, f32)],
     /// The node, or on a map also the client, that is being dragged, and its current point on the stage.
     pub held: Option<(Endpoint, Point)>,
-    /// The nodes that have a role pill, and its width.
-    pub roles: &'a [(NodeId, f32)],
+    /// The nodes that have a role pill, and its width in each `PillForm`.
+    pub roles: &'a [(NodeId, [f32; 3])],
     /// The sides of the partition; empty if there is none.
     pub groups: &'a [NodeSet],
     /// The links that are cut or sagging.
@@ -89,6 +91,8 @@ pub struct StageContents<'a> {
     pub map: Option<MapSites<'a>>,
     /// Whether the nodes hold a text, which is too long for a disc.
     pub has_text: bool,
+    /// Whether left and right are swapped, so that n1 and the first client are at the right.
+    pub is_mirrored: bool,
 }
 
 /// The positions of the nodes, links and clients on the stage (the cluster diagram).
@@ -105,10 +109,12 @@ pub struct Layout {
     pub tears: Vec<Tear>,
     /// The current width of a tear, in pixels.
     pub gap: f32,
+    /// While the sheet changes from one set of tears to another, the former sheet and its opacity.
+    pub fading: Option<(Box<Self>, f32)>,
     /// The nodes, in input order.
     pub nodes: Vec<NodeLayout>,
     /// The pills that name the roles of nodes.
-    pub roles: Vec<(NodeId, Rect)>,
+    pub roles: Vec<PillLayout>,
     /// The area for the collaborative text of each side that has room for it.
     pub text_areas: Vec<(NodeSet, Rect)>,
     /// The links between all pairs of nodes.
@@ -163,7 +169,10 @@ impl Layout {
 
     /// Places the clients and nodes when there is no map, and tears the sheet between the sides of a partition.
     fn place_on_sheet(&mut self, contents: &StageContents<'_>) {
-        let spots = node_positions::ring_spots(contents.nodes.len());
+        let mut spots = node_positions::ring_spots(contents.nodes.len());
+        if contents.is_mirrored {
+            spots.iter_mut().for_each(|spot| spot.x = -spot.x);
+        }
         let spot = |client: &ClientAnchor| {
             let at = contents.nodes.iter().position(|node| *node == client.home_node);
             at.map_or_else(Point::default, |at| spots[at])

@@ -1,5 +1,9 @@
 //! Extracts the input of the stage layout from one moment of a run, and computes the layout from it.
 
+mod side_changes;
+
+pub use side_changes::SideChanges;
+
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, RecordId};
 use netsplit_sim::sim::Contact;
 
@@ -14,8 +18,8 @@ use crate::trace_index::TraceIndex;
 pub struct LayoutInput {
     nodes: Vec<NodeId>,
     clients: Vec<ClientAnchor>,
-    /// The nodes that have a role pill, and its width in the widest of the usual fonts.
-    roles: Vec<(NodeId, f32)>,
+    /// The nodes that have a role pill, and the width of each of its forms in the widest of the usual fonts.
+    roles: Vec<(NodeId, [f32; 3])>,
     /// The groups into which the network is partitioned; empty without a partition.
     groups: Vec<NodeSet>,
     /// The cut and slow links, and how each is drawn.
@@ -24,6 +28,8 @@ pub struct LayoutInput {
     sites: Vec<(Endpoint, Point)>,
     /// Whether the stage shows collaborative text boxes.
     has_text: bool,
+    /// Whether left and right are swapped.
+    is_mirrored: bool,
 }
 
 impl LayoutInput {
@@ -52,8 +58,10 @@ impl LayoutInput {
             has_form: with_form.contains(&client.id),
         });
         let roles = role_pills(frame, false, true).into_iter().map(|pill| {
+            let (name, icon, _) = pill.mark.look();
             // One more letter than a leader's, since the same node may be called a primary.
-            (pill.node, 44.0 + 7.4 * (pill.mark.look().0.len() + pill.detail.len()) as f32)
+            let named = 7.4 * name.len() as f32 + if icon.is_empty() { 22.0 } else { 44.0 };
+            (pill.node, [named + 7.4 * pill.detail.len() as f32, named, if icon.is_empty() { named } else { 22.0 }])
         });
         let sites = frame.map.iter().flat_map(|it| &it.sites).map(|(who, site)| (*who, map::project_site(site)));
         Self {
@@ -64,6 +72,8 @@ impl LayoutInput {
             faulty_links: faulty_links.collect(),
             sites: sites.collect(),
             has_text: !frame.texts.is_empty(),
+            // The first client is usually at the left, where nobody looks for the east.
+            is_mirrored: frame.clients.first().is_some_and(|client| client.name == "East"),
         }
     }
 
@@ -101,6 +111,7 @@ impl LayoutInput {
             sites: trace_index.sites_at(record).iter().map(|(who, site)| (*who, map::project_site(site))).collect(),
             roles: Vec::new(),
             has_text: false,
+            is_mirrored: false,
             nodes,
             groups,
         }
@@ -138,6 +149,7 @@ impl LayoutInput {
             link_shapes: &self.faulty_links,
             map: (!self.sites.is_empty()).then_some(sites),
             has_text: self.has_text,
+            is_mirrored: self.is_mirrored,
         };
         Layout::new(size, &contents)
     }
@@ -272,6 +284,18 @@ mod tests {
         let carried = scene.layout_while_dragging(layout.size, &[], held);
         assert_eq!(carried.node(NodeId(2)).map(|node| node.centre), Some(Point::new(600.0, 200.0)));
         assert_eq!(carried.nodes[0], layout.nodes[0], "the others stay");
+    }
+
+    #[test]
+    fn the_west_is_at_the_left() {
+        let scenario = netsplit_test_assets::scenario("two-coasts");
+        let session = netsplit_session::session::Session::new(&scenario, scenario.seed).expect("it can run");
+        let frame = StageFrame::from_cluster(session.cluster(), crate::stage::SeenBy::Observer);
+        for (width, height) in STAGES {
+            let layout = LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
+            assert!(layout.clients[1].card.x < layout.clients[0].card.x, "West and East at {width} x {height}");
+            assert!(layout.nodes[4].centre.x < layout.nodes[0].centre.x, "their nodes at {width} x {height}");
+        }
     }
 
     #[test]

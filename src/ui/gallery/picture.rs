@@ -132,8 +132,10 @@ fn node_svg(it: &ThumbnailNode) -> String {
     });
     let (class, Point { x, y }) = (it.role.class(), it.centre);
     let (lines, name) = (lines.collect::<String>(), text_svg("name", (0.0, NODE_RADIUS + 13.0), &it.name));
+    // The style sheet shows the crown only on a leader.
+    let crown = r#"<path class="leads" d="M-6-19l-1-8 4 3 3-5 3 5 4-3-1 8z"/>"#;
     format!(
-        r#"<g class="dot {class}" transform="translate({x:.0} {y:.0})"><circle r="{NODE_RADIUS}"/>{lines}{name}</g>"#
+        r#"<g class="dot {class}" transform="translate({x:.0} {y:.0})"><circle r="{NODE_RADIUS}"/>{crown}{lines}{name}</g>"#
     )
 }
 

@@ -4,12 +4,12 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::{Panel, Tool};
 use netsplit_view::describe::list;
-use netsplit_view::layout::{Point, Tear};
+use netsplit_view::layout::{PillForm, Point, Tear};
 use netsplit_view::marks::{RolePill, role_pills};
 use netsplit_view::network_edits::{heal_between, is_broken};
 
 use super::gestures::Gestures;
-use super::hints::hints;
+use super::hints::Hints;
 use super::layout_state::LayoutState;
 use crate::ui::context_menu::endpoint_name;
 use crate::ui::icon::Icon;
@@ -42,7 +42,7 @@ impl Pill {
 
 /// The overlay with all pills.
 #[component]
-pub(super) fn Labels() -> impl IntoView {
+pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
     let (run_state, placing, gestures) =
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let roles = Memo::new(move |_| {
@@ -52,10 +52,10 @@ pub(super) fn Labels() -> impl IntoView {
     let role_views = move || {
         let layout = placing.layout.read();
         let pill = |role: &RolePill| {
-            let (at, (name, icon, class)) = (layout.role_centre(role.node)?, role.mark.look());
-            let is_bare = layout.is_small() && !icon.is_empty();
-            let (bold, plain) = if is_bare { Default::default() } else { (name.to_owned(), role.detail.clone()) };
-            Some(Pill { at, class, icon, bold, plain }.view())
+            let (place, (name, icon, class)) = (layout.role(role.node)?, role.mark.look());
+            let bold = if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name }.to_owned();
+            let plain = if place.form == PillForm::Full { role.detail.clone() } else { String::new() };
+            Some(Pill { at: place.rect.centre(), class, icon, bold, plain }.view())
         };
         roles.read().iter().filter_map(pill).collect_view()
     };
@@ -67,7 +67,7 @@ pub(super) fn Labels() -> impl IntoView {
     };
     view! {
         <div class="stage-labels">
-            <div aria-hidden="true">{hints(run_state, placing, gestures)} {role_views} {move || hovered.get().map(Pill::view)}</div>
+            <div aria-hidden="true">{move || hints.read().view()} {role_views} {move || hovered.get().map(Pill::view)}</div>
             {tears}
             {move || actions_button(run_state, placing, gestures)}
         </div>

@@ -7,6 +7,7 @@ use netsplit_view::layout::{Layout, MapLayout, Point, Rect, polyline};
 use netsplit_view::map::{COAST_UNITS_PER_DEGREE, LabelKind, MapLabel};
 
 use super::drag_preview::move_card;
+use super::hints::{Hints, covered_rects};
 use super::layout_state::{LayoutState, contacts};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::text_width::Ruler;
@@ -46,7 +47,7 @@ pub(super) fn label_at(class: &'static str, at: Point, text: String, note: Strin
 
 /// The labels on the map, and during a drag the card that says what the move would change. Empty without a map.
 #[component]
-pub(super) fn MapLabels() -> impl IntoView {
+pub(super) fn MapLabels(hints: Memo<Hints>) -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let map = Memo::new(move |before: Option<&Option<_>>| {
         let map = run_state.frame.read().map.clone();
@@ -65,14 +66,12 @@ pub(super) fn MapLabels() -> impl IntoView {
                 site.clone_from(&drag.target.site);
             }
         }
-        let measure = |text: &str, size, is_bold| {
-            if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) }
-        };
-        let mut taken: Vec<Rect> = mechanisms.read().place(&layout, None, &measure).iter().map(|it| it.0).collect();
+        let mut taken = covered_rects(&mechanisms.read(), &layout);
         taken.extend(source_rect(&layout));
+        taken.extend(&hints.read().rects);
         let mut views: Vec<AnyView> =
             drag.and_then(|drag| move_card(run_state, placing, &drag, &mut taken)).into_iter().collect();
-        let width = |text: &str| measure(text, 12.0, true);
+        let width = |text: &str| Ruler(12.0).bold_width(text);
         let labels = map.labels((&layout, &taken), (held, &placing.round_trips.read()), &contacts(run_state), &width);
         for MapLabel { kind, text, note, rect } in labels {
             let class = match kind {
@@ -91,7 +90,7 @@ pub(super) fn MapLabels() -> impl IntoView {
 }
 
 /// The place of the link to the source: in the southern ocean, where no region is. A short map has no room for it.
-fn source_rect(layout: &Layout) -> Option<Rect> {
+pub(super) fn source_rect(layout: &Layout) -> Option<Rect> {
     layout.map.as_ref().filter(|_| layout.size.height >= 300.0)?;
     layout.free_rect(Point::new(0.33 * layout.size.width, layout.size.height), (170.0, 24.0), &[])
 }

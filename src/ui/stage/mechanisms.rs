@@ -53,7 +53,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
 }
 
 /// The frame's mechanisms, without any that would answer an open question, and with the logs if a lesson asks for them.
-fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
+pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
     let frame = run_state.frame.read();
     let mut shown = mechanisms::Mechanisms::default();
     if !run_state.guided.hides_outcomes.get() && run_state.hides_after().is_none() {

@@ -32,6 +32,8 @@ struct NodeLook {
     radius: f32,
     halo_radius: f32,
     shows_name: bool,
+    /// Whether a role pill would hide selection brackets at the top of the disc.
+    has_pill: bool,
 }
 
 /// Draws one node as a focusable button.
@@ -96,6 +98,7 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
         radius: place.radius,
         halo_radius: place.halo_radius(),
         shows_name: !layout.is_small(),
+        has_pill: layout.role(id).is_some_and(|pill| pill.rect.width > place.radius),
     })
 }
 
@@ -109,8 +112,9 @@ fn shapes(look: &NodeLook) -> impl IntoView + use<> {
     let circle = |class: &'static str, radius: f32| view! { <circle class=class r=radius></circle> };
     let (radius, halo) = (look.radius, look.halo_radius);
     let (corner, arm) = (halo + 2.0, (0.32 * radius).round());
-    let brackets = [(1.0, 1.0), (1.0, -1.0), (-1.0, 1.0), (-1.0, -1.0)]
-        .map(|(x, y): (f32, f32)| format!("M{} {}v{}h{}", x * corner, y * (corner - arm), y * arm, -x * arm));
+    let top = if look.has_pill { radius - 8.0 } else { corner };
+    let brackets = [(1.0, 1.0, corner), (1.0, -1.0, top), (-1.0, 1.0, corner), (-1.0, -1.0, top)]
+        .map(|(x, y, far): (f32, f32, f32)| format!("M{} {}v{}h{}", x * corner, y * (far - arm), y * arm, -x * arm));
     let half = |(hue, sweep): (Hue, u8)| {
         path(format!("half {}", hue.class()), format!("M0 -{radius}A{radius} {radius} 0 0 {sweep} 0 {radius}"))
     };
@@ -132,7 +136,7 @@ const MIN_FONT_SIZE: f32 = 12.0;
 const SHORT_WORD_WIDTH: f32 = 36.0;
 
 /// The text in a disc: one value as large as fits with the name below it, or up to three lines with the name on the
-/// rim.
+/// rim. A disc that is too small for its value shows only its name.
 fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
     let (disc, radius) = (&look.disc, look.radius - if look.disc.merged_hues.is_some() { 4.0 } else { 0.0 });
     // A disc has three lines, and the number of the rest takes one of them.
@@ -157,7 +161,11 @@ fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
         (format!("{class} {hue}"), text, size, y + 0.355 * size)
     };
     let more = (more > 0).then(|| DiscItem { text: format!("+{more}"), ..DiscItem::default() });
-    let name = match count {
+    let mut lines: Vec<_> = items.iter().chain(&more).enumerate().map(line).collect();
+    if (count > 1 && step * count as f32 > 2.0 * radius + 2.0) || lines.iter().any(|line| line.1 == "…") {
+        lines.clear();
+    }
+    let name = match lines.len() {
         0 => Some(("name", 4.3)),
         1 => look.shows_name.then_some(("name", 0.67 * radius)),
         _ => look.shows_name.then_some(("name rim", radius + 6.0)),
@@ -166,5 +174,5 @@ fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
     let text = |(class, text, size, y): (String, String, f32, f32)| {
         view! { <text class=class style=("font-size", format!("{size:.1}px")) y=format!("{y:.1}")>{text}</text> }
     };
-    items.iter().chain(&more).enumerate().map(line).chain(name).map(text).collect_view()
+    lines.into_iter().chain(name).map(text).collect_view()
 }

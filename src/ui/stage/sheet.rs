@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_view::layout::{Rect, SheetPiece};
+use netsplit_view::layout::{Layout, Rect, SheetPiece};
 use netsplit_view::stage::Hue;
 
 use super::gestures::Gestures;
@@ -25,29 +25,37 @@ pub(super) fn Sheet() -> impl IntoView {
     // Everything is one closure, since all of it changes at once, and only when the layout or a colour does.
     let paper = move || {
         let (layout, hues) = (placing.layout.read(), hues.read());
-        let rect = |class: &'static str, inset: f32| {
-            let Rect { x, y, width, height } = layout.sheet().grown(-inset, -inset);
-            view! { <rect class=class x=x y=y width=width height=height rx=20.0 - inset></rect> }
+        let clip = format!("{}sheet-edge", run_state.id_prefix);
+        let sheet = |layout: &Layout, opacity: f32| {
+            let path =
+                |class: String, d: String, width: f32| view! { <path class=class d=d stroke-width=width></path> };
+            let piece = |piece: &SheetPiece| {
+                let hue = hues.iter().find(|(nodes, _)| !nodes.intersection(piece.nodes).is_empty());
+                path(format!("piece {}", hue.map_or(Hue::Neutral, |it| it.1).class()), piece.path(), 0.0)
+            };
+            let tear = layout.tear_path();
+            view! {
+                <g clip-path=format!("url(#{clip})") opacity=opacity>
+                    {rect(layout, "paper", 0.5)}
+                    {layout.pieces.iter().map(piece).collect_view()}
+                    {layout.map.as_ref().map(|map| land(run_state, map))}
+                    {rect(layout, "edge", 0.5)}
+                    {path("edge".to_owned(), tear.clone(), layout.gap + 2.0)}
+                    {path("gap".to_owned(), tear, layout.gap)}
+                </g>
+            }
         };
-        let path = |class: String, d: String, width: f32| view! { <path class=class d=d stroke-width=width></path> };
-        let piece = |piece: &SheetPiece| {
-            let hue = hues.iter().find(|(nodes, _)| !nodes.intersection(piece.nodes).is_empty());
-            path(format!("piece {}", hue.map_or(Hue::Neutral, |it| it.1).class()), piece.path(), 0.0)
-        };
-        let (tear, clip) = (layout.tear_path(), format!("{}sheet-edge", run_state.id_prefix));
-        view! {
-            <clipPath id=clip.clone()>{rect("", 0.0)}</clipPath>
-            <g clip-path=format!("url(#{clip})")>
-                {rect("paper", 0.5)}
-                {layout.pieces.iter().map(piece).collect_view()}
-                {layout.map.as_ref().map(|map| land(run_state, map))}
-                {rect("edge", 0.5)}
-                {path("edge".to_owned(), tear.clone(), layout.gap + 2.0)}
-                {path("gap".to_owned(), tear, layout.gap)}
-            </g>
-        }
+        let former = layout.fading.iter().map(|(former, opacity)| sheet(former, *opacity));
+        let sheets: Vec<_> = std::iter::once(sheet(&layout, 1.0)).chain(former).collect();
+        view! { <clipPath id=clip.clone()>{rect(&layout, "", 0.0)}</clipPath> {sheets} }
     };
     view! { <g class="sheet" aria-hidden="true">{paper}</g> }
+}
+
+/// The outline of the whole sheet, moved inwards by `inset` pixels.
+fn rect(layout: &Layout, class: &'static str, inset: f32) -> impl IntoView + use<> {
+    let Rect { x, y, width, height } = layout.sheet().grown(-inset, -inset);
+    view! { <rect class=class x=x y=y width=width height=height rx=20.0 - inset></rect> }
 }
 
 /// The round handle at the top of the tear. Clicking or dragging it heals the partition.

@@ -186,12 +186,12 @@ fn client_cards(playback: &Playback, frame: &StageFrame, over: &dyn Fn(&ClientFr
         let status = headline.severity;
         let (words, mark) = match last_response_label(playback, client.id) {
             _ if about == Some(client.id) && status == HeadlineSeverity::Violation => {
-                ("was told ok: lost".to_owned(), ThumbnailStatus::Wrong)
+                ("write was lost".to_owned(), ThumbnailStatus::Wrong)
             }
             (words, _) if about == Some(client.id) && status == HeadlineSeverity::WrongResponse => {
                 (words, ThumbnailStatus::Wrong)
             }
-            _ if client.oldest_pending.is_some() => ("waits".to_owned(), ThumbnailStatus::Unknown),
+            _ if client.oldest_pending.is_some() => ("waiting".to_owned(), ThumbnailStatus::Unknown),
             told => told,
         };
         let centre = Point::new(WIDTH * (at as f32 + 0.5) / count, HEIGHT - CARD_SIZE.1 / 2.0 - 1.0);
@@ -212,7 +212,7 @@ fn last_response_label(playback: &Playback, client: ClientId) -> (String, Thumbn
     };
     match answer.outcome {
         ClientOutcome::Ok => (truncate_text(&answer.text, MAX_RESPONSE_CHARS), ThumbnailStatus::Ok),
-        ClientOutcome::Failed => ("refused".to_owned(), ThumbnailStatus::Neutral),
-        ClientOutcome::Unknown | ClientOutcome::Pending => ("no clear answer".to_owned(), ThumbnailStatus::Unknown),
+        ClientOutcome::Failed => ("rejected".to_owned(), ThumbnailStatus::Neutral),
+        ClientOutcome::Unknown | ClientOutcome::Pending => ("outcome unknown".to_owned(), ThumbnailStatus::Unknown),
     }
 }

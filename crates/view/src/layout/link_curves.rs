@@ -68,7 +68,7 @@ impl LinkLayout {
 impl Layout {
     /// Lays out the links of all placed nodes and clients.
     pub(super) fn lay_out_links(&mut self, contents: &StageContents<'_>) {
-        let mut links = Vec::new();
+        let (mut links, tears) = (Vec::new(), self.tear_lines());
         for (at, from) in self.nodes.iter().enumerate() {
             for to in &self.nodes[at + 1..] {
                 let mut link = LinkLayout::new(from, to);
@@ -77,17 +77,62 @@ impl Layout {
                 match shape.map(|it| it.2) {
                     Some(LinkShape::Cut) => self.cut_to_stubs(&mut link),
                     _ if self.map.is_some() => self.bend_around_nodes(&mut link),
-                    Some(LinkShape::Sagging) => {
-                        let aside = link.end.minus(link.start).perpendicular();
-                        link.bend(aside.times(if aside.y < 0.0 { -0.08 } else { 0.08 }));
-                    }
-                    None => {}
+                    // A node that is carried across a tear pulls its links along.
+                    _ if contents.held.is_some_and(|(who, _)| who == from.node.into() || who == to.node.into()) => {}
+                    shape => link = self.route_link(from, to, shape.is_some(), &tears).unwrap_or(link),
                 }
                 links.push(link);
             }
         }
         self.links = links;
         self.route_client_links();
+    }
+
+    /// The straightest intact link between two nodes that keeps clear of the `tears`, if there is one. A link that
+    /// `sags` is bent if it can be.
+    pub(super) fn route_link(
+        &self,
+        from: &NodeLayout,
+        to: &NodeLayout,
+        sags: bool,
+        tears: &[Vec<Point>],
+    ) -> Option<LinkLayout> {
+        let straight = LinkLayout::new(from, to);
+        let aside = straight.end.minus(straight.start).perpendicular();
+        let down = if aside.y < 0.0 { aside.times(-1.0) } else { aside };
+        let bows = if sags { [0.08, -0.08, 0.0] } else { [0.0, 0.08, -0.08] };
+        bows.into_iter().chain([0.15, -0.15, 0.23, -0.23]).enumerate().find_map(|(turn, bow)| {
+            let mut link = straight;
+            if bow == 0.0 {
+                return (!self.touches_tear(link.start, link.end, tears)).then_some(link);
+            }
+            link.bend(down.times(bow));
+            let is_clear = |half: &CubicBezier| {
+                // A detour must not lead behind another node.
+                (turn == 0 || self.passes_nodes(half, [from.node, to.node]))
+                    && !half.segments().any(|(start, end)| self.touches_tear(start, end, tears))
+            };
+            link.halves.iter().all(is_clear).then_some(link)
+        })
+    }
+
+    /// Whether a line reaches into the gap of one of the `tears`.
+    fn touches_tear(&self, from: Point, to: Point, tears: &[Vec<Point>]) -> bool {
+        tears.iter().flat_map(|line| line.windows(2)).any(|tooth| {
+            nearest_on_segment(from, to, tooth[0]).distance(tooth[0]) < self.gap / 2.0 + 1.0
+                || segment_intersection(from, to, tooth[0], tooth[1]).is_some()
+        })
+    }
+
+    /// Whether a curve stays on the sheet, and passes behind no node other than its `ends`.
+    fn passes_nodes(&self, curve: &CubicBezier, ends: [NodeId; 2]) -> bool {
+        curve.segments().all(|(from, to)| {
+            let is_beside = |other: &NodeLayout| {
+                ends.contains(&other.node)
+                    || nearest_on_segment(from, to, other.centre).distance(other.centre) > other.halo_radius()
+            };
+            self.nodes.iter().all(is_beside) && self.sheet().contains(to)
+        })
     }
 
     /// Whether a tear runs between the two nodes of a link.
@@ -132,7 +177,7 @@ impl Layout {
     }
 
     /// The dotted curve from a client to a node. It bends around other nodes if there is room, because a line that
-    /// passes behind a node seems to end there.
+    /// passes behind a node seems to end there, and around the tears if both are on one side.
     pub(super) fn route_client_link(&self, client: &ClientLayout, node: &NodeLayout) -> CubicBezier {
         let (start, control) = self.leave_card(client, node);
         let end_from = |at: Point| node.centre.plus(at.minus(node.centre).unit().times(node.halo_radius()));
@@ -140,16 +185,11 @@ impl Layout {
         let is_under = control.distance(node.centre) < 1.4 * node.halo_radius();
         let control = if is_under { start.towards(control, 0.45) } else { control };
         let direct = CubicBezier::quadratic(start, control, end_from(control));
-        let is_clear = |curve: &CubicBezier| {
-            curve.segments().all(|(from, to)| {
-                let is_beside = |other: &NodeLayout| {
-                    other.node == node.node
-                        || nearest_on_segment(from, to, other.centre).distance(other.centre) > other.halo_radius()
-                };
-                self.nodes.iter().all(is_beside) && self.sheet().contains(to)
-            })
-        };
-        if is_clear(&direct) {
+        let is_clear = |curve: &CubicBezier| self.passes_nodes(curve, [node.node; 2]);
+        let is_one_side = self.side_at(start).is_some_and(|side| side.contains(node.node));
+        let tears = if is_one_side { self.tear_lines() } else { Vec::new() };
+        let is_whole = |curve: &CubicBezier| !curve.segments().any(|(from, to)| self.touches_tear(from, to, &tears));
+        if is_clear(&direct) && is_whole(&direct) {
             return direct;
         }
         let aside = node.centre.minus(start).unit().perpendicular().times(node.radius);
@@ -157,7 +197,9 @@ impl Layout {
             let [control1, control2] = [0.3, 0.7].map(|share| start.towards(node.centre, share).plus(aside.times(bow)));
             CubicBezier { start, control1, control2, end: end_from(control2) }
         };
-        [0.0, -1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0].into_iter().map(around).find(is_clear).unwrap_or(direct)
+        let detours = [0.0, -1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0].into_iter().map(around);
+        let clear: Vec<CubicBezier> = [direct].into_iter().chain(detours).filter(is_clear).collect();
+        clear.iter().copied().find(is_whole).or(clear.first().copied()).unwrap_or(direct)
     }
 
     /// Where a client's connection to a node starts, and the point that it heads for at first.

@@ -10,23 +10,34 @@ use super::{Layout, LinkLayout, NodeLayout};
 /// The length of a tally's tail when the tally is directly above its node.
 const TAIL_LENGTH: f32 = 13.0;
 
+/// How far a learner's prediction stands out above a client's card.
+const PREDICTION_HEIGHT: f32 = 13.0;
+
 /// The room for the count of cut links on a tear.
 const COUNT_SIZE: (f32, f32) = (116.0, 30.0);
-
-/// The height of a role pill.
-const PILL_HEIGHT: f32 = 22.0;
 
 impl Layout {
     /// The bounds of everything that overlays must not cover.
     pub(super) fn occupied_rects(&self) -> Vec<Rect> {
+        self.occupied_with(|node| node.outline)
+    }
+
+    /// The same, where `bounds` says how much room a node takes.
+    fn occupied_with(&self, bounds: fn(&NodeLayout) -> Rect) -> Vec<Rect> {
         let mut rects = self.card_rects();
-        rects.extend(self.nodes.iter().map(|node| node.outline));
-        rects.extend(self.roles.iter().map(|(_, pill)| *pill));
+        rects.extend(self.nodes.iter().map(bounds));
+        rects.extend(self.roles.iter().map(|pill| pill.rect));
         let counted = self.tears.iter().filter(|_| self.is_crowded());
         rects.extend(counted.map(|tear| Rect::around(tear.middle, COUNT_SIZE.0, COUNT_SIZE.1)));
         rects.extend(self.text_areas.iter().map(|(_, area)| *area));
         rects.extend(self.heal_handle.map(|(at, radius)| Rect::around(at, 2.0 * radius, 2.0 * radius)));
         rects
+    }
+
+    /// The room above the cards that a learner's prediction may take.
+    fn prediction_rects(&self) -> impl Iterator<Item = Rect> {
+        let cards = self.clients.iter().filter(|client| !client.has_form).map(|client| client.card);
+        cards.map(|card| Rect::new(card.x, card.y - PREDICTION_HEIGHT, card.width, PREDICTION_HEIGHT))
     }
 
     /// The part of the sheet in which overlays may lie.
@@ -40,7 +51,22 @@ impl Layout {
     pub fn free_rect(&self, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
         let mut blocked = self.occupied_rects();
         blocked.extend_from_slice(taken);
+        blocked.extend(self.prediction_rects());
         nearest_free(wish, size, self.inner_sheet(), &blocked).map(|centre| Rect::around(centre, size.0, size.1))
+    }
+
+    /// The place of a hint: the free rectangle nearest to `wish`, unless that is more than `reach` pixels away. It
+    /// covers no stub or pin, since the user may be asked to press one.
+    #[must_use]
+    pub fn hint_rect(&self, wish: Point, reach: f32, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let mut blocked = self.occupied_with(|node| Rect::around(node.centre, 2.0 * node.radius, 2.0 * node.radius));
+        let stubs = self.links.iter().filter(|link| !link.is_hidden).filter_map(LinkLayout::loose_ends).flatten();
+        blocked.extend(self.prediction_rects());
+        let pins = self.clients.iter().filter_map(|client| client.map_pin);
+        blocked.extend(stubs.chain(pins).map(|at| Rect::around(at, 26.0, 26.0)));
+        blocked.extend(taken.iter().map(|rect| rect.grown(3.0, 3.0)));
+        let centre = nearest_free(wish, size, self.sheet().grown(-8.0, -8.0), &blocked)?;
+        (centre.distance(wish) <= reach).then(|| Rect::around(centre, size.0, size.1))
     }
 
     /// The free rectangle nearest to `wish` that lies on the paper of a side, clear of the tears. On whole paper, a side
@@ -77,7 +103,11 @@ impl Layout {
         let around = [above, beside(1.0), beside(-1.0), Point::new(x, place.outline.bottom() + size.1)];
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
-            .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && points_at_node(rect))
+            .filter(|rect| {
+                is_below_band
+                    && (-PREDICTION_HEIGHT..1.0).contains(&(rect.centre().y - above.y))
+                    && points_at_node(rect)
+            })
             .or_else(|| on_side(corner).filter(points_at_node))
             .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
             .or_else(|| around.into_iter().filter_map(on_side).find(is_near))
@@ -126,25 +156,6 @@ impl Layout {
         self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).centre()
     }
 
-    /// Puts each role pill on the top of its disc, shifted sideways where a card, a disc or the edge is in the way.
-    pub(super) fn place_roles(&mut self, widths: &[(NodeId, f32)]) {
-        for (node, width) in widths {
-            let Some(place) = self.node(*node) else { continue };
-            let width = if self.is_small() { PILL_HEIGHT } else { *width };
-            let wish = Point::new(place.centre.x, place.centre.y - place.radius - 7.0);
-            let mut blocked = self.card_rects();
-            blocked.extend(
-                self.nodes.iter().filter(|other| other.node != *node).map(|it| it.disc_rect().grown(-6.0, -6.0)),
-            );
-            blocked.extend(self.roles.iter().map(|(_, pill)| *pill));
-            let row = Rect::new(8.0, wish.y - PILL_HEIGHT / 2.0, self.size.width - 16.0, PILL_HEIGHT);
-            let centre =
-                nearest_free(wish, (width, PILL_HEIGHT), row, &blocked).filter(|at| at.distance(wish) < width / 2.0);
-            let centre = centre.unwrap_or_else(|| row.grown(-width / 2.0, 0.0).clamp(wish));
-            self.roles.push((*node, Rect::around(centre, width, PILL_HEIGHT)));
-        }
-    }
-
     /// Moves the middle of each tear to where its count of cut links covers nothing.
     pub(super) fn place_counts(&mut self) {
         let mut tears = std::mem::take(&mut self.tears);
@@ -154,12 +165,6 @@ impl Layout {
             taken.push(Rect::around(tear.middle, COUNT_SIZE.0, COUNT_SIZE.1));
         }
         self.tears = tears;
-    }
-
-    /// The centre of a node's role pill, if it has one.
-    #[must_use]
-    pub fn role_centre(&self, node: NodeId) -> Option<Point> {
-        self.roles.iter().find(|(other, _)| *other == node).map(|(_, pill)| pill.centre())
     }
 
     /// Puts the heal handle at the top of the tear, or at the top of the sheet if it is whole.

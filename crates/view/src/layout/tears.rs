@@ -219,7 +219,7 @@ impl Layout {
         }
     }
 
-    /// Gives each side the cells of its sites, unless they don't hang together or a disc would be torn.
+    /// Gives each side the cells of its sites, unless they don't hang together or a disc or link would be torn.
     fn divide(&mut self, sides: &[NodeSet], sites: &[Site]) -> bool {
         let points: Vec<Point> = sites.iter().map(|site| site.0).collect();
         let cells: Vec<Vec<Corner>> = (0..sites.len()).map(|at| cell(&points, at, self.sheet())).collect();
@@ -241,12 +241,22 @@ impl Layout {
         let is_torn = |node: &NodeLayout| {
             self.seams().any(|(from, to)| nearest_on_segment(from, to, node.centre).distance(node.centre) < node.radius)
         };
-        if self.nodes.iter().any(is_torn) {
-            (self.pieces, self.tears) = (Vec::new(), Vec::new());
-            return false;
-        }
+        let is_torn = self.nodes.iter().any(is_torn);
         self.gap = self.open_gap();
-        true
+        if is_torn || !self.links_avoid_tears() {
+            (self.pieces, self.tears, self.gap) = (Vec::new(), Vec::new(), 0.0);
+        }
+        !self.pieces.is_empty()
+    }
+
+    /// Whether every link within a side can be drawn on that side's paper.
+    fn links_avoid_tears(&self) -> bool {
+        let tears = self.tear_lines();
+        self.nodes.iter().enumerate().all(|(at, from)| {
+            let side = self.side_at(from.centre).unwrap_or_default();
+            let mut others = self.nodes[at + 1..].iter().filter(|to| side.contains(to.node));
+            others.all(|to| self.route_link(from, to, false, &tears).is_some())
+        })
     }
 }
 

@@ -123,6 +123,15 @@ fn problems(layout: &Layout) -> Vec<String> {
             faults.push(format!("a tear runs through {}", node.node));
         }
     }
+    for link in layout.links.iter().filter(|link| link.loose_ends().is_none()) {
+        if layout
+            .tear_lines()
+            .iter()
+            .any(|tear| layout.links_crossed_by(tear).contains(&(link.from.into(), link.to.into())))
+        {
+            faults.push(format!("a tear crosses the intact link {}–{}", link.from, link.to));
+        }
+    }
     for client in &layout.clients {
         if layout.side_at(client.card.centre()).is_some_and(|side| !side.contains(client.contact)) {
             faults.push(format!("{} is on the wrong side", client.client));
@@ -292,10 +301,41 @@ fn overlays_find_the_room_that_is_left_for_them() {
 #[test]
 fn a_wide_role_pill_keeps_clear_of_cards_and_overlays_of_it() {
     let mut layout = two_and_three().on(DESK);
-    layout.place_roles(&[(NodeId(4), 176.0)]);
-    let (pill, node) = (layout.roles[0].1, layout.nodes[3]);
+    layout.place_roles(&[(NodeId(4), [176.0, 140.0, 22.0])]);
+    assert_eq!(layout.roles[0].form, PillForm::Full);
+    let (pill, node) = (layout.roles[0].rect, layout.nodes[3]);
     assert!(!pill.overlaps(layout.clients[1].card) && pill.contains(Point::new(node.centre.x, node.outline.y + 2.0)));
     assert!(layout.free_rect(pill.corners()[0], (20.0, 20.0), &[]).is_some_and(|rect| !rect.overlaps(pill)));
+}
+
+#[test]
+fn a_role_pill_says_less_rather_than_cover_another_disc() {
+    for (size, count) in SIZES.into_iter().flat_map(|size| (1..=9).map(move |count| (size, count))) {
+        let mut layout = Cast::new(count, 2, &[]).on(size);
+        layout.place_roles(&layout.nodes.iter().map(|it| (it.node, [184.0, 140.0, 22.0])).collect::<Vec<_>>());
+        for pill in layout.roles.iter().filter(|pill| pill.form != PillForm::Icon) {
+            let mut others = layout.nodes.iter().filter(|other| other.node != pill.node);
+            assert!(others.all(|it| pill.rect.clamp(it.centre).distance(it.centre) > it.radius), "{count} on {size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_hint_takes_free_room_or_none() {
+    let (layout, wish) = (Cast::new(5, 2, &[]).on(DESK), Point::new(300.0, 32.0));
+    assert_eq!(layout.hint_rect(wish, 40.0, (240.0, 28.0), &[]).map(Rect::centre), Some(wish));
+    let tally = Rect::new(12.0, 12.0, 420.0, 80.0);
+    assert_eq!(layout.hint_rect(wish, 40.0, (240.0, 28.0), &[tally]), None);
+    assert!(layout.hint_rect(wish, 900.0, (240.0, 28.0), &[tally]).is_some_and(|rect| !rect.overlaps(tally)));
+}
+
+#[test]
+fn one_tear_fades_into_another() {
+    let (before, after) = (two_and_three().on(DESK), Cast::new(5, 2, &[set(&[1, 2, 3]), set(&[4, 5])]).on(DESK));
+    let start = after.interpolate_from(&before, 0.0);
+    assert_eq!(start.heal_handle, before.heal_handle);
+    assert_eq!(start.fading.map(|(sheet, opacity)| (sheet.tear_path(), opacity)), Some((before.tear_path(), 1.0)));
+    assert!(before.interpolate_from(&before, 0.5).fading.is_none());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The transition between two layouts: nodes and cards move, the sheet tears or closes, and links shrink or grow.
 
 use super::geometry::Rect;
-use super::{Layout, NodeLayout};
+use super::{Layout, NodeLayout, PillLayout};
 
 impl Layout {
     /// Whether anything would move on the way from another layout to this one.
@@ -9,6 +9,7 @@ impl Layout {
     pub fn moves_from(&self, from: &Self) -> bool {
         self.nodes != from.nodes
             || self.links != from.links
+            || self.pieces != from.pieces
             || self.card_rects() != from.card_rects()
             || (self.gap - from.gap).abs() > 0.1
     }
@@ -25,7 +26,7 @@ impl Layout {
                 *place = NodeLayout::new(place.node, centre, along(old.radius, place.radius));
             }
         }
-        for (node, pill) in &mut between.roles {
+        for PillLayout { node, rect: pill, .. } in &mut between.roles {
             if let Some((old, new)) = from.node(*node).zip(self.node(*node)) {
                 let behind = old.centre.minus(new.centre).times(1.0 - share);
                 *pill = Rect::around(pill.centre().plus(behind), pill.width, pill.height);
@@ -35,6 +36,12 @@ impl Layout {
         if self.tears.is_empty() && self.map.is_none() {
             (between.pieces, between.tears) = (from.pieces.clone(), from.tears.clone());
             between.heal_handle = self.heal_handle.or(from.heal_handle);
+        } else if !from.tears.is_empty() && self.pieces != from.pieces {
+            // Closing one tear to open another would look like a heal.
+            between.fading = Some((Box::new(Self { fading: None, ..from.clone() }), 1.0 - share));
+        }
+        if let (Some((handle, _)), Some((old, _))) = (&mut between.heal_handle, from.heal_handle) {
+            *handle = old.towards(*handle, share);
         }
         for link in &mut between.links {
             if let Some(old) = from.link(link.from, link.to) {

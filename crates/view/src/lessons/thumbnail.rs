@@ -30,7 +30,7 @@ pub struct ThumbnailDisc {
     pub radius: f32,
     /// The CSS classes of its hue, and of its being dashed or down.
     pub class: String,
-    /// Its value if that fits, otherwise its name.
+    /// Its value if that fits, otherwise its name, or a cross if it is down.
     pub text: String,
     pub is_leader: bool,
 }
@@ -88,14 +88,32 @@ fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32) -> ThumbnailDisc {
         [only] if !is_down && (1..=2).contains(&only.text.chars().count()) => Some(only.text.clone()),
         _ => None,
     };
-    let is_dashed = is_down || !node.disc.items.is_empty() && !node.disc.is_committed;
-    let (dashed, named) = (if is_dashed { " dashed" } else { "" }, if value.is_none() { " named" } else { "" });
+    let state = match () {
+        () if is_down => " down",
+        () if !node.disc.items.is_empty() && !node.disc.is_committed => " dashed",
+        () => "",
+    };
+    let named = if value.is_none() && !is_down { " named" } else { "" };
     ThumbnailDisc {
         x,
         y,
         radius,
-        class: format!("{}{dashed}{named}", node.disc.hue.class()),
-        text: value.unwrap_or_else(|| node.id.to_string()),
+        class: format!("{}{state}{named}", node.disc.hue.class()),
+        text: value.unwrap_or_else(|| if is_down { "×".to_owned() } else { node.id.to_string() }),
         is_leader: node.role == DisplayRole::Leader,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::base::NodeId;
+
+    use super::*;
+    use crate::stage::nodes::blank_frame;
+
+    #[test]
+    fn a_crashed_node_is_crossed_out_not_dashed() {
+        let down = disc(&blank_frame(NodeId(1), DisplayRole::Down, String::new(), String::new()), (0.0, 0.0), 13.0);
+        assert_eq!((down.class.split(' ').nth(1), down.text.as_str()), (Some("down"), "×"));
     }
 }

@@ -42,6 +42,17 @@ impl Gestures {
         self.layout_state.map_drag.set(Some(held));
     }
 
+    /// Clears `is_dragging` once effects have run, so that later layouts are animated again.
+    fn resume_animation_soon(self) {
+        let placing = self.layout_state;
+        set_timeout(
+            move || {
+                placing.is_dragging.try_update_value(|is_in_hand| *is_in_hand = false);
+            },
+            std::time::Duration::ZERO,
+        );
+    }
+
     /// Ends the drag, moving the node or client to the previewed site.
     pub(crate) fn drop_on_map(self) {
         if let Some(held) = self.layout_state.map_drag.get_untracked() {

@@ -7,9 +7,25 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_view::describe::list;
 use netsplit_view::layout::{Point, Rect};
+use netsplit_view::layout_input::SideChanges;
 use netsplit_view::network_edits::join_side;
 
 use super::{Gestures, Hint};
+use crate::ui::run_state::RunState;
+
+/// An empty record of drops across a tear. From now on, the nodes in it are moved as their commands come and go.
+pub(super) fn follow_side_changes(run_state: RunState) -> StoredValue<SideChanges> {
+    let changes = StoredValue::new(SideChanges::default());
+    Effect::new(move |_| {
+        run_state.frame.track();
+        let places = run_state.node_positions.get_untracked();
+        let moved = run_state.with_playback(|playback| changes.read_value().follow(playback.session(), &places));
+        if let Some(moved) = moved.flatten() {
+            run_state.node_positions.set(moved);
+        }
+    });
+    changes
+}
 
 impl Gestures {
     /// Whether the user is holding this node. Tracked.
@@ -35,7 +51,7 @@ impl Gestures {
             run_state.main().notice.set(Some("In this step, nodes stay on their side of the partition".to_owned()));
             return self.layout_state.held_node.set(None);
         }
-        let (x, y) = layout.drop_position(node, at);
+        let ((x, y), before) = (layout.drop_position(node, at), run_state.node_positions.get_untracked());
         run_state.node_positions.update(|places| {
             places.retain(|(other, ..)| *other != node);
             places.push((node, x, y));
@@ -45,6 +61,9 @@ impl Gestures {
                 Command::Partition { groups } if groups.len() == 1 && self.allows(Tool::Heal) => self.heal(),
                 command => self.apply(&command),
             }
+            run_state.with_playback(|playback| {
+                self.side_changes.write_value().record(playback.session(), &before, (node, x, y));
+            });
             run_state.announcement.set(format!("{node} joined {}", list(side.iter())));
         }
         self.layout_state.held_node.set(None);
