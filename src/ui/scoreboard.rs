@@ -37,10 +37,11 @@ pub(crate) fn Scoreboard() -> impl IntoView {
             Err(reason) => return view! { <p>{reason}</p> }.into_any(),
         };
         let title = if run_state.comparison.read().is_some() { "First run" } else { "This run" };
+        let title = if score.is_since_move { "Since the move" } else { title };
         let note = match score {
             Score { writes_at_risk: 1, .. } => " · 1 write at risk".to_owned(),
             Score { writes_at_risk: writes @ 2.., .. } => format!(" · {writes} writes at risk"),
-            Score { waiting: waiting @ 1.., .. } => format!(" · {waiting} waiting"),
+            Score { waiting: waiting @ 1.., is_since_move: false, .. } => format!(" · {waiting} waiting"),
             _ => String::new(),
         };
         let latency = score.latency.map(format_duration).unwrap_or_else(|| "– ms".to_owned());
@@ -52,7 +53,7 @@ pub(crate) fn Scoreboard() -> impl IntoView {
                 {figure(run_state, &answered, "Requests\nanswered", "tone-wait", score.unanswered.latest)}
                 {bad(score.stale_reads, "Stale\nreads")}
                 {bad(score.lost_writes, "Lost\nwrites")}
-                {figure(run_state, &latency, "Median\nlatency", "", None)}
+                {figure(run_state, &latency, if score.is_mean { "Mean\nlatency" } else { "Median\nlatency" }, "", None)}
             </div>
         }
         .into_any()

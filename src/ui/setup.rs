@@ -7,7 +7,7 @@ mod widgets;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
-use netsplit_view::setup::{Change, Mode, Setup, prepare_change};
+use netsplit_view::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
 
 use super::icon::Icon;
 use super::run_state::{RunState, use_run_state};
@@ -96,6 +96,10 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
 #[component]
 pub(crate) fn SetupTab() -> impl IntoView {
     let run_state = use_run_state();
+    let was_rejected = Memo::new(move |_| {
+        run_state.frame.track();
+        run_state.with_playback(was_rejected_by_follower) == Some(true)
+    });
     let content = move || {
         let setup = current_setup(run_state)?;
         let add_client = move |_| change_setup(run_state, Change::AddClient);
@@ -108,7 +112,7 @@ pub(crate) fn SetupTab() -> impl IntoView {
                     "Add client"
                 </button>
             </div>
-            {controls::render(run_state, setup)}
+            {controls::render(run_state, setup, was_rejected.get())}
         })
     };
     view! { <div class="setup"><ProtocolMenu /> {content}</div> }

@@ -1,6 +1,7 @@
 //! Client cards: each client's name, its last request and the outcome.
 
 mod causes;
+mod fit;
 mod form;
 mod stale_and_lost;
 #[cfg(test)]
@@ -8,6 +9,7 @@ mod tests;
 pub(crate) mod wording;
 
 pub use causes::{ExplanationStep, explain_bad_response};
+pub use fit::{CardShape, CardText};
 pub use form::{WriteKind, form_key};
 pub(crate) use stale_and_lost::{is_outdated, is_still_served, lost_writes, lost_writes_since};
 pub use stale_and_lost::{is_stale_read, misses_an_addition};
@@ -34,8 +36,14 @@ pub struct ClientCardContent {
     pub request: String,
     /// The outcome of that request.
     pub response: String,
-    /// The outcome where there is little room: "ok" for "acknowledged".
-    pub short_response: String,
+    /// Ever shorter wordings of the request, for a card that has no room for it.
+    shorter_requests: Vec<String>,
+    /// Ever shorter wordings of the outcome: "ok" for "acknowledged".
+    shorter_responses: Vec<String>,
+    /// Whether the request has no outcome yet.
+    pub is_pending: bool,
+    /// Whether the request is a read.
+    is_read: bool,
     pub status: ResponseStatus,
     /// The card for a request that the user has made since the write on this card was lost.
     pub after_loss: Option<Box<Self>>,
@@ -55,7 +63,10 @@ impl ClientCardContent {
             hue: Hue::Neutral,
             request: String::new(),
             response: String::new(),
-            short_response: String::new(),
+            shorter_requests: Vec::new(),
+            shorter_responses: Vec::new(),
+            is_pending: false,
+            is_read: false,
             status: ResponseStatus::Idle,
             after_loss: None,
             write_kind: WriteKind::Replace,
@@ -67,9 +78,9 @@ impl ClientCardContent {
     /// request goes too, since the question is about the next one.
     pub fn hide_outcome(&mut self, words: &str) {
         if !matches!(self.status, ResponseStatus::Overdue | ResponseStatus::Idle) {
-            self.request.clear();
+            (self.request, self.shorter_requests) = (String::new(), Vec::new());
         }
-        (self.response, self.short_response) = (words.to_owned(), words.to_owned());
+        (self.response, self.shorter_responses, self.is_pending) = (words.to_owned(), Vec::new(), false);
         self.status = ResponseStatus::Unknown;
     }
 }
@@ -168,8 +179,7 @@ impl CardBuilder<'_> {
     fn card(&self, blank: ClientCardContent) -> ClientCardContent {
         let (playback, client) = (self.playback, blank.client);
         if playback.session().cluster().is_asleep(client) {
-            let (response, short_response) = ("paused".to_owned(), "paused".to_owned());
-            return ClientCardContent { request: "Process".to_owned(), response, short_response, ..blank };
+            return ClientCardContent { request: "Process".to_owned(), response: "paused".to_owned(), ..blank };
         }
         let Some(latest) = requests_of(playback, client).next() else { return blank };
         let is_acked_write = |op_span: &&OperationSpan| {
@@ -209,8 +219,7 @@ impl CardBuilder<'_> {
     /// Puts a request on a card, with its outcome as of the playback position.
     fn with_request(&self, card: ClientCardContent, op_span: &OperationSpan) -> ClientCardContent {
         let (playback, update) = (self.playback, &op_span.operation.update);
-        let mut request = wording::request_words(update, self.key_name(op_span).as_deref());
-        request[..1].make_ascii_uppercase();
+        let mut shorter_requests = wording::card_requests(update, self.key_name(op_span).as_deref());
         let ended = op_span.ended.as_ref().filter(|(end, _)| end.record.0 < playback.records_at_cursor());
         let status = match ended.map(|(_, outcome)| outcome) {
             None if playback.session().now().time.since(op_span.invoked_at) > OVERDUE_AFTER => ResponseStatus::Overdue,
@@ -221,14 +230,25 @@ impl CardBuilder<'_> {
             Some(Outcome::Ok { .. }) if self.is_observer && is_outdated(playback, op_span) => ResponseStatus::Stale,
             Some(Outcome::Ok { .. }) => ResponseStatus::Ok,
         };
-        let [response, short_response] = match ended {
-            None => ["waiting…".to_owned(), "waiting…".to_owned()],
+        let mut shorter_responses = match ended {
+            None => vec!["waiting".to_owned()],
             Some((end, outcome)) => {
                 let is_on_map = !playback.trace_index().sites_at(op_span.record).is_empty();
-                wording::card_outcome(update, outcome, status, is_on_map.then(|| end.at.since(op_span.invoked_at)))
+                wording::card_outcomes(update, outcome, status, is_on_map.then(|| end.at.since(op_span.invoked_at)))
             }
         };
-        ClientCardContent { request, response, short_response, status, ..card }
+        let (request, response, is_pending) =
+            (shorter_requests.remove(0), shorter_responses.remove(0), ended.is_none());
+        ClientCardContent {
+            request,
+            response,
+            shorter_requests,
+            shorter_responses,
+            is_pending,
+            is_read: update.is_read(),
+            status,
+            ..card
+        }
     }
 }
 

@@ -184,7 +184,7 @@ fn connected_components(mut left: NodeSet, is_up: &dyn Fn(NodeId, NodeId) -> boo
 
 /// The node beside which the client with index `at` sits, unless something ties it to another.
 fn default_home(at: usize, nodes: usize) -> NodeId {
-    NodeId::from_slot(nearest_node_index(at, 0, nodes).unwrap_or_default())
+    NodeId::from_slot(nearest_node_index(at, nodes).unwrap_or_default())
 }
 
 /// The node on whose side the card of the client with index `at` lies: the one that it is pinned to or prefers. If a

@@ -1,13 +1,19 @@
 //! The scoreboard: how many requests were answered, how many reads were stale and writes lost, the median latency, and
-//! whether the history is linearizable. It counts only what happened before the cursor.
+//! whether the history is linearizable. It counts only what happened before the cursor. After a move on the map the
+//! figures start again, because a long past would hide what the move has changed.
+
+mod stale_share;
+
+pub use stale_share::expected_stale_percent;
 
 use netsplit_protocols::backup::node::Backup;
 use netsplit_session::session::Cluster;
 use netsplit_sim::base::{OpId, SimDuration, SimTime};
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::sim::{Command, Outcome};
 
 use crate::playback::Playback;
 use crate::readings::{DurationStats, LinearizabilityResult, Readings};
+use crate::trace_index::KeyEventKind;
 
 /// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
 const NOTICEABLE_WAIT: SimDuration = SimDuration::from_millis(200);
@@ -21,9 +27,12 @@ pub struct Incidents {
 }
 
 impl Incidents {
-    fn add(&mut self, at: SimTime, op: OpId) {
-        self.count += 1;
-        self.latest = self.latest.max(Some((at, op)));
+    /// Counts an incident, unless it happened before `since`.
+    fn add(&mut self, at: SimTime, op: OpId, since: SimTime) {
+        if at >= since {
+            self.count += 1;
+            self.latest = self.latest.max(Some((at, op)));
+        }
     }
 }
 
@@ -51,8 +60,13 @@ pub struct Score {
     pub lost_writes: Incidents,
     /// The writes that a deposed primary acknowledged and its successor lacks.
     pub writes_at_risk: usize,
-    /// The median latency of the answered requests.
+    /// The median latency of the answered requests, or their mean.
     pub latency: Option<SimDuration>,
+    /// Whether the latency is a mean, as it is on a map. There, local reads and distant writes are so far apart that a
+    /// median would ignore one of them.
+    pub is_mean: bool,
+    /// Whether the figures count from the last move on the map. The verdict is always that of the whole run.
+    pub is_since_move: bool,
     pub verdict: Verdict,
 }
 
@@ -62,21 +76,31 @@ impl Score {
     pub fn at_cursor(playback: &Playback, readings: &Readings) -> Self {
         let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
         let (mut score, mut latencies) = (Self::default(), Vec::new());
+        score.is_mean = !playback.session().scenario().world.regions.is_empty();
+        let events = index.key_events().iter().take_while(|event| score.is_mean && event.when.record.0 < seen);
+        let moves = events.filter(|event| matches!(event.kind, KeyEventKind::Command(Command::Move { .. })));
+        let since = moves.last().map_or(SimTime::ZERO, |event| event.when.at);
+        score.is_since_move = since > SimTime::ZERO;
         for request in index.operations().iter().take_while(|request| request.record.0 < seen) {
             match request.ended.as_ref().filter(|(end, _)| end.record.0 < seen) {
+                Some((end, _)) if end.at < since => {}
                 Some((end, Outcome::Ok { .. })) => latencies.push(end.at.since(request.invoked_at)),
-                Some((end, _)) => score.unanswered.add(end.at, request.op),
+                Some((end, _)) => score.unanswered.add(end.at, request.op, since),
                 None => score.waiting += usize::from(readings.now >= request.invoked_at + NOTICEABLE_WAIT),
             }
         }
         score.answered = latencies.len();
-        score.latency = DurationStats::from_samples(&mut latencies).median;
+        score.latency = if score.is_mean {
+            latencies.iter().map(|it| it.0).sum::<u64>().checked_div(latencies.len() as u64).map(SimDuration)
+        } else {
+            DurationStats::from_samples(&mut latencies).median
+        };
         for read in readings.stale_reads.iter().filter_map(|op| index.operation(*op)) {
-            score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op);
+            score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
         }
         let merged_away = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
         for write in readings.violations.lost_writes.iter().chain(merged_away) {
-            score.lost_writes.add(write.at, write.op);
+            score.lost_writes.add(write.at, write.op, since);
         }
         score.writes_at_risk = writes_at_risk(playback);
         score.verdict = match &readings.consistency.verdict {

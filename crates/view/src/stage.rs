@@ -35,7 +35,7 @@ pub use versions::{
 pub(crate) use versions::{format_version_vector, key_in_view, notation_legends};
 
 use netsplit_protocols::raft::node::Configuration;
-use netsplit_session::session::{Cluster, Visit};
+use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::World;
@@ -193,21 +193,4 @@ pub fn membership(cluster: &Cluster) -> Option<Configuration> {
 #[must_use]
 pub fn failover_candidate(cluster: &Cluster) -> Option<NodeId> {
     with_world!(cluster, world => ProtocolView::promotion_candidate(world))
-}
-
-/// Counts the nodes and the clients, whatever the protocol is.
-struct CountEndpoints;
-
-impl Visit for CountEndpoints {
-    type Out = (usize, usize);
-
-    fn visit<P: netsplit_sim::protocol::Protocol>(self, world: &World<P>) -> Self::Out {
-        (world.nodes().count(), world.clients().count())
-    }
-}
-
-/// The number of nodes and of clients.
-#[must_use]
-pub fn endpoint_counts(cluster: &Cluster) -> (usize, usize) {
-    cluster.visit(CountEndpoints)
 }

@@ -191,6 +191,11 @@ impl TraceIndex {
         &self.tables.commits
     }
 
+    /// Every time a node advanced its commit index, with the new index.
+    pub(crate) fn commit_indexes(&self) -> &[(TracePoint, NodeId, u64)] {
+        &self.tables.commit_indexes
+    }
+
     /// The run's notable events, such as elections, commits and faults, in order.
     #[must_use]
     pub fn key_events(&self) -> &[KeyEvent] {

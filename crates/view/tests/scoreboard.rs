@@ -1,14 +1,16 @@
 //! The scoreboard's figures, on runs of the playground.
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::{Operation, Update};
+use netsplit_session::lesson::region;
+use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::protocol::{Class, Operation, Update};
 use netsplit_sim::sim::Command;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::readings::ReadingsTracker;
-use netsplit_view::scoreboard::{Score, Verdict};
+use netsplit_view::scoreboard::{Score, Verdict, expected_stale_percent};
 use netsplit_view::setup::{Change, Mode, Protocol};
+use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::setup::{ALICE, BOB, Run, write};
 
@@ -88,4 +90,29 @@ fn a_counter_can_be_read_stale_but_loses_nothing() {
     run.ask(BOB, Update::Read);
     let score = score(&run);
     assert_eq!((score.answered, score.stale_reads.count, score.lost_writes.count), (6, 2, 0));
+}
+
+#[test]
+fn a_move_changes_latency_and_staleness_about_as_estimated() {
+    for class in [Class::ALL[1], Class::ALL[3]] {
+        let mut run = Run::open("playground");
+        run.change(Change::Mode(Mode::Pacelc)).change(Change::Class(class));
+        let mut figures = Vec::new();
+        // Bob stays in Sydney, so his reads take longer to reach Dublin than Alice's writes do.
+        for next in ["dublin", "sydney"] {
+            run.wait(26_000);
+            let map = StageFrame::from_cluster(run.session.cluster(), SeenBy::Observer).map.expect("it is on the map");
+            let expected = expected_stale_percent(run.session.scenario(), &map, &map.round_trips).expect("Bob reads");
+            let score = score(&run);
+            // Nine of sixteen requests are reads.
+            let measured = (100 * score.stale_reads.count * 16 / (9 * score.answered)) as u64;
+            assert!(expected.abs_diff(measured) <= 7, "{class}: {expected}% expected, {measured}% measured");
+            figures.push((score.is_since_move, expected > 0, measured > 0, score.latency.expect("it answers").0));
+            run.apply(map.move_command(NodeId(4).into(), region(next).expect("it is in the table").site()));
+        }
+        assert!(
+            matches!(figures[..], [(false, true, true, near), (true, false, false, far)] if far > 2 * near),
+            "{figures:?}"
+        );
+    }
 }

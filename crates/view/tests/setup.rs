@@ -5,11 +5,12 @@ use std::sync::Arc;
 use netsplit_check::Facts;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Replay, Session};
-use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
+use netsplit_session::session::{Cluster, Replay, Session};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Class, Operation, Otherwise, Update, Value};
-use netsplit_sim::sim::{Command, Outcome};
+use netsplit_sim::sim::{Command, Contact, Outcome};
 use netsplit_test_assets::known_systems;
+use netsplit_view::databases::scenario_on_database;
 use netsplit_view::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
 
 use super::runs::scenario;
@@ -25,7 +26,7 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    fn open(id: &str) -> Self {
+    pub(crate) fn open(id: &str) -> Self {
         let scenario = scenario(id);
         Self { session: Session::new(&scenario, scenario.seed).expect("it can run"), earlier: Vec::new() }
     }
@@ -244,4 +245,37 @@ fn removing_a_client_drops_its_commands_and_renumbers_the_rest() {
     assert_eq!((world.clients.len(), world.clients[0].name.as_str(), world.regions.len()), (1, "Bob", 6));
     assert_eq!((run.value(1), cluster.tally(None).invoked), (vec![Value::Int(7)], 1));
     assert_eq!([1, 4].map(|node| cluster.passes(ClientId(0).into(), NodeId(node).into())), [false, true]);
+}
+
+#[test]
+fn clients_stay_at_their_nodes_in_every_mode_and_class() {
+    let mut run = Run::quiet();
+    let modes = [Mode::Ap, Mode::Cp, Mode::Pacelc].map(Change::Mode);
+    for change in modes.into_iter().chain(Class::ALL.map(Change::Class)).chain([Change::Mode(Mode::Cp)]) {
+        run.change(change.clone());
+        for (client, home) in run.scenario().world.clients.iter().zip([NodeId(1), NodeId(4)]) {
+            assert!(
+                [Contact::Near(home), Contact::ReadsNear(home)].contains(&client.contact),
+                "{change:?}: {client:?}"
+            );
+        }
+    }
+}
+
+/// The hashes are those of `netsplit run minority-cut --system ID --until 10s` in version 0.4.0.
+#[test]
+fn a_scenario_on_another_database_runs_as_released() {
+    for (id, hash) in [
+        ("cassandra", 0x245d_b45d_f862_6a65),
+        ("zookeeper", 0xf088_ef76_4f8e_2a54),
+        ("redis", 0xa1e6_194e_b99d_4c72),
+        ("etcd", 0x5076_51e0_08c8_5c7f),
+        ("riak", 0x0cc5_3cfe_c621_ba93),
+    ] {
+        let known = known_systems().into_iter().find(|known| known.id == id).expect("it is known");
+        let changed = scenario_on_database(&known, &scenario("minority-cut"));
+        let mut cluster = Cluster::new(&changed, changed.seed);
+        cluster.advance(SimTime::from_secs(10));
+        assert_eq!(cluster.trace_hash(), hash, "{id}");
+    }
 }

@@ -8,9 +8,10 @@ use netsplit_view::describe::Names;
 use netsplit_view::lanes::{LaneHit, Lanes, LanesViewport, LineEnd};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::timeline::{
-    ResponseMarker, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods, slider_value_text,
+    ResponseMarker, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
+    find_bad_responses, slider_value_text,
 };
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
@@ -205,4 +206,49 @@ fn a_moment_is_told_in_words() {
     assert_eq!(at(10), "0.010 s, nobody leads");
     assert_eq!(at(900), "0.900 s, n1 leads term 2");
     assert_eq!(at(2_000), "2.000 s, n4 leads term 3, n1 still claims term 2");
+}
+
+#[test]
+fn the_writes_that_a_conclusion_is_about_keep_their_labels() {
+    for (id, wanted) in [
+        ("show-quorum", &["write 9 ok"][..]),
+        ("show-split-brain", &["write 9 ok", "write 7 ok", "read 4 stale"]),
+        ("show-zombie-leader", &["write 7 ok"]),
+        ("show-lww-merge", &["add 5 ok lost", "add 3 ok"]),
+        ("show-crdt-merge", &["add 5 ok", "add 3 ok"]),
+    ] {
+        let scenario = scenario(id);
+        let playback = playback(&scenario, scenario.until);
+        let (wrong, all) =
+            (find_bad_responses(&playback), TimelineInput::from_playback(&playback, SeenBy::Observer, false));
+        for (width, count) in [(692.0, 3), (300.0, 2)] {
+            let size = TimelineSize { width, shape: TimelineShape::Full };
+            let (timeline, _) = Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..all }, size, &measure);
+            let texts: Vec<&str> = timeline.responses.iter().map(|it| it.text.as_str()).collect();
+            assert!(wanted.iter().take(count).all(|text| texts.contains(text)), "{id} at {width}: {texts:?}");
+            assert!(timeline.responses.iter().all(|it| (it.left..=it.left + it.width).contains(&it.x)), "{id}");
+        }
+    }
+}
+
+#[test]
+fn a_strand_is_dashed_exactly_while_its_node_is() {
+    for id in ["show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge"] {
+        let scenario = scenario(id);
+        let mut playback = playback(&scenario, scenario.until);
+        if id == "show-zombie-leader" {
+            playback.apply(&netsplit_sim::sim::Command::HealAll).expect("it can be healed");
+        }
+        let end = scenario.until.0 + 400_000;
+        playback.seek(SimTime(end));
+        let input = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
+        let colours = StrandColours::compute(&input, &connectivity_periods(&input));
+        for time in (900_007..end).step_by(7_000).map(SimTime) {
+            playback.seek(time);
+            for node in StageFrame::at_cursor(&playback, SeenBy::Observer).nodes {
+                let stop = colours.stops_of(node.id).iter().rfind(|stop| stop.from <= time).expect("it has begun");
+                assert_eq!(stop.is_acknowledged, node.disc.is_committed, "{id}: {} at {time}", node.id);
+            }
+        }
+    }
 }

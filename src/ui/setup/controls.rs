@@ -9,10 +9,13 @@ use super::widgets::{button, stepper, switch};
 use crate::ui::locks::FencingSwitch;
 use crate::ui::run_state::RunState;
 
-pub(super) fn render(run_state: RunState, setup: Setup) -> AnyView {
+/// The controls for a setup. `was_rejected` says whether a follower has just rejected a request by the user.
+pub(super) fn render(run_state: RunState, setup: Setup, was_rejected: bool) -> AnyView {
     match setup.controls {
         Controls::Classes(current) => classes(run_state, current, setup.nodes),
-        Controls::Quorum { check_quorum, followers_reject } => quorum(run_state, setup.nodes, check_quorum, followers_reject),
+        Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
+            quorum(run_state, setup.nodes, check_quorum, reads || writes && was_rejected)
+        }
         Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
             view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap([n, r, w], has_fallbacks)} {conflict_rule(run_state, conflicts)}</div> }
@@ -80,17 +83,17 @@ fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_
         switch(run_state, "CheckQuorum", effect.to_owned(), is_on, Change::CheckQuorum)
     };
     let forward = || {
-        let offer = button(run_state, "Forward requests to the leader", "", None, Some(Change::ForwardRequests));
+        let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
         view! { <p class="setup-offer">"Followers reject requests. " {offer}</p> }
     };
     view! {
+        {(followers_reject && nodes > 1).then(forward)}
         <div class="setup-slot setup-quorum">
             <h3>{title}</h3>
             {side(quorum, enough, "They elect a leader and keep answering.")}
             {(nodes > 1).then(|| side(quorum - 1, too_few, "They can’t commit, so requests fail or time out."))}
             {check_quorum.map(steps_down)}
         </div>
-        {(followers_reject && nodes > 1).then(forward)}
     }
     .into_any()
 }

@@ -5,7 +5,7 @@ mod form;
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
-use netsplit_view::client_cards::{ClientCardContent, ResponseStatus};
+use netsplit_view::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
 use netsplit_view::layout::Rect;
 use netsplit_view::lessons::prediction::PredictionStatus;
 use netsplit_view::stage::Hue;
@@ -18,11 +18,12 @@ use crate::ui::embed::use_scene;
 use crate::ui::icon::Icon;
 use crate::ui::lessons::is_marked;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
+use crate::ui::text_width::Ruler;
 
 /// The width and height of a card with its form, in pixels.
 const FULL_SIZE: (f32, f32) = (148.0, 158.0);
 
-/// The least width and height of a card whose form is one row, in pixels. The style sheet has the same limits.
+/// The least width and height of a card whose form is one row, in pixels.
 const ROW_SIZE: (f32, f32) = (132.0, 100.0);
 
 /// How many clients have their form open from the start.
@@ -96,15 +97,15 @@ enum FormState {
 #[derive(Clone, PartialEq)]
 struct Shown {
     card: ClientCardContent,
-    /// Where the client is, on a map.
-    region: Option<String>,
+    text: CardText,
     /// The accessible name of the card's header.
     spoken: String,
     class: String,
 }
 
-/// What a client's card shows. While a lesson asks for a prediction, the outcome is hidden. Tracked.
-fn shown(run_state: RunState, id: ClientId) -> Shown {
+/// What a client's card shows, given its shape, its width and whether it can fold.
+/// While a lesson asks for a prediction, the outcome is hidden. Tracked.
+fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Shown {
     let frame = run_state.frame.read();
     let client = frame.clients.iter().find(|client| client.id == id);
     let blank = || ClientCardContent::blank(id, client.map(|client| client.name.clone()).unwrap_or_default());
@@ -132,21 +133,30 @@ fn shown(run_state: RunState, id: ClientId) -> Shown {
         spoken += when(!part.is_empty(), ", ");
         spoken += part;
     }
+    let is_hidden = client.is_some_and(|client| client.is_hidden);
     let class = format!(
-        "client-card {} is-{}{}{}{}",
+        "client-card {} {} is-{}{}{}{}{}",
+        room.0.class(),
         card.hue.class(),
         card.status.class(),
+        when(card.is_pending, " is-pending"),
         when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
         when(is_marked(run_state, id.into()), " marked"),
-        when(client.is_some_and(|client| client.is_hidden), " dim"),
+        when(is_hidden, " dim"),
     );
-    Shown { card, region, spoken, class }
+    let measure =
+        |text: &str, size, is_bold| if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) };
+    let mut text = card.fitted(region.as_deref().unwrap_or_default(), room, &measure);
+    if is_hidden {
+        // This viewpoint doesn't know that there are no requests.
+        text.request.clear();
+    }
+    Shown { card, text, spoken, class }
 }
 
 /// One client's card. Its form is built once, so that the field keeps its text and the focus while the run plays.
 fn client_card(id: ClientId) -> AnyView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    let shown = Memo::new(move |_| shown(run_state, id));
     let is_expanded = RwSignal::new(false);
     let form = Memo::new(move |_| {
         let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
@@ -159,6 +169,13 @@ fn client_card(id: ClientId) -> AnyView {
         }
     });
     let has_form = Memo::new(move |_| matches!(form.get(), FormState::Fixed | FormState::Expanded));
+    let room = Memo::new(move |_| {
+        let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
+        let (width, height) = if form.get() == FormState::Expanded { FULL_SIZE } else { (card.width, card.height) };
+        let can_fold = matches!(form.get(), FormState::Collapsed | FormState::Expanded);
+        (CardShape::of(width, height, has_form.get()), width.floor(), can_fold)
+    });
+    let shown = Memo::new(move |_| shown(run_state, id, room.get()));
     let place = move || {
         let layout = placing.layout.read();
         let mut card = layout.client(id).map_or_else(Rect::default, |place| place.card);
@@ -171,8 +188,7 @@ fn client_card(id: ClientId) -> AnyView {
         format!("{y:.0}px calc(100% - {:.0}px) calc(100% - {:.0}px) {x:.0}px", x.round() + width, y.round() + height)
     };
     let toggle = move || {
-        let can_fold = matches!(form.get(), FormState::Collapsed | FormState::Expanded);
-        let is_open = is_expanded.get();
+        let (can_fold, is_open) = (room.get().2, is_expanded.get());
         can_fold.then(|| view! {
             <button type="button" class="fold" aria-label="Show the form" aria-expanded=is_open.to_string() on:click=move |_| is_expanded.set(!is_open)>
                 <Icon name="down" />
@@ -220,17 +236,14 @@ fn header(id: ClientId, shown: Memo<Shown>) -> AnyView {
     .into_any()
 }
 
-/// A card's text. The style sheet chooses the full or the short outcome by the card's size.
-fn lines(Shown { card, region, .. }: &Shown) -> AnyView {
-    let initial: String = card.name.chars().take(1).collect();
+/// A card's text.
+fn lines(Shown { card, text, .. }: &Shown) -> AnyView {
+    let CardText { initial, name, region, request, response, is_tight } = text.clone();
     view! {
-        <p class="who" aria-hidden="true">
-            <i>{initial}</i><b>{card.name.clone()}</b><small>{region.clone().unwrap_or_default()}</small>
-        </p>
+        <p class="who" aria-hidden="true"><i>{initial}</i><b>{name}</b><small>{region}</small></p>
         <p class="lines" aria-hidden="true">
-            <span class="request">{card.request.clone()}</span>
-            <b class="told">{card.response.clone()}</b>
-            <b class="brief">{card.short_response.clone()}</b>
+            <span class=if is_tight[0] { "request tight" } else { "request" }>{request}</span>
+            <b class=if is_tight[1] { "told tight" } else { "told" }>{response}</b>
             <mark>{if card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>
         </p>
     }

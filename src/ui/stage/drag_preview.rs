@@ -4,9 +4,9 @@
 use std::cmp::Ordering;
 
 use leptos::prelude::*;
-use netsplit_sim::base::SimDuration;
 use netsplit_view::layout::{Point, Rect};
-use netsplit_view::map::{MoveEffect, format_whole_ms, place_name, project_site};
+use netsplit_view::map::{MoveEffect, place_name, project_site};
+use netsplit_view::scoreboard::expected_stale_percent;
 
 use super::layout_state::{LayoutState, MapDrag, contacts};
 use super::map::label_at;
@@ -50,18 +50,28 @@ pub(super) fn move_card(
     let (from, to) = (place_name(&map.site(who)?.name), place_name(&drag.target.site.name));
     let title =
         if layout.is_tall { format!("Moving {name} to {to}") } else { format!("Moving {name} from {from} to {to}") };
-    let effects = map.move_effects(who, &placing.round_trips.read(), &frame.clients, &contacts(run_state));
+    let (trips, scenario) = (placing.round_trips.read(), run_state.scenario()?);
+    let in_ms = |MoveEffect { subject, before, after }| {
+        (subject, [before, after].map(|time| time.map(|it| (it.0 + 500) / 1_000)), " ms", "tone-wait")
+    };
+    let mut effects: Vec<_> =
+        map.move_effects(who, &trips, &frame.clients, &contacts(run_state)).into_iter().map(in_ms).collect();
+    if let stale @ [Some(_), Some(_)] = [&map.round_trips, &*trips].map(|it| expected_stale_percent(&scenario, map, it))
+    {
+        effects.insert(effects.len().min(1), ("Stale reads".to_owned(), stale, "%", "tone-bad"));
+        effects.truncate(4);
+    }
     let size = (Ruler(13.0).bold_width(&title).max(236.0) + 30.0, 42.0 + 22.0 * effects.len() as f32);
     // At the bottom right. If nothing is free, it lies over the cards, which can't be used during a drag anyway.
     let wish = Point::new(0.64 * layout.size.width, layout.size.height);
     let last_resort = Rect::new((layout.size.width - size.0) / 2.0, layout.size.height - size.1 - 8.0, size.0, size.1);
     let rect = layout.free_rect(wish, (size.0 + 24.0, size.1), taken).unwrap_or(last_resort);
-    let row = |MoveEffect { subject, before, after }| {
-        let figure = |time: Option<SimDuration>| time.map_or_else(|| "never".to_owned(), format_whole_ms);
-        let tone = match after.map_or(u64::MAX, |it| it.0 / 1_000).cmp(&before.map_or(u64::MAX, |it| it.0 / 1_000)) {
+    let row = |(subject, [before, after], unit, worse): (String, [Option<u64>; 2], &str, &'static str)| {
+        let figure = |value: Option<u64>| value.map_or_else(|| "never".to_owned(), |it| format!("{it}{unit}"));
+        let tone = match after.unwrap_or(u64::MAX).cmp(&before.unwrap_or(u64::MAX)) {
             Ordering::Less => "tone-ok",
             Ordering::Equal => "tone-plain",
-            Ordering::Greater => "tone-wait",
+            Ordering::Greater => worse,
         };
         view! { <span>{subject}</span><small>{figure(before) + " →"}</small><b class=tone>{figure(after)}</b> }
     };

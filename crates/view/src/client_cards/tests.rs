@@ -6,7 +6,7 @@ use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::Command;
 use netsplit_test_assets::scenario;
 
-use super::{ClientCardContent, ResponseStatus, WriteKind};
+use super::{CardShape, ClientCardContent, ResponseStatus, WriteKind};
 use crate::legend::legend_entries;
 use crate::messages_in_flight::MessageAnimations;
 use crate::pace::Speed;
@@ -99,4 +99,19 @@ fn the_legend_lists_what_is_on_the_stage() {
     };
     assert_eq!(texts("playground", 900), ["Committed value", "Leader", "Message", "Network link", "Client connection"]);
     assert_eq!(texts("show-lww-merge", 2_800)[..3], ["Alice’s write", "Bob’s write", "Cut link"]);
+}
+
+#[test]
+fn a_narrow_card_gets_shorter_words_and_cuts_none_off() {
+    let measure = |text: &str, size: f32, _| 0.6 * size * text.chars().count() as f32;
+    let bob = &cards(&played("show-lww-merge", 2_400))[1];
+    let fitted = |width, height| {
+        let text = bob.fitted("Johannesburg", (CardShape::of(width, height, false), width, false), &measure);
+        [text.name, text.region, text.request, text.response]
+    };
+    assert_eq!(fitted(200.0, 88.0), ["Bob", "Johannesburg", "Read", "got 4, stale"]);
+    assert_eq!(fitted(148.0, 88.0), ["Bob", "", "Read", "got 4, stale"]);
+    assert_eq!(fitted(80.0, 68.0), ["Bob", "", "", "got 4,\nstale"]);
+    assert_eq!(fitted(112.0, 56.0), ["Bob", "", "", "got 4, stale"]);
+    assert_eq!(fitted(80.0, 30.0), ["", "", "", "stale"]);
 }

@@ -66,7 +66,7 @@ impl NodeLayout {
 /// The index of the node that a client is placed next to: the first client beside n1 at the left, the second beside
 /// the rightmost node, and the others beside the remaining nodes, going back along the bottom.
 #[must_use]
-pub fn nearest_node_index(client: usize, _clients: usize, nodes: usize) -> Option<usize> {
+pub fn nearest_node_index(client: usize, nodes: usize) -> Option<usize> {
     let others = nodes.checked_sub(1)?;
     let rightmost = (others + nodes / 2) / 2;
     Some(match client % nodes {

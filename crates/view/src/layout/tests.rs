@@ -44,7 +44,7 @@ impl Cast {
     fn on(&self, (width, height): (f32, f32)) -> Layout {
         let nodes: Vec<NodeId> = (0..self.nodes).map(NodeId::from_slot).collect();
         let client = |at: usize| {
-            let node = nodes[nearest_node_index(at, self.clients, nodes.len()).unwrap_or_default()];
+            let node = nodes[nearest_node_index(at, nodes.len()).unwrap_or_default()];
             ClientAnchor {
                 client: ClientId(at as u8),
                 home_node: node,
@@ -217,11 +217,10 @@ fn five_nodes_form_a_ring_between_two_cards() {
 #[test]
 fn each_client_has_a_node_of_its_own_while_there_are_enough() {
     for count in 1..=9 {
-        let homes: NodeSet =
-            (0..count).filter_map(|at| nearest_node_index(at, count, count)).map(NodeId::from_slot).collect();
+        let homes: NodeSet = (0..count).filter_map(|at| nearest_node_index(at, count)).map(NodeId::from_slot).collect();
         assert_eq!(homes, NodeSet::first(count as u8));
     }
-    assert_eq!(nearest_node_index(0, 1, 0), None);
+    assert_eq!(nearest_node_index(0, 0), None);
 }
 
 #[test]

@@ -12,7 +12,6 @@ use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use netsplit_sim::sim::{Command, Contact, LinkSpec};
 
 use super::{NetworkPreset, presets};
-use crate::layout::nearest_node_index;
 use crate::stage::text_key_among;
 
 /// Up to this many nodes, every node holds every key, as in Raft. With more, each key has three replicas, as in the
@@ -74,10 +73,13 @@ pub fn with_class(class: Class, scenario: &Scenario, known: &[Arc<Scenario>]) ->
 
 /// Sets which node each client contacts. If any replica can respond, clients use the nearest. If only reads may be
 /// stale, they read from the nearest. Otherwise they go to the leader.
+///
+/// The nearest nodes are spread evenly, from the last one down. Runs of the library, of `--system` and of addresses with
+/// `system` depend on that, so it must not follow the stage's layout.
 pub(super) fn assign_contacts(class: Class, scenario: &mut Scenario) {
     let (nodes, clients) = (usize::from(scenario.world.nodes), scenario.world.clients.len());
     for (at, client) in scenario.world.clients.iter_mut().enumerate() {
-        let beside = nearest_node_index(at, clients, nodes).map(NodeId::from_slot);
+        let beside = nodes.checked_sub(1 + at * nodes / clients).map(NodeId::from_slot);
         let is_placed = match client.contact {
             Contact::Sticky => true,
             // Reassign clients that this function placed earlier, but keep those that the scenario's author placed.
@@ -306,9 +308,9 @@ mod tests {
         let contacts = |class: Class, from: &Scenario| -> Vec<Contact> {
             with_class(class, from, &[]).world.clients.iter().map(|client| client.contact).collect()
         };
-        let (n1, n4, pinned) = (NodeId(1), NodeId(4), Contact::Pinned(NodeId(2)));
-        assert_eq!(contacts(PA_EL, &first), [Contact::Near(n1), Contact::Near(n4), pinned]);
-        assert_eq!(contacts(PC_EL, &first), [Contact::ReadsNear(n1), Contact::ReadsNear(n4), pinned]);
+        let (n4, n5, pinned) = (NodeId(4), NodeId(5), Contact::Pinned(NodeId(2)));
+        assert_eq!(contacts(PA_EL, &first), [Contact::Near(n5), Contact::Near(n4), pinned]);
+        assert_eq!(contacts(PC_EL, &first), [Contact::ReadsNear(n5), Contact::ReadsNear(n4), pinned]);
         assert_eq!(contacts(PC_EC, &with_class(PC_EL, &first, &[])), [Contact::Sticky, Contact::Sticky, pinned]);
     }
 
@@ -322,7 +324,7 @@ mod tests {
             reassign_cut_off_clients(&mut there, &[(Moment::default(), command)]);
             there.world.clients[0].contact
         };
-        assert_eq!(contact(Command::Isolate(n5)), Contact::Near(NodeId(1)), "nothing lies between them");
+        assert_eq!(contact(Command::Isolate(n1)), Contact::Near(NodeId(5)), "nothing lies between them");
         assert_eq!(
             contact(Command::Partition { groups: vec![vec![alice, n2], vec![n1, n5]] }),
             Contact::Near(NodeId(2))

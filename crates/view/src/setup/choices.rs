@@ -4,10 +4,15 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{KnownSystem, Scenario, System};
-use netsplit_sim::protocol::Class;
+use netsplit_sim::protocol::{Class, Refusal};
+use netsplit_sim::sim::Outcome;
 
 use super::members::CLIENT_NAMES;
 use super::{Cap, Mode, cap, mode};
+use crate::playback::Playback;
+
+/// How many of the latest requests are searched for one that a follower rejected.
+const REQUESTS_SEARCHED: usize = 64;
 
 /// A protocol family that stores data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +57,8 @@ pub enum Controls {
     /// The size of a majority. `check_quorum` is `None` where it isn't a setting.
     Quorum {
         check_quorum: Option<bool>,
-        followers_reject: bool,
+        /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
+        followers_reject: [bool; 2],
     },
     /// `fencing` is `None` without failover. `waits_for` counts backups, and is `None` for an in-sync set.
     Backup {
@@ -95,7 +101,8 @@ impl Setup {
             _ if mode == Some(Mode::Pacelc) => Controls::Classes(system.class(world.nodes)),
             System::Raft(raft) => Controls::Quorum {
                 check_quorum: Some(raft.check_quorum),
-                followers_reject: raft.apps.is_none() && raft.follower_reads == FollowerReads::Refuse,
+                followers_reject: [true, raft.follower_reads == FollowerReads::Refuse]
+                    .map(|it| it && raft.apps.is_none()),
             },
             System::Backup(it) => Controls::Backup {
                 fencing: it.has_failover().then_some(it.fencing),
@@ -108,7 +115,9 @@ impl Setup {
                 has_fallbacks: it.sloppy && it.n < world.nodes,
                 conflicts: it.conflicts_of(&manual_key(scenario)),
             },
-            System::Clocked(_) | System::Redlock(_) => Controls::Quorum { check_quorum: None, followers_reject: false },
+            System::Clocked(_) | System::Redlock(_) => {
+                Controls::Quorum { check_quorum: None, followers_reject: [false; 2] }
+            }
         };
         let variant = match system {
             System::Raft(_) if has_locks => "as a lock service",
@@ -146,4 +155,13 @@ impl Setup {
         (known.nodes > 1 || scenario.world.nodes == 1)
             && comparable(known.system.clone()) == comparable(scenario.system.clone())
     }
+}
+
+/// Whether a follower has rejected a request that the user sent through it, among the latest requests.
+#[must_use]
+pub fn was_rejected_by_follower(playback: &Playback) -> bool {
+    playback.trace_index().operations().iter().rev().take(REQUESTS_SEARCHED).any(|request| {
+        let Some((end, Outcome::Failed(Refusal::NotLeader { hint: Some(_) }))) = &request.ended else { return false };
+        request.is_scheduled && end.record.0 < playback.records_at_cursor()
+    })
 }

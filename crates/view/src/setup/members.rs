@@ -24,7 +24,7 @@ pub(super) fn home_of(contact: Contact) -> Option<NodeId> {
 
 /// The node that is drawn next to the client in this slot.
 pub(super) fn usual_home(slot: usize, nodes: u8) -> NodeId {
-    NodeId::from_slot(nearest_node_index(slot, slot + 1, nodes.into()).unwrap_or(0))
+    NodeId::from_slot(nearest_node_index(slot, nodes.into()).unwrap_or(0))
 }
 
 /// The contact of the client in `slot` after the cluster has changed from `from` to `to` nodes.

@@ -46,7 +46,7 @@ pub fn progress_step(playback: &Playback) -> usize {
 #[must_use]
 pub fn partition_command(sides: &[NodeSet], people: usize) -> Command {
     let nodes = sides.iter().map(|side| side.len()).sum();
-    let home = |person| nearest_node_index(person, people, nodes).map(NodeId::from_slot);
+    let home = |person| nearest_node_index(person, nodes).map(NodeId::from_slot);
     let side_of = |person| sides.iter().position(|side| home(person).is_some_and(|node| side.contains(node)));
     let mut stands: Vec<usize> = (0..people).map(|person| side_of(person).unwrap_or_default()).collect();
     for empty in 0..sides.len() {
@@ -70,7 +70,7 @@ pub(super) fn writers_on_both_sides(frame: &StageFrame) -> Option<[(ClientId, No
     let side_of = |node: NodeId| frame.sides.iter().position(|side| side.nodes.contains(node));
     let is_running = |node: NodeId| frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
     let writer = |client: &ClientFrame, taken: Option<usize>| {
-        let home = nearest_node_index(client.id.slot(), frame.clients.len(), frame.nodes.len()).map(NodeId::from_slot);
+        let home = nearest_node_index(client.id.slot(), frame.nodes.len()).map(NodeId::from_slot);
         let mut nodes = home.into_iter().chain(client.reachable_nodes.iter());
         let node =
             nodes.find(|node| client.reachable_nodes.contains(*node) && is_running(*node) && side_of(*node) != taken);

@@ -1,5 +1,6 @@
 //! Client responses as labels. On the timeline the first client's go above the nodes, and the
-//! others' below. On the lanes they go next to each client. If they don't all fit, routine responses are dropped first.
+//! others' below. On the lanes they go next to each client. Notable labels move aside for each other. If they
+//! still don't fit, routine responses are dropped first, and lost writes and each client's last write last.
 
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::protocol::LockOp;
@@ -51,6 +52,9 @@ const MIN_LABEL_WIDTH: f64 = 48.0;
 
 /// The space that a routine label keeps free around itself, in pixels, so that a busy run stays calm.
 const ROUTINE_GAP: f64 = 24.0;
+
+/// How close to the end of its label a stem may be, in pixels.
+const STEM_INSET: f64 = 10.0;
 
 /// How many recent operations are searched for stale reads.
 const OPERATIONS_SEARCHED: usize = 256;
@@ -113,9 +117,14 @@ fn candidates<'a>(input: &TimelineInput<'a>, colours: &StrandColours) -> Vec<Can
         };
         all.push((status == ResponseStatus::Ok && hue == Hue::Neutral, at, status, hue, op_span));
     }
-    // A lost write is the rarest and worst outcome, so nothing takes its room.
-    netsplit_sim::base::sort_by_key(&mut all, |(is_routine, at, status, ..)| {
-        (*is_routine, *status != ResponseStatus::Lost, *at)
+    // A conclusion is about a lost write, or about a client's last write or last acknowledged one.
+    let mut lasts = vec![None; 2 * input.trace_index.participants().1.len()];
+    for (is_routine, _, status, _, it) in all.iter().filter(|(.., it)| !it.operation.update.is_read()) {
+        let is_acked = matches!(status, ResponseStatus::Ok | ResponseStatus::Lost);
+        lasts[2 * it.client.slot() + usize::from(is_acked)] = (!is_routine || it.is_scheduled).then_some(it.op);
+    }
+    netsplit_sim::base::sort_by_key(&mut all, |(is_routine, at, status, _, it)| {
+        (*status != ResponseStatus::Lost, !lasts.contains(&Some(it.op)), *is_routine, !it.is_scheduled, *at)
     });
     all
 }
@@ -145,10 +154,8 @@ pub(crate) fn place_labels(
         }
         tried[row] = x;
         let room = |wanted: f64| {
-            let left = (x - wanted / 2.0).clamp(0.0, (width - wanted).max(0.0));
-            let gap = if is_routine && !op_span.is_scheduled { ROUTINE_GAP } else { LABEL_GAP };
-            let is_free = |(from, until): &(f64, f64)| left + wanted + gap <= *from || *until + gap <= left;
-            taken[row].iter().all(is_free).then_some(left)
+            let is_calm = is_routine && !op_span.is_scheduled;
+            find_room(&taken[row], (x, wanted), width, is_calm)
         };
         if !(0.0..=width).contains(&x) || room(MIN_LABEL_WIDTH).is_none() {
             continue;
@@ -177,6 +184,17 @@ pub(crate) fn place_labels(
         }
     }
     labels
+}
+
+/// The left edge for a label `wanted` wide on a stem at `x`, clear of the `taken` ranges of a row that is `width` wide.
+/// A label that `is_calm` is centred with room to spare, or left out. Others may move up to a neighbour.
+fn find_room(taken: &[(f64, f64)], (x, wanted): (f64, f64), width: f64, is_calm: bool) -> Option<f64> {
+    let (last, gap) = ((width - wanted).max(0.0), if is_calm { ROUTINE_GAP } else { LABEL_GAP });
+    let is_free = |left: &f64| taken.iter().all(|(from, until)| left + wanted + gap <= *from || until + gap <= *left);
+    let beside = taken.iter().flat_map(|(from, until)| [(from - gap - wanted).floor() - 1.0, (until + gap).ceil()]);
+    let is_on_stem = |left: &f64| (STEM_INSET..=wanted - STEM_INSET).contains(&(x - left));
+    let shifted = beside.filter(|left| !is_calm && is_on_stem(left) && (0.0..=last).contains(left));
+    std::iter::once((x - wanted / 2.0).clamp(0.0, last)).chain(shifted).find(is_free)
 }
 
 /// The time and status of an operation's response. A request that has none is marked where it was made.

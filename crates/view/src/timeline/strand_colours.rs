@@ -6,15 +6,15 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, TimelineInput};
-use crate::stage::{Hue, SeenBy, WriteColours};
-use crate::trace_index::{MessageKind, MessageOutcome, MessageSpan, OperationSpan};
+use crate::stage::{Hue, SeenBy, WriteColours, client_hue};
+use crate::trace_index::{MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind, TracePoint};
 
 /// The colour of a node's strand (its line along the timeline) from one time onwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ColourStop {
     pub from: SimTime,
     pub hue: Hue,
-    /// Whether the value is acknowledged. Otherwise the strand is dashed.
+    /// Whether the node knows that the value is committed, or has no such notion. Otherwise the strand is dashed.
     pub is_acknowledged: bool,
 }
 
@@ -30,6 +30,9 @@ const MAX_PERIODS: usize = 10;
 
 /// How many of the messages that follow a write are searched for those that replicate it.
 const MESSAGES_SEARCHED: usize = 400;
+
+/// How many of a period's latest writes are followed to each node even if they keep the strands' colour.
+const WRITES_FOLLOWED: usize = 12;
 
 impl StrandColours {
     /// Colours each node's strand by the writes that it stored in the `periods`. Only the observer sees colours.
@@ -84,25 +87,50 @@ impl StrandColours {
         // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
         let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
         let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();
-        let has_commits = !input.trace_index.leadership_spans().is_empty();
         let (mut acked, mut painted) = (vec![None; lasts.len()], vec![None; lasts.len()]);
-        for &(side, op_span, acked_at) in &writes {
+        for (at, &(side, op_span, acked_at)) in writes.iter().enumerate() {
             let hue = stage.hue_of(lasts[side].filter(|_| period.is_partitioned()).unwrap_or(op_span.op));
             if hue != Hue::Neutral {
                 self.writes.insert(op_span.op, hue);
             }
             acked[side] = acked_at.map(|_| op_span.op).or(acked[side]);
-            // Tracing a write's messages is only worth it if the strands change.
-            if painted[side].replace((hue, acked_at.is_some())) == Some((hue, acked_at.is_some())) {
-                continue;
-            }
-            for node in period.groups[side].iter() {
-                let stored_at = stored_at(input, op_span, node, end).filter(|_| hue != Hue::Neutral);
-                stored_at.into_iter().for_each(|from| self.paint(node, from, hue, !has_commits));
-                acked_at.into_iter().for_each(|from| self.paint(node, from.max(stored_at.unwrap_or(from)), hue, true));
+            let is_same = painted[side].replace((hue, acked_at.is_some())) == Some((hue, acked_at.is_some()));
+            // Automatic traffic on a healthy cluster would fill the strands with dashes.
+            let is_notable = hue != Hue::Neutral || op_span.is_scheduled;
+            if is_notable && (!is_same || at + WRITES_FOLLOWED >= writes.len()) {
+                let is_last = at + 1 == writes.len() && end == input.record_count;
+                let open_hue = if hue == Hue::Neutral && is_last { client_hue(op_span.client) } else { hue };
+                self.follow_write(input, op_span, (period.groups[side], end), [open_hue, hue]);
+            } else if let Some(from) = acked_at.filter(|_| !is_same) {
+                period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
             }
         }
         acked
+    }
+
+    /// Colours the strands of the `nodes` that store a write before the record `end`: dashed in `open_hue` until each
+    /// knows that it is committed, and then solid in `hue`.
+    fn follow_write(
+        &mut self,
+        input: &TimelineInput<'_>,
+        write: &OperationSpan,
+        (nodes, end): (NodeSet, u64),
+        [open_hue, hue]: [Hue; 2],
+    ) {
+        let entry = log_entry(input, write, end);
+        for node in nodes.iter() {
+            let own = entry.filter(|(round, _)| round.node == node).map(|(round, _)| round.from.at);
+            let Some(from) = own.or_else(|| stored_at(input, write, node, end)) else { continue };
+            // Backups and leaderless replicas serve whatever they have stored.
+            let Some(entry) = entry.filter(|_| own.is_some() || !input.trace_index.is_primary_backup()) else {
+                self.paint(node, from, hue, true);
+                continue;
+            };
+            self.paint(node, from, open_hue, false);
+            if let Some(known) = known_committed(input, entry, node) {
+                self.paint(node, known.at.max(from), if known.record.0 < end { hue } else { Hue::Neutral }, true);
+            }
+        }
     }
 
     /// Colours the strands after the `partition` has healed, between two records. A node keeps its colour until data
@@ -175,4 +203,31 @@ fn stored_at(input: &TimelineInput<'_>, write: &OperationSpan, node: NodeId, end
     carriers.filter(|(.., it)| it.carried_write == Some(write.op)).find_map(|(sender, receiver, it)| {
         if sender == node { Some(it.sent_at) } else { arrival(it, end).filter(|_| receiver == node) }
     })
+}
+
+/// The round in which a leader or primary replicated a write before the record `end`, and the index of its entry. Of
+/// several attempts, it is the first that reached its quorum, or else the first.
+fn log_entry<'a>(input: &TimelineInput<'a>, write: &OperationSpan, end: u64) -> Option<(&'a QuorumRound, u64)> {
+    let rounds = input.trace_index.rounds();
+    let later = rounds[rounds.partition_point(|round| round.from.record < write.record)..].iter();
+    let own = later.take_while(|round| round.from.record.0 < end).filter_map(|round| match round.kind {
+        RoundKind::Entry(index) if round.request.op == write.op => Some((round, index)),
+        _ => None,
+    });
+    own.min_by_key(|(round, _)| quorum_reached(input, round).is_none())
+}
+
+/// When a round reached its quorum, if that may be shown.
+fn quorum_reached(input: &TimelineInput<'_>, round: &QuorumRound) -> Option<TracePoint> {
+    round.end.filter(|(when, is_reached)| *is_reached && input.is_visible(when)).map(|(when, _)| when)
+}
+
+/// When a node learned that a round's entry is committed.
+fn known_committed(input: &TimelineInput<'_>, (round, index): (&QuorumRound, u64), node: NodeId) -> Option<TracePoint> {
+    let (first, all) = (quorum_reached(input, round)?, input.trace_index.commit_indexes());
+    if node == round.node {
+        return Some(first);
+    }
+    let mut later = all[all.partition_point(|(when, ..)| *when < first)..].iter();
+    later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0).filter(|when| input.is_visible(when))
 }

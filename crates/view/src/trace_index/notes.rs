@@ -236,6 +236,7 @@ impl Indexer {
 
     /// Records the entries up to `index` that are committed for the first time in the run, and adds a key event.
     fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
+        tables.commit_indexes.push((when, node, index));
         if index <= self.committed {
             return;
         }

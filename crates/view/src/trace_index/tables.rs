@@ -1,7 +1,7 @@
 //! The tables of a trace index, and their truncation: spans started by a removed record are removed, and spans ended by
 //! one are reopened. The indexer fills them.
 
-use netsplit_sim::base::{OpId, RecordId, SimTime};
+use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
 use super::replicas::conflicts::VersionConflict;
@@ -22,6 +22,7 @@ pub(super) struct Tables {
     /// Entries dropped from nodes' logs.
     pub(super) losses: Vec<LogLoss>,
     pub(super) commits: Vec<Commit>,
+    pub(super) commit_indexes: Vec<(TracePoint, NodeId, u64)>,
     pub(super) key_events: Vec<KeyEvent>,
     pub(super) memberships: Vec<MembershipChange>,
     pub(super) merges: Vec<Merge>,
@@ -79,6 +80,7 @@ impl Tables {
         }
         self.losses.truncate(self.losses.partition_point(|loss| !is_new(&loss.when)));
         self.commits.truncate(self.commits.partition_point(|commit| !is_new(&commit.when)));
+        self.commit_indexes.truncate(self.commit_indexes.partition_point(|(when, ..)| !is_new(when)));
         self.memberships.truncate(self.memberships.partition_point(|membership| !is_new(&membership.from)));
         self.quorum_writes.truncate(self.quorum_writes.partition_point(|write| !is_new(&write.when)));
         self.locations.truncate(self.locations.partition_point(|places| !is_new(&places.from)));
