@@ -138,7 +138,7 @@ fn zoom_buttons(slider: Slider) -> impl IntoView {
         view! { <button type="button" class="chip" aria-label=name on:click=press>{label}</button> }
     };
     let buttons = [("−", "Zoom out", 1.0 / ZOOM_STEP), ("+", "Zoom in", ZOOM_STEP)].map(button);
-    view! { <div class="lanes-zoom"><span>"Lines are messages. Select one to inspect it."</span> {buttons.into_iter().collect_view()}</div> }
+    view! { <div class="lanes-zoom"><span>"Select a message to inspect it."</span> {buttons.into_iter().collect_view()}</div> }
 }
 
 /// The hovered message and the selected one.

@@ -10,13 +10,20 @@ use crate::ui::run_state::{Dialog, RunState, use_run_state};
 #[component]
 pub(crate) fn NetworkButtons() -> impl IntoView {
     let run_state = use_run_state();
+    let has_cuts = Memo::new(move |_| {
+        let beside = run_state.comparison.read().as_ref().map(|comparison| comparison.run_state);
+        [run_state].into_iter().chain(beside).any(|run| run.frame.read().has_cuts())
+    });
     let button = move |tool: Tool, label: &'static str, press: fn(RunState)| {
+        let is_idle = move || tool == Tool::Heal && !has_cuts.get();
         view! {
             <button
                 type="button"
+                class="go quiet"
+                aria-disabled=move || is_idle().then_some("true")
                 hidden=move || !run_state.allows(tool)
                 class:cue=move || run_state.guided.cued_tool.get() == Some(tool)
-                on:click=move |_| press(run_state)
+                on:click=move |_| if !is_idle() { press(run_state) }
             >
                 {label}
             </button>

@@ -50,6 +50,16 @@ test("a moment that is none is told of, and the run starts at its beginning", as
   expect(await page.locator(".window").boundingBox(), "the notice moved nothing").toEqual(before);
 });
 
+test("Heal all is available only while something is cut", async ({ page }) => {
+  await at(page, "home", 2);
+  const heal = page.getByRole("button", { name: "Heal all", exact: true });
+  await expect(heal).toBeDisabled();
+  await link(page, "n1", "n2").press("Space");
+  await heal.click();
+  await expect(page.locator(".link.cut")).toHaveCount(0);
+  await expect(heal).toBeDisabled();
+});
+
 test("a good seed and a fragment of other words say nothing", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?seed=7#class=1.AAAA");
   await expect(node(page, "n1")).toBeVisible();

@@ -54,7 +54,7 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
 const OTHER_PAGES = {
   "?page=lessons": "#first-election",
   "?lesson=the-cut": "#step-title",
-  "?page=pack&lesson=the-cut": "h1:has-text('C or A')",
+  "?page=pack&lesson=the-cut": ".pack .ways",
   "?page=databases": ".pacelc",
   "?page=explore": ".card svg",
   "?page=interview&question=concert-seats": ".talk",

@@ -174,6 +174,14 @@ impl StageFrame {
     pub fn link(&self, one: Endpoint, other: Endpoint) -> Option<&LinkFrame> {
         self.links.iter().find(|link| (link.from, link.to) == (one, other) || (link.to, link.from) == (one, other))
     }
+
+    /// Whether there is anything to heal: a link of a node or client that is cut in any direction, or flaps.
+    #[must_use]
+    pub fn has_cuts(&self) -> bool {
+        let is_cut =
+            |link: &LinkFrame| !link.passes_forward || !link.passes_backward || link.state == LinkState::Flapping;
+        self.links.iter().any(is_cut) || self.clients.iter().any(|it| it.reachable_nodes.len() < self.nodes.len())
+    }
 }
 
 /// The sides of the partition, or an empty list if there is none. All code that distinguishes sides calls this, so that

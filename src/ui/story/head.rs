@@ -16,6 +16,8 @@ use crate::ui::side_by_side::run_label;
 
 /// The most characters that fit on the line under the headline at its full size.
 const LINE_MAX: usize = 120;
+/// The most characters of a headline that fit on a phone at its full size.
+const HEADLINE_MAX: usize = 52;
 
 /// The head above the stage: a headline, a second line, and the user's choices.
 #[component]
@@ -41,7 +43,8 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
         let when = |is_so: bool, class: &'static str| if is_so { class } else { "" };
         let is_choosing = told.choices.len() > 1 && !asks_database.get() || told.verdict.is_some();
         let long = when(told.detail.chars().count() > LINE_MAX, " long");
-        format!("story{}{}{long}", when(told.shows_violation, " broken"), when(is_choosing, " choosing"))
+        let wordy = when(told.headline.chars().count() > HEADLINE_MAX, " wordy");
+        format!("story{}{}{long}{wordy}", when(told.shows_violation, " broken"), when(is_choosing, " choosing"))
     };
     view! {
         <section class=class id=format!("{}story", run_state.id_prefix) aria-label="What happened">
