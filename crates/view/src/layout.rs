@@ -12,6 +12,7 @@ mod free_space;
 mod geometry;
 mod hit;
 mod link_curves;
+mod low_stage;
 mod map;
 mod messages;
 mod neighbours;
@@ -179,7 +180,9 @@ impl Layout {
         };
         let homes: Vec<Point> = contents.clients.iter().map(spot).collect();
         let room = self.place_cards(contents, &homes);
-        self.place_in_ring(contents, &spots, room);
+        if !self.place_between_cards(contents) {
+            self.place_in_ring(contents, &spots, room);
+        }
         self.apply_drops(contents.dragged);
         if contents.groups.len() > 1 {
             self.tear_with_cards(contents);

@@ -287,6 +287,14 @@ mod tests {
     }
 
     #[test]
+    fn a_card_stands_below_its_region_unless_its_corner_is_near() {
+        let scene = input_in_regions(3, 2, &["virginia", "frankfurt", "tokyo"]);
+        let layout = scene.layout(StageSize { width: 872.0, height: 460.0 }, &[]);
+        assert!(layout.clients[0].card.x < 13.0, "Alice, in Virginia, keeps her corner");
+        assert!((layout.clients[1].card.centre().x - layout.nodes[1].centre.x).abs() < 1.0, "Bob is in Frankfurt");
+    }
+
+    #[test]
     fn the_west_is_at_the_left() {
         let scenario = netsplit_test_assets::scenario("two-coasts");
         let session = netsplit_session::session::Session::new(&scenario, scenario.seed).expect("it can run");

@@ -128,6 +128,7 @@ pub fn link_weight(frame: &StageFrame, from: NodeId, to: NodeId, selected: Optio
         () if any_end(|node| node.is_removed) => LinkWeight::Unused,
         () if any_end(|node| matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader)) => LinkWeight::Strong,
         () if connected <= FEW_NODES && any_end(|node| node.role == DisplayRole::Replica) => LinkWeight::Strong,
+        () if connected <= FEW_NODES && frame.map.is_some() => LinkWeight::Strong,
         () if connected >= MANY_NODES => LinkWeight::Faded,
         () => LinkWeight::Idle,
     }

@@ -37,7 +37,7 @@ pub(super) fn thumbnail_view(LessonThumbnail { pieces, tears, links, discs }: Le
             <g class=class transform=format!("translate({x:.0} {y:.0})")>
                 <circle r=radius.to_string() />
                 <text>{text}</text>
-                {is_leader.then(|| view! { <path class="leads" d=format!("M-6 {}l-1-8 4 3 3-5 3 5 4-3-1 8z", -radius) /> })}
+                {is_leader.then(|| view! { <path class="leads" d=format!("M0 {}a7.5 7.5 0 1 0 .1 0zm-3.6 10.5l-.8-5.4 2.6 2 1.8-3.4 1.8 3.4 2.6-2-.8 5.4z", -radius - 10.0) /> })}
             </g>
         }
     };

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::{Panel, Tool};
 use netsplit_view::describe::list;
-use netsplit_view::layout::{PillForm, Point, Tear};
+use netsplit_view::layout::{PillForm, Point, Rect, Tear};
 use netsplit_view::marks::{RolePill, role_pills};
 use netsplit_view::network_edits::{heal_between, is_broken};
 
@@ -14,6 +14,7 @@ use super::layout_state::LayoutState;
 use crate::ui::context_menu::endpoint_name;
 use crate::ui::icon::Icon;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
+use crate::ui::text_width::Ruler;
 
 /// A pill with an icon, bold words and plain words, each of which may be empty.
 #[derive(Clone, PartialEq)]
@@ -55,7 +56,10 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
             let (place, (name, icon, class)) = (layout.role(role.node)?, role.mark.look());
             let bold = if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name }.to_owned();
             let plain = if place.form == PillForm::Full { role.detail.clone() } else { String::new() };
-            Some(Pill { at: place.rect.centre(), class, icon, bold, plain }.view())
+            // The layout leaves room for the widest words, so these may fit nearer to the middle of the disc.
+            let spare = (place.rect.width - 42.0 - Ruler(12.0).bold_width(&bold) - Ruler(12.0).plain_width(&plain)) / 2.0;
+            let at = Rect::around(place.rect.centre(), 2.0 * spare.max(0.0), 0.0).clamp(layout.node(role.node)?.centre);
+            Some(Pill { at, class, icon, bold, plain }.view())
         };
         roles.read().iter().filter_map(pill).collect_view()
     };

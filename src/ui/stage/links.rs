@@ -88,6 +88,7 @@ fn look_of(
         (is_plain && weight == LinkWeight::Faded, " faded"),
         (weight == LinkWeight::Unused, " unused"),
         (place.is_hidden && node != Some(from) && node != Some(to), " collapsed"),
+        (layout.node(from).is_some_and(|node| node.radius < 30.0), " fine"),
         (link.is_hidden, " dim"),
         (selected == which, " selected"),
         (gestures.hovered_link.get() == which, " hot"),

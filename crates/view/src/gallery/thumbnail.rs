@@ -151,10 +151,14 @@ fn displayed_key(playback: &Playback, frame: &StageFrame) -> Option<Key> {
     last.map(|op_span| op_span.operation.key.clone()).or_else(held).or_else(first)
 }
 
-/// Up to two lines of text for a node: its first two siblings, list elements or words.
+/// Up to two lines of text for a node: its first two siblings, list elements or words, or the halves of one word.
 fn to_value_lines(values: &[Value]) -> Vec<String> {
     let all: Vec<String> = match values {
         [Value::List(list)] => list.iter().map(ToString::to_string).collect(),
+        [Value::Text(text)] if !text.contains(' ') && text.chars().count() > MAX_VALUE_CHARS => {
+            let half = text.chars().count().div_ceil(2).min(MAX_VALUE_CHARS);
+            vec![text.chars().take(half).collect(), text.chars().skip(half).collect()]
+        }
         [Value::Text(text)] => text.split_whitespace().map(str::to_owned).collect(),
         values => values.iter().map(ToString::to_string).collect(),
     };

@@ -144,10 +144,11 @@ impl Layout {
     fn cut_to_stubs(&self, link: &mut LinkLayout) {
         let length = link.start.distance(link.end).max(1.0);
         let usual = (self.radius() * if self.radius() > 40.0 { 1.6 } else { 0.95 } / length).min(0.33);
+        let clearance = self.gap + (0.3 * self.radius()).min(10.0);
         link.is_hidden = self.is_crowded() && self.is_torn(link);
         link.halves = [(link.start, link.end), (link.end, link.start)].map(|(from, to)| {
             let tears = self.seams().filter_map(|seam| segment_intersection(from, to, seam.0, seam.1));
-            let share = tears.fold(usual, |share, tear| share.min(tear - self.gap / length));
+            let share = tears.fold(usual, |share, tear| share.min(tear - clearance / length));
             CubicBezier::straight(from, from.towards(to, share.max(0.3 * usual)))
         });
     }

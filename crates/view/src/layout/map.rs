@@ -3,6 +3,7 @@
 
 use netsplit_sim::base::Endpoint;
 
+use super::free_space::nearest_free;
 use super::geometry::{Point, Rect};
 use super::node_positions::{COMPACT_RADIUS, MIN_RADIUS, NodeLayout};
 use super::{Layout, StageContents};
@@ -55,7 +56,7 @@ impl MapLayout {
 }
 
 impl Layout {
-    /// Places the nodes on the map, and the cards in its bottom corners, the western clients at the left.
+    /// Places the nodes on the map, and the cards along its bottom, the western clients at the left.
     pub(super) fn place_on_map(&mut self, contents: &StageContents<'_>, sites: &MapSites<'_>) {
         let site = |who: Endpoint| sites.positions.iter().find(|(other, _)| *other == who).map(|(_, at)| *at);
         let easts: Vec<f32> = contents.clients.iter().map(|it| site(it.client.into()).map_or(0.0, |at| at.x)).collect();
@@ -72,6 +73,11 @@ impl Layout {
         let unplaced = Point::new(room.centre().x, room.bottom());
         let wishes: Vec<Point> = contents.nodes.iter().map(|node| place((*node).into()).unwrap_or(unplaced)).collect();
         self.place_near(contents, &wishes);
+        for at in 0..self.clients.len() {
+            if let Some(region) = place(self.clients[at].client.into()).filter(|_| !self.is_tall) {
+                self.slide_card(at, region.x);
+            }
+        }
         let held = |who: Endpoint| contents.held.filter(|(held, _)| *held == who).map(|(_, at)| room.clamp(at));
         for client in &mut self.clients {
             let who = client.client.into();
@@ -89,6 +95,20 @@ impl Layout {
         };
         map.leader_lines = self.nodes.iter().filter_map(lead).collect();
         self.map = Some(map);
+    }
+
+    /// Slides the card with index `at` along the bottom until it is below its region at `x`, unless its corner is near
+    /// enough. A long connection would suggest a long round trip.
+    fn slide_card(&mut self, at: usize, x: f32) {
+        let card = std::mem::take(&mut self.clients[at].card);
+        let mut blocked: Vec<Rect> = self.card_rects().iter().map(|other| other.grown(8.0, 0.0)).collect();
+        blocked.extend(self.nodes.iter().map(|node| node.outline.grown(24.0, 24.0)));
+        let row = Rect::new(card.x.min(12.0), card.y, self.size.width - 2.0 * card.x.min(12.0), card.height);
+        let is_lowest = card.bottom() > self.size.height - 16.0 && self.clients.len() <= 2;
+        let free = nearest_free(Point::new(x, card.centre().y), (card.width, card.height), row, &blocked);
+        let is_nearer = |centre: &Point| (centre.x - x).abs() + card.width < (card.centre().x - x).abs();
+        let centre = free.filter(|centre| is_lowest && is_nearer(centre)).unwrap_or(card.centre());
+        self.clients[at].card = Rect::around(centre, card.width, card.height);
     }
 
     /// Places each node at the free point nearest to its wish, with discs as large as they can be without straying far.

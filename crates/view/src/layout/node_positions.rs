@@ -97,13 +97,17 @@ impl Layout {
     /// Places the nodes at their `spots` in the largest ring that fits `room`, with discs as large as it allows.
     pub(super) fn place_in_ring(&mut self, contents: &StageContents<'_>, spots: &[Point], room: Rect) {
         let count = spots.len();
-        let mut radius = match count {
+        let mut radius: f32 = match count {
             _ if count >= CROWDED_NODE_COUNT || (self.is_tall && self.size.width < 500.0) => COMPACT_RADIUS,
             0..=3 => 48.0,
             _ => 38.0,
         };
+        if count >= 5 && !self.is_tall {
+            // Larger discs would leave a low stage no room for the stubs between them.
+            radius = radius.min((0.102 * room.height).floor().max(MIN_RADIUS));
+        }
         loop {
-            let ring = ring_bounds(room, count, radius, contents.has_text);
+            let ring = ring_bounds(room, count, radius, contents.has_text, self.is_tall);
             let place = |(node, spot): (&NodeId, &Point)| {
                 let from_middle = Point::new(spot.x * ring.width / 2.0, spot.y * ring.height / 2.0);
                 NodeLayout::new(*node, ring.centre().plus(from_middle), radius)
@@ -141,7 +145,7 @@ impl Layout {
 }
 
 /// The rectangle around the centres of a ring of `count` discs in `room`.
-fn ring_bounds(room: Rect, count: usize, radius: f32, has_text: bool) -> Rect {
+fn ring_bounds(room: Rect, count: usize, radius: f32, has_text: bool, is_tall: bool) -> Rect {
     let is_crowded = count >= CROWDED_NODE_COUNT;
     let share = if is_crowded { 0.05 } else { (room.height / 4_300.0).clamp(0.08, 0.106) };
     let margin = (share * room.height).max(ROLE_HEIGHT.min(1.3 * radius) + 2.0);
@@ -152,7 +156,9 @@ fn ring_bounds(room: Rect, count: usize, radius: f32, has_text: bool) -> Rect {
         _ => 0.0,
     };
     let (top, bottom) = (radius + margin.max(band), radius + if room.height < 220.0 { 8.0 } else { margin });
-    let side = radius * (1.4 + radius / 60.0).max(1.7);
+    // Connections from cards at the bottom run up outside the ring.
+    let has_lanes = is_tall && !is_crowded && room.width >= 340.0;
+    let side = radius * (1.4 + radius / 60.0).max(if has_lanes { 2.3 } else { 1.7 });
     let inner = Rect::new(room.x + side, room.y + top, room.width - 2.0 * side, room.height - top - bottom);
     let width = inner.width.min(if count > 2 { 1.75 * inner.height } else { 8.0 * radius });
     let height = inner.height.min(inner.width * if count == 3 { 2.2 } else { 1.25 });

@@ -101,11 +101,12 @@ impl Layout {
         let is_near = |rect: &Rect| rect.clamp(place.centre).distance(place.centre) < 3.5 * place.radius;
         let beside = |way: f32| Point::new(x + way * (size.0 / 2.0 + place.radius), place.centre.y);
         let around = [above, beside(1.0), beside(-1.0), Point::new(x, place.outline.bottom() + size.1)];
+        let max_rise = self.prediction_rects().map(|rect| rect.height).fold(1.0, f32::max);
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
             .filter(|rect| {
                 is_below_band
-                    && (-PREDICTION_HEIGHT..1.0).contains(&(rect.centre().y - above.y))
+                    && (-max_rise..1.0).contains(&(rect.centre().y - above.y))
                     && points_at_node(rect)
             })
             .or_else(|| on_side(corner).filter(points_at_node))

@@ -10,10 +10,14 @@ const DESK: (f32, f32) = (872.0, 460.0);
 /// The stage on a phone of 390 x 844.
 const PHONE: (f32, f32) = (366.0, 406.0);
 
+/// The stage of a lesson on that phone.
+const PHONE_LESSON: (f32, f32) = (366.0, 198.0);
+
 /// Stages of phones, embeds, comparisons and desks.
-const SIZES: [(f32, f32); 11] = [
+const SIZES: [(f32, f32); 12] = [
     (296.0, 170.0),
     (296.0, 260.0),
+    PHONE_LESSON,
     PHONE,
     (426.0, 244.0),
     (460.0, 182.0),
@@ -201,6 +205,7 @@ fn discs_have_their_full_size_on_a_desk_and_a_phone() {
     let radii = |size| (1..=9).map(|count| Cast::new(count, 2, &[]).on(size).radius() as u8).collect::<Vec<_>>();
     assert_eq!(radii(DESK), [48, 48, 48, 38, 38, 38, 28, 28, 28]);
     assert_eq!(radii(PHONE)[..6], [28; 6]);
+    assert_eq!(radii(PHONE_LESSON)[1..5], [26, 26, 22, 22], "large enough for their names");
 }
 
 #[test]

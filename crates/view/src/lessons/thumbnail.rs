@@ -10,6 +10,9 @@ use crate::stage::{DisplayRole, Hue, NodeFrame, StageFrame};
 /// The size of the paper.
 pub const SIZE: (f32, f32) = (219.0, 100.0);
 
+/// A picture that would need more names than this shows none.
+const MAX_NAMES: usize = 2;
+
 /// A still picture of a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonThumbnail {
@@ -70,6 +73,10 @@ impl LessonThumbnail {
             if let Some(((_, x, y), (_, to_x, to_y))) = place(link.from.node()).zip(place(link.to.node())) {
                 _ = write!(picture.links, "M{x:.0} {y:.0}L{to_x:.0} {to_y:.0}");
             }
+        }
+        let is_named = |disc: &&mut ThumbnailDisc| disc.class.ends_with("named");
+        if picture.discs.iter_mut().filter(is_named).count() > MAX_NAMES {
+            picture.discs.iter_mut().filter(is_named).for_each(|disc| disc.text.clear());
         }
         picture
     }
