@@ -57,7 +57,8 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
             let bold = if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name }.to_owned();
             let plain = if place.form == PillForm::Full { role.detail.clone() } else { String::new() };
             // The layout leaves room for the widest words, so these may fit nearer to the middle of the disc.
-            let spare = (place.rect.width - 42.0 - Ruler(12.0).bold_width(&bold) - Ruler(12.0).plain_width(&plain)) / 2.0;
+            let spare =
+                (place.rect.width - 42.0 - Ruler(12.0).bold_width(&bold) - Ruler(12.0).plain_width(&plain)) / 2.0;
             let at = Rect::around(place.rect.centre(), 2.0 * spare.max(0.0), 0.0).clamp(layout.node(role.node)?.centre);
             Some(Pill { at, class, icon, bold, plain }.view())
         };

@@ -105,9 +105,7 @@ impl Layout {
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
             .filter(|rect| {
-                is_below_band
-                    && (-max_rise..1.0).contains(&(rect.centre().y - above.y))
-                    && points_at_node(rect)
+                is_below_band && (-max_rise..1.0).contains(&(rect.centre().y - above.y)) && points_at_node(rect)
             })
             .or_else(|| on_side(corner).filter(points_at_node))
             .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
