@@ -1,16 +1,17 @@
 //! Keeps the user's cluster in the browser's history entry, so that a reload or Back finds it as it was, while a fresh
 //! visit starts fresh. Nothing is written to storage.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use js_sys::Reflect;
 use leptos::prelude::*;
 use netsplit_session::session::link;
-use netsplit_view::playback::SavedView;
+use netsplit_view::playback::{SavedComparison, SavedStory, SavedView};
 use wasm_bindgen::JsValue;
 
 use crate::ui::dialogs::page_url;
-use crate::ui::run_state::RunState;
+use crate::ui::run_state::{ComparisonRun, RunState};
 
 /// How long after a change the cluster is saved. Browsers limit how often a history entry may be replaced.
 const SAVE_DELAY: Duration = Duration::from_millis(400);
@@ -31,12 +32,33 @@ pub(crate) fn is_return_visit() -> bool {
 fn save(run_state: RunState) {
     let record = run_state.record().filter(|_| run_state.is_saved.get_value());
     let (Some(record), Ok(history)) = (record, window().history()) else { return };
+    let saved = |comparison: ComparisonRun| {
+        let fragment = link::encode_whole(&comparison.run_state.record()?);
+        Some(SavedComparison { fragment, labels: [comparison.main_label, comparison.label] })
+    };
     let view = SavedView {
         is_playing: run_state.status.get_untracked().is_playing,
         positions: run_state.node_positions.get_untracked(),
         fragment: link::encode_whole(&record),
+        story: run_state.reader.read_untracked().as_ref().map(|reader| SavedStory { answer: reader.answer }),
+        comparison: second_run(run_state).and_then(saved),
     };
-    let _ = history.replace_state(&view.encode().into(), "");
+    report_failure(run_state, &history.replace_state(&view.encode().into(), ""));
+}
+
+/// The run beside the main one. A second data store doesn't count, because the main run's record includes it.
+fn second_run(run_state: RunState) -> Option<ComparisonRun> {
+    run_state.comparison.get_untracked().filter(|comparison| !comparison.is_second_store())
+}
+
+/// Tells the user if the browser has rejected a history entry. Every later change would fail too, so it does that once.
+fn report_failure(run_state: RunState, result: &Result<(), JsValue>) {
+    static IS_REPORTED: AtomicBool = AtomicBool::new(false);
+    if result.is_err() && !IS_REPORTED.swap(true, Ordering::Relaxed) {
+        let text =
+            "The browser can’t save your cluster, so a reload or Back will lose your changes. Use Share to keep them";
+        run_state.notice.set(Some(text.to_owned()));
+    }
 }
 
 /// Saves the run and starts a new history entry, for a run that is about to replace it. An embedded view leaves its
@@ -44,7 +66,8 @@ fn save(run_state: RunState) {
 pub(crate) fn start_new_entry(run_state: RunState) {
     if run_state.is_saved.get_value() {
         save(run_state);
-        let _ = window().history().and_then(|history| history.push_state_with_url(&"".into(), "", Some(&page_url())));
+        let pushed = window().history().and_then(|it| it.push_state_with_url(&"".into(), "", Some(&page_url())));
+        report_failure(run_state, &pushed);
     }
 }
 
@@ -54,21 +77,25 @@ pub(crate) fn keep_saved(run_state: RunState, was_restored: bool) {
     if !was_restored {
         let _ = window().history().and_then(|history| history.replace_state(&JsValue::NULL, ""));
     }
-    let opened = run_state.record().map(|record| (record.scenario, record.commands));
-    let is_changed = StoredValue::new(was_restored);
-    let opened = StoredValue::new(opened);
+    let changes = move || {
+        let second = second_run(run_state).map(|comparison| comparison.run_state);
+        [Some(run_state), second].map(|run| run?.record().map(|record| (record.scenario, record.commands)))
+    };
+    let (opened, is_changed) = (StoredValue::new(changes()), StoredValue::new(was_restored));
     // An untouched run is better opened anew, with its story.
     let save_changes = move || {
-        let now = || run_state.record().map(|record| (record.scenario, record.commands));
         if is_changed.get_value()
             || !run_state.node_positions.read_untracked().is_empty()
-            || *opened.read_value() != now()
+            || *opened.read_value() != changes()
         {
             is_changed.set_value(true);
             save(run_state);
         }
     };
-    let revision = Memo::new(move |_| run_state.status.read().revision);
+    let revision = Memo::new(move |_| {
+        let second = run_state.comparison.read().as_ref().map_or(0, |it| it.run_state.status.read().revision);
+        run_state.status.read().revision.wrapping_add(second)
+    });
     Effect::new(move |pending: Option<Option<TimeoutHandle>>| {
         revision.track();
         run_state.node_positions.track();

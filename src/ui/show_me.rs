@@ -5,7 +5,7 @@ use leptos::task::spawn_local;
 use netsplit_view::story::Demo;
 
 use crate::ui::page_layout::load::replace_with_scenario;
-use crate::ui::run_state::{RunState, use_run_state};
+use crate::ui::run_state::{RunState, Selected, use_run_state};
 
 /// The picture on each button, in the order of `Demo::ALL`.
 const PICTURES: [&str; 5] = [
@@ -28,6 +28,16 @@ const PICTURES: [&str; 5] = [
 #[component]
 pub(crate) fn ShowMe() -> impl IntoView {
     let run_state = use_run_state();
+    let ended = Memo::new(move |_| {
+        let schedule = run_state.reader.read().as_ref()?.schedule;
+        schedule.demo.filter(|_| run_state.status.read().time == schedule.end)
+    });
+    Effect::new(move |_| {
+        let node = ended.get().and_then(|demo| demo.node_to_inspect(&run_state.frame.read_untracked()));
+        if node.is_some() && run_state.selected.get_untracked().is_none() {
+            run_state.selected.set(node.map(Selected::Node));
+        }
+    });
     let tile = move |demo: Demo| {
         let is_shown = move || run_state.tracked_scenario().is_some_and(|scenario| demo.is_unchanged_in(&scenario));
         view! {

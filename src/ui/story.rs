@@ -7,7 +7,7 @@ mod head;
 use leptos::prelude::*;
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
-use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute, heal_commands};
+use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute};
 
 use crate::ui::prefs;
 use crate::ui::run_state::RunState;
@@ -43,7 +43,7 @@ pub(crate) fn restore_story(run_state: RunState, reader: Option<StoryProgress>) 
     set_story(run_state, course, Some(answer.flatten()));
 }
 
-/// Lets a demonstration that was saved or shared before its end go on at its own pace, and stop at its point.
+/// Lets a demonstration that was shared before its end go on at its own pace, and stop at its point.
 pub(crate) fn resume_demo(run_state: RunState) {
     let now = run_state.status.get_untracked().time;
     let is_on_script = run_state.with_playback(|playback| playback.session().active_branch().commands().is_empty());
@@ -60,12 +60,12 @@ pub(crate) fn show_event_again(run_state: RunState) {
         playback.seek(course.start);
         playback.start_captions_at(playback.records_at_cursor());
     });
-    continue_story(run_state);
+    actions::resume(run_state);
 }
 
 /// Applies a narration's schedule `course` to the run and any comparison run, and resets the user's progress. `answer`
 /// is the user's prediction: `None` if still to be asked, `Some(None)` if skipped.
-fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<usize>>) {
+pub(crate) fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<usize>>) {
     let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
     for run_state in [Some(run_state), beside].into_iter().flatten() {
         run_state.update(|playback| playback.set_schedule(course.paced_parts(), course.pause_times(answer.is_some())));
@@ -78,7 +78,7 @@ fn set_story(run_state: RunState, course: StorySchedule, answer: Option<Option<u
 /// Seeks to a time in a narrated run, and pauses there if the user is asked to predict the outcome.
 fn skip_to(run_state: RunState, to: SimTime) {
     run_state.update(|playback| playback.seek(to));
-    if run_state.hides_after() == Some(to) { run_state.pause() } else { continue_story(run_state) }
+    if run_state.hides_after() == Some(to) { run_state.pause() } else { actions::resume(run_state) }
 }
 
 /// Answers the narration's question about what will happen with the choice at index `answer`, or skips it if `None`.
@@ -90,29 +90,7 @@ fn answer_prediction(run_state: RunState, answer: Option<usize>) {
     if let Some(reader) = run_state.reader.get_untracked() {
         set_story(run_state, reader.schedule, Some(answer));
     }
-    continue_story(run_state);
-}
-
-/// Heals the partition in a narrated run, extends the narration to cover that, and resumes playback.
-fn heal_and_continue(run_state: RunState) {
-    let (people, reader) = (run_state.frame.read_untracked().clients.len(), run_state.reader.get_untracked());
-    heal_commands(people).iter().for_each(|command| run_state.apply(command));
-    if let Some(reader) = reader {
-        set_story(run_state, reader.schedule.extended_for_heal(run_state.status.get_untracked().time), reader.answer);
-    }
-    continue_story(run_state);
-}
-
-/// Resumes playback. Under reduced motion, jumps to the next prediction or the end instead.
-fn continue_story(run_state: RunState) {
-    if !prefs::prefers_reduced_motion() {
-        return run_state.play();
-    }
-    let next =
-        run_state.reader.read_untracked().as_ref().map(|reader| reader.spoiler_cutoff().unwrap_or(reader.schedule.end));
-    if let Some(next) = next {
-        run_state.update(|playback| playback.seek(next));
-    }
+    actions::resume(run_state);
 }
 
 /// Skips an open prediction if the user plays or seeks past it, and ends the story if the user intervenes in another

@@ -1,7 +1,7 @@
 // What Netsplit is for, from the bare address and by visible labels alone: drag nodes, cut links, choose CP, AP or PACELC, and watch
 // quorums, split brain, zombie leaders and merges. Also that the cluster survives Show me, a reload and Back.
 import { fastForward } from "./clock.mjs";
-import { middle, open, pause, shared, stroke } from "./desk.mjs";
+import { details, middle, open, pause, shared, stroke } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const POINTS = {
@@ -176,6 +176,49 @@ test("a reload, Back and a share link keep the cluster, and a fresh visit starts
   await page.goto("about:blank");
   await page.goto(link);
   await isThere();
+});
+
+test("a reload keeps a second run", async ({ page }) => {
+  await open(page);
+  await button(page, "Cut it for me").click();
+  await details(page, "All settings");
+  await button(page, "Second run").click();
+  await page.getByRole("dialog").getByRole("button", { name: /^PA\/EL/ }).click();
+  await expect(page.locator(".run-card")).toHaveCount(2);
+  await page.reload();
+  await expect(page.locator(".run-card")).toHaveCount(2);
+  await expect(page.locator("#twin-node-n1")).toBeVisible();
+});
+
+test("Back returns from a demonstration to a story's open question", async ({ page }) => {
+  await open(page, "?scenario=two-coasts");
+  const question = "Which write is left when the link is back?";
+  await says(page, question);
+  await tile(page, "Quorum").click();
+  await expect(tile(page, "Quorum")).toHaveAttribute("aria-pressed", "true");
+  await page.goBack();
+  await expect(headline(page)).toHaveText(question);
+});
+
+test("a browser that can't save the cluster is reported once, and nothing moves", async ({ page }) => {
+  await page.addInitScript(() => {
+    window.rejectedSaves = 0;
+    history.replaceState = () => {
+      window.rejectedSaves += 1;
+      throw new DOMException("The quota is used up", "QuotaExceededError");
+    };
+  });
+  await open(page);
+  const stage = await page.locator(".stages").boundingBox();
+  await button(page, "Cut it for me").click();
+  await expect(page.locator("#notice")).toContainText("can’t save your cluster");
+  expect(await page.locator(".stages").boundingBox()).toEqual(stage);
+  await button(page, "Dismiss").click();
+  const rejected = () => page.evaluate(() => window.rejectedSaves);
+  const before = await rejected();
+  await INPUTS.mouse.drag(page);
+  await expect.poll(rejected).toBeGreaterThan(before);
+  await expect(page.locator("#notice")).toHaveText("");
 });
 
 test.describe("with reduced motion", () => {

@@ -22,7 +22,7 @@ use crate::pace::{Pace, ScreenTime, Speed, TimedSegment};
 use crate::trace_index::TraceIndex;
 pub use loader::PlaybackLoader;
 use lookahead::Lookahead;
-pub use saved_view::{SavedView, decode_positions, encode_positions};
+pub use saved_view::{SavedComparison, SavedStory, SavedView, decode_positions, encode_positions};
 
 /// Plays a simulation session like a video: tracks the position shown (the cursor), the speed and the captions.
 #[derive(Debug)]

@@ -3,6 +3,7 @@
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::{Replay, Session};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
+use netsplit_sim::protocol::Class;
 use netsplit_sim::sim::Command;
 use netsplit_view::pace::Speed;
 use netsplit_view::partition_preview::suggested_sides;
@@ -17,12 +18,12 @@ use netsplit_view::trace_index::OperationSpan;
 use super::runs::scenario;
 
 /// The length of a frame, in microseconds.
-const FRAME: u64 = 100_000;
+const FRAME: u64 = 50_000;
 /// How long a reader takes to press a button.
 const PRESS: u64 = 3_000_000;
 
 /// How soon a partition must show, including the holds at the stuck write and at the election.
-const PARTITION_SHOWS_WITHIN: u64 = 8_000_000;
+const PARTITION_SHOWS_WITHIN: u64 = 5_000_000;
 
 /// Every way to cut two of five nodes away.
 fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
@@ -50,7 +51,7 @@ fn first_seconds() -> Vec<Session> {
 /// Plays until the condition holds. Returns the screen time taken, or `None` if it exceeds 20 s.
 fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Option<u64> {
     playback.play();
-    (0..200).map(|frame| frame * FRAME).find(|_| {
+    (0..400).map(|frame| frame * FRAME).find(|_| {
         is_so(playback) || {
             playback.tick(FRAME);
             false
@@ -121,7 +122,7 @@ fn differ(playback: &Playback, since: SimTime) -> bool {
 }
 
 #[test]
-fn a_partition_at_any_time_and_place_shows_within_eight_seconds() {
+fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
     let mut times = Vec::new();
     for session in first_seconds() {
         for sides in cuts() {
@@ -159,7 +160,7 @@ fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
 #[test]
 fn the_lost_write_shows_within_thirty_seconds() {
     let mut times = Vec::new();
-    for session in first_seconds().iter().step_by(23) {
+    for session in first_seconds().iter().step_by(10) {
         for sides in cuts() {
             times.push(to_the_end(session, &sides).map(|(time, _)| time));
         }
@@ -169,16 +170,17 @@ fn the_lost_write_shows_within_thirty_seconds() {
 
 #[test]
 fn a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
-    for session in first_seconds().iter().step_by(70) {
+    for session in first_seconds().iter().step_by(40) {
         for sides in cuts() {
             let (_, mut playback) = to_the_end(session, &sides).expect("the story ends");
+            play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas converge");
             let before = playback.session().scenario().world.data[0].1.to_string().parse::<i64>().expect("a number");
             for _ in 0..2 {
                 assert_eq!(numbers(&playback), [Some(before + 3); 5]);
                 let told = story(&playback);
                 let total = format!("The total should be {}, but Alice’s acknowledged +5 is gone.", before + 5 + 3);
                 assert!(told.is_finished && told.detail.ends_with(&total), "{told:?}");
-                for _ in 0..30 {
+                for _ in 0..100 {
                     playback.tick(FRAME);
                 }
             }
@@ -191,7 +193,7 @@ fn the_first_minute_carries_its_number_from_cp_to_ap() {
     let mut playback = changed(&[]);
     let start = story(&playback);
     assert_eq!((start.headline.as_str(), start.main_action()), (StoryPanel::INVITATION, Some(StoryAction::Partition)));
-    assert_eq!(start.detail, "Five nodes each hold a replica of one number. Alice writes it and Bob reads it.");
+    assert_eq!(start.detail, "Five nodes each hold a replica of one number. Alice writes 1, 3, 5… and Bob reads it.");
     cut_for_me(&mut playback);
     play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
     let told = story(&playback);
@@ -203,6 +205,8 @@ fn the_first_minute_carries_its_number_from_cp_to_ap() {
     let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
     assert_eq!(mode(playback.session().scenario()), Some(Mode::Ap));
     assert_eq!(numbers(&playback), [number; 5]);
+    play_until(&mut playback, |playback| story(playback).headline.starts_with("AP:")).expect("it is cut again");
+    assert!(story(&playback).detail.contains("the last writer wins"));
     // A remote, and reduced motion, skip to the first action that is offered.
     play_until(&mut playback, |playback| story(playback).main_action().is_some()).expect("both sides write");
     assert_eq!(story(&playback).main_action(), Some(StoryAction::Heal));
@@ -233,6 +237,23 @@ fn the_first_minute_follows_the_settings() {
     assert_eq!(end(&crdt, StoryAction::WriteOnBothSides), "CRDT merge: both writes survive.");
     let alone = story(&changed(&[Change::Nodes(1)]));
     assert!(alone.choices.is_empty() && alone.detail.starts_with("One node holds"), "{alone:?}");
+}
+
+#[test]
+fn on_the_map_a_partition_says_what_the_class_does() {
+    let headlines = [
+        "PC/EC: the majority goes on, the minority waits.",
+        "PC/EL: only the majority can commit writes.",
+        "PA/EC: writes go on, but some may be lost.",
+        "PA/EL: every side keeps answering.",
+    ];
+    for (class, headline) in Class::ALL.into_iter().zip(headlines) {
+        let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(class)]);
+        cut_for_me(&mut playback);
+        let told = story(&playback);
+        assert_eq!(told.headline, headline);
+        assert_eq!(told.detail.contains("followers still serve reads"), class == Class::ALL[1], "{told:?}");
+    }
 }
 
 #[test]

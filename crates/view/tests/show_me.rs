@@ -2,6 +2,7 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::Session;
+use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_view::mechanisms::Phenomenon;
 use netsplit_view::pace::Speed;
@@ -139,6 +140,7 @@ fn split_brain_loses_the_write_that_it_names_unless_the_primary_is_fenced() {
 #[test]
 fn a_zombie_leader_loses_no_acknowledged_write_and_check_quorum_prevents_it() {
     let mut shown = played(Demo::ZombieLeader);
+    assert_eq!(Demo::ZombieLeader.node_to_inspect(&shown.frame()), Some(NodeId(2)));
     shown.heal();
     let told = shown.told();
     assert!(!told.shows_violation && told.detail.contains("overwritten"), "{told:?}");

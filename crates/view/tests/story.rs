@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 
 use netsplit_session::lesson::{LinkTarget, Scenario};
 use netsplit_session::session::Session;
-use netsplit_sim::base::{OpId, SimTime};
-use netsplit_sim::protocol::Class;
+use netsplit_sim::base::{NodeId, OpId, SimTime};
+use netsplit_sim::protocol::{AdminCommand, Class};
+use netsplit_sim::sim::Command;
 use netsplit_test_assets::known_systems;
 use netsplit_view::client_cards::ResponseStatus;
 use netsplit_view::messages_in_flight::{LabelTone, MessageAnimations};
@@ -257,6 +258,40 @@ fn after_healing_both_values_replicate_and_none_is_called_lost_while_shown() {
     told.dedup();
     assert_eq!(travelled, ["store 19", "store 20"].map(str::to_owned).into());
     assert_eq!(told[..2], [(ResponseStatus::Ok, true, false), (ResponseStatus::Lost, false, true)]);
+}
+
+#[test]
+fn a_story_without_an_earlier_request_is_seen_whole_before_its_cut() {
+    let (mut playback, course) = opened(&scenario("zombie-leader"));
+    assert!(play(std::slice::from_mut(&mut playback), course.main_event) >= 1.5);
+}
+
+#[test]
+fn a_heal_is_told_at_once_and_an_unscripted_merge_leads_on() {
+    let (mut playback, course) = opened(&scenario("counter-crdt"));
+    let reader = StoryProgress::new(course, &playback);
+    play(std::slice::from_mut(&mut playback), SimTime::from_millis(1_500));
+    let healed = text(&narration(&playback, &reader, None));
+    assert!(healed.contains("healed"), "{healed}");
+    play(std::slice::from_mut(&mut playback), course.end);
+    let end = narration(&playback, &reader, None);
+    assert_eq!(
+        (end.headline.as_str(), end.main_action()),
+        ("CRDT merge: both writes survive.", Some(StoryAction::ReplayWithLww))
+    );
+}
+
+#[test]
+fn a_removed_node_is_reported_as_removed() {
+    let scenario = scenario("own-cluster");
+    let mut playback =
+        Playback::without_invariants(Session::new(&scenario, scenario.seed).expect("it can run"), Speed::Requests);
+    playback.seek(SimTime::from_millis(1_300));
+    let order = AdminCommand::RemoveServer(NodeId(4));
+    playback.apply(&Command::Order { node: None, order }).expect("it can be asked");
+    playback.seek(SimTime::from_millis(1_550));
+    let told = StoryPanel::at_cursor(&playback, &StageFrame::at_cursor(&playback, SeenBy::Observer), Audience::Driver);
+    assert_eq!(told.headline, "n4 is removed, so a quorum is now 3 of 4.");
 }
 
 /// The narration at the end of a story after switching it to another PACELC class.

@@ -12,7 +12,7 @@ use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_view::changed_run_notice::divergence_notice;
 use netsplit_view::databases;
-use netsplit_view::playback::{PlaybackLoader, SavedView, decode_positions};
+use netsplit_view::playback::{PlaybackLoader, SavedComparison, SavedView, decode_positions};
 use netsplit_view::stage::SeenBy;
 use netsplit_view::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 
@@ -56,8 +56,8 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
     let loaded = RwSignal::new(LoadState::Waiting);
     let linked = SharedRun::new_local(None);
     let (query, mount) = (query.clone(), use_deferred_mount());
-    // Lessons and interviews keep their own progress, and a link has no room for two databases.
-    let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview() && query.beside.is_none();
+    // Lessons and interviews keep their own progress.
+    let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview();
     let owner = Owner::current();
     spawn_local(async move {
         let was_restored = match saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit()) {
@@ -142,13 +142,9 @@ async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, 
         show_run(run_state, run).await;
         return Ok(LoadState::Scenario);
     }
-    let mut course = find_event(&mut run.session).await;
-    if let Some(course) = &mut course {
-        // With another seed, the story's prediction question may have a different answer.
-        course.prediction_at = course.prediction_at.filter(|_| seed == scenario.seed);
-        if let Some((store, _)) = &mut run.second_store {
-            run_to(store, course.start).await;
-        }
+    let course = find_event(&mut run.session).await;
+    if let (Some(course), Some((store, _))) = (course, &mut run.second_store) {
+        run_to(store, course.start).await;
     }
     show_run(run_state, run).await;
     if let Some(course) = course {
@@ -319,11 +315,23 @@ fn clear_stage(run_state: RunState, positions: Vec<(NodeId, f32, f32)>) {
 
 /// Shows the cluster that was saved in a history entry.
 async fn restore(run_state: RunState, saved: SavedView) -> Result<(), String> {
-    let record = link::decode(&saved.fragment).map_err(|error| error.to_string())?;
-    let run = replay_record(run_state, record).await?;
+    let run = replay_fragment(run_state, &saved.fragment).await?;
+    let course = match saved.story {
+        Some(_) => find_event(&mut run.session.clone()).await,
+        None => None,
+    };
     clear_stage(run_state, saved.positions);
     show_run(run_state, run).await;
-    story::resume_demo(run_state);
+    if let Some(SavedComparison { fragment, labels: [main_label, label] }) = saved.comparison {
+        let (run, second) = (replay_fragment(run_state, &fragment).await?, run_state.new_comparison());
+        show_run(second, run).await;
+        let comparison =
+            ComparisonRun { run_state: second, main_label, label, lesson_start: None, stores: None, remedy: None };
+        run_state.set_comparison(Some(comparison));
+    }
+    if let Some((course, story)) = course.zip(saved.story) {
+        story::set_story(run_state, course, story.answer);
+    }
     if saved.is_playing {
         run_state.play();
     }
@@ -372,6 +380,11 @@ impl LoadedRun {
         let store = stores.get(1).map(begin).transpose()?.map(|store| (store, scenario.clone()));
         Ok(Self { session, second_store: store, reference })
     }
+}
+
+/// Replays the run in a share link's fragment.
+async fn replay_fragment(run_state: RunState, fragment: &str) -> Result<LoadedRun, String> {
+    replay_record(run_state, link::decode(fragment).map_err(|error| error.to_string())?).await
 }
 
 /// Replays a recorded run in time slices, so that the page stays responsive.

@@ -7,9 +7,9 @@ use netsplit_view::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::setup::{Change, Mode};
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute};
+use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
 
-use super::heal_and_continue;
+use super::set_story;
 use crate::ui::run_state::RunState;
 use crate::ui::settings::run_again::run_again;
 use crate::ui::setup::change_setup;
@@ -82,10 +82,13 @@ fn partition_cluster(run_state: RunState) {
 
 /// Heals all links, and resumes playback. A story is extended to cover the heal.
 fn heal_cluster(run_state: RunState) {
-    if run_state.reader.read_untracked().is_some() {
-        return heal_and_continue(run_state);
+    if let Some(reader) = run_state.reader.get_untracked() {
+        let clients = run_state.frame.read_untracked().clients.len();
+        heal_commands(clients).iter().for_each(|command| run_state.apply(command));
+        set_story(run_state, reader.schedule.extended_for_heal(run_state.status.get_untracked().time), reader.answer);
+    } else {
+        interventions::heal_all(run_state);
     }
-    interventions::heal_all(run_state);
     resume(run_state);
 }
 
@@ -108,9 +111,13 @@ pub(crate) fn resume(run_state: RunState) {
     if prefs::prefers_reduced_motion() { skip_to_next_narration(run_state) } else { run_state.play() }
 }
 
-/// Fast-forwards until the narration offers the next action, then pauses.
+/// Fast-forwards to a story's prediction or end, or else until the narration offers the next action, and pauses there.
 fn skip_to_next_narration(run_state: RunState) {
+    let reader = run_state.reader.get_untracked();
     run_state.update(|playback: &mut Playback| {
+        if let Some(reader) = reader.filter(|reader| reader.is_on_script(playback)) {
+            return playback.seek(reader.spoiler_cutoff().unwrap_or(reader.schedule.end));
+        }
         playback.play();
         for _ in 0..MAX_SKIPPED_FRAMES {
             playback.tick(SKIPPED_FRAME_US);

@@ -9,7 +9,7 @@ use super::Rank;
 use super::replicas::{describe_write, quote_key};
 use super::wording::{CaptionWriter, first_fitting};
 use crate::describe::{format_values, list, round_to_ms};
-use crate::trace_index::{Attempt, KeyEvent, KeyEventKind, OperationSpan, QuorumTally, ReplicaEvent, TracePoint};
+use crate::trace_index::{KeyEvent, KeyEventKind, OperationSpan, QuorumTally, ReplicaEvent, TracePoint};
 
 /// The rank and text of a caption, or `None` if the event gets no caption.
 type OutcomeCaption = Option<(Rank, String)>;
@@ -158,14 +158,7 @@ impl CaptionWriter<'_> {
             }
             _ if timed_out => {
                 let patience = self.names.timeout(op_span.client);
-                let has_refused = |attempt: &&Attempt| matches!(attempt.ended, Some((_, AttemptEnd::Refused(_))));
-                let refused = op_span.attempts.iter().rev().find(has_refused).map(|attempt| attempt.to);
-                return vec![
-                    match refused.filter(|node| op_span.attempts.last().is_some_and(|last| last.to != *node)) {
-                        Some(node) => format!("{node} refused {name}, and {contact} did not answer within {patience}."),
-                        None => format!("{name} got no answer from {contact} within {patience}."),
-                    },
-                ];
+                return vec![format!("{name} got no answer from {contact} within {patience}.")];
             }
             (_, Some(AttemptEnd::Reset)) => "the connection broke".to_owned(),
             (_, Some(AttemptEnd::GaveUp)) => "too few replicas answered".to_owned(),

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use netsplit_sim::base::{SimDuration, Wall};
-use netsplit_sim::data::{Causality, LwwTimestamp, MergeNote, Stamped};
+use netsplit_sim::data::{LwwTimestamp, MergeNote, Stamped};
 
 use super::names_and_numbers::{count, list};
 
@@ -79,17 +79,6 @@ fn format_timestamp(stamp: LwwTimestamp) -> String {
     format!("{sign}{} by {}", SimDuration(wall.unsigned_abs()), stamp.writer)
 }
 
-/// Describes how one version relates causally to another.
-#[must_use]
-pub fn describe_causality(causality: Causality) -> &'static str {
-    match causality {
-        Causality::Equal => "the same version",
-        Causality::Before => "overwritten by the other, which saw it",
-        Causality::After => "saw the other and overwrites it",
-        Causality::Concurrent => "neither saw the other",
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -128,7 +117,6 @@ mod tests {
             describe_merge(&key.merge(&other)),
             ["kept d and e beside a, b and c: neither side saw the other's"]
         );
-        assert_eq!(describe_causality(a.versions()[0].causality(&a.versions()[1])), "neither saw the other");
     }
 
     #[test]

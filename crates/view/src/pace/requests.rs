@@ -1,6 +1,9 @@
 //! The pace for [`Speed::Requests`](super::Speed::Requests): slow while a request that will succeed is in progress,
 //! with a pause when its response arrives. Everything in between passes quickly, but for a pause at each turning point:
-//! a partition, a new leader, a write that is stuck, a merge.
+//! a partition, a new leader, a write that is stuck, a merge. After a cut into automatic traffic, everything is played
+//! faster until the first request shows what the cut has done.
+
+use std::ops::Range;
 
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
@@ -24,6 +27,10 @@ const SHARED_PAUSE_DIVISOR: u64 = 2;
 const MAX_GAP_US: u64 = 700_000;
 /// The most simulated time that is planned in one step while no successful request is in progress.
 const IDLE_STEP_US: u64 = 1_000_000;
+/// The most screen time for a gap while the user waits for the effect of a cut.
+const HURRIED_GAP_US: u64 = 250_000;
+/// The most simulated time that is hurried after a cut, in case no side answers.
+const MAX_HURRY: SimDuration = SimDuration::from_secs(2);
 
 /// Incrementally plans a playback speed that is slow while a client's request is being served, and fast in between.
 #[derive(Clone, Debug)]
@@ -59,15 +66,27 @@ impl RequestPlanner {
         let settled = settled_until(trace_index, known_through);
         let trips = round_trips(trace_index, self.planned_through, settled);
         let holds = turning_points(trace_index, SimTime(self.planned_through));
-        while curve.end().0 < screen && self.plan_one(curve, &trips, &holds, settled) {}
+        let hurried = waits_after_cuts(trace_index, SimTime(self.planned_through));
+        while curve.end().0 < screen {
+            let hurried_since = hurried.iter().find(|wait| wait.contains(&self.planned_through)).map(|wait| wait.start);
+            if !self.plan_one(curve, (&trips, &holds), hurried_since, settled) {
+                break;
+            }
+        }
     }
 
     /// Plans playback up to the next request, response or hold. Returns whether that lies before `settled`, the time up to
-    /// which all results are known.
-    fn plan_one(&mut self, curve: &mut Curve, trips: &[RoundTrip], holds: &[(u64, u64)], settled: u64) -> bool {
+    /// which all results are known. `cut_at` is the time of a cut whose effect the user is waiting for.
+    fn plan_one(
+        &mut self,
+        curve: &mut Curve,
+        (trips, holds): (&[RoundTrip], &[(u64, u64)]),
+        cut_at: Option<u64>,
+        settled: u64,
+    ) -> bool {
         let edges = trips.iter().flat_map(|trip| [trip.from, trip.to]).chain(holds.iter().map(|(at, _)| *at));
         let edges = edges.filter(|edge| *edge > self.planned_through);
-        let rate = rate_at(trips, self.planned_through);
+        let rate = rate_at(trips, self.planned_through, cut_at);
         let next = match edges.min() {
             Some(next) => next,
             None if rate.is_none() => self.planned_through + IDLE_STEP_US,
@@ -77,19 +96,19 @@ impl RequestPlanner {
         if next >= settled {
             return false;
         }
-        let after = rate_at(trips, next);
+        let after = rate_at(trips, next, cut_at);
         match rate {
             Some(rate) => curve.extend_to(SimTime(next), rate, after.unwrap_or(rate).min(rate), None),
             None => {
                 let length = next - self.planned_through;
-                let quick = skip_duration(length).min(MAX_GAP_US);
+                let quick = skip_duration(length).min(if cut_at.is_some() { HURRIED_GAP_US } else { MAX_GAP_US });
                 // A short gap ends before the rate has ramped up, so enforce a minimum rate to keep time moving.
                 let least = (u128::from(length) * SCALE / u128::from(quick)) as u64;
                 let steady = peak_rate(length, quick, curve.end_rate(), after.unwrap_or(0)).max(least).max(1);
                 curve.extend_to(SimTime(next), steady, after.unwrap_or(steady), None);
             }
         }
-        let answer = trips.iter().find(|trip| trip.to == next);
+        let answer = trips.iter().find(|trip| trip.to == next && cut_at.is_none_or(|cut_at| trip.from >= cut_at));
         if let Some((_, length)) = holds.iter().find(|(at, _)| *at == next) {
             curve.pause(*length);
         } else if let Some(trip) = answer
@@ -131,6 +150,22 @@ fn turning_points(trace_index: &TraceIndex, from: SimTime) -> Vec<(u64, u64)> {
     holds
 }
 
+/// The simulated periods, from `from` on, between a cut and the first answer to a request that was sent after it. Requests
+/// that an author or the user has timed keep their pace, so only cuts into automatic traffic count.
+fn waits_after_cuts(trace_index: &TraceIndex, from: SimTime) -> Vec<Range<u64>> {
+    let operations = trace_index.operations();
+    let recent = &trace_index.key_events()[trace_index.first_event_at(SimTime(from.0.saturating_sub(MAX_HURRY.0)))..];
+    let cuts = recent.iter().filter(|event| matches!(&event.kind, KeyEventKind::Command(it) if it.cuts_links()));
+    let wait = |cut_at: SimTime| {
+        operations.iter().rfind(|it| it.invoked_at <= cut_at).filter(|it| !it.is_scheduled)?;
+        let is_after = |it: &&OperationSpan| it.attempts.last().is_some_and(|last| last.started.at >= cut_at);
+        let answered = operations.iter().filter(is_after).filter(|it| it.is_acknowledged());
+        let ends = answered.filter_map(|it| Some(it.ended.as_ref()?.0.at));
+        Some(cut_at.0..ends.fold(cut_at + MAX_HURRY, SimTime::min).0)
+    };
+    cuts.filter_map(|event| wait(event.when.at)).collect()
+}
+
 /// When replicas first merge after a heal, if two sides of the partition had acknowledged writes.
 fn first_merge(trace_index: &TraceIndex, cut_at: SimTime, healed_at: SimTime) -> Option<SimTime> {
     let mut writes = trace_index.quorum_writes().iter().filter(|write| (cut_at..healed_at).contains(&write.when.at));
@@ -139,9 +174,15 @@ fn first_merge(trace_index: &TraceIndex, cut_at: SimTime, healed_at: SimTime) ->
     trace_index.merges().iter().map(|merge| merge.when.at).find(|at| *at > healed_at)
 }
 
-/// The slowest playback rate among the requests under way at the simulated time `at`.
-fn rate_at(trips: &[RoundTrip], at: u64) -> Option<u64> {
-    trips.iter().filter(|trip| (trip.from..trip.to).contains(&at)).map(|trip| trip.rate).min()
+/// The slowest playback rate among the requests under way at the simulated time `at`. While the user waits for the
+/// effect of a cut at `cut_at`, requests are played faster, above all those from before it.
+fn rate_at(trips: &[RoundTrip], at: u64, cut_at: Option<u64>) -> Option<u64> {
+    let rate = |trip: &RoundTrip| match cut_at {
+        Some(cut_at) if trip.from < cut_at => trip.rate * 4,
+        Some(_) => trip.rate * 3 / 2,
+        None => trip.rate,
+    };
+    trips.iter().filter(|trip| (trip.from..trip.to).contains(&at)).map(rate).min()
 }
 
 /// The time before which the result of every attempt is known.

@@ -1,4 +1,5 @@
-//! A run together with what a share link's fragment leaves out: where its nodes were dragged, and whether it plays.
+//! A run together with what a share link's fragment leaves out: where its nodes were dragged, whether it plays, how far
+//! its story has got, and a second run beside it.
 
 use netsplit_sim::base::NodeId;
 
@@ -15,24 +16,57 @@ pub struct SavedView {
     pub positions: Positions,
     /// The run, as in a share link.
     pub fragment: String,
+    /// Set while the user follows the run's story.
+    pub story: Option<SavedStory>,
+    pub comparison: Option<SavedComparison>,
+}
+
+/// The user's progress through a story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SavedStory {
+    /// The answer to the prediction: `None` until the user responds, and `Some(None)` if they skipped it.
+    pub answer: Option<Option<usize>>,
+}
+
+/// A second run beside the main one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedComparison {
+    /// The run, as in a share link.
+    pub fragment: String,
+    /// The labels of the main run and of this one, unless they are named after their classes.
+    pub labels: [Option<String>; 2],
 }
 
 impl SavedView {
-    /// The view as one text.
+    /// The view as one text, with a line for each part.
     #[must_use]
     pub fn encode(&self) -> String {
-        format!("{} {} {}", u8::from(self.is_playing), encode_positions(&self.positions), self.fragment)
+        let story = match self.story.map(|story| story.answer) {
+            None => String::new(),
+            Some(None) => "open".to_owned(),
+            Some(Some(None)) => "skipped".to_owned(),
+            Some(Some(Some(answer))) => answer.to_string(),
+        };
+        let positions = encode_positions(&self.positions);
+        let mut lines = vec![if self.is_playing { "1" } else { "0" }, &positions, &self.fragment, &story];
+        if let Some(SavedComparison { fragment, labels }) = &self.comparison {
+            lines.push(fragment);
+            lines.extend(labels.iter().map(|label| label.as_deref().unwrap_or_default()));
+        }
+        lines.join("\n")
     }
 
     /// Reads what [`SavedView::encode`] wrote.
     #[must_use]
     pub fn decode(text: &str) -> Option<Self> {
-        let (is_playing, rest) = text.split_once(' ')?;
-        let (positions, fragment) = rest.split_once(' ')?;
+        let mut lines = text.split('\n');
+        let mut next = || lines.next().filter(|line| !line.is_empty()).map(str::to_owned);
         Some(Self {
-            is_playing: is_playing == "1",
-            positions: decode_positions(positions),
-            fragment: fragment.to_owned(),
+            is_playing: next()? == "1",
+            positions: decode_positions(&next().unwrap_or_default()),
+            fragment: next()?,
+            story: next().map(|answer| SavedStory { answer: (answer != "open").then(|| answer.parse().ok()) }),
+            comparison: next().map(|fragment| SavedComparison { fragment, labels: [next(), next()] }),
         })
     }
 }
@@ -64,8 +98,17 @@ mod tests {
 
     #[test]
     fn a_view_is_read_as_it_was_written() {
-        for positions in [Vec::new(), vec![(NodeId(2), 0.15, 0.8), (NodeId(9), 1.0, 0.0)]] {
-            let view = SavedView { is_playing: true, positions, fragment: "s=abc".to_owned() };
+        let fragment = "s=abc".to_owned();
+        let plain = SavedView { is_playing: true, positions: Vec::new(), fragment, story: None, comparison: None };
+        let comparison = SavedComparison { fragment: "s=d".to_owned(), labels: [None, Some("no pre-vote".to_owned())] };
+        let stories = [None, Some(None), Some(Some(1))]
+            .map(|answer| SavedView { story: Some(SavedStory { answer }), ..plain.clone() });
+        let others = [
+            SavedView { positions: vec![(NodeId(2), 0.15, 0.8), (NodeId(9), 1.0, 0.0)], ..plain.clone() },
+            SavedView { is_playing: false, comparison: Some(comparison), ..plain.clone() },
+            plain,
+        ];
+        for view in stories.into_iter().chain(others) {
             assert_eq!(SavedView::decode(&view.encode()), Some(view));
         }
         assert_eq!(SavedView::decode(""), None);

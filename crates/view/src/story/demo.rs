@@ -1,10 +1,11 @@
 //! The playground's scenarios: the home run, and the five demonstrations behind the Show me buttons.
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 
 use super::schedule::StorySchedule;
 use crate::settings::is_changed;
+use crate::stage::StageFrame;
 
 /// The id of the scenario on the home page.
 pub const HOME_SCENARIO: &str = "playground";
@@ -50,6 +51,14 @@ impl Demo {
         self.scenario_id() == scenario.id && !is_changed(scenario)
     }
 
+    /// The node whose details complete the demonstration's point: a follower of the zombie leader, whose log holds entries
+    /// that will be overwritten.
+    #[must_use]
+    pub fn node_to_inspect(self, frame: &StageFrame) -> Option<NodeId> {
+        let zombie = frame.mechanisms.rivalry.filter(|_| self == Self::ZombieLeader)?.old;
+        frame.sides.iter().find(|side| side.nodes.contains(zombie))?.nodes.without(zombie).iter().next()
+    }
+
     /// The key times of a demonstration's scenario, which ends where its point is made. `None` for other scenarios.
     #[must_use]
     pub fn schedule(scenario: &Scenario) -> Option<StorySchedule> {
@@ -57,6 +66,7 @@ impl Demo {
         Some(StorySchedule {
             start: SimTime(main_event.0.saturating_sub(LEAD_IN.0)),
             main_event,
+            is_lead_in_idle: true,
             prediction_at: None,
             end: scenario.until,
             database_milestones: None,

@@ -93,7 +93,9 @@ impl StoryPanel {
                 scripted_panel(playback, frame, reader, right).fitted(&describe_fault(frame).unwrap_or(title))
             }
             Audience::Reader(reader, _) if now < reader.schedule.main_event => Self::title_of(scenario),
-            Audience::Reader(..) | Audience::Driver => Situation::new(playback, frame).narrate(),
+            // A demonstration stops at its own end.
+            Audience::Reader(..) => StoryPanel { is_finished: false, ..Situation::new(playback, frame).narrate() },
+            Audience::Driver => Situation::new(playback, frame).narrate(),
         }
     }
 
@@ -166,6 +168,11 @@ fn follow_up_choices(playback: &Playback, frame: &StageFrame, end: SimTime) -> V
     let scenario = playback.session().scenario();
     let open = |say: &str, address: String| StoryChoice::Open { label: say.to_owned(), address };
     if !is_changed(scenario) || scenario.story.is_of_database() || !scenario.story.is_scripted() {
+        // Without an author's links, a merge of numbers leads on to the other way of merging them.
+        if scenario.story.next.is_empty() && frame.mechanisms.merge.is_some() {
+            let merge = Situation::new(playback, frame).conflict();
+            return merge.filter(|_| frame.nodes.iter().all(|node| node.number.is_some())).unwrap_or_default().choices;
+        }
         return scenario.story.next.iter().map(|next| open(&next.say, url_for(&next.open))).collect();
     }
     let is_cut = !partition_groups(frame).is_empty() && playback.session().now().time == end;

@@ -1,17 +1,19 @@
-//! Names the mechanism that the stage draws: a merge, two leaders, a quorum, or a PACELC class on the map.
+//! Names the mechanism that the stage draws: a merge, two leaders or a quorum.
 
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{ClientId, Endpoint};
-use netsplit_sim::protocol::{Class, Update};
+use netsplit_sim::base::{ClientId, SimDuration};
+use netsplit_sim::protocol::Update;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::situation::Situation;
 use crate::client_cards::lost_writes_since;
 use crate::describe::{list, possessive};
-use crate::map::format_whole_ms;
 use crate::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject};
 use crate::stage::DisplayRole;
 use crate::trace_index::OperationSpan;
+
+/// How long playback goes on after a merge, so that the timeline shows the merged replicas.
+const MERGE_TAIL: SimDuration = SimDuration::from_millis(500);
 
 impl Situation<'_> {
     /// The narration of the merge or the rival leaders on the stage, if there are any.
@@ -47,7 +49,8 @@ impl Situation<'_> {
         // The first minute ends with its lost write.
         let action = if self.is_home() && panel.shows_violation { StoryAction::AskDatabase } else { action };
         let panel = panel.offering(merge.is_complete.then_some(StoryChoice::Main(action)));
-        StoryPanel { is_finished: merge.is_complete && self.is_idle(), ..panel }
+        let has_settled = self.playback.session().now().time.since(merge.when.at) >= MERGE_TAIL;
+        StoryPanel { is_finished: merge.is_complete && has_settled && self.is_idle(), ..panel }
     }
 
     fn lww_merge(&self, merge: &MergeCard, is_tie: bool) -> StoryPanel {
@@ -67,7 +70,7 @@ impl Situation<'_> {
         let Some(lost) = loser.op.and_then(|op| self.playback.trace_index().operation(op)).filter(is_lost) else {
             return StoryPanel::new(HEADLINE, &won);
         };
-        let total = self.correct_total(lost, &merge.result).map(|total| format!("The total should be {total}, but "));
+        let total = self.correct_total(lost, merge).map(|total| format!("The total should be {total}, but "));
         let detail = format!("{won} {}{} is gone.", total.unwrap_or_default(), self.describe_acknowledged(lost));
         let named = format!("LWW merge: {}’s acknowledged write is lost.", self.client_name(lost.client));
         let headline = if self.is_home() && fits(&named) { &named } else { HEADLINE };
@@ -76,11 +79,11 @@ impl Situation<'_> {
 
     /// What the number would be if `lost` had counted. `None` unless it is one of exactly two additions since the
     /// partition began.
-    fn correct_total(&self, lost: &OperationSpan, result: &str) -> Option<i64> {
+    fn correct_total(&self, lost: &OperationSpan, merge: &MergeCard) -> Option<i64> {
         let Update::Add(amount) = lost.operation.update else { return None };
         let writes: Vec<&OperationSpan> = self.acknowledged_writes().collect();
         let is_pair = writes.len() == 2 && writes.iter().all(|write| matches!(write.operation.update, Update::Add(_)));
-        result.parse::<i64>().ok().filter(|_| is_pair)?.checked_add(amount)
+        self.frame.node(merge.merged_at.iter().next()?)?.number.filter(|_| is_pair)?.checked_add(amount)
     }
 
     fn rivalry(&self, rivalry: &Rivalry) -> StoryPanel {
@@ -176,54 +179,5 @@ impl Situation<'_> {
                     .offering(tally.is_acknowledged.then_some(StoryChoice::Main(StoryAction::ReplayWithoutQuorum)))
             }
         }
-    }
-
-    /// The narration of a cluster on the map: what its PACELC class trades while there is no partition.
-    pub(super) fn pacelc(&self) -> Option<StoryPanel> {
-        self.frame.map.as_ref()?;
-        let class = self.scenario().system.class(self.scenario().world.nodes)?;
-        let [strict, fast_reads, available, _] = Class::ALL;
-        let (headline, detail) = match class {
-            _ if class == strict => (
-                "PC/EC: every read is fresh, but pays latency.",
-                "No read is answered from a replica that may be behind, so distance costs time. Drag a node to see how much."
-                    .to_owned(),
-            ),
-            _ if class == fast_reads => (
-                "PC/EL: nearby reads are fast, but can be stale.",
-                self.replication_lag().unwrap_or_else(|| {
-                    "Clients read from the replica next to them, which hears of each write some time later.".to_owned()
-                }),
-            ),
-            _ if class == available => (
-                "PA/EC: consistent until the network splits.",
-                "Requests wait for overlapping quorums, which costs latency. In a partition, each side answers anyway."
-                    .to_owned(),
-            ),
-            _ => (
-                "PA/EL: everything is fast, but can be stale.",
-                "Requests don’t wait for overlapping quorums, so distant replicas hear of each write later.".to_owned(),
-            ),
-        };
-        let other = if class == strict { fast_reads } else { strict };
-        Some(StoryPanel::new(headline, &detail).offering(Some(StoryChoice::Main(StoryAction::TryClass(other)))))
-    }
-
-    /// How far behind the leader the replica of the most distant client is.
-    fn replication_lag(&self) -> Option<String> {
-        let map = self.frame.map.as_ref()?;
-        let leader = Endpoint::Node(self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id);
-        let trips = self
-            .frame
-            .clients
-            .iter()
-            .filter_map(|client| Some((map.round_trips.between(leader, client.contact.into())?, &client.name)));
-        let (mut lag, name) = trips.max()?;
-        lag.0 /= 2;
-        Some(format!(
-            "{name} reads from the nearest replica, which hears of each commit at least {} after the leader in {}.",
-            format_whole_ms(lag),
-            map.site(leader)?.name
-        ))
     }
 }

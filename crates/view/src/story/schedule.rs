@@ -18,6 +18,8 @@ pub struct StorySchedule {
     pub start: SimTime,
     /// The time of the fault or anomaly that the story is about.
     pub main_event: SimTime,
+    /// Whether no request comes between the start and the main event.
+    pub is_lead_in_idle: bool,
     /// Where playback pauses for the user's prediction.
     pub prediction_at: Option<SimTime>,
     /// Where the story ends.
@@ -28,9 +30,6 @@ pub struct StorySchedule {
     pub demo: Option<Demo>,
 }
 
-/// The maximum screen time for the part of a narrated run before its main fault or anomaly, not counting 1.5 s in which
-/// the rest is skipped.
-const LEAD_IN_SCREEN_TIME: ScreenTime = ScreenTime(6_000_000);
 /// The maximum screen time for the part of a narrated run up to the user's prediction, and for the part after it, not
 /// counting 1.5 s in which the rest is skipped.
 const PART_SCREEN_TIME: ScreenTime = ScreenTime(9_000_000);
@@ -79,6 +78,11 @@ impl StorySchedule {
                 part(self.end, 3_000, true),
             ];
         }
+        // Idle time would be skipped, and the run would seem to open in the middle of its fault.
+        let lead_in = match self.is_lead_in_idle {
+            true => part(self.main_event, 2_000, true),
+            false => part(self.main_event, 6_000, false),
+        };
         let part = |until, within| TimedSegment { until, budget: within, is_constant_rate: false };
         let later = match self.prediction_at {
             Some(bet) => vec![part(bet, PART_SCREEN_TIME), part(self.end, PART_SCREEN_TIME)],
@@ -87,7 +91,7 @@ impl StorySchedule {
             }
             None => Vec::new(),
         };
-        std::iter::once(part(self.main_event, LEAD_IN_SCREEN_TIME)).chain(later).collect()
+        std::iter::once(lead_in).chain(later).collect()
     }
 
     /// The same story, extended to show the partition healing, which it does at `now`.
@@ -183,7 +187,9 @@ impl MainEventSearch {
         Some(StorySchedule {
             start: from,
             main_event: event,
-            prediction_at: bet.map(|bet| bet.at),
+            is_lead_in_idle: latest.is_none(),
+            // With another seed, the prediction may have a different answer.
+            prediction_at: bet.filter(|_| session.seed() == scenario.seed).map(|bet| bet.at),
             end,
             database_milestones: find_database_milestones(scenario),
             demo: None,

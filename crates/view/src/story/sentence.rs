@@ -2,10 +2,10 @@
 //! Repeated events are counted rather than announced again.
 
 use netsplit_sim::base::{ClientId, SimTime};
-use netsplit_sim::protocol::{Key, Update};
+use netsplit_sim::protocol::{AdminCommand, Key, Update};
 use netsplit_sim::sim::{Command, Outcome};
 
-use crate::caption::{Caption, CaptionSubject, Rank};
+use crate::caption::{Caption, CaptionSubject, Rank, for_event};
 use crate::client_cards::{is_stale_read, is_still_served};
 use crate::describe::{Names, format_values, unquoted, with_key_labels};
 use crate::playback::Playback;
@@ -21,13 +21,18 @@ pub(super) fn current_sentence(
     conflict: Option<(&str, &str)>,
 ) -> Option<(String, bool)> {
     let run = StoryNarrator { playback, story_start: since };
-    let news = playback.last_notable_caption().filter(|news| news.at >= told && run.is_still_current(news));
+    let overtaking = run.unannounced_cut_or_heal();
+    let news = overtaking.as_ref().or(playback.last_notable_caption());
+    let news = news.filter(|news| news.at >= told && run.is_still_current(news));
     let things = &playback.session().scenario().story.things;
     let worded = |news: &Caption| match conflict {
         Some((one, other)) if run.is_heal_without_voters(news) => {
             format!("The partition has healed. Now {one} meets {other}.")
         }
-        _ => run.reword_for_client(news).unwrap_or_else(|| with_key_labels(&news.text, things)),
+        _ => run
+            .reword_for_client(news)
+            .or_else(|| run.describe_removal(news))
+            .unwrap_or_else(|| with_key_labels(&news.text, things)),
     };
     let last = run.last_stale_read();
     let newer = last.filter(|(read, _)| {
@@ -55,6 +60,32 @@ impl<'a> StoryNarrator<'a> {
         let bars = self.playback.trace_index().operations();
         let is_seen = move |bar: &&OperationSpan| bar.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
         bars[bars.partition_point(|bar| bar.invoked_at < since)..].iter().filter(is_seen)
+    }
+
+    /// The caption of the latest cut or heal, while it still queues behind an earlier one. The stage shows it at once, so
+    /// the narration must too. Only a lost write is worth finishing first.
+    fn unannounced_cut_or_heal(&self) -> Option<Caption> {
+        let shown = self.playback.last_notable_caption().filter(|shown| shown.rank < Rank::LostWrite)?;
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let events = index.key_events();
+        let passed = events[..events.partition_point(|event| event.when.record.0 < seen)].iter().enumerate();
+        let (place, _) = passed.rev().take_while(|(_, event)| event.when.at > shown.at).find(
+            |(_, event)| matches!(&event.kind, KeyEventKind::Command(it) if it.cuts_links() || *it == Command::HealAll),
+        )?;
+        for_event(index, &Names::new(self.playback.session().cluster().config()), place)
+    }
+
+    /// Says that a node has left the cluster, once the operator's request that a caption reports has been carried out.
+    fn describe_removal(&self, news: &Caption) -> Option<String> {
+        let node = self.events_of(news).find_map(|kind| match kind {
+            KeyEventKind::Command(Command::Order { order: AdminCommand::RemoveServer(node), .. }) => Some(*node),
+            _ => None,
+        })?;
+        let (changes, seen) = (self.playback.trace_index().memberships(), self.playback.records_at_cursor());
+        let members = changes.iter().rfind(|change| change.from.record.0 < seen)?;
+        let voters = members.voters.len();
+        (!members.voters.contains(node) && !members.learners.contains(node))
+            .then(|| format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
     }
 
     /// Whether a caption still applies. One about a client's request no longer does once that client has had a later

@@ -1,6 +1,8 @@
 //! The narration of a run that the user drives: what the partition or its healing means, and what to try next. The
 //! playground's first minute is one path through it.
 
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, SimDuration, SimTime};
@@ -9,7 +11,7 @@ use netsplit_sim::sim::Command;
 
 use super::demo::{Demo, HOME_SCENARIO, is_playground};
 use super::first_minute::writers_on_both_sides;
-use super::panel::{StoryAction, StoryChoice, StoryPanel, headline_or};
+use super::panel::{StoryAction, StoryChoice, StoryPanel, fits, headline_or};
 use super::sentence::current_sentence;
 use super::state::{cut_link_count, describe_cluster, describe_fault, describe_state, number_word};
 use crate::client_cards::lost_writes_since;
@@ -153,10 +155,19 @@ impl<'a> Situation<'a> {
     }
 
     fn partitioned(&self) -> StoryPanel {
+        let nodes = self.scenario().world.nodes;
+        let is_available = matches!(&self.scenario().system, System::Leaderless(config)
+            if config.w == 1 && config.r == 1 && !config.one_owner && config.n == nodes);
+        self.pacelc_in_partition(self.describe_sides(is_available), is_available)
+    }
+
+    /// What the sides of a partition can do. `is_available` says whether every node answers on its own.
+    fn describe_sides(&self, is_available: bool) -> StoryPanel {
         let rules = AvailabilityRule::from_cluster(self.playback.session().cluster());
         let heal = self.heal_action();
-        let what_if = (self.is_home() && heal.is_some() && writers_on_both_sides(self.frame).is_some())
-            .then_some(StoryAction::ReplayAsAvailable);
+        let what_if =
+            (self.is_home() && heal == Some(StoryAction::Heal) && writers_on_both_sides(self.frame).is_some())
+                .then_some(StoryAction::ReplayAsAvailable);
         if rules == AvailabilityRule::Majority && self.frame.lock.is_none() {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
         }
@@ -165,15 +176,20 @@ impl<'a> Situation<'a> {
             return StoryPanel::new(&describe_state(self.frame), &forecast).offering(heal.map(StoryChoice::Optional));
         };
         let sides = self.frame.sides.len();
-        let is_available =
-            config.w == 1 && config.r == 1 && !config.one_owner && config.n == self.scenario().world.nodes;
+        let conflicts = match config.conflicts_of(&manual_key(self.scenario())) {
+            Conflicts::LastWriterWins => "the last writer wins (LWW)",
+            Conflicts::Siblings => "both are kept as siblings",
+            Conflicts::Union | Conflicts::Highest => "they are merged",
+            _ => "a CRDT merges them",
+        };
         let writing = self.frame.sides.iter().filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count();
         if writing < 2 && is_available {
             let write = what_if
                 .filter(|_| !self.is_manual_request_pending())
                 .map(|_| StoryChoice::Main(StoryAction::WriteOnBothSides));
-            let detail = "With R = W = 1, any node answers on its own, so reads can be stale and writes can conflict.";
-            return StoryPanel::new("AP: every side of the partition keeps answering.", detail)
+            let detail =
+                format!("Any node answers on its own, so reads can be stale. If two writes conflict, {conflicts}.");
+            return StoryPanel::new("AP: every side of the partition keeps answering.", &detail)
                 .offering(write.or(heal.map(StoryChoice::Optional)));
         }
         let (headline, detail) = match (writing, sides) {
@@ -181,7 +197,7 @@ impl<'a> Situation<'a> {
             (2, 2) => (
                 "Both sides acknowledge, so replicas diverge.".to_owned(),
                 format!(
-                    "With W = {}, neither side waits for the other. What is left when the partition heals?",
+                    "With W = {}, neither side waits for the other. When the two writes meet, {conflicts}.",
                     config.w
                 ),
             ),
@@ -211,9 +227,10 @@ impl<'a> Situation<'a> {
             || self.is_idle()
             || self.playback.session().now().time.since(self.cut_at) > NEWS_LASTS;
         let Some(leader) = leader.filter(|_| has_shown) else {
-            let detail = format!("A quorum is {quorum} of the {voters} nodes. Watch which side still answers.");
-            return StoryPanel::new(&describe_state(self.frame), &detail)
-                .offering(self.heal_action().map(StoryChoice::Optional));
+            // A small embed shows only the headline, and its nodes have no names.
+            let headline = "The network splits. Who still gets an answer?";
+            let detail = format!("{} A quorum is {quorum} of the {voters} nodes.", describe_state(self.frame));
+            return StoryPanel::new(headline, &detail).offering(self.heal_action().map(StoryChoice::Optional));
         };
         let others = |side: &&Side| !side.has_quorum();
         let minority = match &self.frame.mechanisms.rivalry {
@@ -307,16 +324,18 @@ impl<'a> Situation<'a> {
             return panel;
         }
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0));
+        let hint = match cut_link_count(self.frame) {
+            0 => "",
+            _ => "To partition the network, cut all the links between two groups of nodes.",
+        };
         let panel = match (current_sentence(self.playback, SimTime::ZERO, recently, None), fault) {
             (Some((sentence, shows_violation)), _) => {
-                StoryPanel { shows_violation, ..StoryPanel::new(&sentence, "") }.fitted(&describe_state(self.frame))
+                let hint = if fits(&sentence) { hint } else { "" };
+                StoryPanel { shows_violation, ..StoryPanel::new(&sentence, hint) }.fitted(&describe_state(self.frame))
             }
-            (None, Some(fault)) if cut_link_count(self.frame) > 0 => {
-                StoryPanel::new(&fault, "To partition the network, cut all the links between two groups of nodes.")
-            }
-            (None, Some(fault)) => StoryPanel::new(&fault, ""),
+            (None, Some(fault)) => StoryPanel::new(&fault, hint),
             (None, None) if is_playground(scenario) => {
-                StoryPanel::new(StoryPanel::INVITATION, &describe_cluster(scenario, self.frame))
+                StoryPanel::new(StoryPanel::INVITATION, &describe_cluster(self.playback, self.frame))
             }
             (None, None) => StoryPanel::title_of(scenario),
         };

@@ -1,11 +1,13 @@
 //! Sentences about how the cluster stands. They say nothing about what follows from it, so they spoil no prediction.
 
-use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::lesson::System;
 use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::ClientConfig;
 
 use super::panel::headline_or;
 use crate::describe::{count, list};
+use crate::playback::Playback;
 use crate::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 
 /// A small number as the first word of a sentence.
@@ -53,8 +55,8 @@ pub(super) fn describe_fault(frame: &StageFrame) -> Option<String> {
 }
 
 /// The line that introduces the playground's cluster and what its clients do.
-pub(super) fn describe_cluster(scenario: &Scenario, frame: &StageFrame) -> String {
-    let nodes = frame.nodes.len();
+pub(super) fn describe_cluster(playback: &Playback, frame: &StageFrame) -> String {
+    let (scenario, nodes) = (playback.session().scenario(), frame.nodes.len());
     let replicas = match &scenario.system {
         System::Leaderless(config) => usize::from(config.n),
         _ => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
@@ -66,15 +68,30 @@ pub(super) fn describe_cluster(scenario: &Scenario, frame: &StageFrame) -> Strin
         }
         _ => format!("{} nodes each hold a replica of one number.", number_word(nodes)),
     };
-    let who = |is_reader: bool, verb: &str| {
+    let who = |is_reader: bool, verb: &str, what: &str| {
         let does = |config: &ClientConfig| {
             config.workload.as_ref().is_some_and(|load| (u64::from(load.mix.read) == load.mix.total()) == is_reader)
         };
         let clients = frame.clients.iter().zip(&scenario.world.clients).filter(|(_, config)| does(config));
         let names: Vec<&str> = clients.map(|(client, _)| client.name.as_str()).collect();
         let ending = if names.len() == 1 { "s" } else { "" };
-        (!names.is_empty()).then(|| format!("{} {verb}{ending} it", list(names)))
+        (!names.is_empty()).then(|| format!("{} {verb}{ending} {what}", list(names)))
     };
-    let clients: Vec<String> = who(false, "write").into_iter().chain(who(true, "read")).collect();
+    let clients: Vec<String> =
+        who(false, "write", &first_values(playback)).into_iter().chain(who(true, "read", "it")).collect();
     if clients.is_empty() { cluster } else { format!("{cluster} {}.", clients.join(" and ")) }
+}
+
+/// The first values that automatic traffic has written, "1, 3, 5…", or else "it". The simulator leaves gaps to keep each
+/// client's values apart, and a newcomer would take those for lost writes.
+fn first_values(playback: &Playback) -> String {
+    let automatic = playback.trace_index().operations().iter().filter(|request| !request.is_scheduled);
+    let mut values = automatic.filter_map(|request| match &request.operation.update {
+        Update::Write(value) => Some(value),
+        _ => None,
+    });
+    match [values.next(), values.next(), values.next()] {
+        [Some(first), Some(second), Some(third)] => format!("{first}, {second}, {third}…"),
+        _ => "it".to_owned(),
+    }
 }
