@@ -8,10 +8,12 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
 use netsplit_view::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
+use netsplit_view::stage::DisplayRole;
 
 use super::icon::Icon;
 use super::run_state::{RunState, use_run_state};
 use super::settings::run_again::{report_problems, run_again};
+use controls::Offers;
 pub(crate) use protocol_menu::ProtocolMenu;
 use widgets::{button, stepper};
 
@@ -96,9 +98,12 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
 #[component]
 pub(crate) fn SetupTab() -> impl IntoView {
     let run_state = use_run_state();
-    let was_rejected = Memo::new(move |_| {
-        run_state.frame.track();
-        run_state.with_playback(was_rejected_by_follower) == Some(true)
+    let offers = Memo::new(move |before: Option<&Offers>| {
+        let has_zombie = run_state.frame.read().nodes.iter().any(|node| node.role == DisplayRole::StaleLeader);
+        let run = run_state.scenario().map(|it| it.id.clone()).unwrap_or_default();
+        // The switch stays after it has done away with the zombie.
+        let check_quorum = has_zombie || before.is_some_and(|it| it.check_quorum && it.run == run);
+        Offers { run, check_quorum, forwarding: run_state.with_playback(was_rejected_by_follower) == Some(true) }
     });
     let content = move || {
         let setup = current_setup(run_state)?;
@@ -112,7 +117,7 @@ pub(crate) fn SetupTab() -> impl IntoView {
                     "Add client"
                 </button>
             </div>
-            {controls::render(run_state, setup, was_rejected.get())}
+            {controls::render(run_state, setup, &offers.read())}
         })
     };
     view! { <div class="setup"><ProtocolMenu /> {content}</div> }

@@ -1,6 +1,6 @@
 // CP, AP and the four PACELC classes on scripted scenarios: the same partition, and what each client is told.
 import { fastForward } from "./clock.mjs";
-import { at, clock, details, link } from "./desk.mjs";
+import { at, clock, details, link, part, pause, playTo } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const mode = (page, name) => page.getByRole("group", { name: "Trade-off" }).getByRole("button", { name: new RegExp(`^${name}`) });
@@ -64,7 +64,7 @@ test("a story that ends cut after the switch can be mended, and then says what i
   await fastForward(page, () => expect(page.locator("#story")).toContainText(/\d+ has yet to meet \d+/, { timeout: 60_000 }));
   await page.locator("#mend").click();
   await fastForward(page, () => expect(page.getByRole("link", { name: "Real databases" })).toBeVisible({ timeout: 60_000 }));
-  await expect(page.locator("#story")).toContainText("Alice lost a write");
+  await expect(page.locator("#story")).toContainText("Alice was always answered. Bob lost a write");
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
 });
 
@@ -83,22 +83,40 @@ test("a setting is a sentence that says where another value leads, and it does",
   await expect(page.locator("#measured")).toContainText("Measured: PC/EL", { timeout: 120_000 });
 });
 
-test("all four classes live the same cut, and differ in who is answered", { tag: "@rare" }, async ({ page }) => {
-  // n1 and n2 are cut off with Alice since 5 s.
-  await at(page, "minority-cut", 10);
-  const answered = () => Promise.all(["c1", "c2"].map(async (client) => ANSWERED.test(await told(page, client))));
-  await choose(page, "PC/EC");
-  expect(await answered()).toEqual([false, true]);
-  await choose(page, "PA/EL");
-  expect(await answered()).toEqual([true, true]);
+/** Sends a request from a client's card, and returns its outcome without the latency. */
+async function ask(page, name, client, request) {
+  await page.getByRole("group", { name, exact: true }).getByRole("button", { name: request, exact: true }).click();
+  const label = new RegExp(`, ${request}[^,]*, (?!waiting)`);
+  await fastForward(page, () => expect(page.locator(`#client-${client}`)).toHaveAttribute("aria-label", label, { timeout: 40_000 }));
+  await pause(page);
+  return (await told(page, client)).replace(/ in \d+ ms.*|, cut off.*/, "");
+}
+
+// n1 and n2 are cut off with Alice, who writes 5 at once. Later Bob writes 7, and both read.
+const UNANSWERED = expect.stringMatching(/^(timed out|rejected)$/);
+for (const [name, expected] of [
+  ["PC/EC", [UNANSWERED, "ok", UNANSWERED, "got 7"]],
   // Local reads don't help a write.
-  await choose(page, "PC/EL");
-  await expect(page.getByRole("region", { name: "Scoreboard" }).getByRole("button", { name: /Requests/ })).toBeVisible();
-  // The old primary acknowledged writes until its lease expired.
-  await choose(page, "PA/EC");
-  expect((await answered())[1]).toBe(true);
-  await expect(page.locator(".link.cut")).not.toHaveCount(0);
-});
+  ["PC/EL", [UNANSWERED, "ok", "got 0, stale", "got 7"]],
+  // The old primary acknowledges writes until its lease expires.
+  ["PA/EC", ["ok", "ok", UNANSWERED, "got 7"]],
+  ["PA/EL", ["ok", "ok", "got 5, stale", "got 7"]],
+]) {
+  test(`the four classes differ in who is answered in the same partition: ${name}`, { tag: "@rare" }, async ({ page }) => {
+    await at(page, "playground", 0.9);
+    for (const client of ["Alice", "Bob"]) await page.getByRole("group", { name: client, exact: true }).getByLabel("Auto").uncheck();
+    await choose(page, name);
+    await playTo(page, 3);
+    await part(page, ["n1", "n2", "Alice"]);
+    const outcomes = [await ask(page, "Alice", "c1", "Write")];
+    await playTo(page, 12);
+    outcomes.push(await ask(page, "Bob", "c2", "Write"));
+    await playTo(page, (await clock(page)) + 1);
+    outcomes.push(await ask(page, "Alice", "c1", "Read"), await ask(page, "Bob", "c2", "Read"));
+    expect(outcomes).toEqual(expected);
+    await expect(link(page, "n1", "n3")).toHaveAttribute("aria-label", /cut/);
+  });
+}
 
 test("two of the four stand beside each other, and the other one can be chosen", async ({ page }) => {
   await at(page, "minority-cut", 10);

@@ -20,7 +20,8 @@ test("sides that both answer hold different values, and mended, one of the two i
   for (const client of ["c1", "c2"]) await expect(page.locator(`#client-${client}`)).toHaveAttribute("aria-label", /, acknowledged/);
   await mend(page);
   await playTo(page, (await clock(page)) + 0.5);
-  await expect(page.locator(".client-card.is-lost"), "an acknowledged write is lost").not.toHaveCount(0);
+  await expect(page.getByRole("region", { name: "Scoreboard" }), "an acknowledged write is lost").toContainText(/[1-9]\d*\s*Lost\swrites/);
+  await expect(page.locator(".cable .answer.broken").first()).toContainText("lost");
 });
 
 test("as a second run, both systems live the same cut side by side", async ({ page }) => {

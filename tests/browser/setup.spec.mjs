@@ -1,6 +1,6 @@
 // The CP | AP | PACELC switch, the Setup tab and the scoreboard, by their visible labels.
 import { findings } from "./axe.mjs";
-import { at, clock, details, mend, part, playTo } from "./desk.mjs";
+import { at, choose, clock, details, mend, node, part, playTo } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const panel = (page) => page.getByRole("region", { name: "Playground" });
@@ -74,4 +74,30 @@ test("a lost write on the scoreboard leads to its moment, and the remedies preve
 test("the scoreboard gives nothing away before a prediction", async ({ page }) => {
   await page.goto("./?scenario=lww-concurrent");
   await expect(score(page)).toHaveText("The score is hidden until you have answered.");
+});
+
+test("each bad figure leads to the request that made it so", { tag: "@rare" }, async ({ page }) => {
+  for (const [scenario, seconds, figure, from, until, request] of [
+    ["show-zombie-leader", 3.2, /Requests\sanswered/, 2.1, 3.2, /Alice.*8/s],
+    ["show-split-brain", 3.3, /Stale\sreads/, 2.85, 2.9, /Bob.*read/is],
+    ["show-split-brain", 3.3, /Not linearizable/, 2.85, 2.9, /Bob.*read/is],
+    ["show-lww-merge", 3.29, /Lost\swrites/, 2.7, 3.28, /Alice.*5/s],
+  ]) {
+    await at(page, scenario, seconds);
+    await score(page).getByRole("button", { name: figure }).click();
+    await expect(page.getByRole("tabpanel")).toContainText(request);
+    const time = await clock(page);
+    expect(time > from && time < until, `${figure} leads to ${time} s`).toBe(true);
+    await expect(score(page).getByRole("button", { name: figure }), "it has just happened").toBeVisible();
+  }
+});
+
+test("where followers reject a read, Setup offers to forward it", async ({ page }) => {
+  await at(page, "own-cluster", 1.2);
+  await expect(button(page, "Forward them")).toBeInViewport({ ratio: 1 });
+  await button(page, "Forward them").click();
+  await expect(button(page, "Forward them")).toHaveCount(0);
+  await choose(page, node(page, "n1"), "Read");
+  await playTo(page, 1.5);
+  await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Read, got 0");
 });

@@ -14,9 +14,10 @@ pub use form::{WriteKind, form_key};
 pub(crate) use stale_and_lost::{is_outdated, is_still_served, lost_writes, lost_writes_since};
 pub use stale_and_lost::{is_stale_read, misses_an_addition};
 
+use netsplit_session::lesson::ScriptAction;
 use netsplit_session::session::Visit;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, Update, Value};
 use netsplit_sim::sim::{Command, Outcome, World};
 
 use crate::describe::Names;
@@ -49,6 +50,8 @@ pub struct ClientCardContent {
     pub after_loss: Option<Box<Self>>,
     /// How the card's form changes the key.
     pub write_kind: WriteKind,
+    /// The number in the client's last write that was made on purpose, which the form offers again.
+    pub last_number: Option<i64>,
     /// Whether the client's workload is running. `None` if it has none.
     pub is_automatic: Option<bool>,
 }
@@ -70,6 +73,7 @@ impl ClientCardContent {
             status: ResponseStatus::Idle,
             after_loss: None,
             write_kind: WriteKind::Replace,
+            last_number: None,
             is_automatic: None,
         }
     }
@@ -83,6 +87,24 @@ impl ClientCardContent {
         (self.response, self.shorter_responses, self.is_pending) = (words.to_owned(), Vec::new(), false);
         self.status = ResponseStatus::Unknown;
     }
+
+    /// Names the request that a question is about, unless one is pending.
+    pub fn announce(&mut self, update: &Update) {
+        if self.request.is_empty() {
+            self.shorter_requests = wording::card_requests(update, None);
+            self.request = self.shorter_requests.remove(0);
+        }
+    }
+}
+
+/// The request that a client makes in a lesson's script, if it makes exactly one.
+#[must_use]
+pub fn only_request(script: &[ScriptAction], client: ClientId) -> Option<Update> {
+    let mut own = script.iter().filter_map(|action| match action {
+        ScriptAction::Do(Command::Invoke { client: by, operation, .. }) if *by == client => Some(&operation.update),
+        _ => None,
+    });
+    own.next().filter(|_| own.next().is_none()).cloned()
 }
 
 /// How a client's request turned out, which determines the colour of its response.
@@ -139,6 +161,10 @@ pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: See
         run.card(ClientCardContent {
             hue: last_write.filter(|_| is_observer).map_or(Hue::Neutral, |op_span| colours.hue_of(op_span.op)),
             write_kind,
+            last_number: last_write.filter(|it| it.is_scheduled).and_then(|it| match it.operation.update {
+                Update::Write(Value::Int(number)) | Update::Add(number) => Some(number),
+                _ => None,
+            }),
             is_automatic,
             ..ClientCardContent::blank(client, names.client(client))
         })

@@ -84,6 +84,11 @@ impl Mark {
     }
 }
 
+/// Whether the stage is a map on which one client writes, so that colours only tell how far a write has spread.
+fn is_lagging_map(frame: &StageFrame) -> bool {
+    frame.map.is_some() && frame.sides.is_empty() && frame.cards.iter().filter(|it| it.hue != Hue::Neutral).count() < 2
+}
+
 /// What the nodes of one colour hold.
 fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
     let version = frame.mechanisms.merge.iter().flat_map(|merge| &merge.versions).find(|version| version.hue == hue);
@@ -93,6 +98,7 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
         (Hue::Neutral, ..) if system.has_elections() => "Committed value".to_owned(),
         (Hue::Neutral, ..) => "Stored value".to_owned(),
         (Hue::Stale, ..) => "Stale value".to_owned(),
+        _ if is_lagging_map(frame) => "Latest value".to_owned(),
         (_, Some(version), _) if version.client.is_some() => format!("{}’s version", version.writer),
         (_, _, Some(card)) if frame.lock.is_some() => format!("{}’s token", card.name),
         (_, _, Some(card)) => format!("{}’s write", card.name),
@@ -120,10 +126,12 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
             add(Mark::Value(hue), true, &value_words(frame, system, hue));
         }
     }
+    // Automatic writes show this mark so often that its entry stays.
+    let is_replicating = system.has_elections() && frame.cards.iter().any(|card| card.is_automatic == Some(true));
     add(Mark::Merged, any(&|node| node.disc.merged_hues.is_some()), "Merged from both");
     add(
         Mark::Uncommitted,
-        any(&|node| !node.disc.is_committed && !node.disc.items.is_empty()),
+        is_replicating || any(&|node| !node.disc.is_committed && !node.disc.items.is_empty()),
         "Stored, not committed",
     );
     let is_zombie = |node: &NodeFrame| node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id);
@@ -149,7 +157,11 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
     add(Mark::Link, is_plain && cut == 0 && !frame.links.is_empty(), "Network link");
     add(Mark::Connection, is_plain && !frame.clients.is_empty(), "Client connection");
     if is_counted {
-        add(Mark::Remark, true, &format!("{cut} of {} links are cut.", frame.links.len()));
+        add(
+            Mark::Remark,
+            true,
+            &format!("{cut} of {} links are cut. Select a node to see its own.", frame.links.len()),
+        );
     } else {
         add(Mark::Remark, frame.map.is_some(), "Links show round-trip times.");
     }

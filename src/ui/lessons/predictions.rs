@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{DecidingRecord, Lesson, MultipleChoice, StageHighlight, StepKind};
 use netsplit_session::session::walk;
 use netsplit_sim::base::{ClientId, Endpoint};
+use netsplit_view::client_cards::only_request;
 use netsplit_view::decisive::{MomentSubject, describe_moment};
 use netsplit_view::lessons::answers::AnswerMark;
 use netsplit_view::lessons::prediction::{CardPrediction, QuestionPhase, card_predictions};
@@ -59,7 +60,13 @@ impl LessonPlayer {
     pub(super) fn predicted_responses(self) -> Vec<CardPrediction> {
         let (lesson, here) = (self.lesson(), self.current_step.get());
         if let StepKind::Predict(question) = &lesson.steps[here].kind {
-            return card_predictions(question, self.answer(here).flatten(), QuestionPhase::Asked);
+            let mut all = card_predictions(question, self.answer(here).flatten(), QuestionPhase::Asked);
+            if let Some(StepKind::Run { script, .. }) = lesson.steps.get(here + 1).map(|next| &next.kind) {
+                for prediction in &mut all {
+                    prediction.request = only_request(script, prediction.client);
+                }
+            }
+            return all;
         }
         // Of several runs, only one is the question's.
         let is_its_run = |asked: &PredictionSteps| {

@@ -9,12 +9,22 @@ use super::widgets::{button, stepper, switch};
 use crate::ui::locks::FencingSwitch;
 use crate::ui::run_state::RunState;
 
-/// The controls for a setup. `was_rejected` says whether a follower has just rejected a request by the user.
-pub(super) fn render(run_state: RunState, setup: Setup, was_rejected: bool) -> AnyView {
+/// The remedies that are offered because of what has happened in a run.
+#[derive(PartialEq)]
+pub(super) struct Offers {
+    /// The scenario's id.
+    pub(super) run: String,
+    /// There has been a zombie leader.
+    pub(super) check_quorum: bool,
+    /// A follower has just rejected a request by the user.
+    pub(super) forwarding: bool,
+}
+
+pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {
     match setup.controls {
         Controls::Classes(current) => classes(run_state, current, setup.nodes),
         Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
-            quorum(run_state, setup.nodes, check_quorum, reads || writes && was_rejected)
+            quorum(run_state, setup.nodes, check_quorum.filter(|_| offers.check_quorum), reads || writes && offers.forwarding)
         }
         Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
@@ -78,10 +88,8 @@ fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_
     let or = |is_range: bool, words: &'static str| if is_range { words } else { "" };
     let enough = format!("{quorum}{} connected", or(quorum < nodes, " or more"));
     let too_few = format!("{}{}", quorum - 1, if quorum > 2 { " or fewer" } else { " on its own" });
-    let steps_down = |is_on| {
-        let effect = if is_on { "A cut-off leader resigns" } else { "Off allows a zombie" };
-        switch(run_state, "CheckQuorum", effect.to_owned(), is_on, Change::CheckQuorum)
-    };
+    let steps_down =
+        |is_on| switch(run_state, "CheckQuorum", "(a zombie steps down)".to_owned(), is_on, Change::CheckQuorum);
     let forward = || {
         let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
         view! { <p class="setup-offer">"Followers reject requests. " {offer}</p> }

@@ -115,8 +115,9 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
         card = *later;
     }
     let predictions = run_state.guided.predictions.read();
-    if predictions.iter().any(|it| it.client == id && it.status == PredictionStatus::Asked) {
+    if let Some(asked) = predictions.iter().find(|it| it.client == id && it.status == PredictionStatus::Asked) {
         card.hide_outcome("");
+        asked.request.iter().for_each(|update| card.announce(update));
     } else if run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle {
         card.hide_outcome("?");
     }

@@ -1,13 +1,14 @@
 //! Draws messages on a canvas above the stage, once per animation frame: those in flight, and dropped ones as they
-//! fall. A message that is worth following is a labelled pill on an arrow. All others are small dots.
+//! fall. A message that is worth following is a labelled pill on an arrow. All others are short dashes on their
+//! link, and a dropped one is a cross, so that none looks like the dot at the end of a cut link.
 
 use leptos::html::Canvas;
 use leptos::prelude::*;
-use netsplit_sim::base::RecordId;
+use netsplit_sim::base::{Endpoint, RecordId};
 use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::message_under_pointer;
-use netsplit_view::messages_in_flight::{FlyingMessage, LabelTone, MessageAnimations, MessageLabel};
-use netsplit_view::stage::WriteColours;
+use netsplit_view::messages_in_flight::{DroppedMessage, FlyingMessage, LabelTone, MessageAnimations, MessageLabel};
+use netsplit_view::stage::{Hue, WriteColours};
 use web_sys::CanvasRenderingContext2d;
 
 use super::layout_state::LayoutState;
@@ -15,8 +16,8 @@ use crate::ui::canvas::{prepare_context, stroke_through};
 use crate::ui::canvas_colours::{Palette, use_palette};
 use crate::ui::run_state::{RunState, use_run_state};
 
-/// The most dots drawn in one frame. Beyond that, a busy run would show nothing more, only more slowly.
-const MAX_DOTS: usize = 300;
+/// The most messages drawn in one frame. Beyond that, a busy run would show nothing more, only more slowly.
+const MAX_MESSAGES: usize = 300;
 
 /// The height of a labelled message, in pixels.
 const PILL_HEIGHT: f32 = 24.0;
@@ -24,20 +25,28 @@ const PILL_HEIGHT: f32 = 24.0;
 /// The length of the arrow behind a labelled message, and in front of it, in pixels.
 const ARROW_LENGTHS: (f32, f32) = (110.0, 18.0);
 
+/// A stage with a smaller area, in square pixels, has links too short for messages.
+const MIN_STAGE_AREA: f32 = 90_000.0;
+
+/// While playback is paused, a dropped message is drawn in full until its fall has got this far, and then not at all.
+const PAUSED_FALL: f32 = 0.35;
+
 /// The canvas over the cluster diagram on which messages in flight and dropped messages are drawn.
 #[component]
 pub(super) fn Messages() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let canvas = NodeRef::<Canvas>::new();
     let palette = use_palette();
+    let is_playing = Memo::new(move |_| run_state.main().status.read().is_playing);
     Effect::new(move |_| {
         let (traffic, hovered) = (run_state.traffic.read(), run_state.hovered.get());
         let (layout, palette) = (placing.layout.get(), palette.read());
+        let is_playing = is_playing.get();
         let Some(canvas) = canvas.get() else { return };
         let size = (f64::from(layout.size.width), f64::from(layout.size.height));
         let Some(pen) = prepare_context(&canvas, size) else { return };
         let colours = &run_state.frame.read_untracked().write_colours;
-        Painter { pen, layout: &layout, palette: &palette, colours }.draw(&traffic, hovered);
+        Painter { pen, layout: &layout, palette: &palette, colours }.draw(&traffic, hovered, is_playing);
     });
     view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
 }
@@ -57,7 +66,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     /// Draws all messages in flight and those just dropped, with a ring around the `hovered` one.
-    fn draw(&self, traffic: &MessageAnimations, hovered: Option<RecordId>) {
+    fn draw(&self, traffic: &MessageAnimations, hovered: Option<RecordId>, is_playing: bool) {
         let (pen, layout) = (&self.pen, self.layout);
         pen.set_line_cap("round");
         pen.set_line_join("round");
@@ -66,26 +75,31 @@ impl Painter<'_> {
         }
         let label_of = |message| traffic.labels.iter().find(|label| label.message == message);
         let mut pills: Vec<(&MessageLabel, Rect, f32)> = Vec::new();
-        for mover in traffic.in_flight.iter().take(MAX_DOTS) {
-            let Some(spot) = layout.message_at(mover.from, mover.to, mover.progress) else { continue };
+        for mover in traffic.in_flight.iter().filter(|it| self.shows(it.from, it.to)).take(MAX_MESSAGES) {
             if hovered == Some(mover.message) {
-                self.dot(spot.point, 2.0 * PILL_HEIGHT, &self.palette.ink, 0.15);
+                self.dash(mover, (0.01, 2.0 * PILL_HEIGHT), &self.palette.ink, 0.15);
             }
             match label_of(mover.message) {
                 Some(label) => pills.extend(self.arrow(mover, label).map(|rect| (label, rect, 1.0))),
                 None if mover.is_foreground => {
-                    let colour =
-                        mover.carried_write.map_or(&*self.palette.line, |op| self.paint(LabelTone::Write(op)).0);
-                    self.dot(spot.point, 7.0, colour, 0.9);
+                    let hue = mover.carried_write.map(|op| self.colours.hue_of(op)).filter(|hue| *hue != Hue::Neutral);
+                    self.dash(mover, (5.0, 5.0), hue.map_or(&self.palette.line, |hue| &self.palette.hue(hue).0), 1.0);
                 }
-                None if mover.is_slow_enough(layout) => self.dot(spot.point, 4.0, &self.palette.line, 0.45),
+                None if mover.is_slow_enough(layout) && self.stub(mover).is_none() => {
+                    self.dash(mover, (7.0, 3.0), &self.palette.line, 0.55);
+                }
                 None => {}
             }
         }
-        for mark in traffic.dropped.iter().filter(|mark| mark.is_foreground).take(MAX_DOTS) {
+        let is_shown = |it: &&DroppedMessage| it.is_foreground && (is_playing || it.age < PAUSED_FALL);
+        for mark in traffic.dropped.iter().filter(is_shown).filter(|it| self.shows(it.from, it.to)).take(MAX_MESSAGES) {
             let Some(fall) = layout.falling_message(mark.from, mark.to, mark.progress, mark.age) else { continue };
-            self.dot(fall.point, 7.0, &self.palette.line, fall.opacity);
-            let place = |label| (label, Rect::around(fall.point, self.width(label), PILL_HEIGHT), fall.opacity);
+            let opacity = if is_playing { fall.opacity } else { 1.0 };
+            pen.set_global_alpha(f64::from(opacity));
+            for arm in [Point::new(4.0, 4.0), Point::new(4.0, -4.0)] {
+                stroke_through(pen, &[fall.point.minus(arm), fall.point.plus(arm)], 2.0, &self.palette.line);
+            }
+            let place = |label| (label, Rect::around(fall.point, self.width(label), PILL_HEIGHT), opacity);
             pills.extend(label_of(mark.message).map(place));
         }
         // A label covers no card, no node's value and no other label. Where they crowd, some arrows do without one.
@@ -119,27 +133,52 @@ impl Painter<'_> {
         text + if matches!(label.tone, LabelTone::Ack | LabelTone::Vote) { 33.0 } else { 18.0 }
     }
 
-    fn dot(&self, at: Point, size: f32, colour: &str, opacity: f32) {
-        self.pen.set_global_alpha(f64::from(opacity));
-        stroke_through(&self.pen, &[at, at.plus(Point::new(0.01, 0.0))], size, colour);
+    /// Whether there is room for messages between two endpoints.
+    fn shows(&self, from: Endpoint, to: Endpoint) -> bool {
+        let link = from.node().zip(to.node()).and_then(|(from, to)| self.layout.link(from, to));
+        self.layout.size.width * self.layout.size.height >= MIN_STAGE_AREA
+            && link.is_none_or(|link| !link.is_hidden && (link.loose_ends().is_none() || !self.layout.is_small()))
+    }
+
+    /// The length of the stub that a message runs along, if its link is cut.
+    fn stub(&self, mover: &FlyingMessage) -> Option<f32> {
+        let (from, to) = mover.from.node().zip(mover.to.node())?;
+        let link = self.layout.link(from, to).filter(|link| link.loose_ends().is_some())?;
+        Some(link.halves[usize::from(link.from != from)].length())
+    }
+
+    /// The length of the line that a message runs along, how far along it the message is from 0 to 1, and the share of
+    /// the whole path that the line is. On a cut link, it ends with the sender's stub.
+    fn course(&self, mover: &FlyingMessage) -> (f32, f32, f32) {
+        let (length, share) = match self.stub(mover) {
+            Some(stub) => (stub, 0.499),
+            None => (self.layout.path_length(mover.from, mover.to).unwrap_or_default(), 1.0),
+        };
+        (length.max(1.0), (mover.progress / share).min(1.0), share)
+    }
+
+    /// Draws a message as a dash along its link, which extends by `reach` both ways.
+    fn dash(&self, mover: &FlyingMessage, (reach, thickness): (f32, f32), colour: &str, opacity: f32) {
+        let (length, progress, share) = self.course(mover);
+        let at = |by: f32| self.layout.message_at(mover.from, mover.to, share * (progress + by / length).min(1.0));
+        if let Some((tail, head)) = at(-reach).zip(at(reach)) {
+            self.pen.set_global_alpha(f64::from(opacity));
+            stroke_through(&self.pen, &[tail.point, head.point], thickness, colour);
+        }
     }
 
     /// Draws the arrow of a labelled message along its link. Returns the place for its pill, unless the link is too
     /// short for one.
     fn arrow(&self, mover: &FlyingMessage, label: &MessageLabel) -> Option<Rect> {
-        let length = self.layout.path_length(mover.from, mover.to)?.max(1.0);
-        // The link itself lies halfway between the lanes of its two directions.
-        let at = |distance: f32| {
-            let back = self.layout.message_at(mover.to, mover.from, 1.0 - distance / length)?.point;
-            Some(self.layout.message_at(mover.from, mover.to, distance / length)?.point.towards(back, 0.5))
-        };
+        let (length, progress, share) = self.course(mover);
+        let at = |distance: f32| Some(self.layout.message_at(mover.from, mover.to, share * distance / length)?.point);
         let (width, way) = (self.width(label), at(length)?.minus(at(0.0)?).unit());
         // How far the pill extends along the link. It travels only where it covers neither node.
         let reach = way.x.abs() * (width - PILL_HEIGHT) / 2.0 + PILL_HEIGHT / 2.0;
         let free = length - 2.0 * reach - ARROW_LENGTHS.1;
         let (middle, head) = match free > 0.0 {
-            true => (reach + mover.progress * free, 2.0 * reach + ARROW_LENGTHS.1 + mover.progress * free),
-            false => (length / 2.0, mover.progress * length),
+            true => (reach + progress * free, 2.0 * reach + ARROW_LENGTHS.1 + progress * free),
+            false => (length / 2.0, progress * length),
         };
         let (tail, tip) = ((head - reach - ARROW_LENGTHS.1 - ARROW_LENGTHS.0).max(0.0), at(head)?);
         let (back, side) = (tip.minus(way.times(8.0)), way.perpendicular().times(6.0));

@@ -5,9 +5,6 @@ use netsplit_sim::base::Endpoint;
 use super::geometry::Point;
 use super::{CubicBezier, Layout, LinkLayout};
 
-/// The distance of a message from the middle of its link, so that requests and replies do not overlap.
-const LANE_OFFSET: f32 = 5.0;
-
 /// The position and heading of a message in flight in the cluster diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessagePosition {
@@ -36,7 +33,7 @@ impl Layout {
         let there = |wire: &CubicBezier, share: f32| (wire.point_at(share), wire.direction_at(share));
         let back =
             |wire: &CubicBezier, share: f32| (wire.point_at(1.0 - share), wire.direction_at(1.0 - share).times(-1.0));
-        let (on_line, way) = match (from, to) {
+        let (point, way) = match (from, to) {
             (Endpoint::Node(from), Endpoint::Node(to)) => {
                 let [own, other] = self.halves_from(self.link(from, to)?, from);
                 if progress < 0.5 { there(&own, 2.0 * progress) } else { back(&other, 2.0 * progress - 1.0) }
@@ -46,7 +43,7 @@ impl Layout {
             (Endpoint::Client(_), Endpoint::Client(_)) => return None,
         };
         let heading = libm::atan2f(way.y, way.x).to_degrees();
-        Some(MessagePosition { point: on_line.plus(way.perpendicular().times(LANE_OFFSET)), heading })
+        Some(MessagePosition { point, heading })
     }
 
     /// The two halves of a link, the sender's first.

@@ -421,7 +421,7 @@ fn hit_tests_strokes_and_messages_agree_on_positions() {
     assert_eq!(layout.links_crossed_by(&stroke), [(NodeId(3).into(), NodeId(4).into())]);
     let there = layout.message_at(NodeId(3).into(), NodeId(4).into(), 0.5).expect("both are there");
     let back = layout.message_at(NodeId(4).into(), NodeId(3).into(), 0.5).expect("both are there");
-    assert!((there.point.distance(back.point) - 10.0).abs() < 0.1, "requests and replies keep apart");
+    assert!(there.point.distance(on_link) + back.point.distance(on_link) < 0.1, "messages run on their link");
     assert_eq!(layout.message_at(ClientId(0).into(), ClientId(1).into(), 0.0), None);
     assert_eq!(layout.message_at(NodeId(1).into(), NodeId(63).into(), 0.0), None);
 }

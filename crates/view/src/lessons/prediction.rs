@@ -2,6 +2,7 @@
 
 use netsplit_session::lesson::{AnswerChoice, ClaimedOutcome, Fact, Literal, MultipleChoice, Predicate};
 use netsplit_sim::base::ClientId;
+use netsplit_sim::protocol::Update;
 
 use crate::describe::{format_values, unquoted};
 
@@ -12,6 +13,8 @@ pub struct CardPrediction {
     /// The predicted response. Empty until the learner chooses an answer.
     pub text: String,
     pub status: PredictionStatus,
+    /// The request that the question is about, if it is known before the run.
+    pub request: Option<Update>,
 }
 
 /// Whether a prediction is still open, or turned out right or wrong.
@@ -83,12 +86,13 @@ pub fn card_predictions(
                     client,
                     text: text.unwrap_or_default(),
                     status: PredictionStatus::Asked,
+                    request: None,
                 });
             }
             QuestionPhase::Running => PredictionStatus::Pending,
             QuestionPhase::Decided(actual) => judge(own?, response(actual)?)?,
         };
-        Some(CardPrediction { client, text: text?, status: fate })
+        Some(CardPrediction { client, text: text?, status: fate, request: None })
     };
     clients.into_iter().filter_map(guess).collect()
 }

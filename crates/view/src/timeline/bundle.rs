@@ -21,6 +21,9 @@ pub struct StrandPath {
 /// The least gap between two sides that a note fits into, in pixels.
 const NOTE_HEIGHT: f64 = 14.0;
 
+/// A shorter stretch is drawn solid, because a single gap would look like a flaw. In pixels.
+const MIN_DASHED_LENGTH: f64 = 15.0;
+
 /// The number of straight lines used to approximate a curve.
 const CURVE_SEGMENTS: usize = 12;
 
@@ -135,8 +138,9 @@ impl StrandBundle {
             for (at, tint) in colours.iter().enumerate() {
                 let until = colours.get(at + 1).map_or(self.width, |next| x(next.from).min(self.width));
                 let from = x(tint.from);
+                let is_solid = tint.is_acknowledged || until - from < MIN_DASHED_LENGTH;
                 if until - from > 0.2 {
-                    self.append_strand(paths.entry((tint.hue, tint.is_acknowledged)).or_default(), strand, from, until);
+                    self.append_strand(paths.entry((tint.hue, is_solid)).or_default(), strand, from, until);
                 }
             }
         }

@@ -90,6 +90,10 @@ impl StrandColours {
         let (mut acked, mut painted) = (vec![None; lasts.len()], vec![None; lasts.len()]);
         for (at, &(side, op_span, acked_at)) in writes.iter().enumerate() {
             let hue = stage.hue_of(lasts[side].filter(|_| period.is_partitioned()).unwrap_or(op_span.op));
+            // On a map, the latest write has a colour, which shows how far each replica lags.
+            let is_last = at + 1 == writes.len() && end == input.record_count;
+            let open_hue = if hue == Hue::Neutral && is_last { client_hue(op_span.client) } else { hue };
+            let hue = if input.trace_index.sites_at(op_span.record).is_empty() { hue } else { open_hue };
             if hue != Hue::Neutral {
                 self.writes.insert(op_span.op, hue);
             }
@@ -98,8 +102,6 @@ impl StrandColours {
             // Automatic traffic on a healthy cluster would fill the strands with dashes.
             let is_notable = hue != Hue::Neutral || op_span.is_scheduled;
             if is_notable && (!is_same || at + WRITES_FOLLOWED >= writes.len()) {
-                let is_last = at + 1 == writes.len() && end == input.record_count;
-                let open_hue = if hue == Hue::Neutral && is_last { client_hue(op_span.client) } else { hue };
                 self.follow_write(input, op_span, (period.groups[side], end), [open_hue, hue]);
             } else if let Some(from) = acked_at.filter(|_| !is_same) {
                 period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));

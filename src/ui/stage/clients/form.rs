@@ -33,19 +33,25 @@ fn send(run_state: RunState, client: ClientId, update: Update) {
 pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
     let run_state = use_run_state();
     let suggestion = SUGGESTIONS[client.slot() % SUGGESTIONS.len()];
-    let typed = StoredValue::new(suggestion.to_owned());
+    let typed = RwSignal::new(suggestion.to_owned());
+    let last_number = Memo::new(move |_| shown.read().card.last_number);
+    Effect::new(move |_| {
+        if let Some(number) = last_number.get() {
+            typed.set(number.to_string());
+        }
+    });
     let problem = RwSignal::new("");
     // A sandboxed frame fires no `submit` event. Enter in the field clicks the button, too.
     let write = move |event: leptos::ev::MouseEvent| {
         event.prevent_default();
-        let parsed = shown.read_untracked().card.write_kind.parse(&typed.read_value());
+        let parsed = shown.read_untracked().card.write_kind.parse(&typed.read_untracked());
         problem.set(parsed.as_ref().err().copied().unwrap_or_default());
         if let Ok(update) = parsed {
             send(run_state, client, update);
         }
     };
     let edit = move |event| {
-        typed.set_value(event_target_value(&event));
+        typed.set(event_target_value(&event));
         problem.set("");
     };
     let switch = move |event| match event_target_checked(&event) {
@@ -59,7 +65,7 @@ pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
     };
     view! {
         <form on:focusout=move |_| problem.set("")>
-            <input type="text" aria-label="Value" autocomplete="off" value=suggestion on:input=edit />
+            <input type="text" aria-label="Value" autocomplete="off" prop:value=move || typed.get() on:input=edit />
             <button type="submit" on:click=write>{move || shown.read().card.write_kind.label()}</button>
             <button type="button" disabled=move || !run_state.allows(Tool::Read) on:click=move |_| send(run_state, client, Update::Read)>
                 "Read"
