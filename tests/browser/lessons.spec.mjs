@@ -243,7 +243,7 @@ test("each of two runs has its own requests and verdict", async ({ page }) => {
   const [cp, ap] = await page.locator(".run-card").all();
   await expect(cp.locator(".ledger b")).toHaveText(["rejected", "1", "acknowledged", "4"]);
   await expect(cp.locator(".verdict-pill")).toHaveText("Linearizable");
-  await expect(ap.locator(".ledger b")).toHaveText(["acknowledged, later lost", "1, stale", "acknowledged", "4"]);
+  await expect(ap.locator(".ledger b")).toHaveText(["acknowledged, later lost", "1, stale", "acknowledged", "4, should be 9"]);
   await expect(ap.locator(".verdict-pill")).toHaveText("Not linearizable");
 });
 

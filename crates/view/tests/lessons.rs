@@ -191,6 +191,7 @@ fn each_of_two_runs_has_its_own_requests_and_verdict() {
     assert_eq!(cp.counts, "3 of 4 requests answered, none stale, no write lost.");
     assert_eq!(ap.rows[0].fate, Fate::Lost);
     assert_eq!(ap.rows[1].outcome, "1, stale", "Bob's read misses Alice's addition");
+    assert_eq!((ap.rows[3].outcome.as_str(), ap.rows[3].fate), ("4, should be 9", Fate::Inconsistent));
     assert_eq!((ap.verdict, ap.is_linearizable), ("Available, but not consistent", Some(false)));
     assert_eq!(ap.consequence, "Alice believes that the write is safe, but it’s gone.");
 }

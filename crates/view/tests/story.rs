@@ -353,7 +353,10 @@ fn a_learner_is_not_told_what_will_happen() {
     let told = |audience| text(&StoryPanel::at_cursor(&playback, &frame, audience));
     assert!(told(Audience::Driver).contains("will be lost"));
     assert!(told(Audience::Learner).starts_with("Split brain") && !told(Audience::Learner).contains("lost"));
-    assert_eq!(told(Audience::Predictor), "n1 and n2 are cut off from n3, n4 and n5.");
+    assert_eq!(
+        told(Audience::Predictor),
+        "n1 and n2 are cut off from n3, n4 and n5. This cluster uses a primary with backups."
+    );
 }
 
 #[test]

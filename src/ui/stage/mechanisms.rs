@@ -6,7 +6,7 @@ mod merge_card;
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_view::layout::{Point, Rect};
-use netsplit_view::mechanisms::{self, LogCell, Overlay, SHOWN_ENTRIES, Tally, log_tails};
+use netsplit_view::mechanisms::{self, LogCell, Overlay, Tally};
 
 use super::layout_state::LayoutState;
 use crate::ui::icon::Icon;
@@ -52,7 +52,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
     view! { <div class="mechanisms">{content}</div> }
 }
 
-/// The frame's mechanisms, without any that would answer an open question, and with the logs if a lesson asks for them.
+/// The frame's mechanisms, without any that would answer an open question, or the logs that a lesson's board shows.
 pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
     let frame = run_state.frame.read();
     let mut shown = mechanisms::Mechanisms::default();
@@ -60,7 +60,7 @@ pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms 
         shown.clone_from(&frame.mechanisms);
     }
     shown.logs = match run_state.guided.panels.read().contains(&Panel::Logs) {
-        true => run_state.with_playback(|playback| log_tails(playback, &frame, SHOWN_ENTRIES)).unwrap_or_default(),
+        true => Vec::new(),
         false => frame.mechanisms.logs.clone(),
     };
     shown

@@ -1,5 +1,7 @@
 //! Finds stale reads, and acknowledged writes that were lost.
 
+use std::ops::RangeInclusive;
+
 use netsplit_check::Facts;
 use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Update, Value};
@@ -50,33 +52,41 @@ pub fn is_stale_read(playback: &Playback, read: &OperationSpan) -> bool {
     })
 }
 
-/// Whether a read of a number that only grows returned less than the additions acknowledged before it began. Once a
-/// write has been lost, a low value proves nothing, so the answer is no.
-#[must_use]
-pub fn misses_an_addition(playback: &Playback, read: &OperationSpan) -> bool {
+/// What a read of a number that only grows should have returned, if it returned less than the additions acknowledged
+/// before it began. More than one value is right if other additions may have taken effect.
+pub(crate) fn expected_total(playback: &Playback, read: &OperationSpan) -> Option<RangeInclusive<i64>> {
     let Some((end, Outcome::Ok { values, .. })) = read.ended.as_ref().filter(|_| read.operation.update.is_read())
     else {
-        return false;
+        return None;
     };
-    let (trace_index, key) = (playback.trace_index(), &read.operation.key);
+    let key = &read.operation.key;
     let given = playback.session().scenario().world.data.iter().find(|(other, _)| other == key);
     let number = |value: Option<&Value>| match value {
         None => Some(0),
         Some(Value::Int(number)) => Some(*number),
         Some(_) => None,
     };
-    let Some((found, mut least)) = number(values.first()).zip(number(given.map(|(_, value)| value))) else {
-        return false;
-    };
-    let before = trace_index.operations().iter().take_while(|op_span| op_span.record < end.record);
+    let (found, mut least) = number(values.first()).zip(number(given.map(|(_, value)| value)))?;
+    let mut most = least;
+    let before = playback.trace_index().operations().iter().take_while(|op_span| op_span.record < end.record);
     for write in before.filter(|op_span| op_span.operation.key == *key && !op_span.operation.update.is_read()) {
-        let Update::Add(amount @ 0..) = write.operation.update else { return false };
+        let Update::Add(amount @ 0..) = write.operation.update else { return None };
         if write.is_acknowledged() && write.ended.as_ref().is_some_and(|(acked, _)| acked.record < read.record) {
             least = least.saturating_add(amount);
         }
+        if !matches!(write.ended, Some((_, Outcome::Failed(_)))) {
+            most = most.saturating_add(amount);
+        }
     }
-    values.len() < 2
-        && found < least
+    (values.len() < 2 && found < least).then_some(least..=most)
+}
+
+/// Whether a read of a number that only grows returned less than the additions acknowledged before it began. Once a
+/// write has been lost, a low value proves nothing, so the answer is no.
+#[must_use]
+pub fn misses_an_addition(playback: &Playback, read: &OperationSpan) -> bool {
+    let (Some((end, _)), trace_index) = (&read.ended, playback.trace_index()) else { return false };
+    expected_total(playback, read).is_some()
         && !trace_index.merges().iter().any(|merge| merge.when < *end && !merge.undoes.is_empty())
         && !trace_index.losses().iter().any(|it| it.when < *end && it.entries.iter().any(|it| it.is_lost_acked_write()))
 }

@@ -3,7 +3,7 @@
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
-use crate::client_cards::{lost_writes, misses_an_addition};
+use crate::client_cards::{expected_total, lost_writes, misses_an_addition};
 use crate::describe::{Names, describe_action, short_outcome, unquoted};
 use crate::locks::wording::is_background;
 use crate::playback::Playback;
@@ -116,7 +116,7 @@ impl Ledger {
         let things = &playback.session().scenario().story.things;
         let row = |(it, fate): &(&OperationSpan, Fate)| LedgerRow {
             request: format!("{} {}", names.client(it.client), unquoted(&describe_action(&it.operation, things))),
-            outcome: describe_fate(it, *fate),
+            outcome: describe_fate(playback, it, *fate),
             fate: *fate,
         };
         let verdict = match (is_linearizable, answered == ended) {
@@ -153,13 +153,13 @@ fn fate(playback: &Playback, request: &OperationSpan, lost: &[OpId], readings: &
         Some(Outcome::Unknown) => Fate::TimedOut,
         Some(_) if lost.contains(&request.op) => Fate::Lost,
         Some(_) if readings.stale_reads.contains(&request.op) || misses_an_addition(playback, request) => Fate::Stale,
-        Some(_) if offends => Fate::Inconsistent,
+        Some(_) if offends || expected_total(playback, request).is_some() => Fate::Inconsistent,
         Some(_) => Fate::Answered,
     }
 }
 
 /// A request's outcome in a few words: "rejected", "1, stale".
-fn describe_fate(request: &OperationSpan, fate: Fate) -> String {
+fn describe_fate(playback: &Playback, request: &OperationSpan, fate: Fate) -> String {
     let update = &request.operation.update;
     let response = match &request.ended {
         Some((_, Outcome::Ok { swapped: true, .. })) if !update.is_read() && update.lock().is_none() => {
@@ -173,7 +173,11 @@ fn describe_fate(request: &OperationSpan, fate: Fate) -> String {
         Fate::Waiting => "waiting".to_owned(),
         Fate::Rejected => "rejected".to_owned(),
         Fate::TimedOut => "timed out".to_owned(),
-        Fate::Inconsistent => response + ", inconsistent",
+        Fate::Inconsistent => match expected_total(playback, request) {
+            Some(total) if total.start() == total.end() => format!("{response}, should be {}", total.start()),
+            Some(total) => format!("{response}, should be at least {}", total.start()),
+            None => response + ", inconsistent",
+        },
         Fate::Stale => response + ", stale",
         Fate::Lost => response + ", later lost",
     }

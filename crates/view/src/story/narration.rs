@@ -83,10 +83,13 @@ impl StoryPanel {
     #[must_use]
     pub fn at_cursor(playback: &Playback, frame: &StageFrame, audience: Audience<'_>) -> Self {
         let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
+        let protocol = || format!("This cluster uses {}.", scenario.system.title());
         match audience {
-            Audience::Predictor => Self::new(&describe_state(frame), ""),
+            Audience::Predictor => Self::new(&describe_state(frame), &protocol()),
             Audience::Learner => {
-                running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false).fitted(&describe_state(frame))
+                let panel = running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false)
+                    .fitted(&describe_state(frame));
+                if panel.detail.is_empty() { Self { detail: protocol(), ..panel } } else { panel }
             }
             Audience::Reader(reader, right) if reader.schedule.demo.is_none() && reader.is_on_script(playback) => {
                 let title = Self::title_of(scenario).headline;
