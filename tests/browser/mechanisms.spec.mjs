@@ -41,9 +41,10 @@ test("a write made by hand fills a tally up to its quorum", async ({ page }) => 
   await quietPlayground(page);
   await send(page, "Alice", 99);
   const tally = drawn(page, ".quorum-tally");
-  await expect(tally).toContainText(/of 5, committed\s*99 is acknowledged/, SLOW);
+  await expect(tally).toContainText(/Committed at 3 of 5\s*99 is acknowledged/, SLOW);
   await expect(tally.locator(".counted").first()).toHaveText("n1");
   await expect(tally.locator(".quorum-pips > :nth-child(3)")).toHaveClass("counted last");
+  await expect(tally.locator(".late")).toHaveCount(2, SLOW);
   await expect(spoken(page)).toContainText("Quorum at n1");
 });
 
@@ -84,8 +85,9 @@ test("last writer wins compares two timestamps and strikes out the earlier versi
   const merge = drawn(page, ".merge-card");
   await expect(merge).toContainText("Compare the timestamps", SLOW);
   await expect(merge.locator(".loser")).toContainText(/Alice.*Discarded/, SLOW);
-  const [alice, bob] = (await merge.locator(".timestamp").allTextContents()).map(Number.parseFloat);
-  expect(alice).toBeLessThan(bob);
+  const [alice, bob] = await merge.locator(".timestamp").allTextContents();
+  expect(alice).toMatch(/^12:\d\d:\d\d\.\d{3}$/);
+  expect(alice < bob, `${alice} is before ${bob}`).toBe(true);
   await expect(drawn(page, ".was")).toHaveCount(2);
   await expect(drawn(page, ".quorum-tally")).toHaveCount(0);
   await send(page, "Bob", 1);
@@ -98,7 +100,7 @@ test("a counter merges by the maximum of each replica's count", async ({ page })
   await page.getByRole("button", { name: "CRDT", exact: true }).click();
   await diverge(page);
   const merge = drawn(page, ".merge-card");
-  await expect(merge).toContainText("PN-Counter", SLOW);
+  await expect(merge).toContainText("Take the maximum of each column", SLOW);
   const [, before, total] = (await merge.locator(".verdict-pill").textContent()).match(/^(\d+) \+ 50 \+ 30 = (\d+)/);
   expect(Number(total)).toBe(Number(before) + 80);
   await expect(page.locator("#node-n2")).toHaveAccessibleName(new RegExp(`= ${total}`), SLOW);
@@ -111,5 +113,5 @@ test("an open prediction hides the counts, and a phone gets a smaller card", asy
   await expect(drawn(page, ".quorum-tally")).toHaveCount(0);
   await page.setViewportSize({ width: 390, height: 844 });
   await at(page, "show-lww-merge", 3.29);
-  await expect(drawn(page, ".merge-card.brief .loser")).toHaveText("9 at 1.910 s");
+  await expect(drawn(page, ".merge-card.brief .loser")).toHaveText("9 at 12:00:01.910");
 });

@@ -134,7 +134,9 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
         is_replicating || any(&|node| !node.disc.is_committed && !node.disc.items.is_empty()),
         "Stored, not committed",
     );
-    let is_zombie = |node: &NodeFrame| node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id);
+    let is_zombie = |node: &NodeFrame| {
+        node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id) && !mechanisms.is_fenced(node.id)
+    };
     let leader = if system.has_primary() { "Primary; the other nodes are backups" } else { "Leader" };
     // A zombie's own label explains the ghost, and the logs need the room.
     let has_logs = !mechanisms.logs.is_empty();

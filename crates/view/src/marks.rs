@@ -10,8 +10,10 @@ use crate::stage::{ClockSkew, DisplayRole, NodeFrame, StageFrame};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoleMark {
     Leader,
-    /// A primary, even one that has been replaced: it doesn't know, and may still acknowledge writes.
+    /// A primary, even one that has been replaced, as long as it can acknowledge writes.
     Primary,
+    /// A primary that has been replaced, and knows that it has no lease.
+    Fenced,
     /// A leader that has been superseded and can't commit anything.
     Zombie,
     Candidate,
@@ -35,6 +37,7 @@ impl RoleMark {
         match self {
             Self::Leader => ("Leader", "crown", "role"),
             Self::Primary => ("Primary", "crown", "role"),
+            Self::Fenced => ("Fenced", "cross", "role minor"),
             Self::Zombie => ("Zombie leader", "ghost", "role zombie"),
             Self::Candidate => ("Candidate", "up", "role minor"),
             Self::Learner => ("Learner", "", "role minor"),
@@ -70,8 +73,9 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -
         let clock = node.clock_skew.and_then(ClockSkew::label);
         let mark = match node.role {
             DisplayRole::Down => RoleMark::Down,
-            DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => RoleMark::Primary,
+            DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => RoleMark::Fenced,
             DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => RoleMark::Zombie,
+            DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => RoleMark::Primary,
             DisplayRole::Leader | DisplayRole::StaleLeader => RoleMark::Leader,
             _ if node.is_paused => RoleMark::Paused,
             DisplayRole::Storage => RoleMark::Storage,
@@ -84,7 +88,10 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -
             _ if clock.is_some() => RoleMark::Skewed,
             DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
         };
-        let has_term = matches!(mark, RoleMark::Leader | RoleMark::Primary | RoleMark::Zombie | RoleMark::Candidate);
+        let has_term = matches!(
+            mark,
+            RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie | RoleMark::Candidate
+        );
         let term = node.term.filter(|_| has_term && shows_terms);
         // The pill has room for one detail.
         let detail = match term {

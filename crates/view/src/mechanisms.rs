@@ -11,8 +11,9 @@ mod tallies;
 mod tally_words;
 
 pub use logs::{LogCell, NodeLog, log_tails};
+pub(crate) use merge::is_version_held;
 pub use merge::{MergeCard, MergeColumn, MergeRule, MergedVersion, Timestamps};
-pub use placement::{Measure, Overlay};
+pub use placement::{Measure, Overlay, TallyForm};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
 pub use tallies::{NodeTag, Tally, TallyState, TallySubject};
@@ -75,7 +76,13 @@ impl Mechanisms {
     /// Whether a superseded leader is still drawn as a leader, because it can go on acknowledging writes.
     #[must_use]
     pub fn keeps_crown(&self, node: NodeId) -> bool {
-        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind != RivalryKind::Zombie)
+        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind.can_acknowledge())
+    }
+
+    /// Whether a node is a superseded primary that has stopped serving, because it has no lease.
+    #[must_use]
+    pub fn is_fenced(&self, node: NodeId) -> bool {
+        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind == RivalryKind::Fenced)
     }
 
     /// The same facts as sentences, for screen readers.

@@ -14,6 +14,7 @@ use super::inspector::{InspectContext, InspectorPage};
 use super::locks::LockGrant;
 use super::log_board::LogBoard;
 use super::map::WriteQuorum;
+use super::mechanisms::RivalryKind;
 use super::partition_preview::AvailabilityRule;
 use super::readings::RunPrefix;
 use super::stage::{NodeFrame, SeenBy};
@@ -60,9 +61,9 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         None
     }
 
-    /// Whether a leader that has been superseded can still acknowledge writes.
-    fn can_acknowledge_when_superseded(_: &World<Self>, _: NodeId) -> bool {
-        false
+    /// What a leader that has been superseded can still do. Only the clients' history can tell split brain.
+    fn superseded_leader(_: &World<Self>, _: NodeId) -> RivalryKind {
+        RivalryKind::Zombie
     }
 
     /// The reasons why a key is not guaranteed to be linearizable, given the settings and the operations so far. One

@@ -125,6 +125,9 @@ impl StageFrame {
                 last_contacted_node(playback, client.id).filter(|_| !client.is_hidden).unwrap_or(client.contact);
         }
         show_mechanisms(&mut frame, playback, seen_by);
+        if seen_by == SeenBy::Observer {
+            values_on_discs::colour_latest_write(&mut frame, playback);
+        }
         frame
     }
 

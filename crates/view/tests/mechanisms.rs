@@ -4,6 +4,7 @@ mod merges;
 mod placement;
 mod quorums;
 mod rivals;
+mod truth;
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
@@ -43,12 +44,13 @@ fn changes<T: PartialEq>(
     seen
 }
 
-/// The tallies as text: "n1 n2 | 2 of 5, needs 3 | 9 isn’t committed yet".
+/// The tallies as text: "n1 n2 | 2 of 5, needs 3 | 9 isn’t committed yet". Late answers are in brackets.
 fn tallies(frame: &StageFrame) -> Vec<String> {
     let tally = |tally: &Tally| {
         let (title, detail, _) = tally.words();
         let counted: Vec<String> = tally.counted.iter().map(ToString::to_string).collect();
-        format!("{} | {title} | {detail}", counted.join(" "))
+        let late: String = tally.late.iter().map(|node| format!(" ({node})")).collect();
+        format!("{}{late} | {title} | {detail}", counted.join(" "))
     };
     frame.mechanisms.tallies.iter().map(tally).collect()
 }

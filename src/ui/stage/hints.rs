@@ -7,6 +7,7 @@ use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::marks::{lowest_node, suggested_stroke};
 use netsplit_view::mechanisms::Mechanisms;
 use netsplit_view::stage::LinkState;
+use netsplit_view::story::Demo;
 
 use super::gestures::Gestures;
 use super::labels::Pill;
@@ -110,7 +111,11 @@ pub(super) fn due_hints(run_state: RunState, placing: LayoutState, gestures: Ges
     // A hint must not compete with what the stage is explaining.
     let is_calm = Memo::new(move |_| {
         let frame = run_state.frame.read();
+        let is_demo = run_state.with_playback(|playback| {
+            Demo::schedule(playback.session().scenario()).is_some_and(|it| playback.session().now().time < it.end)
+        });
         run_state.is_home.get()
+            && is_demo != Some(true)
             && frame.map.is_none()
             && frame.mechanisms.phenomenon().is_none()
             && frame.links.iter().all(|link| link.state == LinkState::Up)

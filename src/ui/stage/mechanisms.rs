@@ -6,7 +6,7 @@ mod merge_card;
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_view::layout::{Point, Rect};
-use netsplit_view::mechanisms::{self, LogCell, Overlay, Tally};
+use netsplit_view::mechanisms::{self, LogCell, Overlay, Tally, TallyForm};
 
 use super::layout_state::LayoutState;
 use crate::ui::icon::Icon;
@@ -27,6 +27,9 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         let sides = shown.merge.as_ref().map(|card| &card.former_sides).filter(|sides| !sides.is_empty());
         let torn = sides.map(|sides| layout.torn_into(sides));
         let seam = torn.as_ref().map(|torn| torn.tear_path());
+        // On a tall stage, the seam ends above the cards.
+        let cards = layout.clients.iter().filter(|_| layout.is_tall);
+        let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min));
         let measure = |text: &str, size, is_bold| {
             if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) }
         };
@@ -46,7 +49,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         let lists: Vec<AnyView> = lists.into_iter().map(|list| group("", list)).collect();
         Some(view! {
             <p class="unseen">{shown.summary()}</p>
-            <div aria-hidden="true"><svg class="healed-seam"><path d=seam /></svg>{lists}</div>
+            <div aria-hidden="true"><svg class="healed-seam" height=seam_end><path d=seam /></svg>{lists}</div>
         })
     };
     view! { <div class="mechanisms">{content}</div> }
@@ -94,8 +97,13 @@ fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
     let (class, children) = match *overlay {
         Overlay::Merge(card, true) => ("merge-card brief".to_owned(), merge_card::brief(card)),
         Overlay::Merge(card, false) => ("merge-card".to_owned(), merge_card::full(card)),
-        Overlay::Tally(tally, tip, is_small) => {
-            let class = format!("quorum-tally {}{}", tally.hue.class(), if is_small { " small" } else { "" });
+        Overlay::Tally(tally, tip, form) => {
+            let form = match form {
+                TallyForm::Full => "",
+                TallyForm::Compact => " compact",
+                TallyForm::Small => " compact small",
+            };
+            let class = format!("quorum-tally {}{form}", tally.hue.class());
             (class, tally_parts(tally, rect, tip))
         }
         Overlay::Stamp(name, reason, is_split) => {
@@ -123,7 +131,8 @@ fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
 fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
     let pip = |at: u8| {
         let line = if at + 1 == tally.needed { " last" } else { "" };
-        match tally.counted.get(usize::from(at)) {
+        match tally.counted.iter().chain(&tally.late).nth(usize::from(at)) {
+            Some(node) if tally.late.contains(node) => text(&format!("late{line}"), &node.to_string()),
             Some(node) => text(&format!("counted{line}"), &node.to_string()),
             None => text(&format!("{}{line}", if at < tally.needed { "needed" } else { "spare" }), ""),
         }
@@ -131,6 +140,8 @@ fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
     let (title, detail, tone) = tally.words();
     let (is_below, x) = (tip.y < rect.y, (tip.x - rect.x).clamp(18.0, (rect.width - 18.0).max(18.0)) - 11.0);
     let tail = match is_below {
+        // A tally beside its node needs no tail.
+        _ if !(rect.x..rect.right()).contains(&tip.x) => Rect::default(),
         true => Rect::new(x, tip.y - rect.y, 20.0, rect.y - tip.y),
         false => Rect::new(x, rect.height - 2.0, 20.0, (tip.y - rect.bottom()).max(0.0) + 1.0),
     };

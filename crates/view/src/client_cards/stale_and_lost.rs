@@ -133,7 +133,9 @@ pub(crate) fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpI
 /// Whether any replica still serves a write's value. One replica may have discarded it while another hasn't heard of
 /// the winning write yet.
 pub(crate) fn is_still_served(playback: &Playback, write: &OperationSpan) -> bool {
-    let (cluster, Update::Write(value)) = (playback.session().cluster(), &write.operation.update) else { return false };
+    let (cluster, Update::Write(value)) = (playback.session().cluster(), &write.operation.update) else {
+        return crate::mechanisms::is_version_held(playback, write);
+    };
     let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
     cluster.as_leaderless().is_some() && cluster.nodes().into_iter().any(serves)
 }

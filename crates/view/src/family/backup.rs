@@ -16,6 +16,7 @@ use netsplit_sim::sim::{NodeSlot, World};
 use crate::ProtocolView;
 use crate::inspector::{InspectContext, InspectorPage};
 use crate::map::{QuorumKind, WriteQuorum};
+use crate::mechanisms::RivalryKind;
 use crate::partition_preview::AvailabilityRule;
 use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
@@ -87,24 +88,21 @@ impl ProtocolView for Backup {
         all.chunk_by(|one, other| one == other).filter(|holders| holders.len() < need).count() as u64
     }
 
-    /// A backup applies whatever it has stored, so only a primary has uncommitted entries.
     fn log_tail(&self, count: usize) -> (Vec<TracedEntry>, u64) {
         let first = self.log().len().saturating_sub(count);
         let entries = self.log().iter_from(first).zip(first as u64 + 1..);
-        let committed = if self.leadership().is_some() { self.commit_index() } else { u64::MAX };
-        (entries.map(|(entry, index)| indexing::traced_entry(index, entry)).collect(), committed)
+        (entries.map(|(entry, index)| indexing::traced_entry(index, entry)).collect(), known_commit_index(self))
     }
 
     fn uncommitted_value(&self, key: &Key) -> Option<(Value, OpId)> {
-        self.leadership()?;
-        let mut open = self.log().iter_back().take(self.log().len().saturating_sub(self.commit_index() as usize));
+        let mut open = self.log().iter_back().take(self.log().len().saturating_sub(known_commit_index(self) as usize));
         let last = open.find(|entry| matches!(&entry.content, EntryContent::Operation(it) if it.key == *key))?;
         let (_, value) = self.store().find(|(other, _)| *other == key)?;
         Some((value.clone(), last.request?.op))
     }
 
-    fn can_acknowledge_when_superseded(world: &World<Self>, node: NodeId) -> bool {
-        stage::can_acknowledge(world, node).unwrap_or(false)
+    fn superseded_leader(world: &World<Self>, node: NodeId) -> RivalryKind {
+        stage::superseded_primary(world, node).unwrap_or(RivalryKind::Zombie)
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {
@@ -128,6 +126,13 @@ impl ProtocolView for Backup {
         ];
         clauses.into_iter().filter(|(is_so, _)| *is_so).map(|(_, clause)| clause).collect()
     }
+}
+
+/// The index up to which a node knows its log to be committed. An asynchronous primary sends only what it has
+/// committed, but a synchronous one reports the commit with a later message.
+fn known_commit_index(node: &Backup) -> u64 {
+    let is_synchronous = node.config().wait_for_replica_count > 0 || node.config().has_in_sync_set();
+    if is_synchronous || node.leadership().is_some() { node.commit_index() } else { node.log().len() as u64 }
 }
 
 /// Whether a node's process believes that it is the primary.

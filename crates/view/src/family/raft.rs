@@ -21,6 +21,7 @@ use crate::inspector::{InspectContext, InspectorPage};
 use crate::locks::{LockGrant, storage_page};
 use crate::log_board::LogBoard;
 use crate::map::WriteQuorum;
+use crate::mechanisms::RivalryKind;
 use crate::partition_preview::AvailabilityRule;
 use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
@@ -60,10 +61,11 @@ impl ProtocolView for Raft {
         log::uncommitted_value(self, key)
     }
 
-    fn can_acknowledge_when_superseded(world: &World<Self>, _: NodeId) -> bool {
-        [Break::AcknowledgeBeforeReplicating, Break::CountSentAsMatched]
-            .into_iter()
-            .any(|it| world.protocol().breaks(it))
+    fn superseded_leader(world: &World<Self>, _: NodeId) -> RivalryKind {
+        let config = world.protocol();
+        let skips_quorum =
+            config.breaks(Break::AcknowledgeBeforeReplicating) || config.breaks(Break::CountSentAsMatched);
+        if skips_quorum { RivalryKind::TwoPrimaries } else { RivalryKind::Zombie }
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

@@ -23,7 +23,7 @@ impl Layout {
     }
 
     /// The same, where `bounds` says how much room a node takes.
-    fn occupied_with(&self, bounds: fn(&NodeLayout) -> Rect) -> Vec<Rect> {
+    pub(crate) fn occupied_with(&self, bounds: fn(&NodeLayout) -> Rect) -> Vec<Rect> {
         let mut rects = self.card_rects();
         rects.extend(self.nodes.iter().map(bounds));
         rects.extend(self.roles.iter().map(|pill| pill.rect));
@@ -96,11 +96,13 @@ impl Layout {
             rect.bottom() <= tip + 3.0
                 && (rect.x + 20.0..rect.right() - 20.0).contains(&x)
                 && !self.nodes.iter().any(|other| other.disc_rect().overlaps(tail))
+                && !self.card_rects().iter().chain(taken).any(|other| other.overlaps(tail))
         };
         let on_side = |wish: Point| self.free_rect_on(side, wish, size, taken);
         let is_near = |rect: &Rect| rect.clamp(place.centre).distance(place.centre) < 3.5 * place.radius;
         let beside = |way: f32| Point::new(x + way * (size.0 / 2.0 + place.radius), place.centre.y);
-        let around = [above, beside(1.0), beside(-1.0), Point::new(x, place.outline.bottom() + size.1)];
+        let out = if x < self.ring_centre().x { -1.0 } else { 1.0 };
+        let around = [beside(out), above, beside(-out), Point::new(x, place.outline.bottom() + size.1)];
         let max_rise = self.prediction_rects().map(|rect| rect.height).fold(1.0, f32::max);
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
@@ -110,7 +112,7 @@ impl Layout {
             .or_else(|| on_side(corner).filter(points_at_node))
             .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
             .or_else(|| around.into_iter().filter_map(on_side).find(is_near))
-            .or_else(|| self.free_rect(above, size, taken).filter(is_near))?;
+            .or_else(|| self.free_rect(above, size, taken).filter(|rect| self.pieces.is_empty() && is_near(rect)))?;
         let towards = rect.clamp(place.centre).minus(place.centre).unit().times(place.halo_radius());
         Some((rect, if points_at_node(&rect) { Point::new(x, tip) } else { place.centre.plus(towards) }))
     }
@@ -145,8 +147,7 @@ impl Layout {
     /// The place of a card among the nodes, which covers links but no disc or client.
     #[must_use]
     pub fn middle_rect(&self, size: (f32, f32)) -> Option<Rect> {
-        let mut blocked = self.card_rects();
-        blocked.extend(self.nodes.iter().map(NodeLayout::disc_rect));
+        let blocked = self.occupied_with(NodeLayout::disc_rect);
         let centre = nearest_free(self.ring_centre(), size, self.inner_sheet(), &blocked)?;
         Some(Rect::around(centre, size.0, size.1))
     }

@@ -6,6 +6,8 @@ use netsplit_sim::data::{GCounter, PnCounter};
 use netsplit_sim::protocol::{Element, Update, Value};
 
 use super::Now;
+use super::merge_words::excerpt;
+use crate::playback::Playback;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
 use crate::stage::{Hue, StageFrame};
@@ -16,6 +18,9 @@ const READING_TIME: SimDuration = SimDuration::from_millis(4_000);
 
 /// The most columns of a card's table.
 const MAX_COLUMNS: usize = 5;
+
+/// The most characters of a value on a card.
+const MAX_VALUE_CHARS: usize = 24;
 
 /// A merge of two concurrent versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -140,9 +145,12 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
     if versions[0].hue == versions[1].hue || versions.iter().any(|version| version.hue == Hue::Neutral) {
         (versions[0].hue, versions[1].hue) = (Hue::First, Hue::Second);
     }
+    let [one, other] = [versions[0].value.clone(), versions[1].value.clone()];
+    versions[0].value = excerpt(&one, &other, MAX_VALUE_CHARS);
+    versions[1].value = excerpt(&other, &one, MAX_VALUE_CHARS);
     let later = ops[0].record.max(ops[1].record);
     let sides: Vec<NodeSet> = now.index.sides_at(later).iter().map(|side| side.nodes).collect();
-    let results: Vec<String> = conflict.merged.resolved(conflicts).iter().map(plain_text).collect();
+    let results: Vec<String> = conflict.merged.resolved(conflicts).iter().map(value_text).collect();
     Some(MergeCard {
         when: conflict.when,
         versions,
@@ -152,6 +160,16 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
     })
+}
+
+/// Whether a running replica still holds exactly the version that a write brought to a recent conflict.
+pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> bool {
+    let Some(world) = playback.session().cluster().as_leaderless() else { return false };
+    let sides = playback.trace_index().conflicts().iter().rev().take(32).flat_map(|conflict| &conflict.sides);
+    let held = || world.nodes().filter_map(|(_, slot)| slot.process()?.versions(&write.operation.key));
+    sides
+        .filter(|(side, _)| side.op == Some(write.op))
+        .any(|(side, _)| held().any(|it| *plain_versions(it) == side.versions))
 }
 
 /// The conflict on display. It goes with the next cut or deliberate write, or once there was time to read it.
@@ -211,11 +229,26 @@ fn merged_version(
         op: Some(op_span.op),
         writer: now.names().client(op_span.client),
         action,
-        value: contents.iter().map(content_text).collect::<Vec<_>>().join(" | "),
+        value: contents
+            .iter()
+            .map(|it| it.value().map_or_else(|| content_text(it), value_text))
+            .collect::<Vec<_>>()
+            .join(" | "),
         hue: now.frame.write_colours.hue_of(op_span.op),
         holders: *holders,
         is_discarded,
         is_gone: is_discarded && !is_held,
+    }
+}
+
+/// A value as text. A long list is named by its size.
+fn value_text(value: &Value) -> String {
+    match (value, plain_text(value)) {
+        (Value::List(list), text) if text.chars().count() > MAX_VALUE_CHARS && list.len() > 1 => {
+            format!("{} items", list.len())
+        }
+        (Value::List(list), _) if list.is_empty() => "no items".to_owned(),
+        (_, text) => text,
     }
 }
 

@@ -3,6 +3,9 @@
 use super::merge::sum_text;
 use super::{MergeCard, MergeColumn, MergeRule, MergedVersion, NodeTag, SideNote, Timestamps};
 
+/// The most characters of a value in a tag or note.
+const SHORT_VALUE: usize = 12;
+
 impl MergeCard {
     /// The rule, as the card's title.
     #[must_use]
@@ -15,9 +18,9 @@ impl MergeCard {
                 "Same time: the higher node wins".to_owned()
             }
             MergeRule::Lww { .. } => "Compare the timestamps".to_owned(),
-            MergeRule::Counter { .. } => "PN-Counter: maximum per column".to_owned(),
+            MergeRule::Counter { .. } => "Take the maximum of each column".to_owned(),
             MergeRule::Set { name, .. } => format!("{name}: merge each element"),
-            MergeRule::Siblings => "Concurrent, so keep both as siblings".to_owned(),
+            MergeRule::Siblings => "Concurrent writes: keep both".to_owned(),
         }
     }
 
@@ -30,12 +33,30 @@ impl MergeCard {
         }
     }
 
+    /// The line under its table.
+    #[must_use]
+    pub fn verdict(&self) -> String {
+        self.conclusion() + if matches!(self.rule, MergeRule::Counter { .. }) { ", nothing lost" } else { "" }
+    }
+
+    /// The value of the version at `side`, in a few characters.
+    fn short_value(&self, side: usize) -> String {
+        excerpt(&self.versions[side].value, &self.versions[1 - side].value, SHORT_VALUE)
+    }
+
     /// The timestamp of the version at `side`, with as many digits as it takes to tell the two apart. Empty unless the
     /// last writer wins.
     #[must_use]
     pub fn timestamp(&self, side: usize) -> String {
         let MergeRule::Lww { timestamps } = &self.rule else { return String::new() };
         format_timestamp(timestamps, side)
+    }
+
+    /// How many bytes of the two timestamps are their common hours and minutes.
+    #[must_use]
+    pub fn common_time_len(&self) -> usize {
+        let (one, other) = (self.timestamp(0), self.timestamp(1));
+        [6, 3].into_iter().find(|len| one.len() > *len && one.get(..*len) == other.get(..*len)).unwrap_or(0)
     }
 
     /// What becomes of the version at `side`, unless the card is a table.
@@ -73,7 +94,7 @@ impl MergeCard {
     #[must_use]
     pub fn brief(&self) -> [String; 4] {
         let line = |side: usize| match &self.rule {
-            MergeRule::Lww { .. } => format!("{} at {}", self.versions[side].value, self.timestamp(side)),
+            MergeRule::Lww { .. } => format!("{} at {}", self.short_value(side), self.timestamp(side)),
             MergeRule::Counter { columns, .. } => {
                 let counts = columns.iter().filter(|column| column.winner().is_some()).take(3);
                 counts.map(|it| format!("{}: {}", it.label, it.cells[side])).collect::<Vec<_>>().join(", ")
@@ -106,19 +127,20 @@ impl MergeCard {
 
     /// A tag with the discarded value for each replica that has replaced it.
     pub(super) fn replaced_tags(&self) -> Vec<NodeTag> {
-        let Some(loser) = self.versions.iter().find(|version| version.is_discarded) else { return Vec::new() };
-        let tag = |node| NodeTag { node, text: "was ", strong: excerpt(&loser.value), hue: Some(loser.hue) };
+        let Some(side) = self.versions.iter().position(|version| version.is_discarded) else { return Vec::new() };
+        let loser = &self.versions[side];
+        let tag = |node| NodeTag { node, text: "was ", strong: self.short_value(side), hue: Some(loser.hue) };
         loser.holders.intersection(self.merged_at).iter().map(tag).collect()
     }
 
     /// What the merge means for the replicas that held each version.
     pub(super) fn side_notes(&self) -> Vec<SideNote> {
         let note = |side: usize| {
-            let MergedVersion { holders, value, hue, is_discarded, .. } = &self.versions[side];
+            let MergedVersion { holders, hue, is_discarded, .. } = &self.versions[side];
             holders.iter().next()?;
             let names = holders.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ");
             let (ending, own) = if holders.len() == 1 { ("s", "its") } else { ("", "their") };
-            let (value, result) = (excerpt(value), excerpt(&self.result));
+            let (value, result) = (self.short_value(side), self.short_value(1 - side));
             let (strong, text) = match &self.rule {
                 MergeRule::Lww { .. } if *is_discarded => {
                     (names, format!(" replace{ending} {own} {value} with {result}"))
@@ -126,7 +148,9 @@ impl MergeCard {
                 MergeRule::Lww { .. } => (names, format!(" keep{ending} {own} {value}")),
                 MergeRule::Counter { columns, .. } => {
                     let MergeColumn { label, cells } = columns.iter().find(|it| it.winner() == Some(side))?;
-                    let rise = format!(" {label}’s count rose from {} to {}", cells[1 - side], cells[side]);
+                    let count =
+                        label.strip_prefix('−').map_or(format!("{label}’s count"), |it| format!("{it}’s decrements"));
+                    let rise = format!(" {count} rose from {} to {}", cells[1 - side], cells[side]);
                     (self.side_name(side) + ":", rise)
                 }
                 MergeRule::Set { .. } | MergeRule::Siblings => return None,
@@ -137,21 +161,31 @@ impl MergeCard {
     }
 }
 
-/// A value in at most twelve characters.
-fn excerpt(value: &str) -> String {
-    if value.chars().count() <= 12 { value.to_owned() } else { value.chars().take(11).chain(['…']).collect() }
+/// A value in about `room` characters. A longer one begins at the first word in which it differs from the `other`.
+pub(super) fn excerpt(value: &str, other: &str, room: usize) -> String {
+    let letters: Vec<char> = value.chars().collect();
+    if letters.len() <= room {
+        return value.to_owned();
+    }
+    let same = value.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let word = letters[..same].iter().rposition(|letter| *letter == ' ').map_or(0, |at| at + 1);
+    let end = letters.len().min(word + room - 1);
+    let dots = |is_cut: bool| is_cut.then_some('…').into_iter();
+    dots(word > 0).chain(letters[word..end].iter().copied()).chain(dots(end < letters.len())).collect()
 }
 
-/// One of two timestamps in seconds: to the millisecond, else to the microsecond, else with the node that breaks the tie.
+/// One of two timestamps as a time of day, in a run that begins at noon: to the millisecond, else to the microsecond,
+/// else with the node that breaks the tie.
 fn format_timestamp(timestamps: &Timestamps, side: usize) -> String {
     let ((micros, node), (other, _)) = (timestamps[side], timestamps[1 - side]);
-    let (sign, size) = (if micros < 0 { "−" } else { "" }, micros.unsigned_abs());
-    let millis = format!("{sign}{}.{:03}", size / 1_000_000, size / 1_000 % 1_000);
+    let (seconds, fraction) =
+        ((micros.div_euclid(1_000_000) + 43_200).rem_euclid(86_400), micros.rem_euclid(1_000_000));
+    let time = format!("{:02}:{:02}:{:02}.{:03}", seconds / 3_600, seconds / 60 % 60, seconds % 60, fraction / 1_000);
     if micros == other {
-        format!("{millis} s, {node}")
-    } else if micros / 1_000 == other / 1_000 {
-        format!("{millis}{:03} s", size % 1_000)
+        format!("{time}, {node}")
+    } else if micros.div_euclid(1_000) == other.div_euclid(1_000) {
+        format!("{time}{:03}", fraction % 1_000)
     } else {
-        format!("{millis} s")
+        time
     }
 }

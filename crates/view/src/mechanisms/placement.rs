@@ -3,17 +3,26 @@
 
 use netsplit_sim::base::NodeId;
 
-use super::{Mechanisms, MergeCard, NodeLog, NodeTag, RivalryKind, SideNote, Tally};
+use super::{
+    Mechanisms, MergeCard, MergeColumn, MergeRule, NodeLog, NodeTag, RivalryKind, SideNote, Tally, TallyState,
+    TallySubject,
+};
 use crate::layout::{Layout, Point, Rect};
 
 /// Measures a text in pixels, given its font size and whether it is bold.
 pub type Measure<'a> = &'a dyn Fn(&str, f32, bool) -> f32;
 
-/// The size of a merge card in its full form.
+/// A stage that is narrower than this, as on a phone, has room for one explanation and no more.
+const NARROW_WIDTH: f32 = 520.0;
+
+/// A narrow stage that is lower than this is one of two in a comparison, or a small embed.
+const LOW_HEIGHT: f32 = 280.0;
+
+/// The smallest size of a merge card in its full form.
 const CARD_SIZE: (f32, f32) = (296.0, 192.0);
 
-/// The most columns for which a merge card has room.
-const CARD_COLUMNS: usize = 7;
+/// The most pips that a tally names. More would make it half as wide as the stage.
+const NAMED_PIPS: u8 = 6;
 
 /// How far a tag or log may be pushed from its place beside a node before it would seem to belong to another.
 const MAX_SHIFT: f32 = 30.0;
@@ -23,8 +32,8 @@ const MAX_SHIFT: f32 = 30.0;
 pub enum Overlay<'a> {
     /// A merge card, and whether it is in its brief form.
     Merge(&'a MergeCard, bool),
-    /// A tally, the tip of its tail, and whether it is in its small form.
-    Tally(&'a Tally, Point, bool),
+    /// A tally, the tip of its tail, and its form.
+    Tally(&'a Tally, Point, TallyForm),
     /// The verdict on two leaders, its reason (empty if there is no room), and whether it is split brain.
     Stamp(&'static str, &'static str, bool),
     Log(&'a NodeLog),
@@ -33,6 +42,17 @@ pub enum Overlay<'a> {
     Note(&'a SideNote, &'a str, &'a str),
     /// The label on the seam of a partition that has healed.
     Healed,
+}
+
+/// How much of a tally is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TallyForm {
+    /// Pips that name their nodes, beside both lines.
+    Full,
+    /// Plain pips above both lines.
+    Compact,
+    /// Plain pips above the title.
+    Small,
 }
 
 /// The overlays that have been placed so far.
@@ -53,25 +73,36 @@ impl Mechanisms {
         measure: Measure<'_>,
     ) -> Vec<(Rect, Overlay<'a>)> {
         let mut placer = Placer { layout, measure, taken: Vec::new(), placed: Vec::new() };
-        let is_small = layout.is_small();
-        self.merge.iter().for_each(|card| placer.add_merge(card));
+        let (is_small, is_narrow) = (layout.is_small(), layout.size.width < NARROW_WIDTH);
+        let is_inset = is_narrow && !layout.is_tall && layout.size.height < LOW_HEIGHT;
+        // Beside another run, the tags with the replaced value say enough about the last writer.
+        let card = self.merge.iter().filter(|card| !is_inset || !matches!(card.rule, MergeRule::Lww { .. }));
+        card.for_each(|card| placer.add_merge(card));
         if let Some((rivalry, (name, reason))) = self.rivalry.and_then(|rivalry| Some((rivalry, rivalry.stamp()?))) {
             let is_split = rivalry.kind == RivalryKind::SplitBrain;
             if is_split || !is_small {
                 placer.add_stamp(name, reason, is_split);
             }
         }
-        // On a small stage, the notes say what a side's tally would.
-        if !is_small || self.side_notes.is_empty() {
-            self.tallies.iter().for_each(|tally| placer.add_tally(tally));
-        }
+        // Where room is short, the notes say what a side's tally would, and a read that went well needs no explaining.
+        let is_spared = |tally: &Tally| {
+            let is_minor = self.rivalry.is_some() || tally.subject == TallySubject::Reach;
+            let is_routine =
+                tally.subject == TallySubject::Read && tally.has_leader && tally.state == TallyState::Reached;
+            is_inset && is_routine || !self.side_notes.is_empty() && (is_small || is_narrow && is_minor)
+        };
+        self.tallies.iter().filter(|tally| !is_spared(tally)).for_each(|tally| placer.add_tally(tally));
         if !is_small {
-            placer.add_logs(&self.logs);
-            if self.logs.is_empty() {
-                self.tags.iter().for_each(|tag| placer.add_tag(tag));
-            }
+            // The logs of two rivals stand for those of their followers.
+            let rivals = self.rivalry.filter(|_| is_narrow || layout.is_crowded());
+            let logs = self.logs.iter().filter(|log| rivals.is_none_or(|it| [it.old, it.new].contains(&log.node)));
+            logs.for_each(|log| placer.add_log(log));
+            let tags = self.tags.iter().filter(|tag| self.logs.is_empty() && (!is_narrow || tag.hue.is_some()));
+            tags.for_each(|tag| placer.add_tag(tag));
         }
-        self.side_notes.iter().for_each(|note| placer.add_note(note));
+        if !is_narrow || self.merge.is_none() {
+            self.side_notes.iter().for_each(|note| placer.add_note(note));
+        }
         let healed = seam_top.and_then(|top| placer.free_near(top, (measure("Healed", 12.0, false) + 42.0, 22.0)));
         placer.add(healed, Overlay::Healed);
         placer.placed
@@ -92,38 +123,61 @@ impl<'a> Placer<'a, '_> {
         self.layout.free_rect(wish, size, &self.taken).filter(|rect| rect.centre().distance(wish) <= MAX_SHIFT)
     }
 
-    /// A free place next to a node, in the first of these directions that has one.
+    /// A free place that is nearer to a node than to any other, in the first of these directions that has one.
     fn beside(&self, node: NodeId, size: (f32, f32), directions: [(f32, f32); 4]) -> Option<Rect> {
         let place = self.layout.node(node)?;
+        let is_nearest = |rect: &Rect| {
+            let distance = |centre: Point| rect.clamp(centre).distance(centre);
+            self.layout.nodes.iter().all(|other| distance(other.centre) >= distance(place.centre))
+        };
         let (across, down) = (place.radius + 10.0 + size.0 / 2.0, place.radius + 10.0 + size.1 / 2.0);
-        directions
-            .into_iter()
-            .find_map(|(x, y)| self.free_near(place.centre.plus(Point::new(x * across, y * down)), size))
+        directions.into_iter().find_map(|(x, y)| {
+            self.free_near(place.centre.plus(Point::new(x * across, y * down)), size).filter(is_nearest)
+        })
     }
 
-    /// The place directly above or below a node, with its centre `down` from the node's, if nothing else is there. Only
-    /// the node's own outline, which has a margin, is ignored.
+    /// The place directly above or below a node, with its centre `down` from the node's, if nothing else is there. It may
+    /// touch the glow of a disc.
     fn attached(&self, node: NodeId, size: (f32, f32), down: f32) -> Option<Rect> {
         let layout = self.layout;
         let rect = Rect::around(layout.node(node)?.centre.plus(Point::new(0.0, down)), size.0, size.1);
-        let others = layout.nodes.iter().filter(|other| other.node != node).map(|other| other.outline);
-        let mut blocked =
-            others.chain(layout.clients.iter().map(|client| client.card)).chain(self.taken.iter().copied());
+        let others = layout.occupied_with(|it| Rect::around(it.centre, 2.0 * it.radius, 2.0 * it.radius));
+        let mut blocked = others.into_iter().chain(self.taken.iter().copied());
         let stage = Rect::new(4.0, 4.0, layout.size.width - 8.0, layout.size.height - 8.0);
         (rect.is_within(stage) && !blocked.any(|other| other.overlaps(rect))).then_some(rect)
     }
 
     fn add_merge(&mut self, card: &'a MergeCard) {
-        let middle = Point::new(self.layout.size.width / 2.0, self.layout.size.height / 2.0);
         let layout = self.layout;
-        let room = |size| layout.middle_rect(size).or_else(|| layout.free_rect(middle, size, &[]));
-        if card.columns().len() <= CARD_COLUMNS && self.add(room(CARD_SIZE), Overlay::Merge(card, false)) {
+        if self.add(layout.middle_rect((self.card_width(card), CARD_SIZE.1)), Overlay::Merge(card, false)) {
             return;
         }
         let lines = card.brief();
-        let width = lines.iter().map(|line| (self.measure)(line, 12.0, true)).fold(0.0, f32::max).min(180.0);
+        let width = lines.iter().map(|line| (self.measure)(line, 12.0, true)).fold(0.0, f32::max);
         let height = 19.0 * lines.iter().filter(|line| !line.is_empty()).count() as f32;
-        self.add(room((width + 20.0, height + 12.0)), Overlay::Merge(card, true));
+        // A brief card keeps its distance, or it would seem to belong to what it touches.
+        let room = layout.middle_rect((width + 28.0, height + 20.0)).map(|rect| rect.grown(-4.0, -4.0));
+        self.add(room, Overlay::Merge(card, true));
+    }
+
+    /// The width in which a merge card's full form has room for all its texts.
+    fn card_width(&self, card: &MergeCard) -> f32 {
+        let bold = |text: &str, size| (self.measure)(text, size, true);
+        let column = |it: &MergeColumn| {
+            (self.measure)(&it.label, 12.0, false).max(bold(&it.cells[2].to_string(), 15.0) + 4.0) + 3.0
+        };
+        let table = 58.0 + card.columns().len() as f32 * card.columns().iter().map(column).fold(0.0, f32::max);
+        let version = |side: usize| {
+            let it = &card.versions[side];
+            bold(&it.writer, 13.0).max((self.measure)(&it.action, 12.0, false)).max(bold(&card.timestamp(side), 14.0))
+        };
+        let verdict = bold(&card.verdict(), 12.0) + 40.0;
+        let body = match card.rule {
+            MergeRule::Counter { .. } => verdict.max(table + bold(&format!("= {}", card.result), 19.0).max(56.0) + 3.0),
+            MergeRule::Set { .. } => verdict.max(table),
+            MergeRule::Lww { .. } | MergeRule::Siblings => 2.0 * version(0).max(version(1)) + 34.0,
+        };
+        (body.max(bold(&card.title(), 13.0)) + 26.0).max(CARD_SIZE.0)
     }
 
     fn add_stamp(&mut self, name: &'static str, reason: &'static str, is_split: bool) {
@@ -144,24 +198,28 @@ impl<'a> Placer<'a, '_> {
         // The width doesn't follow every change of the words, or the card would twitch with each acknowledgement.
         let words = (self.measure)(&title, 14.0, true).max((self.measure)(&detail, 12.0, false)).max(138.0);
         let full = (28.0 * pips + 42.0 + words, 60.0);
+        let compact = (words.max(13.0 * pips + 4.0) + 20.0, 58.0);
         let small = ((self.measure)(&title, 12.0, true).max(13.0 * pips + 4.0).max(108.0) + 16.0, 40.0);
-        for (size, is_small) in [(full, false), (small, true)] {
-            let fits = is_small || !(self.layout.is_tall || self.layout.is_small());
-            if let Some((rect, tip)) = self.layout.tally_rect(tally.node, size, &self.taken).filter(|_| fits) {
-                self.add(Some(rect), Overlay::Tally(tally, tip, is_small));
+        let has_room = self.layout.size.width >= NARROW_WIDTH && !self.layout.is_small();
+        let forms = [
+            (full, TallyForm::Full, has_room && !self.layout.is_tall && tally.members <= NAMED_PIPS),
+            (compact, TallyForm::Compact, has_room),
+            (small, TallyForm::Small, true),
+        ];
+        for (size, form, _) in forms.into_iter().filter(|(.., fits)| *fits) {
+            if let Some((rect, tip)) = self.layout.tally_rect(tally.node, size, &self.taken) {
+                self.add(Some(rect), Overlay::Tally(tally, tip, form));
+                self.taken.push(Rect::new(tip.x - 6.0, rect.bottom(), 12.0, (tip.y - rect.bottom()).max(0.0)));
                 return;
             }
         }
     }
 
-    fn add_logs(&mut self, logs: &'a [NodeLog]) {
-        for log in logs {
-            let size = (30.0 * log.entries.len() as f32 - 2.0, 32.0);
-            let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
-            let rect =
-                below.or_else(|| self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]));
-            self.add(rect, Overlay::Log(log));
-        }
+    fn add_log(&mut self, log: &'a NodeLog) {
+        let size = (30.0 * log.entries.len() as f32 - 2.0, 32.0);
+        let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
+        let rect = below.or_else(|| self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]));
+        self.add(rect, Overlay::Log(log));
     }
 
     /// Places a tag on the side of its node that faces away from the links.
@@ -174,7 +232,9 @@ impl<'a> Placer<'a, '_> {
             false => (1.0, [(0.0, 1.0), (out, 0.0), (-out, 0.0), (0.0, -1.0)]),
         };
         // A replaced value touches the disc that held it.
-        let touching = tag.hue.and_then(|_| self.attached(tag.node, (width + 4.0, 24.0), down * (radius + 12.5)));
+        let down = if self.layout.size.height < LOW_HEIGHT { -1.0 } else { down };
+        let attach = |down: f32| self.attached(tag.node, (width + 4.0, 24.0), down * (radius + 12.5));
+        let touching = tag.hue.and_then(|_| attach(down).or_else(|| attach(-down)));
         self.add(touching.or_else(|| self.beside(tag.node, (width, 22.0), directions)), Overlay::Tag(tag));
     }
 

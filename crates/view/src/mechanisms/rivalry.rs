@@ -1,4 +1,4 @@
-//! Two nodes that both believe that they lead, and whether that is a zombie leader or split brain.
+//! Two nodes that both believe that they lead, and whether the older is fenced, a zombie, or half of a split brain.
 
 use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, NodeSet};
@@ -22,7 +22,9 @@ pub struct Rivalry {
 /// What harm a superseded leader does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RivalryKind {
-    /// It cannot acknowledge writes.
+    /// It knows that it has no lease, and rejects requests.
+    Fenced,
+    /// It goes on acting as the leader, but cannot acknowledge writes.
     Zombie,
     /// It could, but the two haven't both acknowledged one yet.
     TwoPrimaries,
@@ -30,11 +32,20 @@ pub enum RivalryKind {
     SplitBrain,
 }
 
+impl RivalryKind {
+    /// Whether the superseded leader can acknowledge writes.
+    #[must_use]
+    pub fn can_acknowledge(self) -> bool {
+        matches!(self, Self::TwoPrimaries | Self::SplitBrain)
+    }
+}
+
 impl Rivalry {
     /// The verdict that is stamped on the stage, and its reason. `None` while it is open.
     #[must_use]
     pub fn stamp(self) -> Option<(&'static str, &'static str)> {
         match self.kind {
+            RivalryKind::Fenced => Some(("No split brain", "the old primary is fenced")),
             RivalryKind::Zombie if self.has_primary => Some(("No split brain", "the old primary can’t acknowledge")),
             RivalryKind::Zombie => Some(("No split brain", "only the majority can acknowledge")),
             RivalryKind::TwoPrimaries => None,
@@ -54,15 +65,16 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let cut = now.last_cut(old_only, new_only).filter(|cut| cut.until.is_none_or(|until| until > elected));
     let apart_since = cut.map_or(elected, |cut| cut.from.min(elected));
     let cluster = now.playback.session().cluster();
-    let is_able = with_world!(cluster, world => ProtocolView::can_acknowledge_when_superseded(world, old));
+    let kind = with_world!(cluster, world => ProtocolView::superseded_leader(world, old));
     // A fenced primary also acknowledges writes after the cut, but it has stopped by the time that it is replaced.
-    let has_old_acknowledged = now.acknowledged_write(old_only, if is_able { apart_since } else { elected }).is_some();
+    let since = if kind.can_acknowledge() { apart_since } else { elected };
+    let has_old_acknowledged = now.acknowledged_write(old_only, since).is_some();
     let kind = if has_old_acknowledged && now.acknowledged_write(new_only, elected).is_some() {
         RivalryKind::SplitBrain
-    } else if is_able || has_old_acknowledged || old_term == new_term {
+    } else if kind != RivalryKind::Fenced && (has_old_acknowledged || old_term == new_term) {
         RivalryKind::TwoPrimaries
     } else {
-        RivalryKind::Zombie
+        kind
     };
     Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup() })
 }

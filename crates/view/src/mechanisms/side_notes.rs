@@ -6,6 +6,9 @@ use super::{Mechanisms, Now, Rivalry, RivalryKind, TallySubject};
 use crate::sides::Side;
 use crate::stage::{DisplayRole, Hue, client_hue, side_size};
 
+/// From this many nodes, each side says how large it is.
+const COUNTED_NODES: usize = 7;
+
 /// A line about some nodes: `strong` in bold, then `text`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideNote {
@@ -39,13 +42,22 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
         let hue = shown.side_hues.iter().find(|(nodes, _)| *nodes == side.nodes).map_or(Hue::Neutral, |it| it.1);
         let note = |strong: String, text: String| SideNote { nodes: side.nodes, strong, text, short: None, hue };
         match shown.rivalry.filter(|rivalry| rivalry.kind != RivalryKind::Zombie) {
-            Some(Rivalry { old, new, .. }) if side.nodes.contains(old) && !side.nodes.contains(new) => {
-                Some(note(format!("{old} doesn’t know it was replaced"), String::new()))
+            Some(Rivalry { old, new, kind, .. }) if side.nodes.contains(old) && !side.nodes.contains(new) => {
+                let state =
+                    if kind.can_acknowledge() { "doesn’t know it was replaced" } else { "has lost its lease" };
+                Some(note(format!("{old} {state}"), String::new()))
             }
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
                 Some(note(format!("{new} was promoted when {old} went silent"), String::new()))
             }
-            _ if side.total_voters == 0 => missing_replicas(now, side).map(|(strong, text)| note(strong, text)),
+            _ if side.total_voters == 0 => {
+                let (size, all) = (side.nodes.len(), now.frame.nodes.len());
+                let short = Some((format!("{size} of {all}"), " nodes"));
+                // A few nodes are counted at a glance.
+                let size = (all >= COUNTED_NODES).then(|| (format!("{size} of {all}"), " nodes".to_owned()));
+                let (strong, text) = missing_replicas(now, side).or(size)?;
+                Some(SideNote { short: short.filter(|_| all >= COUNTED_NODES), ..note(strong, text) })
+            }
             _ if side.size() == 0 => None,
             _ => {
                 let mut tallies = shown.tallies.iter();

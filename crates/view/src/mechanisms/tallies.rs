@@ -2,12 +2,14 @@
 //! of elections, and of what each side of a partition can reach.
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
+use netsplit_sim::sim::AttemptEnd;
 
 use super::{Now, Rivalry};
 use crate::sides::Side;
 use crate::stage::nodes::{QuorumResponse, short_operation};
 use crate::stage::values_on_discs::write_hue;
 use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, last_write_quorum};
+use crate::story::Demo;
 use crate::trace_index::{KeyEventKind, MemberProgress, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
 
 /// How long a finished count stays once automatic traffic or the cluster has moved on.
@@ -29,12 +31,16 @@ pub struct Tally {
     pub op: Option<OpId>,
     /// What the request writes, in a few characters.
     pub value: String,
+    /// The node that the request was sent to, and that answers its client.
+    pub contact: NodeId,
     /// The nodes that have been counted, in that order.
     pub counted: Vec<NodeId>,
+    /// The nodes whose answers arrived after the quorum was reached.
+    pub late: Vec<NodeId>,
     pub members: u8,
     pub needed: u8,
     pub state: TallyState,
-    /// Whether the client has been told that its request succeeded.
+    /// Whether the client has been told that this attempt at its request succeeded.
     pub is_acknowledged: bool,
     /// Whether a leader counts. Otherwise a coordinator does, towards R or W.
     pub has_leader: bool,
@@ -48,6 +54,8 @@ pub enum TallySubject {
     Write,
     /// The nodes that have replied to a read, or confirmed the leader that serves it.
     Read,
+    /// The replicas that hold the result of a read, which waits until W of them do.
+    WriteBack,
     Votes,
     PreVotes,
     /// The nodes that can be reached, which bounds every other count.
@@ -111,7 +119,11 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
     let Some(node) = now.frame.node(round.node).filter(|it| !it.is_hidden && it.role != DisplayRole::Down) else {
         return false;
     };
-    let leads = node.role == DisplayRole::Replica || now.leaders().any(|it| it == (round.term.max(1), round.node));
+    let leads_group = matches!(round.kind, RoundKind::GroupEntry { .. })
+        && matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader);
+    let leads = leads_group
+        || node.role == DisplayRole::Replica
+        || now.leaders().any(|it| it == (round.term.max(1), round.node));
     let end = round.end.map(|(end, _)| end).filter(|end| now.has_passed(*end));
     let mut changes =
         now.outages().iter().rev().take(64).flat_map(|outage| [Some(outage.from), outage.until]).flatten();
@@ -124,7 +136,10 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
         .any(|outage| outage.fault == OutageKind::Down(round.node));
     let is_outdated = now.seen_by == SeenBy::Observer
         && end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)));
-    leads && !has_restarted && !is_outdated
+    // The requests that set up a demonstration are no part of it.
+    let opening = Demo::schedule(now.playback.session().scenario()).map(|schedule| schedule.start);
+    let is_prelude = opening.is_some_and(|start| round.from.at < start && start <= now.playback.session().now().time);
+    leads && !has_restarted && !is_outdated && !is_prelude
 }
 
 fn is_scheduled(now: &Now<'_>, round: &QuorumRound) -> bool {
@@ -173,7 +188,15 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     let is_read = op_span.operation.update.is_read();
     let mut counted = round.counted(now.records);
     counted.retain(holds_data);
-    let state = match round.end.filter(|(end, _)| now.has_passed(*end)) {
+    let end = round.end.filter(|(end, _)| now.has_passed(*end));
+    let is_late = |node: &mut NodeId| {
+        end.is_some_and(|(end, _)| round.progress(*node, end.record.0 + 1) != Some(MemberProgress::Counted))
+    };
+    let late = counted.extract_if(.., is_late).collect();
+    // A retry may have been acknowledged by another node.
+    let attempt = op_span.attempts.get(usize::from(round.request.attempt).saturating_sub(1))?;
+    let is_answered = matches!(attempt.ended, Some((_, AttemptEnd::Answered)));
+    let state = match end {
         Some((_, true)) => TallyState::Reached,
         Some((_, false)) => TallyState::Stuck,
         None if is_stuck(now, round.node, members, &counted) => TallyState::Stuck,
@@ -182,15 +205,21 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     let is_observed = now.seen_by == SeenBy::Observer;
     let mut tally = Tally {
         node: round.node,
-        subject: if is_read { TallySubject::Read } else { TallySubject::Write },
+        subject: match round.kind {
+            RoundKind::WriteBack(_) => TallySubject::WriteBack,
+            _ if is_read => TallySubject::Read,
+            _ => TallySubject::Write,
+        },
         op: Some(op_span.op),
         value: short_operation(&op_span.operation),
+        contact: attempt.to,
         counted,
+        late,
         members: members.len() as u8,
         needed: round.needed,
         state,
-        is_acknowledged: is_observed && now.is_acknowledged(op_span),
-        has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::Leadership),
+        is_acknowledged: is_observed && is_answered && now.is_acknowledged(op_span),
+        has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
         hue: if is_observed && !is_read {
             write_hue(now.playback, &now.frame.write_colours, op_span.op)
         } else {
@@ -203,6 +232,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     } else if tally.needs_no_quorum() {
         // The backups' acknowledgements arrive too, but nothing waits for them.
         tally.counted.retain(|node| *node == round.node);
+        tally.late.clear();
     }
     Some(tally)
 }
@@ -220,20 +250,21 @@ fn is_stuck(now: &Now<'_>, node: NodeId, members: NodeSet, counted: &[NodeId]) -
 /// How far each member of a round has got. For a leaderless read, also where its quorum overlaps the last write's.
 fn member_tags(now: &Now<'_>, round: &QuorumRound, tally: &Tally) -> Vec<NodeTag> {
     let is_read = matches!(round.kind, RoundKind::Read(_));
-    let is_open = tally.subject == TallySubject::Write && tally.counted.len() < usize::from(tally.members);
+    let is_open =
+        tally.subject == TallySubject::Write && tally.counted.len() + tally.late.len() < usize::from(tally.members);
     if now.seen_by != SeenBy::Observer || tally.needs_no_quorum() || !(is_read || is_open) {
         return Vec::new();
     }
     let key = now.index.operation(round.request.op).map(|op_span| &op_span.operation.key);
     let written = key.filter(|_| is_read).and_then(|key| last_write_quorum(key, now.playback)).unwrap_or_default();
-    // Replies that come after the quorum is complete don't change the read's result.
-    let read: NodeSet = tally.counted.iter().take(usize::from(tally.needed)).copied().collect();
+    let read: NodeSet = tally.counted.iter().copied().collect();
     let tag = |node: &NodeFrame| {
         let (text, strong) = match round.progress(node.id, now.records) {
             _ if is_read && read.contains(node.id) && written.contains(node.id) => ("In ", "both quorums"),
             _ if is_read && read.contains(node.id) => ("In the ", "read quorum"),
             _ if is_read && written.contains(node.id) => ("In the ", "write quorum"),
             _ if is_read || node.id == round.node || !round.members.contains(node.id) => return None,
+            _ if tally.late.contains(&node.id) => ("Stored, ", "ack not needed"),
             Some(MemberProgress::Counted) => ("Stored, ", "ack counted"),
             _ if matches!(node.role, DisplayRole::Down | DisplayRole::Arbiter) => return None,
             Some(MemberProgress::Answered) => ("Stored, ", "ack on its way"),
@@ -256,7 +287,9 @@ fn plain_tally(node: NodeId, subject: TallySubject, (nodes, members): (NodeSet, 
         subject,
         op: None,
         value: String::new(),
+        contact: node,
         counted: own.into_iter().chain(nodes.without(node).iter()).collect(),
+        late: Vec::new(),
         members,
         needed: members / 2 + 1,
         state,

@@ -32,18 +32,34 @@ impl Tally {
         self.has_leader && self.needed == 1 && self.members > 1
     }
 
+    /// Whether fewer nodes have been counted than are needed.
+    #[must_use]
+    pub fn is_short(&self) -> bool {
+        self.counted.len() < usize::from(self.needed)
+    }
+
     /// Its title, the line under it, and the title's tone.
     #[must_use]
     pub fn words(&self) -> (String, String, Tone) {
         let (count, needed) = (format!("{} of {}", self.counted.len(), self.members), self.needed);
         let quorum = match self.subject {
-            TallySubject::Write if !self.has_leader => format!("W = {needed}"),
+            TallySubject::Write | TallySubject::WriteBack if !self.has_leader => format!("W = {needed}"),
             TallySubject::Read if !self.has_leader => format!("R = {needed}"),
             _ => needed.to_string(),
         };
         let needs = format!("{count}, needs {quorum}");
         let (title, detail, tone) = match (self.subject, self.state) {
             (TallySubject::Write, _) => return self.write_words(&count, &quorum),
+            (TallySubject::Read | TallySubject::WriteBack, TallyState::Reached) if self.is_short() => {
+                (needs, "answered with fewer", Tone::Bad)
+            }
+            (TallySubject::WriteBack, TallyState::Reached) => {
+                (format!("{count}, {quorum} met"), "the result is written back", Tone::Ok)
+            }
+            (TallySubject::WriteBack, TallyState::Stuck) => {
+                (format!("Stuck at {count}"), "can’t write the result back", Tone::Wait)
+            }
+            (TallySubject::WriteBack, _) => (needs, "writes the result back first", Tone::Plain),
             (TallySubject::Reach, TallyState::Reached) => (needs, "enough to commit", Tone::Ok),
             (TallySubject::Reach, _) if self.has_leader => (needs, "too few to commit", Tone::Wait),
             (TallySubject::Reach, _) => (needs, "too few seem alive", Tone::Wait),
@@ -59,7 +75,11 @@ impl Tally {
             }
             (TallySubject::Read, TallyState::Counting) => (needs, "the read waits for replies", Tone::Plain),
             (TallySubject::Read, _) if self.has_leader => {
-                (format!("{count}, still leader"), "it can answer the read", Tone::Ok)
+                let answerer = if self.contact == self.node { "it".to_owned() } else { self.contact.to_string() };
+                // The answer may still have to wait until the read index is known and applied.
+                let detail =
+                    format!("{answerer} {} the read", if self.is_acknowledged { "answered" } else { "will answer" });
+                return (format!("{count}, still leader"), detail, Tone::Ok);
             }
             (TallySubject::Read, _) => (format!("{count}, {quorum} met"), "it can answer the read", Tone::Ok),
             (TallySubject::PreVotes, _) => (needs, "would vote for it", Tone::Plain),
@@ -77,13 +97,15 @@ impl Tally {
             let detail = if self.is_acknowledged { "acknowledged alone" } else { "waits for no backup" };
             return ("Needs no quorum".to_owned(), detail.to_owned(), Tone::Bad);
         }
-        let is_short = self.counted.len() < usize::from(self.needed);
+        let is_short = self.is_short();
         let outcome = if self.is_acknowledged { "is acknowledged" } else { "has its quorum" };
         match self.state {
             _ if self.is_acknowledged && is_short => (needs, "acknowledged with fewer".to_owned(), Tone::Bad),
             TallyState::Reached if is_short => (needs, "went ahead with fewer".to_owned(), Tone::Bad),
             TallyState::Reached if self.has_leader => {
-                (format!("{count}, committed"), format!("{value} {outcome}"), Tone::Ok)
+                let title =
+                    if self.late.is_empty() { format!("{count}, committed") } else { format!("Committed at {count}") };
+                (title, format!("{value} {outcome}"), Tone::Ok)
             }
             TallyState::Reached => (format!("{count}, {quorum} met"), format!("{value} {outcome}"), Tone::Ok),
             TallyState::Stuck if self.has_leader => {
@@ -98,6 +120,7 @@ impl Tally {
     /// The tally as a sentence.
     pub(super) fn summary(&self) -> String {
         let (title, detail, _) = self.words();
-        format!("Quorum at {}, counting {}: {title}, {detail}.", self.node, list(&self.counted))
+        let late = if self.late.is_empty() { String::new() } else { format!(" {} answered later.", list(&self.late)) };
+        format!("Quorum at {}, counting {}: {title}, {detail}.{late}", self.node, list(&self.counted))
     }
 }

@@ -110,6 +110,19 @@ impl WriteColours {
         self.writes.iter().rev().find(|write| write.op == Some(op)).map_or(Hue::Neutral, |write| write.hue)
     }
 
+    /// The colour of a value that every replica holds: that of its write, if it has won a conflict or outlived a
+    /// partition and is still the latest.
+    pub(super) fn hue_of_agreed_value(&self, key: &Key, value: &Value) -> Hue {
+        let latest = self.writes_to(key).rfind(|write| write.is_acknowledged);
+        latest.filter(|write| write.value.as_ref() == Some(value)).map_or(Hue::Neutral, |write| write.hue)
+    }
+
+    /// The latest write to a key that wasn't rejected, its client, and the value that it gives the key.
+    pub(super) fn latest_write(&self, key: &Key) -> Option<(OpId, ClientId, &Value)> {
+        let write = self.writes_to(key).rfind(|write| !write.reached_nodes.is_empty())?;
+        Some((write.op?, write.client?, write.value.as_ref()?))
+    }
+
     /// The colour of a value that a node holds.
     pub(super) fn hue_of_held_value(&self, node: NodeId, key: &Key, value: &Value, data: &[(Key, Value)]) -> Hue {
         let could_have = || self.writes_to(key).filter(|write| write.reached_nodes.contains(node));

@@ -41,8 +41,11 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     let disc_layout = DiscLayout::new(&replicas, &colours, (&key, data));
     for (at, values) in &held {
         let node = &mut frame.nodes[*at];
-        let hue =
-            |value: &Value| if agree { Hue::Neutral } else { colours.hue_of_held_value(node.id, &key, value, data) };
+        let hue = |value: &Value| match values.as_slice() {
+            _ if !agree => colours.hue_of_held_value(node.id, &key, value, data),
+            [Value::Int(_) | Value::Text(_)] => colours.hue_of_agreed_value(&key, value),
+            _ => Hue::Neutral,
+        };
         node.disc = match (uncommitted_value(cluster, node.id, &key), values.as_slice()) {
             (Some((value, op)), _) => {
                 let hue = if seen_by == SeenBy::Observer { write_hue(playback, &colours, op) } else { Hue::Neutral };
@@ -56,6 +59,30 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     }
     if is_text {
         frame.texts = super::text_on_sheet::text_versions(frame, cluster, &key);
+    }
+}
+
+/// Gives the latest write its client's colour, on the discs and on that client's card, where the stage follows it: on a
+/// map, which is about how far it has spread, and while its tally is on show.
+pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
+    let Some(key) = displayed_key(playback).filter(|_| frame.sides.is_empty()) else { return };
+    let Some((op, client, value)) = frame.write_colours.latest_write(&key) else { return };
+    let is_counted = frame.mechanisms.tallies.iter().any(|it| it.op == Some(op) && it.hue != Hue::Neutral);
+    if !is_counted && frame.map.is_none() || matches!(value, Value::List(_)) {
+        return;
+    }
+    let (cluster, hue) = (playback.session().cluster(), client_hue(client));
+    for node in frame.nodes.iter_mut().filter(|it| it.disc.hue == Hue::Neutral && it.disc.merged_hues.is_none()) {
+        let open = uncommitted_value(cluster, node.id, &key).map(|(value, _)| vec![value]);
+        let held = open.or_else(|| cluster.values(node.id, &key)).unwrap_or_default();
+        if let ([item], [own]) = (node.disc.items.as_mut_slice(), held.as_slice())
+            && own == value
+        {
+            (item.hue, node.disc.hue) = (hue, hue);
+        }
+    }
+    for card in frame.cards.iter_mut().filter(|card| card.client == client && card.hue == Hue::Neutral) {
+        card.hue = hue;
     }
 }
 

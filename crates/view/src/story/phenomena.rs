@@ -108,6 +108,10 @@ impl Situation<'_> {
                     "{new} has taken over in {term}, but {old} still takes writes. If both acknowledge one, that is split brain."
                 ),
             ),
+            RivalryKind::Fenced => (
+                format!("{old} is fenced, so there is no split brain."),
+                format!("{old} has no lease any more, so it rejects writes. {new} has taken over in {term}."),
+            ),
             RivalryKind::Zombie => (
                 format!("Zombie leader: {old} thinks it still leads."),
                 if system.has_primary() || !system.switched_off().is_empty() {
@@ -116,21 +120,24 @@ impl Situation<'_> {
                     )
                 } else {
                     format!(
-                        "The majority has elected {new}. Unlike in split brain, {old} can’t acknowledge anything, so no \
+                        "The majority has elected {new}. Unlike in split brain, {old} can’t acknowledge a write, so no \
                          acknowledged write is lost."
                     )
                 },
             ),
         };
         // In split brain, the main button is the side panel's offer of fencing.
-        let choice = if rivalry.kind == RivalryKind::Zombie { StoryChoice::Main } else { StoryChoice::Optional };
+        let choice = if rivalry.kind.can_acknowledge() { StoryChoice::Optional } else { StoryChoice::Main };
         StoryPanel::new(&headline, &detail).offering(self.heal_action().map(choice))
     }
 
     /// The tally of the latest read or write on the stage.
     pub(super) fn request_tally(&self) -> Option<(&Tally, &OperationSpan)> {
-        let is_request = |tally: &&Tally| matches!(tally.subject, TallySubject::Write | TallySubject::Read);
+        let is_request = |tally: &&Tally| {
+            matches!(tally.subject, TallySubject::Write | TallySubject::Read | TallySubject::WriteBack)
+        };
         let tallies = self.frame.mechanisms.tallies.iter().filter(is_request).filter(|tally| tally.members > 1);
+        let tallies = tallies.filter(|tally| tally.state != TallyState::Reached || !tally.is_short());
         let with_request = tallies.filter_map(|tally| Some((tally, self.playback.trace_index().operation(tally.op?)?)));
         with_request.max_by_key(|(_, request)| request.record)
     }
@@ -139,7 +146,11 @@ impl Situation<'_> {
     pub(super) fn quorum(&self, tally: &Tally, client: ClientId) -> StoryPanel {
         let (node, needed, members, client) = (tally.node, tally.needed, tally.members, self.client_name(client));
         let is_write = tally.subject == TallySubject::Write;
-        let (request, reply) = if is_write { ("write", "acknowledgement") } else { ("read", "reply") };
+        let (request, reply) = match tally.subject {
+            TallySubject::Write => ("write", "acknowledgement"),
+            TallySubject::WriteBack => ("write-back", "acknowledgement"),
+            _ => ("read", "reply"),
+        };
         let commits = is_write && self.scenario().system.has_leaders();
         if needed <= 1 {
             let detail = format!(
@@ -162,7 +173,9 @@ impl Situation<'_> {
                     missing => format!("{missing} more"),
                 };
                 let commit = if commits { format!("commits the {} and ", tally.value) } else { String::new() };
-                let detail = format!("{who} has counted {counted}. After {more} it {commit}answers {client}.");
+                let answers =
+                    if tally.contact == node { "answers".to_owned() } else { format!("lets {} answer", tally.contact) };
+                let detail = format!("{who} has counted {counted}. After {more} it {commit}{answers} {client}.");
                 StoryPanel::new(&format!("Quorum: {needs}"), &detail)
                     .offering(Some(StoryChoice::Optional(StoryAction::NextMessage)))
             }
@@ -171,8 +184,12 @@ impl Situation<'_> {
                 &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
             ),
             TallyState::Reached => {
-                let done =
-                    if commits { format!("committed the {}", tally.value) } else { format!("answered {client}") };
+                let done = match tally.contact {
+                    _ if commits => format!("committed the {}", tally.value),
+                    _ if tally.has_leader && !tally.is_acknowledged => "knew that it still leads".to_owned(),
+                    contact if contact == node => format!("answered {client}"),
+                    contact => format!("let {contact} answer {client}"),
+                };
                 let rest = if needed < members { ", without waiting for the rest" } else { "" };
                 let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
                 StoryPanel::new(&format!("Quorum reached: {needed} of the {members} nodes were enough."), &detail)

@@ -323,6 +323,10 @@ impl<'a> Situation<'a> {
         if let Some(panel) = pacelc {
             return panel;
         }
+        // The demonstration's write is still on its way to the leader.
+        if is_demo && fault.is_none() && now < scenario.until {
+            return StoryPanel::title_of(scenario);
+        }
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0));
         let hint = match cut_link_count(self.frame) {
             0 => "",

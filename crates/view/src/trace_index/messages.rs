@@ -34,7 +34,7 @@ impl Indexer {
                     carried_write = entries.last().and_then(|entry| Some(entry.request?.op));
                 }
                 is_refusal =
-                    matches!(summary.content, MessageContent::Vote(_, false) | MessageContent::AppendReply(None));
+                    matches!(summary.content, MessageContent::Vote(_, false) | MessageContent::AppendReply(None, _));
                 let own = payload.request().and_then(|request| tables.operation(request.op));
                 let own = own.map(|op_span| op_span.operation.key.clone());
                 let stamps = P::version_timestamps(message).into_iter();
@@ -104,11 +104,14 @@ impl Indexer {
                 }
                 (summary.kind, is_foreground_entry)
             }
-            MessageContent::AppendReply(matched) => {
+            MessageContent::AppendReply(matched, group) => {
                 let Some(request_index) = self.take_unanswered(from, to) else { return (summary.kind, true) };
                 let asked = &tables.messages[request_index];
                 let is_routine = asked.kind == MessageKind::Heartbeat && matched.is_some();
-                self.track_append_reply(when.record, matched, asked.message);
+                if let Some(through) = matched {
+                    let reply = InFlightReply::Matched { group, through, asked: asked.message };
+                    self.replies_in_flight.insert(when.record, reply);
+                }
                 (if is_routine { MessageKind::HeartbeatAck } else { summary.kind }, asked.is_foreground())
             }
             MessageContent::Vote(wait, is_granted) => {
@@ -240,13 +243,6 @@ impl Indexer {
         }
     }
 
-    /// Remembers that an append reply in flight acknowledges the log up to `matched`. Ignores a rejection (`None`).
-    fn track_append_reply(&mut self, message: RecordId, matched: Option<u64>, asked: RecordId) {
-        if let Some(through) = matched {
-            self.replies_in_flight.insert(message, InFlightReply::Matched { through, asked });
-        }
-    }
-
     /// Remembers whether a vote reply in flight grants its vote in the election `wait`, to count it on arrival.
     fn track_vote_reply(&mut self, message: RecordId, wait: WaitFor, is_granted: bool) {
         self.replies_in_flight
@@ -273,8 +269,8 @@ fn report_dropped_client_message(message: RecordId, when: TracePoint, tables: &m
 /// What a vote reply or append reply in flight says, kept so that it can be counted toward a quorum on arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum InFlightReply {
-    /// The logs match up to the index `through`, in reply to the message `asked`.
-    Matched { through: u64, asked: RecordId },
+    /// The logs of a Raft group match up to the index `through`, in reply to the message `asked`.
+    Matched { group: u8, through: u64, asked: RecordId },
     /// It concerns this request of a client.
     About(RequestId),
     /// The vote or pre-vote was granted.

@@ -21,7 +21,10 @@ impl Indexer {
     pub(super) fn on_note(&mut self, node: NodeId, summary: NoteSummary, when: TracePoint, tables: &mut Tables) {
         self.on_round_note(node, &summary, when, tables);
         match summary {
-            NoteSummary::Other => {}
+            NoteSummary::Other
+            | NoteSummary::GroupAppended { .. }
+            | NoteSummary::GroupCommitted { .. }
+            | NoteSummary::GroupStepsDown { .. } => {}
             NoteSummary::Rejected => self.promote_to_foreground(when, tables),
             NoteSummary::Campaigns { term, role } => self.on_campaign(node, term, role, when, tables),
             NoteSummary::Elected { term, votes } => self.on_elected(node, term, votes, when, tables),

@@ -1,7 +1,7 @@
 //! Follows each client request that a node puts to a quorum: which replicas have received it, which have answered, and
 //! which answers the node has counted.
 
-use netsplit_protocols::leaderless::node::{LeaderlessConfig, LeaderlessNote, READ_WAIT, WRITE_WAIT};
+use netsplit_protocols::leaderless::node::{LeaderlessConfig, LeaderlessNote, READ_WAIT, WRITE_BACK_WAIT, WRITE_WAIT};
 use netsplit_sim::base::{NodeId, NodeSet, PersistToken, RecordId, RequestId};
 use netsplit_sim::protocol::{Level, Update};
 
@@ -32,7 +32,7 @@ pub(crate) struct QuorumRound {
     pub(crate) steps: Vec<(RecordId, NodeId, MemberProgress)>,
     /// When it ended, and whether the quorum was reached.
     pub(crate) end: Option<(TracePoint, bool)>,
-    /// The disk write after which a leaderless coordinator counts itself.
+    /// The disk write after which the node counts itself, unless the index follows its log.
     own_write: PersistToken,
 }
 
@@ -41,12 +41,16 @@ pub(crate) struct QuorumRound {
 pub(crate) enum RoundKind {
     /// To store the log entry at this index.
     Entry(u64),
+    /// To store the entry at this index in the log of one of several Raft groups.
+    GroupEntry { group: u8, index: u64 },
     /// To confirm that the node still leads, before it serves a read.
     Leadership,
     /// To store a version, in the leaderless wait with this number.
     Write(u64),
     /// To return their versions, in the leaderless wait with this number.
     Read(u64),
+    /// To store the result of a read before its client gets it, in the leaderless wait with this number.
+    WriteBack(u64),
     /// Nothing: the coordinator rejected the request, because only these members seemed alive.
     TooFewAlive,
 }
@@ -87,7 +91,7 @@ impl QuorumRound {
         let is_enough = match self.kind {
             RoundKind::Leadership => self.counted(u64::MAX).len() >= usize::from(self.needed),
             RoundKind::Entry(_) => self.needed == 1 && member == self.node && step == MemberProgress::Counted,
-            RoundKind::Write(_) | RoundKind::Read(_) | RoundKind::TooFewAlive => false,
+            _ => false,
         };
         if is_enough {
             self.end.get_or_insert((when, true));
@@ -98,8 +102,11 @@ impl QuorumRound {
     fn is_answered_by(&self, reply: InFlightReply, kind: MessageKind) -> bool {
         match (self.kind, reply) {
             (RoundKind::Entry(index), InFlightReply::Matched { through, .. }) => through >= index,
+            (RoundKind::GroupEntry { group, index }, InFlightReply::Matched { group: other, through, .. }) => {
+                group == other && through >= index
+            }
             (RoundKind::Leadership, InFlightReply::Matched { asked, .. }) => asked >= self.from.record,
-            (RoundKind::Write(_), InFlightReply::About(request)) => {
+            (RoundKind::Write(_) | RoundKind::WriteBack(_), InFlightReply::About(request)) => {
                 request == self.request && kind == MessageKind::VersionAck
             }
             (RoundKind::Read(_), InFlightReply::About(request)) => {
@@ -160,7 +167,10 @@ impl Indexer {
             (WaitFor::Replicas(READ_WAIT, number), Some(config)) if update.is_read() => {
                 (RoundKind::Read(number), read_quorum(config, update))
             }
-            // With several Raft groups, the index has no logs and cannot tell their entries apart.
+            (WaitFor::Replicas(WRITE_BACK_WAIT, number), Some(config)) => {
+                let round = (node, request, RoundKind::WriteBack(number));
+                return self.begin_write_back(round, (others, need, config.w), when, tables);
+            }
             (WaitFor::Acks(index), _) if self.nodes[node.slot()].log.get(index).is_some() => {
                 (RoundKind::Entry(index), need + u8::from(counts_self))
             }
@@ -182,6 +192,27 @@ impl Indexer {
         }
     }
 
+    /// Begins a write-back that waits for `need` of the replicas that are `behind`, so that `needed` hold the result. The
+    /// others that have replied to the read hold it already.
+    fn begin_write_back(
+        &mut self,
+        (node, request, kind): (NodeId, RequestId, RoundKind),
+        (behind, need, needed): (NodeSet, u8, u8),
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let Some(read) = tables.rounds.iter().rfind(|round| round.request == request) else { return };
+        let (mut holders, members) = (read.counted(u64::MAX), read.members.union(behind));
+        holders.retain(|holder| !behind.contains(*holder));
+        // A wait never lists the node itself. It is behind if the numbers add up without it.
+        if holders.len() + usize::from(need) > usize::from(needed) {
+            holders.retain(|holder| *holder != node);
+        }
+        let round = self.begin_round((node, request, kind), (members, needed), when, tables);
+        round.own_write.0 += 1;
+        holders.into_iter().for_each(|holder| round.advance(holder, MemberProgress::Counted, when));
+    }
+
     /// Begins the round in which a leader confirms its leadership, if it sends heartbeats because of a read.
     pub(super) fn on_heartbeat_sent(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         let Some(request) = self.current_input.read.take() else { return };
@@ -191,7 +222,7 @@ impl Indexer {
         round.advance(node, MemberProgress::Counted, when);
     }
 
-    /// Begins a primary's round with its append, and ends the rounds of the entries that a note commits.
+    /// Begins the round of a primary or a group's leader with its append, and ends the rounds of the entries that a note commits.
     pub(super) fn on_round_note(&mut self, node: NodeId, note: &NoteSummary, when: TracePoint, tables: &mut Tables) {
         match *note {
             NoteSummary::Appended { index, term, request } => {
@@ -209,7 +240,29 @@ impl Indexer {
                     }
                 }
             }
+            NoteSummary::GroupAppended { group, index, request } => {
+                self.current_input.read = None;
+                let Some(request) = request else { return };
+                let (kind, voters) = (RoundKind::GroupEntry { group, index }, self.node(node).voters);
+                let quorum = (voters, voters.len() as u8 / 2 + 1);
+                self.begin_round((node, request, kind), quorum, when, tables).own_write.0 += 1;
+            }
+            NoteSummary::GroupCommitted { group, index } => {
+                self.end_group_rounds(node, (group, index), (when, true), tables)
+            }
+            NoteSummary::GroupStepsDown { group } => {
+                self.end_group_rounds(node, (group, u64::MAX), (when, false), tables)
+            }
             _ => {}
+        }
+    }
+
+    /// Ends a node's open rounds for the entries of a Raft group up to the index `last`.
+    fn end_group_rounds(&mut self, node: NodeId, (of, last): (u8, u64), end: (TracePoint, bool), tables: &mut Tables) {
+        for round in self.rounds_of(node, tables) {
+            if matches!(round.kind, RoundKind::GroupEntry { group, index } if group == of && index <= last) {
+                round.end.get_or_insert(end);
+            }
         }
     }
 
@@ -217,7 +270,8 @@ impl Indexer {
     pub(super) fn on_round_settled(&mut self, node: NodeId, wait: WaitFor, when: TracePoint, tables: &mut Tables) {
         let WaitFor::Replicas(_, number) = wait else { return };
         for round in self.rounds_of(node, tables) {
-            if matches!(round.kind, RoundKind::Write(own) | RoundKind::Read(own) if own == number) {
+            if matches!(round.kind, RoundKind::Write(own) | RoundKind::Read(own) | RoundKind::WriteBack(own) if own == number)
+            {
                 round.end.get_or_insert((when, true));
             }
         }
@@ -249,7 +303,9 @@ impl Indexer {
         for round in self.rounds_of(node, tables) {
             let is_stored = match round.kind {
                 RoundKind::Entry(index) => index <= durable,
-                RoundKind::Write(_) | RoundKind::Read(_) => round.own_write <= token,
+                RoundKind::GroupEntry { .. } | RoundKind::Write(_) | RoundKind::Read(_) | RoundKind::WriteBack(_) => {
+                    round.own_write <= token
+                }
                 RoundKind::Leadership | RoundKind::TooFewAlive => false,
             };
             if is_stored {

@@ -86,8 +86,9 @@ pub(crate) enum MessageContent {
     Entries(Vec<TracedEntry>),
     /// A snapshot. It is acknowledged in the same way as log entries.
     Snapshot,
-    /// The reply to an append: the index up to which the logs match, or `None` for a rejection.
-    AppendReply(Option<u64>),
+    /// The reply to an append: the index up to which the logs match, or `None` for a rejection; and the Raft
+    /// group, which is 0 if there is only one log.
+    AppendReply(Option<u64>, u8),
     /// A replica's answer to the coordinator of a client's request, or a follower's question about its read index.
     About(RequestId),
     /// A request for a vote.
@@ -174,6 +175,19 @@ pub(crate) enum NoteSummary {
         index: u64,
         voters: NodeSet,
         learners: NodeSet,
+    },
+    /// The leader of one of several Raft groups appended an entry.
+    GroupAppended {
+        group: u8,
+        index: u64,
+        request: Option<RequestId>,
+    },
+    GroupCommitted {
+        group: u8,
+        index: u64,
+    },
+    GroupStepsDown {
+        group: u8,
     },
     Clock(super::ClockEvent),
     LearnerPromoted {

@@ -2,6 +2,7 @@
 
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::Command;
+use netsplit_view::client_cards::ResponseStatus;
 use netsplit_view::mechanisms::{MergeCard, MergeRule, Phenomenon};
 use netsplit_view::stage::{Hue, SeenBy, StageFrame};
 
@@ -24,11 +25,22 @@ fn the_later_timestamp_wins_and_the_loser_is_gone_once_no_replica_holds_it() {
     assert_eq!(fates, [None, Some(("Loses", "Later, wins", false)), Some(("Discarded", "Later, wins", true))]);
     let merged = frame("show-lww-merge", 3_500);
     let shown = card(&merged);
-    assert_eq!(shown.brief()[1..3], ["9 at 1.910 s", "7 at 2.510 s"]);
+    assert_eq!(shown.brief()[1..3], ["9 at 12:00:01.910", "7 at 12:00:02.510"]);
     assert_eq!(shown.versions.each_ref().map(|it| it.action.as_str()), ["wrote 4 + 5", "wrote 4 + 3"]);
     assert_eq!(tags(&merged), ["n1: was 9", "n2: was 9"]);
     assert_eq!(notes(&merged), ["n1, n2 replace their 9 with 7", "n3, n4, n5 keep their 7"]);
     assert!(merged.nodes.iter().all(|node| node.disc.hue == Hue::Second) && shown.former_sides.len() == 2);
+}
+
+#[test]
+fn a_write_is_marked_lost_only_once_no_replica_holds_it() {
+    for (id, until) in [("show-lww-merge", 3_500), ("lww-concurrent", 3_000)] {
+        let seen = changes(&scenario(id), (1_000, until, 10), |frame| {
+            let is_gone = frame.mechanisms.merge.as_ref().is_some_and(|card| card.versions[0].is_gone);
+            (is_gone, frame.cards[0].status == ResponseStatus::Lost)
+        });
+        assert_eq!(seen, [(false, false), (true, true)], "{id}");
+    }
 }
 
 #[test]
@@ -40,7 +52,7 @@ fn equal_timestamps_show_the_tie_break() {
     let merged = StageFrame::at_cursor(&played(&scenario, 2_500), SeenBy::Observer);
     let shown = card(&merged);
     assert_eq!(shown.title(), "Same time: the higher node wins");
-    assert_eq!([shown.timestamp(0), shown.timestamp(1)], ["0.601 s, n1", "0.601 s, n2"]);
+    assert_eq!([shown.timestamp(0), shown.timestamp(1)], ["12:00:00.601, n1", "12:00:00.601, n2"]);
     assert_eq!((shown.fate(1), shown.result.as_str()), ("Wins the tie", "b"));
 }
 
@@ -48,7 +60,7 @@ fn equal_timestamps_show_the_tie_break() {
 fn a_later_write_with_a_slow_clock_loses() {
     let mut seen = changes(&scenario("lww-skew"), (0, 4_000, 50), |frame| frame.mechanisms.merge.clone());
     let shown = seen.pop().flatten().expect("a merge card");
-    assert_eq!(shown.brief()[1..3], ["a at 0.201 s", "b at 0.151 s"]);
+    assert_eq!(shown.brief()[1..3], ["a at 12:00:00.201", "b at 12:00:00.151"]);
     assert!(shown.versions[1].is_gone && shown.former_sides.is_empty());
 }
 

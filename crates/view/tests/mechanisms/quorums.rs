@@ -2,6 +2,7 @@
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::Command;
 use netsplit_view::mechanisms::{Mechanisms, TallyState, TallySubject};
 use netsplit_view::pace::Speed;
@@ -19,8 +20,8 @@ fn each_acknowledgement_fills_a_pip_and_the_third_commits() {
         "n1 n2 | 2 of 5, needs 3 | 9 isn’t committed yet",
         "n1 n2 n5 | 3 of 5, committed | 9 has its quorum",
         "n1 n2 n5 | 3 of 5, committed | 9 is acknowledged",
-        "n1 n2 n5 n3 | 4 of 5, committed | 9 is acknowledged",
-        "n1 n2 n5 n3 n4 | 5 of 5, committed | 9 is acknowledged",
+        "n1 n2 n5 (n3) | Committed at 3 of 5 | 9 is acknowledged",
+        "n1 n2 n5 (n3) (n4) | Committed at 3 of 5 | 9 is acknowledged",
     ];
     assert_eq!(seen, expected);
 }
@@ -34,18 +35,20 @@ fn followers_are_dashed_from_storing_until_they_learn_of_the_commit() {
         ["n2: Stored, ack counted", "n3: Stored, ack on its way", "n4: Not stored yet", "n5: Stored, ack on its way"]
     );
     assert_eq!(discs(&frame("show-quorum", 1_612)), "9 9? 9? 9? 9?");
-    assert_eq!(discs(&frame("show-quorum", 1_900)), "9 9 9 9 9");
+    let done = frame("show-quorum", 1_900);
+    assert_eq!(discs(&done), "9 9 9 9 9");
+    assert!(done.nodes.iter().all(|node| node.disc.hue == Hue::First) && done.cards[0].hue == Hue::First);
 }
 
 #[test]
-fn a_read_counts_the_nodes_that_confirm_the_leader() {
+fn a_follower_answers_a_read_once_a_quorum_confirms_the_leader() {
     let seen = changes(&scenario("show-quorum"), (1_310, 1_360, 2), |frame| tallies(frame).join(""));
     assert_eq!(
         seen[..3],
         [
             "n1 | 1 of 5, needs 3 | checks that it still leads",
             "n1 n2 | 2 of 5, needs 3 | checks that it still leads",
-            "n1 n2 n5 | 3 of 5, still leader | it can answer the read"
+            "n1 n2 n5 | 3 of 5, still leader | n4 will answer the read"
         ]
     );
 }
@@ -85,6 +88,47 @@ fn a_primary_counts_its_synchronous_backups_or_nobody() {
         ["n1 n2 | 2 of 3, needs 3 | 7 isn’t committed yet", "n1 n2 n3 | 3 of 3, committed | 7 is acknowledged"]
     );
     assert_eq!(tallies(&frame("show-split-brain", 1_200)), ["n1 | Needs no quorum | acknowledged alone"]);
+}
+
+#[test]
+fn a_synchronous_backup_is_dashed_until_it_learns_of_the_commit() {
+    let seen = changes(&scenario("synchronous-copies"), (0, 5_000, 10), discs);
+    assert_eq!(seen, ["6 6 6", "7? 7? 6", "7 7? 7?", "7 7 7?", "7 7 7"]);
+}
+
+#[test]
+fn a_read_that_writes_back_counts_the_replicas_that_hold_its_result() {
+    let seen = changes(&scenario("quorum-write-back"), (211, 239, 1), tallies).concat();
+    let expected = [
+        "n2 | 1 of 3, needs R = 2 | the read waits for replies",
+        "n1 | 1 of 3, needs W = 2 | writes the result back first",
+        "n1 n2 | 2 of 3, W = 2 met | the result is written back",
+        "n1 n2 (n3) | 2 of 3, W = 2 met | the result is written back",
+    ];
+    assert!(seen.ends_with(&expected.map(String::from)), "{seen:#?}");
+}
+
+#[test]
+fn each_raft_group_counts_its_own_writes() {
+    let mut scenario = scenario("commit-wait");
+    let write = Command::Invoke {
+        client: ClientId(1),
+        operation: Operation { key: "y".into(), update: Update::Write(Value::Int(7)) },
+        contact: Some(NodeId(2)),
+    };
+    scenario.world.schedule.push((SimTime::from_millis(800), write));
+    let seen = changes(&scenario, (800, 950, 1), tallies).concat();
+    let expected = [
+        "n2 | 1 of 3, needs 2 | 7 isn’t committed yet",
+        "n2 n1 (n3) | Committed at 2 of 3 | 7 has its quorum",
+        "n2 n1 (n3) | Committed at 2 of 3 | 7 is acknowledged",
+    ];
+    assert_eq!(seen[1..], expected, "the acknowledgement comes after the commit-wait");
+}
+
+#[test]
+fn a_demonstration_opens_without_the_counts_of_its_preparation() {
+    assert_eq!(tallies(&frame("show-quorum", 1_552)), [""; 0]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Zombie leaders and split brain.
 
 use netsplit_sim::base::NodeId;
-use netsplit_view::mechanisms::RivalryKind::{self, SplitBrain, TwoPrimaries, Zombie};
+use netsplit_view::mechanisms::RivalryKind::{self, Fenced, SplitBrain, TwoPrimaries, Zombie};
 use netsplit_view::mechanisms::{LogCell, NodeLog};
 
 use super::{changes, frame, notes, tallies};
@@ -35,7 +35,7 @@ fn split_brain_begins_when_both_primaries_have_acknowledged_a_write() {
 fn no_split_brain_is_claimed_without_two_primaries_that_acknowledge() {
     assert_eq!(kinds("two-and-two", 6_000, 100), [None], "neither half has a leader");
     assert_eq!(kinds("lww-concurrent", 3_000, 100), [None], "there are no primaries");
-    assert_eq!(kinds("failover-after-lease", 9_000, 100), [None, Some(Zombie), None], "the old primary is fenced");
+    assert_eq!(kinds("failover-after-lease", 9_000, 100), [None, Some(Fenced), None], "its lease has expired");
     assert!(!kinds("replicas-in-touch", 30_000, 500).contains(&Some(SplitBrain)));
     assert_eq!(kinds("crash-and-return", 5_000, 100), [None], "a leader that is down is no zombie");
 }

@@ -11,8 +11,7 @@ pub(super) fn full(card: &MergeCard) -> Vec<AnyView> {
     let winner = match card.rule {
         MergeRule::Counter { .. } | MergeRule::Set { .. } => {
             let is_counter = matches!(card.rule, MergeRule::Counter { .. });
-            let conclusion = card.conclusion() + if is_counter { ", nothing lost" } else { "" };
-            return vec![title, table(card, is_counter), verdict(&conclusion, true)];
+            return vec![title, table(card, is_counter), verdict(&card.verdict(), true)];
         }
         MergeRule::Lww { .. } if card.versions[0].is_discarded => "<",
         MergeRule::Lww { .. } => ">",
@@ -36,11 +35,18 @@ fn version_class(card: &MergeCard, side: usize) -> String {
 /// One version, with its writer, value, timestamp and fate.
 fn version(card: &MergeCard, side: usize) -> AnyView {
     let version = &card.versions[side];
+    let size = match version.value.chars().count() {
+        0..=2 => "strong amount",
+        3..=8 => "strong amount medium",
+        _ => "strong amount long",
+    };
+    let timestamp = card.timestamp(side);
+    let (common, own) = timestamp.split_at(card.common_time_len());
     let parts = vec![
         text("strong", &version.writer),
         text("detail", &version.action),
-        text(if version.value.chars().count() > 3 { "strong amount long" } else { "strong amount" }, &version.value),
-        text("timestamp", &card.timestamp(side)),
+        text(size, &version.value),
+        group("timestamp", vec![text("", common), text("strong", own)]),
         verdict(card.fate(side), !version.is_discarded),
     ];
     group(&version_class(card, side), parts)

@@ -27,10 +27,10 @@ impl Indexable for Backup {
                 )
             }
             BackupMessage::Have { epoch, through, .. } => {
-                (*epoch, MessageKind::AppendAck, MessageContent::AppendReply(Some(*through)))
+                (*epoch, MessageKind::AppendAck, MessageContent::AppendReply(Some(*through), 0))
             }
             BackupMessage::Differs { epoch, .. } | BackupMessage::Newer { epoch } => {
-                (*epoch, MessageKind::AppendAck, MessageContent::AppendReply(None))
+                (*epoch, MessageKind::AppendAck, MessageContent::AppendReply(None, 0))
             }
             // A candidate has not entered the epoch that it asks for.
             BackupMessage::Stand(ask) => {

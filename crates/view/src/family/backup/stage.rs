@@ -4,6 +4,7 @@ use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Lea
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
+use crate::mechanisms::RivalryKind;
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
 use crate::stage::nodes::{
@@ -64,8 +65,8 @@ fn appearance(world: &World<Backup>, it: &Backup, seen_by: SeenBy) -> DisplayRol
     }
 }
 
-/// Whether a superseded primary can still acknowledge writes, with the backups that remain in its epoch.
-pub(super) fn can_acknowledge(world: &World<Backup>, node: NodeId) -> Option<bool> {
+/// What a superseded primary is, given its lease and the backups that remain in its epoch.
+pub(super) fn superseded_primary(world: &World<Backup>, node: NodeId) -> Option<RivalryKind> {
     let slot = world.node(node)?;
     let (it, config) = (slot.process()?, world.protocol());
     let has_lease = matches!(it.lease(slot.clock(world.now().time).monotonic), Lease::NotNeeded | Lease::Until(_));
@@ -73,7 +74,11 @@ pub(super) fn can_acknowledge(world: &World<Backup>, node: NodeId) -> Option<boo
     let loyal = others.filter(|other| other.primary() == Some(node) && !other.is_arbiter()).count();
     let awaited = if config.semi_sync_timeout.is_some() { 0 } else { config.wait_for_replica_count };
     let has_backups = loyal >= usize::from(awaited.max(config.least_in_touch)) && !config.has_in_sync_set();
-    Some(has_backups && (has_lease || config.breaks(Break::GoOnWithoutLease)))
+    Some(match (has_lease || config.breaks(Break::GoOnWithoutLease), has_backups) {
+        (false, _) => RivalryKind::Fenced,
+        (true, false) => RivalryKind::Zombie,
+        (true, true) => RivalryKind::TwoPrimaries,
+    })
 }
 
 /// The primary with the highest epoch, among the nodes that are not down.

@@ -1,10 +1,11 @@
 //! Summarizes the clocked family's messages and notes for the trace index. The index models one log and one term per
-//! node, so it gets those only when there is a single Raft group; with several groups it gets just the messages.
+//! node, so it gets those only when there is a single Raft group; with several groups it gets the messages, and
+//! what it takes to count the acknowledgements of a write.
 
 use netsplit_protocols::clocked::node::{
     Clocked, ClockedBody, ClockedConfig, ClockedMessage, ClockedNote, GroupCommand, TIMERS_PER_GROUP, WAIT_TIMER,
 };
-use netsplit_protocols::raft::node::{ELECTION_TIMER, Raft, RaftMessage};
+use netsplit_protocols::raft::node::{ELECTION_TIMER, Raft, RaftMessage, RaftNote};
 use netsplit_sim::base::{TimerId, WaitId};
 
 use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, WaitFor};
@@ -14,7 +15,10 @@ impl Indexable for Clocked {
     fn summarize_message(message: &ClockedMessage) -> MessageSummary {
         let (kind, content) = match &message.body {
             ClockedBody::Raft { group, message, .. } => {
-                let summary = summarize_raft_message(message);
+                let mut summary = summarize_raft_message(message);
+                if let MessageContent::AppendReply(_, own) = &mut summary.content {
+                    *own = group.0;
+                }
                 return if group.is_only() { summary } else { MessageSummary { term: None, ..summary } };
             }
             ClockedBody::Read(_) => (MessageKind::Query, MessageContent::Other),
@@ -27,6 +31,15 @@ impl Indexable for Clocked {
     fn summarize_note(note: &ClockedNote) -> NoteSummary {
         match note {
             ClockedNote::Raft { group, note } if group.is_only() => Raft::summarize_note(note),
+            ClockedNote::Raft { group, note: RaftNote::Appended { index, request, .. } } => {
+                NoteSummary::GroupAppended { group: group.0, index: index.0, request: *request }
+            }
+            ClockedNote::Raft { group, note: RaftNote::Committed { index } } => {
+                NoteSummary::GroupCommitted { group: group.0, index: index.0 }
+            }
+            ClockedNote::Raft { group, note: RaftNote::SteppedDown { .. } } => {
+                NoteSummary::GroupStepsDown { group: group.0 }
+            }
             ClockedNote::Waits { request, left } => {
                 NoteSummary::Clock(ClockEvent::CommitWait { request: *request, left: *left })
             }

@@ -29,9 +29,9 @@ impl Indexable for Raft {
             }
             RaftMessage::Append(append) => (MessageKind::Append, MessageContent::Entries(traced_entries(append))),
             RaftMessage::AppendReply { outcome: AppendOutcome::Matched(index), .. } => {
-                (MessageKind::AppendAck, MessageContent::AppendReply(Some(index.0)))
+                (MessageKind::AppendAck, MessageContent::AppendReply(Some(index.0), 0))
             }
-            RaftMessage::AppendReply { .. } => (MessageKind::AppendAck, MessageContent::AppendReply(None)),
+            RaftMessage::AppendReply { .. } => (MessageKind::AppendAck, MessageContent::AppendReply(None, 0)),
             RaftMessage::InstallSnapshot(_) => (MessageKind::Snapshot, MessageContent::Snapshot),
             RaftMessage::TimeoutNow { .. } => (MessageKind::TimeoutNow, MessageContent::Other),
             RaftMessage::ReadIndex { request, .. } => (MessageKind::ReadIndex, MessageContent::About(*request)),
