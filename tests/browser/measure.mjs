@@ -216,7 +216,7 @@ export async function hiddenThings(page) {
     const root = document.querySelector("dialog[open]") ?? document.body;
     const found = new Set();
     const quote = (text) => `"${text.trim().replace(/\s+/g, " ").slice(0, 48)}"`;
-    const named = (element) => element.id || element.closest("[class]")?.classList[0];
+    const named = (element) => element.id || element.closest('[class]:not([class=""])')?.classList[0];
     const isSeen = (element) => {
       const { width, height } = element.getBoundingClientRect();
       return width > 2 && height > 2 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".unseen");
@@ -265,8 +265,8 @@ export async function hiddenThings(page) {
       const report = (kind) => found.add(`${kind}: ${quote(words)} in ${named(element)}`);
       const cut = lines.map((line) => cutter(element, line)).find(Boolean);
       if (cut) report(cut);
-      // Dots are also how a button says that it asks first, and how a client says that it waits.
-      else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions") && !words.endsWith("waiting…")) report("shortened");
+      // Dots are also how a button says that it asks first, also where a lesson names it, and how a client says that it waits.
+      else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions") && !/(waiting|^Partition)…$/.test(words)) report("shortened");
       const isLabel = words.length < 32 && element.closest("button")?.textContent.trim() === words;
       if (isLabel && new Set(lines.map(({ top }) => Math.round(top))).size > 2) report("a label in three lines");
     }
