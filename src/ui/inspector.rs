@@ -97,7 +97,7 @@ fn key_names(run_state: RunState) -> Option<impl IntoView> {
     let is_store = comparison.is_some_and(|comparison| comparison.is_second_store());
     let is_here = |key: &Key| !is_store || scenario.world.data.iter().any(|(held, _)| held == key);
     let called = scenario.story.things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
-    let called: Vec<String> = called.map(|(key, thing)| format!("{key} is the {thing}")).collect();
+    let called: Vec<String> = called.map(|(key, thing)| format!("Key “{key}” holds the {thing}")).collect();
     (!called.is_empty()).then(|| view! { <p class="detail">{called.join(", ")} "."</p> })
 }
 

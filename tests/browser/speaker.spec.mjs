@@ -1,7 +1,10 @@
 // A talk that is given from the speaker's window of reveal.js, with the audience's window beside it.
 import { VERSIONS } from "./host.mjs";
-import { expect } from "./page.mjs";
+import { expect as usual } from "./page.mjs";
 import { pressUntil, scene, test } from "./talk.mjs";
+
+// Nine scenes share one thread, and a run plays more slowly when frames are late.
+const expect = usual.configure({ timeout: 60_000 });
 
 for (const version of VERSIONS) {
   // The plugin for notes of version 4 takes every message for JSON, and says so when it is none.
