@@ -128,8 +128,8 @@ async function homework(page, name, help) {
     await next(page).click();
   }
   // A prediction can be changed until its step is left.
-  await page.locator(".answer").last().click();
-  await page.locator(".answer").first().click();
+  await page.locator(".question .answer").last().click();
+  await page.locator(".question .answer").first().click();
   await next(page).click();
   await expect(page.locator("#step-title")).toHaveText("Four are enough");
   await page.reload();
