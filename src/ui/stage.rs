@@ -113,10 +113,10 @@ pub(crate) fn Stage() -> impl IntoView {
                 <Labels hints />
                 <ClientCards />
                 <Mechanisms />
+                {map::latency_source_link(placing)}
             </div></div>
             <Show when=move || mount.is_mounted()>
                 <ContextMenu />
-                {map::latency_source_link(placing)}
                 <Siblings />
             </Show>
         </section>

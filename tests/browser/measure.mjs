@@ -191,8 +191,8 @@ export async function faults(page) {
       const isIn = inner.x >= outer.x - slack && inner.right <= outer.right + slack && inner.y >= outer.y - slack && inner.bottom <= outer.bottom + slack;
       if (!isIn) found.add(`sticks out: ${name}`);
     };
-    // Under several values, a node's name sits on the rim.
-    for (const text of root.querySelectorAll(".node:not(.several) .holds text, .node.several .value")) {
+    // Under several lines, a node's name sits on the rim.
+    for (const text of root.querySelectorAll(".node .holds text:not(.rim)")) {
       if (isSeen(text) && text.textContent) within(text, text.closest(".node").querySelector(".disc"), `"${text.textContent}"`, 2, inkOf(text));
     }
     for (const part of root.querySelectorAll(`.ground :is(.node .disc, .side-note, ${SOLIDS})`)) {

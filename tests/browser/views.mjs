@@ -148,7 +148,8 @@ export async function settled(page) {
     for (let calm = 0, before = ""; calm < 4; ) {
       await new Promise((done) => setTimeout(() => requestAnimationFrame(done), 25));
       const now = places();
-      calm = now === before ? calm + 1 : 0;
+      const isEntering = document.getAnimations().some(({ playState, effect }) => playState === "running" && effect.target?.closest(".merge-card"));
+      calm = now === before && !isEntering ? calm + 1 : 0;
       before = now;
     }
   });

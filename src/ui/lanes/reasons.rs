@@ -59,7 +59,9 @@ pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout) -> AnyView 
     badges(reasons, &|reason| match (reason.endpoint, layout.heal_handle.filter(|_| reason.is_partition)) {
         (_, Some((handle, radius))) => Some(handle.plus(Point::new(0.0, radius + 2.0 * RADIUS))),
         _ if reason.is_partition => None,
-        (Endpoint::Node(node), _) => layout.node(node).map(|it| it.centre.plus(Point::new(0.8, 0.8).times(it.radius))),
+        (Endpoint::Node(node), _) => {
+            layout.node(node).map(|it| it.centre.plus(Point::new(0.8, 0.8).times(it.radius.max(22.0))))
+        }
         (Endpoint::Client(client), _) => {
             layout.client(client).map(|it| Point::new(it.card.right() - 1.8 * RADIUS, it.card.y + 1.6 * RADIUS))
         }

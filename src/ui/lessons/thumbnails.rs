@@ -32,12 +32,12 @@ pub(super) async fn compute(id: &str) -> Option<LessonThumbnail> {
 
 /// Draws a thumbnail. The card's text says what the lesson is about, so it is hidden from screen readers.
 pub(super) fn thumbnail_view(LessonThumbnail { pieces, tears, links, discs }: LessonThumbnail) -> AnyView {
-    let disc = |ThumbnailDisc { x, y, radius, class, text, is_leader }| {
+    let disc = |ThumbnailDisc { x, y, radius, class, text, badge }| {
         view! {
             <g class=class transform=format!("translate({x:.0} {y:.0})")>
                 <circle r=radius.to_string() />
                 <text>{text}</text>
-                {is_leader.then(|| view! { <path class="leads" d=format!("M0 {}a7.5 7.5 0 1 0 .1 0zm-3.6 10.5l-.8-5.4 2.6 2 1.8-3.4 1.8 3.4 2.6-2-.8 5.4z", -radius - 10.0) /> })}
+                {badge.map(|badge| view! { <path class="leads" d=format!("M0 {}a7.5 7.5 0 1 0 .1 0z{badge}", -radius - 10.0) /> })}
             </g>
         }
     };

@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
+use netsplit_view::marks::wrap_words;
 use netsplit_view::stage::{DiscContent, DiscItem, Hue};
 
 use super::gestures::Gestures;
@@ -88,6 +89,13 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
     ] {
         class += if is_so { name } else { "" };
     }
+    if let [only] = disc.items.as_slice()
+        && disc.overflow_count == 0
+        && !layout.is_small()
+        && Ruler(MIN_FONT_SIZE).bold_width(&only.text) > 1.7 * place.radius
+    {
+        disc.items = wrap_words(&only.text).into_iter().map(|text| DiscItem { text, ..only.clone() }).collect();
+    }
     if is_hollow {
         (disc.items, disc.overflow_count) = (Vec::new(), 0);
     }
@@ -130,7 +138,7 @@ fn shapes(look: &NodeLook) -> impl IntoView + use<> {
 }
 
 /// The smallest font size in a disc, in pixels. A value that needs less is truncated instead.
-const MIN_FONT_SIZE: f32 = 12.0;
+pub(super) const MIN_FONT_SIZE: f32 = 12.0;
 
 /// A value up to this wide, in pixels, may overhang a small disc: truncated, it would say nothing.
 const SHORT_WORD_WIDTH: f32 = 36.0;

@@ -9,6 +9,7 @@ use netsplit_view::layout::Rect;
 use netsplit_view::stage::{Hue, TextVersion, newly_merged_chars};
 
 use super::layout_state::LayoutState;
+use super::nodes::MIN_FONT_SIZE;
 use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice;
@@ -58,9 +59,12 @@ fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl 
         let whose = if holders == piece { String::new() } else { format!("{}: ", list(holders.iter())) };
         let words = text.runs.iter().fold(whose.clone(), |words, (run, _)| words + run);
         let largest = (0.8 * height).min((0.5 * room.height).max(1.4 * MIN_LINE_HEIGHT));
-        let size = largest * (room.width / Ruler(largest).bold_width(&words).max(1.0)).min(1.0);
+        let fitting = largest * (room.width / Ruler(largest).bold_width(&words).max(1.0)).min(1.0);
+        // Below the smallest size, the letters are condensed instead.
+        let (size, length) =
+            (fitting.max(MIN_FONT_SIZE), (fitting < MIN_FONT_SIZE).then(|| format!("{:.0}", room.width)));
         let y = room.y + height * (at as f32 + 0.5) + 0.35 * size;
-        view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y>{whose} {spans(text, shown)}</text> }
+        view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y textLength=length lengthAdjust="spacingAndGlyphs">{whose} {spans(text, shown)}</text> }
     };
     own.iter().take(count).enumerate().map(line).collect_view()
 }

@@ -36,35 +36,50 @@ impl Layout {
     }
 
     /// Puts each role pill on the top of its disc, in the fullest form that has room. `pills` has the width of each form.
+    /// A pill that fits nowhere is left out.
     pub(super) fn place_roles(&mut self, pills: &[(NodeId, [f32; 3])]) {
         for &(node, [full, name, icon]) in pills {
             let Some(place) = self.node(node) else { continue };
             let forms = [(PillForm::Full, full), (PillForm::Name, name), (PillForm::Icon, icon)];
             let mut forms = forms.into_iter().skip(if self.is_small() { 2 } else { 0 });
             let free = forms.find_map(|(form, width)| Some((form, self.free_pill_rect(place, width)?)));
-            let (form, rect) = free.unwrap_or_else(|| (PillForm::Icon, self.pill_rect(place, icon, 0.0)));
-            self.roles.push(PillLayout { node, rect, form });
+            let free = free.or_else(|| Some((PillForm::Icon, self.pill_beside(place, icon)?)));
+            self.roles.extend(free.map(|(form, rect)| PillLayout { node, rect, form }));
         }
     }
 
-    /// A pill on the top of a disc, shifted to the right as far as the sheet's edges allow.
-    fn pill_rect(&self, place: &NodeLayout, width: f32, shift: f32) -> Rect {
-        let wish = place.centre.plus(Point::new(shift, -place.radius - 7.0));
-        let centres = self.sheet().grown(-8.0 - width / 2.0, -1.0 - PILL_HEIGHT / 2.0);
-        Rect::around(centres.clamp(wish), width, PILL_HEIGHT)
-    }
-
-    /// The least shifted pill that still touches its disc, and covers no card, other disc or other pill.
+    /// The least shifted pill that still touches the top of its disc, and is free.
     fn free_pill_rect(&self, place: &NodeLayout, width: f32) -> Option<Rect> {
-        let is_free = |rect: &Rect| {
-            let is_beside = |other: &NodeLayout| {
-                other.node == place.node || rect.clamp(other.centre).distance(other.centre) >= other.radius + 2.0
-            };
-            self.nodes.iter().all(is_beside)
-                && !self.clients.iter().any(|client| client.card.overlaps(*rect))
-                && !self.roles.iter().any(|pill| pill.rect.overlaps(*rect))
+        let centres = self.sheet().grown(-8.0 - width / 2.0, -1.0 - PILL_HEIGHT / 2.0);
+        let on_top = |shift: f32| {
+            let wish = place.centre.plus(Point::new(shift, -place.radius - PILL_HEIGHT / 2.0 + rim_depth(place)));
+            Rect::around(centres.clamp(wish), width, PILL_HEIGHT)
         };
         let shifts = (0..=(width / 4.0 - 2.0) as u8).flat_map(|step| [2.0, -2.0].map(|way| way * f32::from(step)));
-        shifts.map(|shift| self.pill_rect(place, width, shift)).find(is_free)
+        shifts.map(on_top).find(|rect| self.is_free_for_pill(place, *rect))
     }
+
+    /// A free place beside or below a disc, the outer side first, for a pill that has none on top.
+    fn pill_beside(&self, place: &NodeLayout, width: f32) -> Option<Rect> {
+        let across = (place.radius + width / 2.0).copysign(place.centre.x - self.size.width / 2.0);
+        let offsets = [(across, 0.0), (-across, 0.0), (0.0, place.radius + PILL_HEIGHT / 2.0)].into_iter();
+        let mut rects = offsets.map(|(x, y)| Rect::around(place.centre.plus(Point::new(x, y)), width, PILL_HEIGHT));
+        rects.find(|rect| rect.is_within(self.sheet().grown(-8.0, -1.0)) && self.is_free_for_pill(place, *rect))
+    }
+
+    /// Whether a pill covers no card, no other pill, and of the discs only the rim of its own.
+    fn is_free_for_pill(&self, own: &NodeLayout, rect: Rect) -> bool {
+        let is_beside = |node: &NodeLayout| {
+            let depth = node.radius - rect.clamp(node.centre).distance(node.centre);
+            depth <= if node.node == own.node { rim_depth(own) + 0.1 } else { -2.0 }
+        };
+        self.nodes.iter().all(is_beside)
+            && !self.clients.iter().any(|client| client.card.overlaps(rect))
+            && !self.roles.iter().any(|pill| pill.rect.overlaps(rect))
+    }
+}
+
+/// How far a pill reaches into its own disc. A tiny disc needs all its room for its value.
+fn rim_depth(place: &NodeLayout) -> f32 {
+    (place.radius - 7.0).clamp(0.0, 4.0)
 }

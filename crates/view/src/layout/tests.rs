@@ -317,7 +317,8 @@ fn a_role_pill_says_less_rather_than_cover_another_disc() {
     for (size, count) in SIZES.into_iter().flat_map(|size| (1..=9).map(move |count| (size, count))) {
         let mut layout = Cast::new(count, 2, &[]).on(size);
         layout.place_roles(&layout.nodes.iter().map(|it| (it.node, [184.0, 140.0, 22.0])).collect::<Vec<_>>());
-        for pill in layout.roles.iter().filter(|pill| pill.form != PillForm::Icon) {
+        assert!(size != DESK && size != PHONE || layout.roles.len() == count, "{count} on {size:?}");
+        for pill in &layout.roles {
             let mut others = layout.nodes.iter().filter(|other| other.node != pill.node);
             assert!(others.all(|it| pill.rect.clamp(it.centre).distance(it.centre) > it.radius), "{count} on {size:?}");
         }

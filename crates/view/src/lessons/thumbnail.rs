@@ -13,6 +13,11 @@ pub const SIZE: (f32, f32) = (219.0, 100.0);
 /// A picture that would need more names than this shows none.
 const MAX_NAMES: usize = 2;
 
+/// A leader's crown, as SVG path data that is cut out of a round badge.
+const CROWN: &str = "m-3.6 10.5l-.8-5.4 2.6 2 1.8-3.4 1.8 3.4 2.6-2-.8 5.4z";
+/// The same for a zombie's ghost.
+const GHOST: &str = "m-3.7 12v-5a3.7 3.7 0 0 1 7.4 0v5l-1.8-1.6-1.9 1.6-1.9-1.6zm1.4-6v2h1.5v-2zm3.1 0v2h1.5v-2z";
+
 /// A still picture of a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonThumbnail {
@@ -35,7 +40,8 @@ pub struct ThumbnailDisc {
     pub class: String,
     /// Its value if that fits, otherwise its name, or a cross if it is down.
     pub text: String,
-    pub is_leader: bool,
+    /// SVG path data of the crown or ghost above it, relative to the top of its badge.
+    pub badge: Option<&'static str>,
 }
 
 impl LessonThumbnail {
@@ -64,7 +70,7 @@ impl LessonThumbnail {
                 let (sin, cos) = libm::sincosf((start + at as f32 / count) * TAU);
                 let (x, y) = (left + width / 2.0 + reach.0 * cos, SIZE.1 / 2.0 + 2.0 + reach.1 * sin);
                 placed.push((node.id, x, y));
-                picture.discs.push(disc(node, (x, y), radius));
+                picture.discs.push(disc(node, (x, y), radius, frame.mechanisms.keeps_crown(node.id)));
             }
             left += width;
         }
@@ -88,8 +94,8 @@ impl LessonThumbnail {
     }
 }
 
-/// The disc of a node.
-fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32) -> ThumbnailDisc {
+/// The disc of a node. A superseded leader `has_crown` while it can still acknowledge writes.
+fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32, has_crown: bool) -> ThumbnailDisc {
     let is_down = node.role == DisplayRole::Down;
     let value = match node.disc.items.as_slice() {
         [only] if !is_down && (1..=2).contains(&only.text.chars().count()) => Some(only.text.clone()),
@@ -107,7 +113,12 @@ fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32) -> ThumbnailDisc {
         radius,
         class: format!("{}{state}{named}", node.disc.hue.class()),
         text: value.unwrap_or_else(|| if is_down { "×".to_owned() } else { node.id.to_string() }),
-        is_leader: node.role == DisplayRole::Leader,
+        badge: match node.role {
+            DisplayRole::Leader => Some(CROWN),
+            DisplayRole::StaleLeader if has_crown => Some(CROWN),
+            DisplayRole::StaleLeader => Some(GHOST),
+            _ => None,
+        },
     }
 }
 
@@ -120,7 +131,8 @@ mod tests {
 
     #[test]
     fn a_crashed_node_is_crossed_out_not_dashed() {
-        let down = disc(&blank_frame(NodeId(1), DisplayRole::Down, String::new(), String::new()), (0.0, 0.0), 13.0);
+        let down =
+            disc(&blank_frame(NodeId(1), DisplayRole::Down, String::new(), String::new()), (0.0, 0.0), 13.0, false);
         assert_eq!((down.class.split(' ').nth(1), down.text.as_str()), (Some("down"), "×"));
     }
 }
