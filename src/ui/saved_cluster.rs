@@ -29,7 +29,7 @@ pub(crate) fn is_return_visit() -> bool {
 }
 
 /// Saves the run in the current history entry.
-fn save(run_state: RunState) {
+pub(crate) fn save(run_state: RunState) {
     let record = run_state.record().filter(|_| run_state.is_saved.get_value());
     let (Some(record), Ok(history)) = (record, window().history()) else { return };
     let saved = |comparison: ComparisonRun| {

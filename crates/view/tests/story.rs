@@ -10,6 +10,7 @@ use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::Command;
 use netsplit_test_assets::known_systems;
 use netsplit_view::client_cards::ResponseStatus;
+use netsplit_view::mechanisms::Phenomenon;
 use netsplit_view::messages_in_flight::{LabelTone, MessageAnimations};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
@@ -95,7 +96,8 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
         assert_eq!(runs[0].session().now().time, prediction.at, "{id} waits for an answer");
         let asked = narration(&runs[0], &reader, None);
         let before = runs[0].last_notable_caption().map(|news| news.text.clone());
-        assert!(text(&asked).contains(&prediction.say) && text(&asked).contains(&prediction.ask), "{id}: {asked:?}");
+        let says = |words: &str| text(&asked).contains(words);
+        assert!(says(&prediction.say) && prediction.ask.split(". ").all(says), "{id}: {asked:?}");
         assert_eq!(asked.choices.len(), prediction.answers.len() + 1, "{id}");
         assert_eq!(correct_answer(runs[prediction.store].session(), prediction), None, "{id} is not decided yet");
 
@@ -264,6 +266,14 @@ fn after_healing_both_values_replicate_and_none_is_called_lost_while_shown() {
 fn a_story_without_an_earlier_request_is_seen_whole_before_its_cut() {
     let (mut playback, course) = opened(&scenario("zombie-leader"));
     assert!(play(std::slice::from_mut(&mut playback), course.main_event) >= 1.5);
+}
+
+#[test]
+fn two_coasts_asks_once_both_have_acknowledged_a_write() {
+    let (mut playback, course) = opened(&scenario("two-coasts"));
+    playback.seek(course.prediction_at.expect("it asks a question"));
+    let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+    assert_eq!(frame.mechanisms.phenomenon(), Some(Phenomenon::SplitBrain));
 }
 
 #[test]

@@ -302,6 +302,8 @@ pub(crate) async fn replace_with_scenario(run_state: RunState, id: &str) -> Resu
         Some(demo) => story::start_story(run_state, demo, true),
         None => story::start_first_minute(run_state, true),
     }
+    // Forward must find this run, however soon the user goes back.
+    saved_cluster::save(run_state);
     Ok(())
 }
 

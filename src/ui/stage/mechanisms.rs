@@ -29,7 +29,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         let seam = torn.as_ref().map(|torn| torn.tear_path());
         // On a tall stage, the seam ends above the cards.
         let cards = layout.clients.iter().filter(|_| layout.is_tall);
-        let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min));
+        let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min).max(0.0));
         let measure = |text: &str, size, is_bold| {
             if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) }
         };

@@ -54,8 +54,8 @@ impl CaptionWriter<'_> {
             Outcome::Failed(refusal) => {
                 let why = rejection_reason(op_span, *refusal);
                 let forms = vec![
-                    format!("{name} is refused: {why}. Nothing was changed."),
-                    format!("{name} is refused: {why}."),
+                    format!("{name} is rejected: {why}. Nothing was changed."),
+                    format!("{name} is rejected: {why}."),
                 ];
                 (Rank::BadOutcome, forms)
             }

@@ -147,13 +147,7 @@ impl Layout {
     /// The place of a card among the nodes, which covers links but no disc, pill or client.
     #[must_use]
     pub fn middle_rect(&self, size: (f32, f32)) -> Option<Rect> {
-<<<<<<< Updated upstream
         let blocked = self.occupied_with(NodeLayout::disc_rect);
-=======
-        let mut blocked = self.card_rects();
-        blocked.extend(self.nodes.iter().map(NodeLayout::disc_rect));
-        blocked.extend(self.roles.iter().map(|pill| pill.rect));
->>>>>>> Stashed changes
         let centre = nearest_free(self.ring_centre(), size, self.inner_sheet(), &blocked)?;
         Some(Rect::around(centre, size.0, size.1))
     }

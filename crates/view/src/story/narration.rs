@@ -225,9 +225,10 @@ fn question_panel(playback: &Playback, frame: &StageFrame, bet: &StoryPrediction
     let is_mended = next.is_some_and(|(_, it)| matches!(it, Command::HealAll));
     let go_on = StoryChoice::Continue(if bet.mends || is_mended { "Just heal it" } else { "Just show me" });
     let choices = answers.chain([go_on]).collect();
-    let panel = match fits(&bet.ask) {
-        true => StoryPanel::new(&bet.ask, &bet.say),
-        false => StoryPanel::new("What do you predict?", &format!("{} {}", bet.say, bet.ask)),
+    let panel = match bet.ask.rsplit_once(". ") {
+        _ if fits(&bet.ask) => StoryPanel::new(&bet.ask, &bet.say),
+        Some((premise, question)) if fits(question) => StoryPanel::new(question, &format!("{} {premise}.", bet.say)),
+        _ => StoryPanel::new("What do you predict?", &format!("{} {}", bet.say, bet.ask)),
     };
     StoryPanel { choices, ..panel }
 }

@@ -338,6 +338,10 @@ impl<'a> Situation<'a> {
                 StoryPanel { shows_violation, ..StoryPanel::new(&sentence, hint) }.fitted(&describe_state(self.frame))
             }
             (None, Some(fault)) => StoryPanel::new(&fault, hint),
+            // A replay is about to cut the links itself.
+            (None, None) if self.is_home() && self.has_commands_ahead() => {
+                StoryPanel::new(&describe_state(self.frame), &describe_cluster(self.playback, self.frame))
+            }
             (None, None) if is_playground(scenario) => {
                 StoryPanel::new(StoryPanel::INVITATION, &describe_cluster(self.playback, self.frame))
             }
