@@ -13,6 +13,7 @@ mod tally_words;
 pub use logs::{LogCell, NodeLog, log_tails};
 pub(crate) use merge::is_version_held;
 pub use merge::{MergeCard, MergeColumn, MergeRule, MergedVersion, Timestamps};
+pub(crate) use merge_words::quoted;
 pub use placement::{Measure, Overlay, TallyForm};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
@@ -121,6 +122,12 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     match &shown.merge {
         Some(card) => shown.tags = card.replaced_tags(),
         None => (shown.tallies, shown.tags) = tallies::find_tallies(&now, shown.rivalry),
+    }
+    if shown.merge.is_none()
+        && seen_by == SeenBy::Observer
+        && let Some(counts) = merge::count_tags(&now)
+    {
+        shown.tags = counts;
     }
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if let Some(card) = &shown.merge {

@@ -61,11 +61,11 @@ impl ProtocolView for Raft {
         log::uncommitted_value(self, key)
     }
 
-    fn superseded_leader(world: &World<Self>, _: NodeId) -> RivalryKind {
+    fn superseded_leader(world: &World<Self>, node: NodeId) -> RivalryKind {
         let config = world.protocol();
         let skips_quorum =
             config.breaks(Break::AcknowledgeBeforeReplicating) || config.breaks(Break::CountSentAsMatched);
-        if skips_quorum { RivalryKind::TwoPrimaries } else { RivalryKind::Zombie }
+        if skips_quorum || stage::keeps_quorum(world, node) { RivalryKind::TwoPrimaries } else { RivalryKind::Zombie }
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

@@ -5,8 +5,8 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::data::{GCounter, PnCounter};
 use netsplit_sim::protocol::{Element, Update, Value};
 
-use super::Now;
 use super::merge_words::excerpt;
+use super::{NodeTag, Now};
 use crate::playback::Playback;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
@@ -170,6 +170,23 @@ pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> boo
     sides
         .filter(|(side, _)| side.op == Some(write.op))
         .any(|(side, _)| held().any(|it| *plain_versions(it) == side.versions))
+}
+
+/// The counts that each replica of a counter holds, while the replicas differ. Only three counts fit beside a node.
+pub(super) fn count_tags(now: &Now<'_>) -> Option<Vec<NodeTag>> {
+    let world = now.playback.session().cluster().as_leaderless().filter(|_| now.frame.nodes.len() <= 3)?;
+    let key = displayed_key(now.playback)?;
+    let tag = |node: NodeId| {
+        let Versions::Counter(counter) = plain_versions(world.node(node)?.process()?.versions(&key)?) else {
+            return None;
+        };
+        let count = |sign: &str, (actor, count): (NodeId, u64)| format!("{actor}: {sign}{count}");
+        let mut counts: Vec<String> = counter.increments().shares().map(|it| count("", it)).collect();
+        counts.extend(counter.decrements().shares().map(|it| count("−", it)));
+        (1..=3).contains(&counts.len()).then(|| NodeTag { node, text: "Shares ", strong: counts.join(", "), hue: None })
+    };
+    let tags: Vec<NodeTag> = now.all_nodes().iter().filter_map(tag).collect();
+    tags.windows(2).any(|pair| pair[0].strong != pair[1].strong).then_some(tags)
 }
 
 /// The conflict on display. It goes with the next cut or deliberate write, or once there was time to read it.

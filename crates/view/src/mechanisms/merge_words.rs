@@ -4,7 +4,7 @@ use super::merge::sum_text;
 use super::{MergeCard, MergeColumn, MergeRule, MergedVersion, NodeTag, SideNote, Timestamps};
 
 /// The most characters of a value in a tag or note.
-const SHORT_VALUE: usize = 12;
+const SHORT_VALUE: usize = 18;
 
 impl MergeCard {
     /// The rule, as the card's title.
@@ -140,7 +140,7 @@ impl MergeCard {
             holders.iter().next()?;
             let names = holders.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ");
             let (ending, own) = if holders.len() == 1 { ("s", "its") } else { ("", "their") };
-            let (value, result) = (self.short_value(side), self.short_value(1 - side));
+            let (value, result) = (quoted(&self.short_value(side)), quoted(&self.short_value(1 - side)));
             let (strong, text) = match &self.rule {
                 MergeRule::Lww { .. } if *is_discarded => {
                     (names, format!(" replace{ending} {own} {value} with {result}"))
@@ -159,6 +159,11 @@ impl MergeCard {
         };
         (0..2).filter_map(note).collect()
     }
+}
+
+/// A value for use in a sentence: in quotation marks if it has several words.
+pub(crate) fn quoted(value: &str) -> String {
+    if value.contains(' ') { format!("“{value}”") } else { value.to_owned() }
 }
 
 /// A value in about `room` characters. A longer one begins at the first word in which it differs from the `other`.

@@ -233,6 +233,10 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         // The backups' acknowledgements arrive too, but nothing waits for them.
         tally.counted.retain(|node| *node == round.node);
         tally.late.clear();
+        // A primary may acknowledge a write that it has only in memory.
+        if tally.is_acknowledged {
+            (tally.counted, tally.state) = (vec![round.node], TallyState::Reached);
+        }
     }
     Some(tally)
 }

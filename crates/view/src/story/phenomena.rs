@@ -8,7 +8,7 @@ use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::situation::Situation;
 use crate::client_cards::lost_writes_since;
 use crate::describe::{list, possessive};
-use crate::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject};
+use crate::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject, quoted};
 use crate::stage::DisplayRole;
 use crate::trace_index::OperationSpan;
 
@@ -41,7 +41,8 @@ impl Situation<'_> {
                 let [one, other] = &merge.versions;
                 let how = format!(
                     "Neither write had seen the other, so a read returns both {} and {}, and the client has to merge them.",
-                    one.value, other.value
+                    quoted(&one.value),
+                    quoted(&other.value)
                 );
                 (StoryPanel::new("Siblings: both versions are kept.", &how), StoryAction::ReplayWithCrdt)
             }
@@ -58,11 +59,17 @@ impl Situation<'_> {
         let [first, second] = &merge.versions;
         let (loser, winner) = if first.is_discarded { (first, second) } else { (second, first) };
         let won = match winner.client.map(|client| self.client_name(client)) {
-            _ if is_tie => format!("The timestamps are equal, and the {} wins the tie on every replica.", winner.value),
-            Some(name) if winner.client != loser.client => {
-                format!("{name}’s timestamp is later, so every replica keeps {} {}.", possessive(&name), winner.value)
+            _ if is_tie => {
+                format!("The timestamps are equal, and the {} wins the tie on every replica.", quoted(&winner.value))
             }
-            _ => format!("The {} has the later timestamp, so every replica keeps it.", winner.value),
+            Some(name) if winner.client != loser.client => {
+                format!(
+                    "{name}’s timestamp is later, so every replica keeps {} {}.",
+                    possessive(&name),
+                    quoted(&winner.value)
+                )
+            }
+            _ => format!("The {} has the later timestamp, so every replica keeps it.", quoted(&winner.value)),
         };
         let is_lost = |write: &&OperationSpan| {
             loser.is_gone && lost_writes_since(self.playback, merge.when.record).contains(&write.op)

@@ -78,6 +78,15 @@ fn a_counter_takes_the_maximum_of_each_count() {
 }
 
 #[test]
+fn the_replicas_of_a_counter_show_their_shares_until_they_merge() {
+    assert_eq!(
+        tags(&frame("counter-crdt", 900)),
+        ["n1: Shares n1: 6", "n2: Shares n1: 5, n2: 1", "n3: Shares n1: 5, n2: 1"]
+    );
+    assert_eq!(tags(&frame("counter-crdt", 4_000)), [""; 0]);
+}
+
+#[test]
 fn a_set_merges_its_elements_and_siblings_are_both_kept() {
     let cart = frame("cart-set", 2_500);
     assert!(matches!(card(&cart).rule, MergeRule::Set { name: "OR-Set", .. }));

@@ -96,7 +96,7 @@ impl Moment<'_> {
             .filter_map(move |it| Some((it.attempts.last().filter(|it| it.to == node)?.started, it.ended.as_ref()?.0)))
     }
 
-    /// In a system that waits for replicas, a solid value is committed.
+    /// In a system that waits for replicas, a solid value is committed, unless a rule is off and misleads the node.
     fn disc_fault(&self, node: &NodeFrame) -> Option<&'static str> {
         let is_synchronous = matches!(&self.scenario.system, System::Backup(it) if it.wait_for_replica_count > 0);
         let key =
@@ -109,7 +109,8 @@ impl Moment<'_> {
         let sources: Vec<&OperationSpan> = self.index.operations().iter().filter(is_source).collect();
         let is_given = self.scenario.world.data.iter().any(|(other, value)| *other == key && is_shown(value));
         let is_committed = sources.iter().any(|it| it.committed.is_some_and(|point| self.has_passed(point)));
-        (!is_given && !is_committed && !sources.is_empty()).then_some("a solid value isn't committed")
+        let is_misled = !self.scenario.system.switched_off().is_empty();
+        (!is_given && !is_committed && !is_misled && !sources.is_empty()).then_some("a solid value isn't committed")
     }
 
     /// A tally counts only answers that have arrived, and is full by the time that its client is acknowledged.

@@ -75,6 +75,8 @@ pub(super) fn superseded_primary(world: &World<Backup>, node: NodeId) -> Option<
     let awaited = if config.semi_sync_timeout.is_some() { 0 } else { config.wait_for_replica_count };
     let has_backups = loyal >= usize::from(awaited.max(config.least_in_touch)) && !config.has_in_sync_set();
     Some(match (has_lease || config.breaks(Break::GoOnWithoutLease), has_backups) {
+        // Backups that accept an older epoch give it a lease and acknowledgements again.
+        _ if config.breaks(Break::AcceptOlderEpochs) => RivalryKind::TwoPrimaries,
         (false, _) => RivalryKind::Fenced,
         (true, false) => RivalryKind::Zombie,
         (true, true) => RivalryKind::TwoPrimaries,

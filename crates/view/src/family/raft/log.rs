@@ -14,10 +14,10 @@ pub(super) fn last_entries(raft: &Raft, count: usize) -> Vec<TracedEntry> {
     indexes.filter_map(|index| Some(traced_entry(index, raft.log().get(Index(index))?))).collect()
 }
 
-/// The value that a key has after the entries that a node doesn't know to be committed, and the last write among them.
+/// The value that a key has after the entries that a node has not applied yet, and the last write among them.
 pub(super) fn uncommitted_value(raft: &Raft, key: &Key) -> Option<(Value, OpId)> {
     let (mut value, mut last) = (raft.store().get(key).cloned(), None);
-    for index in (raft.applied_index().min(raft.commit_index()).0 + 1..=raft.log().last_index().0).map(Index) {
+    for index in (raft.applied_index().0 + 1..=raft.log().last_index().0).map(Index) {
         let Some(Entry { command: Command::Operation(proposal), .. }) = raft.log().get(index) else { continue };
         let op = proposal.request.op;
         let is_earlier_attempt = |(at, entry): (Index, &Entry)| {
@@ -26,11 +26,6 @@ pub(super) fn uncommitted_value(raft: &Raft, key: &Key) -> Option<(Value, OpId)>
         // A session makes the state machine skip a retry.
         let is_retry = || proposal.session.is_some() && proposal.request.attempt > 1;
         if proposal.operation.key != *key || is_retry() && raft.log().iter().any(is_earlier_attempt) {
-            continue;
-        }
-        // With a rule switched off, a node applies entries before they commit.
-        if index <= raft.applied_index() {
-            last = Some(op).filter(|_| !proposal.operation.update.is_read()).or(last);
             continue;
         }
         match proposal.operation.update.apply(value.as_ref()).0 {

@@ -155,6 +155,15 @@ fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
     has_successor && leader.configuration().quorum().is_reached_by(newer)
 }
 
+/// Whether a quorum of a leader's own voters has heard of no later term. Beside a newer leader, that takes a lost disk
+/// or a rule that is switched off.
+pub(super) fn keeps_quorum(world: &World<Raft>, node: NodeId) -> bool {
+    let process = |node: NodeId| world.node(node).and_then(NodeSlot::process);
+    let Some(leader) = process(node) else { return false };
+    let is_loyal = |node: &NodeId| process(*node).is_some_and(|other| other.term() <= leader.term());
+    leader.configuration().quorum().is_reached_by(leader.configuration().voters.iter().filter(is_loyal).collect())
+}
+
 /// The label under a node in the cluster diagram: "leader, term 3", "frozen follower, term 2".
 fn status_label(raft: &Raft, id: NodeId, look: DisplayRole, status: NodeStatus) -> String {
     let is_member = raft.configuration().members().contains(id);
