@@ -98,7 +98,7 @@ fn key_names(run_state: RunState) -> Option<impl IntoView> {
     let is_here = |key: &Key| !is_store || scenario.world.data.iter().any(|(held, _)| held == key);
     let called = scenario.story.things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
     let called: Vec<String> = called.map(|(key, thing)| format!("Key “{key}” holds the {thing}")).collect();
-    (!called.is_empty()).then(|| view! { <p class="detail">{called.join(", ")} "."</p> })
+    (!called.is_empty()).then(|| view! { <p class="detail">{called.join(". ")} "."</p> })
 }
 
 /// The inspector's heading. If it starts with the name of the selected `node`, that is set apart.
