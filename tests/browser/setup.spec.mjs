@@ -94,6 +94,7 @@ test("each bad figure leads to the request that made it so", { tag: "@rare" }, a
 
 test("where followers reject a read, Setup offers to forward it", async ({ page }) => {
   await at(page, "own-cluster", 1.2);
+  for (const name of ["Alice", "Bob"]) await page.getByRole("group", { name, exact: true }).getByLabel("Auto").uncheck();
   await expect(button(page, "Forward them")).toBeInViewport({ ratio: 1 });
   await button(page, "Forward them").click();
   await expect(button(page, "Forward them")).toHaveCount(0);

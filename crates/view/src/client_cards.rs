@@ -18,7 +18,7 @@ pub use stale_and_lost::{is_stale_read, misses_an_addition};
 use netsplit_session::lesson::ScriptAction;
 use netsplit_session::session::Visit;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
-use netsplit_sim::protocol::{Protocol, Update, Value};
+use netsplit_sim::protocol::{LockOp, Protocol, Update, Value};
 use netsplit_sim::sim::{Command, Outcome, World};
 
 use crate::describe::Names;
@@ -44,8 +44,8 @@ pub struct ClientCardContent {
     shorter_responses: Vec<String>,
     /// Whether the request has no outcome yet.
     pub is_pending: bool,
-    /// Whether the request is a read.
-    is_read: bool,
+    /// Whether the request returns something: a read, or a lock's token.
+    has_result: bool,
     pub status: ResponseStatus,
     /// The card for a request that the user has made since the write on this card was lost.
     pub after_loss: Option<Box<Self>>,
@@ -70,7 +70,7 @@ impl ClientCardContent {
             shorter_requests: Vec::new(),
             shorter_responses: Vec::new(),
             is_pending: false,
-            is_read: false,
+            has_result: false,
             status: ResponseStatus::Idle,
             after_loss: None,
             write_kind: WriteKind::Replace,
@@ -272,7 +272,7 @@ impl CardBuilder<'_> {
             shorter_requests,
             shorter_responses,
             is_pending,
-            is_read: update.is_read(),
+            has_result: update.is_read() || update.lock() == Some(LockOp::Acquire),
             status,
             ..card
         }

@@ -156,7 +156,7 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
     add(Mark::Selected, is_selected, "Selected");
     let is_plain = !is_counted && frame.map.is_none() && mechanisms.merge.is_none();
     add(Mark::Message, !is_counted && !frame.links.is_empty(), "Message");
-    add(Mark::Link, is_plain && cut == 0 && !frame.links.is_empty(), "Network link");
+    add(Mark::Link, is_plain && !is_replicating && cut == 0 && !frame.links.is_empty(), "Network link");
     add(Mark::Connection, is_plain && !frame.clients.is_empty(), "Client connection");
     if is_counted {
         add(

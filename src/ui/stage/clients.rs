@@ -203,7 +203,7 @@ fn client_card(id: ClientId) -> AnyView {
                 {move || lines(&shown.read())}
                 {toggle}
                 {move || has_form.get().then(|| form::request_form(id, shown))}
-                {prediction_badge(id)}
+                {prediction_badge(id, room)}
             </div>
         </div>
     }

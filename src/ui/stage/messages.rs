@@ -29,7 +29,7 @@ const ARROW_LENGTHS: (f32, f32) = (110.0, 18.0);
 const MIN_STAGE_AREA: f32 = 90_000.0;
 
 /// While playback is paused, a dropped message is drawn in full until its fall has got this far, and then not at all.
-const PAUSED_FALL: f32 = 0.35;
+const PAUSED_FALL: f32 = 0.15;
 
 /// The canvas over the cluster diagram on which messages in flight and dropped messages are drawn.
 #[component]

@@ -126,11 +126,16 @@ impl ClientCardContent {
         let lost = if self.status == ResponseStatus::Lost { LOST_WIDTH } else { 0.0 };
         room -= if shape == CardShape::Line { avatar + fold } else { 0.0 };
         let dots = if self.is_pending { response_size } else { 0.0 };
-        let (responses, response_room) =
-            ((&self.response, &*self.shorter_responses), room - dots - if is_joined { lost } else { 0.0 });
+        let response_room = room - dots - if is_joined { lost } else { 0.0 };
+        let is_acked_write = !self.has_result && matches!(self.status, ResponseStatus::Ok | ResponseStatus::Lost);
+        let responses = match self.shorter_responses.split_first() {
+            // "Write 4: ok" says more than "acknowledged".
+            Some(short) if is_joined && is_acked_write => short,
+            _ => (&self.response, &*self.shorter_responses),
+        };
         (text.response, text.is_tight[1]) = first_fitting(responses, response_room, (response_size, true), measure);
         // What a read returned says more than that it was a read.
-        if text.response != self.response && self.is_read && !is_joined {
+        if text.response != self.response && self.has_result && !is_joined {
             let fits = |part: &str| measure(part, TIGHT_SIZE, true) <= room;
             let mut halves = self.response.rmatch_indices(' ').map(|(at, _)| self.response.split_at(at));
             if let Some((first, second)) = halves.find(|(first, second)| fits(first) && fits(&second[1..])) {

@@ -97,7 +97,10 @@ fn the_legend_lists_what_is_on_the_stage() {
         let frame = StageFrame::at_cursor(&played(id, ms), SeenBy::Observer);
         legend_entries(&frame, &scenario(id).system, false, false).into_iter().map(|it| it.text).collect::<Vec<_>>()
     };
-    assert_eq!(texts("playground", 900), ["Committed value", "Leader", "Message", "Network link", "Client connection"]);
+    assert_eq!(
+        texts("playground", 900),
+        ["Committed value", "Stored, not committed", "Leader", "Message", "Client connection"]
+    );
     assert_eq!(texts("show-lww-merge", 2_800)[..3], ["Alice’s write", "Bob’s write", "Cut link"]);
 }
 

@@ -11,7 +11,7 @@ use crate::map::format_whole_ms;
 use crate::trace_index::OperationSpan;
 
 /// The most characters of a value that a label on the timeline shows.
-const MAX_VALUE_CHARS: usize = 14;
+const MAX_VALUE_CHARS: usize = 24;
 
 /// A value with more bytes than this fits on no card, and is tedious to hear.
 const MAX_CARD_VALUE_BYTES: usize = 80;
@@ -168,7 +168,7 @@ mod tests {
         assert_eq!(both(Update::Write(Value::Int(4))), ["write 4", "write cart = 4"]);
         assert_eq!(both(Update::Add(-2)), ["subtract 2", "subtract 2 from cart"]);
         assert_eq!(both(Update::Include(Element::Text("lamp".into()))), ["add lamp", "add lamp to cart"]);
-        assert_eq!(both(Update::Write(Value::Text("é".repeat(20).into())))[0], format!("write {}…", "é".repeat(14)));
+        assert_eq!(both(Update::Write(Value::Text("é".repeat(30).into())))[0], format!("write {}…", "é".repeat(24)));
     }
 
     #[test]

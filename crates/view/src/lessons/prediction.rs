@@ -12,6 +12,8 @@ pub struct CardPrediction {
     pub client: ClientId,
     /// The predicted response. Empty until the learner chooses an answer.
     pub text: String,
+    /// Whether it is an acknowledgement, for which "ok" is enough where there is little room.
+    pub is_ack: bool,
     pub status: PredictionStatus,
     /// The request that the question is about, if it is known before the run.
     pub request: Option<Update>,
@@ -79,12 +81,14 @@ pub fn card_predictions(
         }
         let response = |at: usize| all.get(at).map(|(_, response)| response);
         let own = chosen.and_then(response);
+        let is_ack = own == Some(&Response::Acknowledged);
         let text = own.map(|own| own.label().to_owned());
         let fate = match progress {
             QuestionPhase::Asked => {
                 return Some(CardPrediction {
                     client,
                     text: text.unwrap_or_default(),
+                    is_ack,
                     status: PredictionStatus::Asked,
                     request: None,
                 });
@@ -92,7 +96,7 @@ pub fn card_predictions(
             QuestionPhase::Running => PredictionStatus::Pending,
             QuestionPhase::Decided(actual) => judge(own?, response(actual)?)?,
         };
-        Some(CardPrediction { client, text: text?, status: fate, request: None })
+        Some(CardPrediction { client, text: text?, is_ack, status: fate, request: None })
     };
     clients.into_iter().filter_map(guess).collect()
 }

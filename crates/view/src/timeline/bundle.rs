@@ -22,7 +22,7 @@ pub struct StrandPath {
 const NOTE_HEIGHT: f64 = 14.0;
 
 /// A shorter stretch is drawn solid, because a single gap would look like a flaw. In pixels.
-const MIN_DASHED_LENGTH: f64 = 15.0;
+const MIN_DASHED_LENGTH: f64 = 24.0;
 
 /// The number of straight lines used to approximate a curve.
 const CURVE_SEGMENTS: usize = 12;
