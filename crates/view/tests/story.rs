@@ -327,8 +327,8 @@ fn a_story_with_other_settings_ends_with_its_own_outcome() {
         (
             "minority-cut",
             fast,
-            "Alice was always answered. Bob read a stale value once. The partition hasn’t healed: 63 has yet to meet 64. \
-             Earlier, 3 writes were lost.",
+            "Alice had to wait once. Bob read a stale value twice. The partition hasn’t healed: 57 has yet to meet 64. \
+             Earlier, 2 writes were lost.",
             false,
         ),
         (
