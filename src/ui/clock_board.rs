@@ -54,7 +54,11 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
         axis_segment("left", (board.axis_percent(bar.from), board.axis_percent(pin.at)), String::new())
     });
     let pins = row.timestamps.iter().map(|TimestampMarker { at, key, kind }| {
+        // A flag flies to the left, where the axis may have no room for the name of its key.
+        let is_near_edge = board.axis_percent(*at) < 33.0;
         let (class, text) = match kind {
+            TimestampKind::PendingWrite if is_near_edge => ("flag open", "write".to_owned()),
+            TimestampKind::AcknowledgedWrite if is_near_edge => ("flag", "ok".to_owned()),
             TimestampKind::PendingWrite => ("flag open", thing(key)),
             TimestampKind::AcknowledgedWrite => ("flag", format!("{} ok", thing(key))),
             TimestampKind::Read => ("flag read", "read".to_owned()),

@@ -224,8 +224,8 @@ export async function hiddenThings(page) {
     const styles = new Map();
     const styleOf = (element) => {
       if (!styles.has(element)) {
-        const { overflowX, overflowY, textOverflow, display, position } = getComputedStyle(element);
-        styles.set(element, { overflowX, overflowY, textOverflow, display, position });
+        const { overflowX, overflowY, overflowClipMargin, textOverflow, display, position } = getComputedStyle(element);
+        styles.set(element, { overflowX, overflowY, textOverflow, display, position, margin: Number.parseFloat(overflowClipMargin) || 0 });
       }
       return styles.get(element);
     };
@@ -240,12 +240,13 @@ export async function hiddenThings(page) {
         (across && isFixedAcross && (line.left < edge.left - 1 || line.right > edge.right + 1)) || (down && isFixedDown && (top < edge.top - 1 || bottom > edge.bottom + 1));
       for (let around = element; around !== document.body; around = around.parentElement) {
         if (around instanceof SVGElement && around.ownerSVGElement) continue;
-        const { overflowX, overflowY, textOverflow, display } = styleOf(around);
+        const { overflowX, overflowY, textOverflow, display, margin } = styleOf(around);
         if (overflowX === "visible" && overflowY === "visible" && !around.matches(".window")) continue;
         if (display === "contents" || (display === "inline" && around instanceof HTMLElement)) continue;
         isFixedAcross &&= !scrolls(overflowX);
         isFixedDown &&= !scrolls(overflowY);
-        const edge = around.getBoundingClientRect();
+        const { x, y, width, height } = around.getBoundingClientRect();
+        const edge = new DOMRect(x - margin, y - margin, width + 2 * margin, height + 2 * margin);
         // For screen readers only.
         if (overflowX !== "visible" && Math.min(edge.width, edge.height) <= 2) return null;
         if (around.matches(".window") && leaves(edge, true, true)) return "leaves the sheet";
@@ -265,8 +266,8 @@ export async function hiddenThings(page) {
       const report = (kind) => found.add(`${kind}: ${quote(words)} in ${named(element)}`);
       const cut = lines.map((line) => cutter(element, line)).find(Boolean);
       if (cut) report(cut);
-      // Dots are also how a button says that it asks first, also where a lesson names it, and how a client says that it waits.
-      else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions") && !/(waiting|^Partition)…$/.test(words)) report("shortened");
+      // Dots are also how a button says that it asks first, also where a lesson names it, how a client waits, and how a series goes on.
+      else if (/(^|\S)…/.test(words) && !element.closest("button, [role=menuitem], .pin.actions, .lesson-text") && !/waiting…$|\d, \d+… /.test(words)) report("shortened");
       const isLabel = words.length < 32 && element.closest("button")?.textContent.trim() === words;
       if (isLabel && new Set(lines.map(({ top }) => Math.round(top))).size > 2) report("a label in three lines");
     }

@@ -134,7 +134,6 @@ const EMBEDS = [
   "&lesson=the-cut&step=predict-c&mode=present",
   "&lesson=the-cut&step=predict-c&mode=quiz",
   "&lesson=the-cut&step=predict-c&mode=wall",
-  "&lesson=the-cut&homework=1",
 ];
 
 for (const more of EMBEDS) {
@@ -144,6 +143,15 @@ for (const more of EMBEDS) {
     await look("opened");
   });
 }
+
+test("?embed=1&lesson=the-cut&homework=1 can be read", RARE, async ({ page, look }) => {
+  await page.goto("./?embed=1&lesson=the-cut&homework=1");
+  await page.locator("#name").fill("Ada");
+  await look("name");
+  await page.locator("#name").press("Enter");
+  await stepReady(page);
+  await look("first step");
+});
 
 /** Pieces of a page, each with one fault, by what is reported. */
 const FAULTY = {

@@ -72,7 +72,7 @@ impl Conflict {
         let keep = |value: &Value| (format!("Keep {value}"), value.clone());
         let both = union_of_lists(&self.values);
         let all = if self.values.len() == 2 { "Keep both" } else { "Keep all" };
-        let merged = (format!("{all}: {both}"), both);
+        let merged = (all.to_owned(), both);
         self.values.iter().map(keep).chain([merged]).collect()
     }
 }
