@@ -1,20 +1,14 @@
 // `cargo xtask bench-page`: measures the built page in headless Chromium, prints a table, and writes all figures.
 import { chromium } from "@playwright/test";
-import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { cpus, loadavg, tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
+import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { dist, launchOptions, out } from "../environment.mjs";
-import { serve } from "../server.mjs";
 import { measure, THOROUGH } from "./measure.mjs";
 import { table } from "./report.mjs";
+import { serveWithBenchScenarios } from "./site.mjs";
 
-const folder = await mkdtemp(join(tmpdir(), "netsplit-bench-"));
-await cp(dist, folder, { recursive: true });
-// The scenarios that are only measured with; the list of those that ship stays as it is.
-const isListed = (file) => /[/\\]index\.\w+$/.test(file);
-await cp(process.env.NETSPLIT_BENCH_SCENARIOS, join(folder, "scenarios"), { recursive: true, filter: (file) => !isListed(file) });
-
-const server = await serve(folder);
+const server = await serveWithBenchScenarios(dist);
 const browser = await chromium.launch(launchOptions);
 const load = loadavg()[0];
 try {
@@ -27,5 +21,4 @@ try {
 } finally {
   await browser.close();
   await server.stop();
-  await rm(folder, { recursive: true });
 }

@@ -23,7 +23,8 @@ async function visit(browser, address) {
 /** Opens a scenario at a moment, in simulated seconds, and waits until it can be driven. */
 async function open(browser, url, scenario, seconds = 0) {
   const { context, page } = await visit(browser, `${url}?scenario=${scenario}&start=${seconds * 1000}`);
-  await page.locator("#details-key").waitFor({ timeout: 60_000 });
+  await page.locator("#boot").waitFor({ state: "detached", timeout: 60_000 });
+  await page.locator(".cable").waitFor({ state: "attached" });
   return { context, page };
 }
 
@@ -95,6 +96,26 @@ async function busy(browser, url, settings) {
   return { playing, paused, hidden, simulatedSeconds: moved };
 }
 
+/** The main thread's share of the time while five nodes play at real time. */
+export async function busyPlaying(browser, url, ms) {
+  const { context, page } = await open(browser, url, "bench-ten-minutes", 5);
+  const machine = await counters(page);
+  await play(page);
+  const share = await busyShare(machine, ms);
+  await context.close();
+  return share;
+}
+
+/** The same on the home page, which plays at its own pace. */
+export async function busyAtHome(browser, url, ms) {
+  const { context, page } = await visit(browser, url);
+  await page.waitForFunction(() => performance.getEntriesByName("netsplit-moving").length > 0);
+  await page.waitForLoadState("networkidle");
+  const share = await busyShare(await counters(page), ms);
+  await context.close();
+  return share;
+}
+
 /** Headless pages are never hidden, so the page is told that it is, and gets no frames, as in a tab behind another. */
 async function whileHidden(page, work) {
   await page.evaluate(() => {
@@ -117,10 +138,9 @@ async function whileHidden(page, work) {
   return found;
 }
 
-/** Frames a second while about so many messages are on the stage. */
-async function crowded(browser, url, count, settings) {
-  // By then there is a leader, and the first answers to its heartbeats are back.
-  const { context, page } = await open(browser, url, `bench-flights-${count}`, 90);
+/** Frames a second while a scenario plays at real time from a moment, in simulated seconds. */
+async function frameRate(browser, url, scenario, seconds, settings) {
+  const { context, page } = await open(browser, url, scenario, seconds);
   await play(page);
   const found = await frames(page, settings.framesMs);
   await context.close();
@@ -173,11 +193,14 @@ export async function measure(browser, url, settings = THOROUGH, say = () => {})
   const loaded = await load(browser, url, settings.loads);
   say("main thread");
   const thread = await busy(browser, url, settings);
+  say("nine nodes");
+  const nineNodes = await frameRate(browser, url, "bench-nine-nodes", 5, settings);
   say("300 messages");
-  const few = await crowded(browser, url, 300, settings);
+  // After 90 s there is a leader, and the first answers to its heartbeats are back.
+  const few = await frameRate(browser, url, "bench-flights-300", 90, settings);
   say("3,000 messages");
-  const many = await crowded(browser, url, 3000, settings);
+  const many = await frameRate(browser, url, "bench-flights-3000", 90, settings);
   say("ten minutes");
   const long = await scrub(browser, url, settings);
-  return { load: loaded, busy: thread, crowded: { 300: few, 3000: many }, long };
+  return { load: loaded, busy: thread, nineNodes, crowded: { 300: few, 3000: many }, long };
 }

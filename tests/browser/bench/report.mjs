@@ -6,8 +6,9 @@ const bytes = (value) => String(value).replace(/\B(?=(\d{3})+$)/g, ",");
 const megabytes = (value) => `${(value / 1e6).toFixed(1)} MB`;
 
 /** Rows of what, value, its text, and the most (or, below zero, the least) that is wanted. */
-export function rows({ load, busy, crowded, long }) {
+export function rows({ load, busy, nineNodes, crowded, long }) {
   const row = (what, value, text, reach, words) => ({ what, value, text, reach, words });
+  const frames = (what, { aSecond, p95 }) => row(`frames, ${what}`, aSecond, `${aSecond.toFixed(1)} a second, p95 ${ms(p95)}`, -58, "60 a second");
   const heap = long.heap.js + long.heap.wasm;
   return [
     row("first load, gzip", load.bytes.gzip, bytes(load.bytes.gzip)),
@@ -17,11 +18,8 @@ export function rows({ load, busy, crowded, long }) {
     row("main thread, 5 nodes at real time", busy.playing, percent(busy.playing), 0.09, "at most 9 %"),
     row("main thread, paused", busy.paused, percent(busy.paused), 0.01, "under 1 %"),
     row("main thread, hidden", busy.hidden, percent(busy.hidden), 0.01, "under 1 %"),
-    ...[300, 3000].map((count) => {
-      const { aSecond, p95 } = crowded[count];
-      const text = `${aSecond.toFixed(1)} a second, p95 ${ms(p95)}`;
-      return row(`frames, ${bytes(count)} messages`, aSecond, text, -58, "60 a second");
-    }),
+    frames("9 nodes", nineNodes),
+    ...[300, 3000].map((count) => frames(`${bytes(count)} messages`, crowded[count])),
     row("seek in ten minutes, p95", long.seekMs.p95, `${ms(long.seekMs.p95)} (p50 ${ms(long.seekMs.p50)})`, 16, "at most 16 ms"),
     row("memory after ten minutes", heap, `${megabytes(heap)} (${megabytes(long.heap.wasm)} of it WASM)`),
     // A collection does not come out the same to the byte: what grows, grows by more than this in ten seconds.

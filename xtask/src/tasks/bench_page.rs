@@ -5,18 +5,38 @@ use super::{browser_test, compiled};
 use crate::args::Args;
 use crate::paths;
 use crate::process;
-use crate::report::Outcome;
+use crate::report::{Failure, Outcome};
 use crate::tools;
+use std::fs::{self, File};
+use std::path::PathBuf;
+use std::process::Command;
 
 /// The task `bench-page`. Its table goes to stdout, and all figures go to a file in the build folder. With `--start`, it only
-/// measures how soon the page is usable on slow connections.
+/// measures how soon the page is usable on slow connections. With `--against`, it compares the main thread's load with that of the page
+/// that was packed at a revision.
 pub(super) fn run(args: &Args) -> Outcome {
+    let earlier = args.last("--against").map(unpack_page).transpose()?;
     Page::Release.build(&tools::ensure(&[Page::Release.needs(), &browser_test::CHROMIUM].concat(), None)?)?;
     if args.has("--start") {
         return process::run(&mut browser_test::script("bench/start.mjs")?, "the bench of the page's start");
     }
     let scenarios = paths::target().join("bench-scenarios");
     compiled::compile_scenarios("benches/page", &scenarios)?;
-    let mut command = browser_test::node("bench/main.mjs")?;
+    let mut command = browser_test::script(if earlier.is_some() { "bench/against.mjs" } else { "bench/main.mjs" })?;
+    command.envs(earlier.map(|folder| ("NETSPLIT_EARLIER_DIST", folder)));
     process::run(command.env("NETSPLIT_BENCH_SCENARIOS", scenarios), "the page's bench")
+}
+
+/// Unpacks `assets/page.tgz` as it was at a revision, and returns the page's folder.
+fn unpack_page(revision: &str) -> Outcome<PathBuf> {
+    let folder = paths::target().join("earlier-page");
+    let _ = fs::remove_dir_all(&folder);
+    let package = fs::create_dir_all(&folder)
+        .and_then(|()| File::create(folder.join("page.tgz")))
+        .map_err(|error| Failure::Step(format!("cannot write to {}: {error}", folder.display())))?;
+    let mut git = Command::new("git");
+    git.args(["show", "--end-of-options", &format!("{revision}:assets/page.tgz")]).current_dir(paths::root());
+    process::run(git.stdout(package), &format!("reading the page of {revision}"))?;
+    process::run(Command::new("tar").args(["-xzf", "page.tgz"]).current_dir(&folder), "tar")?;
+    Ok(folder.join("package"))
 }

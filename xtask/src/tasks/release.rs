@@ -1,9 +1,8 @@
 //! Packs the page for the command line, and makes everything that a release has.
 
 use super::build::Page;
-use super::size;
+use super::{cli, size};
 use crate::args::Args;
-use crate::cargo::{self, cargo};
 use crate::report::{self, Failure, Outcome};
 use crate::{digest, paths, process, tools};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
@@ -44,9 +43,8 @@ pub(super) fn run(args: &Args) -> Outcome {
     }
     let _ = fs::remove_dir_all(&out);
     fs::create_dir_all(&out).map_err(|error| Failure::Step(format!("cannot make {}: {error}", out.display())))?;
-    cargo::run(&mut cargo(["build", "--quiet", "--locked", "--release", "--bin", "netsplit"]))?;
     let binary = out.join(format!("netsplit-{VERSION}-{ARCH}-{OS}{EXE_SUFFIX}"));
-    copy(&paths::target().join(format!("release/netsplit{EXE_SUFFIX}")), &binary)?;
+    copy(&cli::build_release()?, &binary)?;
     if is_whole {
         copy(&package(), &out.join(format!("netsplit-{VERSION}.tgz")))?;
         process::run(Command::new(&binary).args(["page", "--out"]).arg(out.join("netsplit.html")), "netsplit page")?;

@@ -26,7 +26,6 @@
   key.addEventListener("click", () => key.setAttribute("aria-label", isPlaying() ? "Play" : "Pause"));
   await WebAssembly.instantiateStreaming(fetch("memory.wasm"));
   cable.className = "cable";
-  cable.innerHTML = '<button id="details-key">Details</button>';
   cable.addEventListener("pointerdown", () => work(7));
   document.body.append(cable);
   setInterval(timer, 20);
