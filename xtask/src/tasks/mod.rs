@@ -1,5 +1,6 @@
 //! The tasks by name, and the text of `--help`.
 
+mod animation;
 mod bench;
 mod bench_page;
 mod browser_test;
@@ -31,7 +32,7 @@ struct Task {
     run: fn(&Args) -> Outcome,
 }
 
-const TASKS: [Task; 16] = [
+const TASKS: [Task; 17] = [
     Task {
         name: "serve",
         usage: "[--port N] [--open] [--release]",
@@ -112,9 +113,9 @@ const TASKS: [Task; 16] = [
     },
     Task {
         name: "bench-page",
-        usage: "[--start]",
-        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow lines",
-        accepts: Accepts { flags: &["--start"], options: &[] },
+        usage: "[--start | --against REVISION]",
+        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow connections; with --against its main thread beside an earlier page's",
+        accepts: Accepts { flags: &["--start"], options: &["--against"] },
         run: bench_page::run,
     },
     Task {
@@ -123,6 +124,13 @@ const TASKS: [Task; 16] = [
         summary: "Photograph the named views in five sizes, light and dark, into target/screenshots",
         accepts: Accepts::NOTHING,
         run: screenshots::run,
+    },
+    Task {
+        name: "animation",
+        usage: "",
+        summary: "Record the README's animation of the playground into docs/images/playground.gif",
+        accepts: Accepts::NOTHING,
+        run: animation::run,
     },
     Task {
         name: "clean-cache",
