@@ -118,6 +118,7 @@ pub(super) fn due_hints(run_state: RunState, placing: LayoutState, gestures: Ges
             && is_demo != Some(true)
             && frame.map.is_none()
             && frame.mechanisms.phenomenon().is_none()
+            && frame.mechanisms.logs.is_empty()
             && frame.links.iter().all(|link| link.state == LinkState::Up)
     });
     // Read only while a hint is due, so it is computed only then.

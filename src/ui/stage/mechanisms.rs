@@ -153,7 +153,7 @@ fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
 }
 
 fn log_cell(cell: &LogCell) -> AnyView {
-    let long = if cell.text.chars().count() > 2 { " long" } else { "" };
+    let long = if cell.is_wide() { " long" } else { "" };
     let class = format!("{}{long}{}", cell.hue.class(), if cell.is_committed { "" } else { " uncommitted" });
     group(&class, vec![text("strong", &cell.text), text("", &format!("t{}", cell.term))])
 }

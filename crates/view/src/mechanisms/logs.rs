@@ -35,6 +35,14 @@ pub struct LogCell {
     pub is_noop: bool,
 }
 
+impl LogCell {
+    /// Whether its text needs a wider cell.
+    #[must_use]
+    pub fn is_wide(&self) -> bool {
+        self.text.chars().count() > 2
+    }
+}
+
 impl NodeLog {
     /// The log as a sentence.
     pub(super) fn summary(&self) -> String {

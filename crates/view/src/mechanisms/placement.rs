@@ -216,7 +216,7 @@ impl<'a> Placer<'a, '_> {
     }
 
     fn add_log(&mut self, log: &'a NodeLog) {
-        let size = (30.0 * log.entries.len() as f32 - 2.0, 32.0);
+        let size = (log.entries.iter().map(|cell| if cell.is_wide() { 44.0 } else { 30.0 }).sum::<f32>() - 2.0, 32.0);
         let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
         let rect = below.or_else(|| self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]));
         self.add(rect, Overlay::Log(log));

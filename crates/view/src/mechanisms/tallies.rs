@@ -29,7 +29,7 @@ pub struct Tally {
     pub subject: TallySubject,
     /// The request that it is about, if any.
     pub op: Option<OpId>,
-    /// What the request writes, in a few characters.
+    /// What the request writes, in a few characters. Empty if it is longer.
     pub value: String,
     /// The node that the request was sent to, and that answers its client.
     pub contact: NodeId,
@@ -211,7 +211,8 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
             _ => TallySubject::Write,
         },
         op: Some(op_span.op),
-        value: short_operation(&op_span.operation),
+        // Half a value says less than "it".
+        value: Some(short_operation(&op_span.operation)).filter(|it| !it.ends_with('…')).unwrap_or_default(),
         contact: attempt.to,
         counted,
         late,

@@ -158,6 +158,7 @@ impl Situation<'_> {
             TallySubject::WriteBack => ("write-back", "acknowledgement"),
             _ => ("read", "reply"),
         };
+        let value = if tally.value.is_empty() { request } else { &tally.value };
         let commits = is_write && self.scenario().system.has_leaders();
         if needed <= 1 {
             let detail = format!(
@@ -179,7 +180,7 @@ impl Situation<'_> {
                     0 | 1 => format!("one more {reply}"),
                     missing => format!("{missing} more"),
                 };
-                let commit = if commits { format!("commits the {} and ", tally.value) } else { String::new() };
+                let commit = if commits { format!("commits the {value} and ") } else { String::new() };
                 let answers =
                     if tally.contact == node { "answers".to_owned() } else { format!("lets {} answer", tally.contact) };
                 let detail = format!("{who} has counted {counted}. After {more} it {commit}{answers} {client}.");
@@ -192,7 +193,7 @@ impl Situation<'_> {
             ),
             TallyState::Reached => {
                 let done = match tally.contact {
-                    _ if commits => format!("committed the {}", tally.value),
+                    _ if commits => format!("committed the {value}"),
                     _ if tally.has_leader && !tally.is_acknowledged => "knew that it still leads".to_owned(),
                     contact if contact == node => format!("answered {client}"),
                     contact => format!("let {contact} answer {client}"),
