@@ -1,6 +1,6 @@
 // CP, AP and the four PACELC classes on scripted scenarios: the same partition, and what each client is told.
 import { fastForward } from "./clock.mjs";
-import { at, clock, details, link, part, pause, playTo } from "./desk.mjs";
+import { at, choose as chooseEntry, clock, details, link, node, part, pause, play, playTo } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const mode = (page, name) => page.getByRole("group", { name: "Trade-off" }).getByRole("button", { name: new RegExp(`^${name}`) });
@@ -83,16 +83,22 @@ test("a setting is a sentence that says where another value leads, and it does",
   await expect(page.locator("#measured")).toContainText("Measured: PC/EL", { timeout: 120_000 });
 });
 
-/** Sends a request from a client's card, and returns its outcome without the latency. */
-async function ask(page, name, client, request) {
-  await page.getByRole("group", { name, exact: true }).getByRole("button", { name: request, exact: true }).click();
+/** Sends a request from a client's card or `through` a node, and returns its outcome without the latency. */
+async function ask(page, name, client, request, through) {
+  if (through) {
+    await chooseEntry(page, node(page, through), request);
+    await play(page);
+  } else {
+    await page.getByRole("group", { name, exact: true }).getByRole("button", { name: request, exact: true }).click();
+  }
   const label = new RegExp(`, ${request}[^,]*, (?!waiting)`);
   await fastForward(page, () => expect(page.locator(`#client-${client}`)).toHaveAttribute("aria-label", label, { timeout: 40_000 }));
   await pause(page);
   return (await told(page, client)).replace(/ in \d+ ms.*|, cut off.*/, "");
 }
 
-// n1 and n2 are cut off with Alice, who writes 5 at once. Later Bob writes 7, and both read.
+// n1 and n2 are cut off with Alice, who writes 5 at once. Later Bob writes 7, and both read. Alice reads at n2, because
+// a Raft leader confirms its leadership before a read even if followers answer at once.
 const UNANSWERED = expect.stringMatching(/^(timed out|rejected)$/);
 for (const [name, expected] of [
   ["PC/EC", [UNANSWERED, "ok", UNANSWERED, "got 7"]],
@@ -112,7 +118,7 @@ for (const [name, expected] of [
     await playTo(page, 12);
     outcomes.push(await ask(page, "Bob", "c2", "Write"));
     await playTo(page, (await clock(page)) + 1);
-    outcomes.push(await ask(page, "Alice", "c1", "Read"), await ask(page, "Bob", "c2", "Read"));
+    outcomes.push(await ask(page, "Alice", "c1", "Read", "n2"), await ask(page, "Bob", "c2", "Read"));
     expect(outcomes).toEqual(expected);
     await expect(link(page, "n1", "n3")).toHaveAttribute("aria-label", /cut/);
   });
