@@ -141,6 +141,11 @@ test.describe("by touch", () => {
     expect(await page.evaluate(() => scrollY), "the page stays where it is").toBe(0);
   });
 
+  test("both hints find room on the home page", async ({ page }) => {
+    await open(page);
+    await expect(page.locator(".gesture-hint")).toHaveText(["Swipe to cut", "Drag a node"]);
+  });
+
   test("a tap near a link cuts it, and a tap on a node opens its menu", async ({ page }) => {
     await at(page, "playground", 0.9);
     const [n1, n2] = [await place(page, "n1"), await place(page, "n2")];
@@ -202,7 +207,8 @@ test("a stroke tears the sheet: the majority elects, the old leader is a zombie,
   await stroke(page, await tearLine(page));
   await expect(page.locator("#stage-summary")).toContainText("3 of 5, majority");
   await expect(page.locator(".link.cut")).toHaveCount(6);
-  await expect(page.locator("#story")).toContainText(/majority/);
+  await expect(page.locator("#story")).toContainText("n1 and n2 are cut off from n3, n4 and n5.");
+  await expect(page.locator("#story")).toContainText("A quorum is 3 of the 5 nodes.");
   await expect(page.locator(".sheet .piece"), "the sheet is in two pieces").toHaveCount(2);
   await playTo(page, 6, 3);
   const names = await page.locator('[id^="node-"]').evaluateAll((nodes) => nodes.map((node) => node.ariaLabel));

@@ -61,7 +61,9 @@ impl LayoutInput {
             let (name, icon, _) = pill.mark.look();
             // One more letter than a leader's, since the same node may be called a primary.
             let named = 7.4 * name.len() as f32 + if icon.is_empty() { 22.0 } else { 44.0 };
-            (pill.node, [named + 7.4 * pill.detail.len() as f32, named, if icon.is_empty() { named } else { 22.0 }])
+            // Likewise, its term may be called an epoch.
+            let detail = if pill.detail.is_empty() { 0 } else { pill.detail.len() + 1 };
+            (pill.node, [named + 7.4 * detail as f32, named, if icon.is_empty() { named } else { 22.0 }])
         });
         let sites = frame.map.iter().flat_map(|it| &it.sites).map(|(who, site)| (*who, map::project_site(site)));
         Self {

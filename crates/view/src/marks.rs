@@ -144,9 +144,9 @@ pub fn link_weight(frame: &StageFrame, from: NodeId, to: NodeId, selected: Optio
     let side = frame.sides.iter().find(|side| side.nodes.contains(from));
     let connected = side.map_or(frame.nodes.len(), |side| side.nodes.len());
     match () {
+        () if any_end(|node| node.is_removed) => LinkWeight::Unused,
         () if selected.is_some_and(|node| ends.contains(node)) => LinkWeight::Strong,
         () if frame.lock.as_ref().is_some_and(|lock| !lock.nodes_communicate(from, to)) => LinkWeight::Unused,
-        () if any_end(|node| node.is_removed) => LinkWeight::Unused,
         () if any_end(|node| matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader)) => LinkWeight::Strong,
         () if connected <= FEW_NODES && any_end(|node| node.role == DisplayRole::Replica) => LinkWeight::Strong,
         () if connected <= FEW_NODES && frame.map.is_some() => LinkWeight::Strong,
@@ -221,7 +221,7 @@ mod tests {
         let mut frame = cluster(&[(DisplayRole::Leader, 1), (DisplayRole::Follower, 1), (DisplayRole::Candidate, 1)]);
         (frame.nodes[0].is_paused, frame.nodes[1].is_paused, frame.nodes[2].is_removed) = (true, true, true);
         assert_eq!(pills(&frame, false), ["n1 Leader paused", "n2 Paused", "n3 Removed"]);
-        assert_eq!(link_weight(&frame, NodeId(1), NodeId(3), None), LinkWeight::Unused);
+        assert_eq!(link_weight(&frame, NodeId(1), NodeId(3), Some(NodeId(3))), LinkWeight::Unused, "even if selected");
         frame.nodes[2].term = Some(0);
         assert_eq!(pills(&frame, false)[2], "n3 Not a member");
     }

@@ -59,7 +59,15 @@ impl Layout {
     /// covers no stub or pin, since the user may be asked to press one.
     #[must_use]
     pub fn hint_rect(&self, wish: Point, reach: f32, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
-        let mut blocked = self.occupied_with(|node| Rect::around(node.centre, 2.0 * node.radius, 2.0 * node.radius));
+        // Three rectangles cover a disc, and leave the corners of its bounds free.
+        let mut blocked = self.occupied_with(|node| Rect::around(node.centre, 1.74 * node.radius, 1.74 * node.radius));
+        for NodeLayout { centre, radius, .. } in self.nodes.iter().copied() {
+            blocked.extend([Rect::around(centre, 2.0 * radius, radius), Rect::around(centre, radius, 2.0 * radius)]);
+        }
+        if self.is_small() {
+            // Among small discs a hint would hide whole links, and the values that overhang.
+            blocked.push(self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).grown(8.0, 2.0));
+        }
         let stubs = self.links.iter().filter(|link| !link.is_hidden).filter_map(LinkLayout::loose_ends).flatten();
         blocked.extend(self.prediction_rects());
         let pins = self.clients.iter().filter_map(|client| client.map_pin);
