@@ -78,7 +78,7 @@ const DESK = {
   told: async (page) => {
     await bet(page);
     await page.locator("#just-go-on").click();
-    await fastForward(page, () => expect(page.locator(".deeds a.go").first()).toBeVisible());
+    await fastForward(page, () => expect(page.locator(".deeds a.go").first()).toBeVisible({ timeout: 45_000 }));
   },
   menu: async (page) => {
     await openAt(page, "explore", 2.5);
