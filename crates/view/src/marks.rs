@@ -182,6 +182,7 @@ pub fn lowest_node(layout: &Layout) -> Option<&NodeLayout> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::mechanisms::{Rivalry, RivalryKind};
     use crate::network_edits::tests::playground;
     use crate::stage::nodes::blank_frame;
 
@@ -211,8 +212,10 @@ mod tests {
 
     #[test]
     fn a_superseded_leader_is_a_zombie_but_a_replaced_primary_keeps_its_crown() {
-        let frame = cluster(&[(DisplayRole::StaleLeader, 1), (DisplayRole::Follower, 1), (DisplayRole::Leader, 2)]);
+        let mut frame = cluster(&[(DisplayRole::StaleLeader, 1), (DisplayRole::Follower, 1), (DisplayRole::Leader, 2)]);
         assert_eq!(pills(&frame, false), ["n1 Zombie leader term 1", "n3 Leader term 2"]);
+        let (old, new, kind) = (NodeId(1), NodeId(3), RivalryKind::TwoPrimaries);
+        frame.mechanisms.rivalry = Some(Rivalry { old, old_term: 1, new, new_term: 2, kind, has_primary: true });
         assert_eq!(pills(&frame, true), ["n1 Primary epoch 1", "n3 Primary epoch 2"]);
     }
 
