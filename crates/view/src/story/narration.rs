@@ -95,6 +95,10 @@ impl StoryPanel {
                 let title = Self::title_of(scenario).headline;
                 scripted_panel(playback, frame, reader, right).fitted(&describe_fault(frame).unwrap_or(title))
             }
+            // The title names the settings that the run began with.
+            Audience::Reader(reader, _) if now < reader.schedule.main_event && is_changed(scenario) => {
+                Self::new("The same run again, with your new settings.", &protocol())
+            }
             Audience::Reader(reader, _) if now < reader.schedule.main_event => Self::title_of(scenario),
             // A demonstration stops at its own end.
             Audience::Reader(..) => StoryPanel { is_finished: false, ..Situation::new(playback, frame).narrate() },
