@@ -54,7 +54,7 @@ async function compare(page) {
 }
 
 /** Watches two runs side by side: to where they diverge, if they begin alike, and on to their ends. */
-async function watchPair(page) {
+export async function watchPair(page) {
   await expect(page.locator(".stages .beside")).toHaveCount(2);
   await expect(next(page)).toHaveText("Play both");
   await next(page).click();

@@ -1,7 +1,7 @@
 // Lessons: one is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
 import { fastForward } from "./clock.mjs";
 import { choose, clock, details, part, pauseAt, tool } from "./desk.mjs";
-import { doStep, finishLesson, ids, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine } from "./lesson.mjs";
+import { doStep, finishLesson, ids, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine, watchPair } from "./lesson.mjs";
 import { expect, overflow, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 
