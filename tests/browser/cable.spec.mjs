@@ -60,7 +60,8 @@ for (const [name, open] of [["the timeline", () => {}], ["the lanes", lanes]]) {
     await open(page);
     const last = await end(page);
     const box = await slider(page).boundingBox();
-    const y = box.y + 4;
+    // On the lanes this is the time axis. Higher up, a press on a request or a message selects it.
+    const y = box.y + box.height - 12;
     await page.mouse.move(box.x + 0.3 * box.width, y);
     await page.mouse.down();
     const pressed = await now(page);
