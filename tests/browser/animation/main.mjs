@@ -18,7 +18,9 @@ async function perform(page) {
   const [n1, n2, n3, n5] = await Promise.all(["n1", "n2", "n3", "n5"].map((name) => middle(node(page, name))));
   const recorder = await record(page, FRAME_MS, { x: n2.x - 80, y: n2.y + 60 });
   const headline = (name) => page.getByRole("heading", { level: 1, name });
-  const click = async (button) => {
+  const click = async (name) => {
+    const button = page.locator("#story").getByRole("button", { name });
+    await recorder.until(button);
     await recorder.moveTo(await middle(button), 600);
     await button.click();
   };
@@ -32,14 +34,13 @@ async function perform(page) {
   await recorder.watch(1_500);
   recorder.hold(1_200);
 
-  await click(page.getByRole("button", { name: /^AP\b/ }));
-  const heal = page.getByRole("button", { name: "Heal the partition" });
-  await recorder.until(heal);
-  await recorder.watch(2_000);
+  await click("What if both sides answered?");
+  await recorder.until(headline(/replicas diverge/));
+  await recorder.watch(500);
   recorder.hold(1_200);
 
-  await click(heal);
-  await recorder.until(headline(/lost/));
+  await click("Heal the partition");
+  await recorder.until(headline(/^LWW merge.*lost/));
   await recorder.watch(800);
   recorder.hold(3_500);
   return recorder.frames;
