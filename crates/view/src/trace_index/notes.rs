@@ -13,7 +13,7 @@ use super::spans::{
     Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, OperationSpan,
     TermChange, TracePoint, TracedCommand, TracedEntry,
 };
-use super::summary::{NoteSummary, WaitFor};
+use super::summary::{NoteSummary, StepDownSummary, WaitFor};
 use super::tables::Tables;
 
 impl Indexer {
@@ -28,14 +28,7 @@ impl Indexer {
             NoteSummary::Rejected => self.promote_to_foreground(when, tables),
             NoteSummary::Campaigns { term, role } => self.on_campaign(node, term, role, when, tables),
             NoteSummary::Elected { term, votes } => self.on_elected(node, term, votes, when, tables),
-            NoteSummary::StepsDown { term, why } => {
-                self.observe_term(node, term, when, tables);
-                self.promote_to_foreground(when, tables);
-                if let Some((was, was_term)) = self.end_leadership_span(node, when, tables) {
-                    let why = why.with_sender(self.current_sender(tables));
-                    tables.push_event(when, KeyEventKind::StepsDown { node, was, was_term, term, why });
-                }
-            }
+            NoteSummary::StepsDown { term, why } => self.on_step_down(node, term, why, when, tables),
             NoteSummary::Follows { term } => {
                 self.observe_term(node, term, when, tables);
                 self.promote_to_foreground(when, tables);
@@ -89,6 +82,16 @@ impl Indexer {
             NoteSummary::AdminRequestRejected { order, why } => {
                 tables.push_event(when, KeyEventKind::AdminRequestRejected { node, order, why })
             }
+        }
+    }
+
+    /// Records that a leader or candidate became a follower in `term`, and adds a key event.
+    fn on_step_down(&mut self, node: NodeId, term: u64, why: StepDownSummary, when: TracePoint, tables: &mut Tables) {
+        self.observe_term(node, term, when, tables);
+        self.promote_to_foreground(when, tables);
+        if let Some((was, was_term)) = self.end_leadership_span(node, when, tables) {
+            let why = why.with_sender(self.current_sender(tables));
+            tables.push_event(when, KeyEventKind::StepsDown { node, was, was_term, term, why });
         }
     }
 
