@@ -12,7 +12,7 @@ use super::time_slice::now;
 #[component]
 pub(crate) fn Legend() -> impl IntoView {
     let run_state = use_run_state();
-    let held = StoredValue::new((String::new(), legend::Legend::default()));
+    let held = StoredValue::new((String::new(), legend::Legend::default(), ""));
     let is_playing = Memo::new(move |_| run_state.status.read().is_playing);
     let entries = Memo::new(move |_| {
         let (frame, is_playing) = (run_state.frame.read(), is_playing.get());
@@ -20,9 +20,10 @@ pub(crate) fn Legend() -> impl IntoView {
         let has_ack = run_state.traffic.read_untracked().labels.iter().any(|label| label.tone == LabelTone::Ack);
         let Some(scenario) = run_state.scenario() else { return Vec::new() };
         let mut held = held.write_value();
-        // Another run's marks won't come back.
-        let is_same_run = held.0 == scenario.id;
+        // The marks of another scenario or protocol won't come back.
+        let is_same_run = held.0 == scenario.id && held.2 == scenario.system.name();
         held.0.clone_from(&scenario.id);
+        held.2 = scenario.system.name();
         held.1.update(legend_entries(&frame, &scenario.system, is_selected, has_ack), now(), is_playing && is_same_run)
     });
     view! { <div class="stage-legend" aria-hidden="true">{move || entries.read().iter().map(entry).collect_view()}</div> }
