@@ -97,7 +97,8 @@ pub(crate) fn keep_saved(run_state: RunState, was_restored: bool) {
         run_state.status.read().revision.wrapping_add(second)
     });
     Effect::new(move |pending: Option<Option<TimeoutHandle>>| {
-        revision.track();
+        // A memo that is tracked but never read doesn't run, so it would report no change.
+        let _ = revision.get();
         run_state.node_positions.track();
         pending.flatten().inspect(|timeout| timeout.clear());
         set_timeout_with_handle(save_changes, SAVE_DELAY).ok()
