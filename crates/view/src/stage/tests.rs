@@ -82,7 +82,7 @@ fn isolated_leaders_write_is_dashed() {
     assert_eq!(discs(&old), ["b first?", "b first?", "1 calm", "1 calm", "1 calm"]);
     assert_eq!(cards(&old)[0], "Alice Write b: timed out (unknown, first)");
     assert_eq!(discs(&frame("zombie-leader", 3_500)), ["b first?", "b first?", "c second", "c second", "c second"]);
-    assert_eq!(discs(&frame("zombie-leader", 5_500)), ["c calm"; 5]);
+    assert_eq!(discs(&frame("zombie-leader", 5_500)), ["c second"; 5], "the write that won keeps its colour");
 }
 
 #[test]
