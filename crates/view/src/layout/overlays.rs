@@ -66,7 +66,8 @@ impl Layout {
         }
         if self.is_small() {
             // Among small discs a hint would hide whole links, and the values that overhang.
-            blocked.push(self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).grown(8.0, 2.0));
+            blocked
+                .push(self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).grown(8.0, 2.0));
         }
         let stubs = self.links.iter().filter(|link| !link.is_hidden).filter_map(LinkLayout::loose_ends).flatten();
         blocked.extend(self.prediction_rects());
