@@ -34,7 +34,8 @@ pub(crate) fn provide_palette() {
     provide_context(Memo::new_with_compare(read, |_, _| true));
 }
 
-fn media_query(words: &str) -> Option<MediaQueryList> {
+/// A media query, whose answer the browser keeps current.
+pub(crate) fn media_query(words: &str) -> Option<MediaQueryList> {
     window().match_media(words).ok().flatten()
 }
 

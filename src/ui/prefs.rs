@@ -5,7 +5,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use leptos::prelude::*;
-use web_sys::Storage;
+use web_sys::{MediaQueryList, Storage};
 
 use super::{canvas_colours, text_size};
 
@@ -131,11 +131,15 @@ fn set_root_attribute(name: &str, value: &str) {
 }
 
 /// Whether to show no motion, by the user's preference or the system's.
+#[expect(clippy::disallowed_types, reason = "every frame asks, so the query is parsed once; it is no part of any run")]
 pub(crate) fn prefers_reduced_motion() -> bool {
+    thread_local! {
+        static QUERY: Option<MediaQueryList> = canvas_colours::media_query("(prefers-reduced-motion: reduce)");
+    }
     match preference(choice::MOTION).as_str() {
         "still" => true,
         "full" => false,
-        _ => canvas_colours::matches_media("(prefers-reduced-motion: reduce)"),
+        _ => QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches)),
     }
 }
 

@@ -4,7 +4,7 @@ use js_sys::Promise;
 use leptos::prelude::window;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::MessageChannel;
+use web_sys::{MessageChannel, Performance};
 
 /// How long a computation may block a frame, in milliseconds: at 60 frames a second, the browser keeps the rest for input and
 /// painting.
@@ -43,6 +43,10 @@ impl TimeSlice {
 }
 
 /// Milliseconds since the page was opened.
+#[expect(clippy::disallowed_types, reason = "the clock is looked up once, and is no part of any run")]
 pub(crate) fn now() -> f64 {
-    window().performance().map_or(0.0, |clock| clock.now())
+    thread_local! {
+        static CLOCK: Option<Performance> = window().performance();
+    }
+    CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }

@@ -123,12 +123,18 @@ fn TimelineView() -> impl IntoView {
     let slider = Slider::new(run_state);
     let timelines = track_timelines(run_state, slider);
     let names = move || row_names(run_state, &timelines.read()).into_iter().map(|name| view! { <span>{name}</span> });
+    // A custom property restyles everything that inherits it, so this one changes only when the playhead passes a response.
+    let passed = Memo::new(move |_| {
+        let (timelines, now) = (timelines.read(), slider.cursor_x());
+        let all = timelines.iter().flat_map(|timeline| &timeline.responses).map(|response| response.x);
+        all.filter(|&x| x <= now + 1.0).fold(-2.0, f64::max)
+    });
     view! {
         <div class="row-names" aria-hidden="true">{move || names().collect_view()}</div>
         <div
             class="cable"
             node_ref=slider.element
-            style=("--now", move || format!("{:.1}", slider.cursor_x()))
+            style=("--passed", move || format!("{:.1}", passed.get()))
             role="slider"
             tabindex="0"
             aria-label="Moment of the run"
@@ -142,7 +148,8 @@ fn TimelineView() -> impl IntoView {
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
             {move || timelines.read().iter().map(draw).collect_view()}
-            <div class="now"></div>
+            <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
+            <div class="now" style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
         </div>
     }
 }

@@ -21,7 +21,7 @@ const PUBLISH_INTERVAL_MS: f64 = 40.0;
 
 /// The minimum time between updates of all the page's signals, in milliseconds, when the run is too fast to follow
 /// individual messages.
-const FAST_PUBLISH_INTERVAL_MS: f64 = 150.0;
+const FAST_PUBLISH_INTERVAL_MS: f64 = 200.0;
 
 /// About the shortest wait for a requested animation frame, in milliseconds. A page update that is due within that time
 /// counts as due now.

@@ -18,7 +18,7 @@ use crate::ui::embed::use_scene;
 use crate::ui::icon::Icon;
 use crate::ui::lessons::is_marked;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
-use crate::ui::text_width::Ruler;
+use crate::ui::text_width::measure;
 
 /// The width and height of a card with its form, in pixels.
 const FULL_SIZE: (f32, f32) = (148.0, 158.0);
@@ -145,8 +145,6 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
         when(is_marked(run_state, id.into()), " marked"),
         when(is_hidden, " dim"),
     );
-    let measure =
-        |text: &str, size, is_bold| if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) };
     let mut text = card.fitted(region.as_deref().unwrap_or_default(), room, &measure);
     if is_hidden {
         // This viewpoint doesn't know that there are no requests.
@@ -200,7 +198,7 @@ fn client_card(id: ClientId) -> AnyView {
         <div class=move || shown.read().class.clone() role="group" aria-label=move || shown.read().card.name.clone() style:inset=place>
             <div class="face">
                 {header(id, shown)}
-                {move || lines(&shown.read())}
+                {lines(shown)}
                 {toggle}
                 {move || has_form.get().then(|| form::request_form(id, shown))}
                 {prediction_badge(id, room)}
@@ -237,15 +235,22 @@ fn header(id: ClientId, shown: Memo<Shown>) -> AnyView {
     .into_any()
 }
 
-/// A card's text.
-fn lines(Shown { card, text, .. }: &Shown) -> AnyView {
-    let CardText { initial, name, region, request, response, is_tight } = text.clone();
+/// A card's text. It changes with every request, so it is updated in place.
+fn lines(shown: Memo<Shown>) -> AnyView {
+    let text = move |part: fn(&CardText) -> String| move || part(&shown.read().text);
+    let class = move |at: usize, usual: &'static str, tight: &'static str| {
+        move || if shown.read().text.is_tight[at] { tight } else { usual }
+    };
     view! {
-        <p class="who" aria-hidden="true"><i>{initial}</i><b>{name}</b><small>{region}</small></p>
+        <p class="who" aria-hidden="true">
+            <i>{text(|it| it.initial.clone())}</i>
+            <b>{text(|it| it.name.clone())}</b>
+            <small>{text(|it| it.region.clone())}</small>
+        </p>
         <p class="lines" aria-hidden="true">
-            <span class=if is_tight[0] { "request tight" } else { "request" }>{request}</span>
-            <b class=if is_tight[1] { "told tight" } else { "told" }>{response}</b>
-            <mark>{if card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>
+            <span class=class(0, "request", "request tight")>{text(|it| it.request.clone())}</span>
+            <b class=class(1, "told", "told tight")>{text(|it| it.response.clone())}</b>
+            <mark>{move || if shown.read().card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>
         </p>
     }
     .into_any()

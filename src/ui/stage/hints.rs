@@ -17,7 +17,7 @@ use super::mechanisms::visible_mechanisms;
 use super::nodes::path;
 use crate::ui::embed::is_touch_device;
 use crate::ui::run_state::RunState;
-use crate::ui::text_width::Ruler;
+use crate::ui::text_width::{Ruler, measure};
 
 /// A stage that is lower than this has no room for the home page's hints, in pixels.
 const MIN_STAGE_HEIGHT: f32 = 300.0;
@@ -149,8 +149,6 @@ pub(super) fn due_hints(run_state: RunState, placing: LayoutState, gestures: Ges
 
 /// The room that the mechanisms take on the stage.
 pub(super) fn covered_rects(shown: &Mechanisms, layout: &Layout) -> Vec<Rect> {
-    let measure =
-        |text: &str, size, is_bold| if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) };
     let seam_top = shown.merge.as_ref().and_then(|card| layout.torn_into(&card.former_sides).tear_top());
     shown.place(layout, seam_top, &measure).iter().map(|placed| placed.0).collect()
 }

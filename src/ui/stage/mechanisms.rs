@@ -11,7 +11,7 @@ use netsplit_view::mechanisms::{self, LogCell, Overlay, Tally, TallyForm};
 use super::layout_state::LayoutState;
 use crate::ui::icon::Icon;
 use crate::ui::run_state::{RunState, use_run_state};
-use crate::ui::text_width::Ruler;
+use crate::ui::text_width::measure;
 
 /// The mechanisms that are on show. Screen readers get them as sentences.
 #[component]
@@ -30,9 +30,6 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         // On a tall stage, the seam ends above the cards.
         let cards = layout.clients.iter().filter(|_| layout.is_tall);
         let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min).max(0.0));
-        let measure = |text: &str, size, is_bold| {
-            if is_bold { Ruler(size).bold_width(text) } else { Ruler(size).plain_width(text) }
-        };
         let placed = shown.place(&layout, torn.and_then(|torn| torn.tear_top()), &measure);
         // Each kind has its own list, so that an overlay keeps its element, and with it its animation, while others come
         // and go.

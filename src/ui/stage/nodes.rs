@@ -43,6 +43,10 @@ fn Node(id: NodeId) -> impl IntoView {
     let (run_state, placing, gestures) =
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let look = Memo::new(move |_| look_of(run_state, placing, gestures, id).unwrap_or_default());
+    // Values change far more often than anything else, so a new one only replaces the text.
+    let outline = Memo::new(move |_| look.with(|it| (it.radius, it.halo_radius, it.has_pill, it.disc.merged_hues)));
+    let lines = Memo::new(move |_| texts(id, &look.read()));
+    let line_count = Memo::new(move |_| lines.read().len());
     let at = move || {
         placing.layout.read().node(id).map(|place| format!("translate({:.1} {:.1})", place.centre.x, place.centre.y))
     };
@@ -59,10 +63,12 @@ fn Node(id: NodeId) -> impl IntoView {
                 on:focus=move |_| gestures.focus(Selected::Node(id))
                 on:click=move |event| gestures.click(Selected::Node(id), &event)
             >
-                {move || shapes(&look.read())}
+                {move || shapes(outline.get())}
             </g>
             // Visible text is outside of the button, which has an accessible name of its own.
-            <g class="holds" aria-hidden="true" transform=at>{move || texts(id, &look.read())}</g>
+            <g class="holds" aria-hidden="true" transform=at>
+                {move || (0..line_count.get()).map(|at| text_view(lines, at)).collect_view()}
+            </g>
         </g>
     }
 }
@@ -116,17 +122,16 @@ pub(super) fn path(class: String, data: String) -> impl IntoView {
 }
 
 /// A node's shapes from back to front. The style sheet hides those that its state doesn't call for.
-fn shapes(look: &NodeLook) -> impl IntoView + use<> {
+fn shapes((radius, halo, has_pill, merged_hues): (f32, f32, bool, Option<(Hue, Hue)>)) -> impl IntoView {
     let circle = |class: &'static str, radius: f32| view! { <circle class=class r=radius></circle> };
-    let (radius, halo) = (look.radius, look.halo_radius);
     let (corner, arm) = (halo + 2.0, (0.32 * radius).round());
-    let top = if look.has_pill { radius - 8.0 } else { corner };
+    let top = if has_pill { radius - 8.0 } else { corner };
     let brackets = [(1.0, 1.0, corner), (1.0, -1.0, top), (-1.0, 1.0, corner), (-1.0, -1.0, top)]
         .map(|(x, y, far): (f32, f32, f32)| format!("M{} {}v{}h{}", x * corner, y * (far - arm), y * arm, -x * arm));
     let half = |(hue, sweep): (Hue, u8)| {
         path(format!("half {}", hue.class()), format!("M0 -{radius}A{radius} {radius} 0 0 {sweep} 0 {radius}"))
     };
-    let halves = look.disc.merged_hues.into_iter().flat_map(|(left, right)| [(left, 0), (right, 1)]);
+    let halves = merged_hues.into_iter().flat_map(|(left, right)| [(left, 0), (right, 1)]);
     let edge = halo + 4.0;
     view! {
         {path("spotlight".to_owned(), format!("M-{edge} -{edge}H{edge}V{edge}H-{edge}z"))}
@@ -143,9 +148,22 @@ pub(super) const MIN_FONT_SIZE: f32 = 12.0;
 /// A value up to this wide, in pixels, may overhang a small disc: truncated, it would say nothing.
 const SHORT_WORD_WIDTH: f32 = 36.0;
 
+/// A line of text in a disc: its CSS classes, text, font size and baseline.
+type Line = (String, String, f32, f32);
+
+/// Draws the line with this index, and updates it in place.
+fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
+    let line = move || lines.read().get(at).cloned().unwrap_or_default();
+    view! {
+        <text class=move || line().0 style=("font-size", move || format!("{:.1}px", line().2)) y=move || format!("{:.1}", line().3)>
+            {move || line().1}
+        </text>
+    }
+}
+
 /// The text in a disc: one value as large as fits with the name below it, or up to three lines with the name on the
 /// rim. A disc that is too small for its value shows only its name.
-fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
+fn texts(id: NodeId, look: &NodeLook) -> Vec<Line> {
     let (disc, radius) = (&look.disc, look.radius - if look.disc.merged_hues.is_some() { 4.0 } else { 0.0 });
     // A disc has three lines, and the number of the rest takes one of them.
     let items = &disc.items[..disc.items.len().min(if disc.overflow_count > 0 { 2 } else { 3 })];
@@ -179,8 +197,5 @@ fn texts(id: NodeId, look: &NodeLook) -> impl IntoView + use<> {
         _ => look.shows_name.then_some(("name rim", radius + 6.0)),
     };
     let name = name.map(|(class, y)| (class.to_owned(), id.to_string(), MIN_FONT_SIZE, y));
-    let text = |(class, text, size, y): (String, String, f32, f32)| {
-        view! { <text class=class style=("font-size", format!("{size:.1}px")) y=format!("{y:.1}")>{text}</text> }
-    };
-    lines.into_iter().chain(name).map(text).collect_view()
+    lines.into_iter().chain(name).collect()
 }

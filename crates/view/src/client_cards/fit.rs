@@ -2,9 +2,7 @@
 //! smaller font or shorter words. The sizes are those of `client-cards.css`.
 
 use super::{ClientCardContent, ResponseStatus};
-
-/// The width of a text at a font size, in bold or not, in pixels.
-type Measure<'a> = &'a dyn Fn(&str, f32, bool) -> f32;
+use crate::mechanisms::Measure;
 
 /// The smallest font size, in pixels.
 const TIGHT_SIZE: f32 = 12.0;
