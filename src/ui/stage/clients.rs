@@ -247,7 +247,7 @@ fn lines(shown: Memo<Shown>) -> AnyView {
             <b>{text(|it| it.name.clone())}</b>
             <small>{text(|it| it.region.clone())}</small>
         </p>
-        <p class="lines" aria-hidden="true">
+        <p class="lines" class:has-outcome=move || !shown.read().text.response.is_empty() aria-hidden="true">
             <span class=class(0, "request", "request tight")>{text(|it| it.request.clone())}</span>
             <b class=class(1, "told", "told tight")>{text(|it| it.response.clone())}</b>
             <mark>{move || if shown.read().card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>

@@ -31,8 +31,9 @@ impl Pill {
     /// Draws the pill.
     pub(super) fn view(self) -> impl IntoView + use<> {
         let Self { at, class, icon, bold, plain } = self;
+        let form = if bold.is_empty() && plain.is_empty() { " icon-only" } else { "" };
         view! {
-            <span class=format!("pin {class}") style=("--x", format!("{:.1}px", at.x)) style=("--y", format!("{:.1}px", at.y))>
+            <span class=format!("pin {class}{form}") style=("--x", format!("{:.1}px", at.x)) style=("--y", format!("{:.1}px", at.y))>
                 {(!icon.is_empty()).then(|| view! { <Icon name=icon /> })}
                 <b>{bold}</b>
                 <span>{plain}</span>

@@ -74,7 +74,7 @@ pub(super) fn request_form(client: ClientId, shown: Memo<Shown>) -> AnyView {
                 <input type="checkbox" role="switch" disabled=move || shown.read().card.is_automatic.is_none() prop:checked=is_automatic on:change=switch />
                 "Auto"
             </label>
-            <p role="alert">{move || problem.get()}</p>
+            <p role="alert" class:problem=move || !problem.read().is_empty()>{move || problem.get()}</p>
         </form>
     }
     .into_any()
