@@ -13,6 +13,10 @@ use crate::marks::role_pills;
 use crate::stage::{LinkState, StageFrame};
 use crate::trace_index::TraceIndex;
 
+/// The first client usually stands at the left and the second at the right. These names put them where a map would, as
+/// `docs/scenarios.md` tells authors.
+const MIRRORED_NAMES: [&str; 2] = ["East", "West"];
+
 /// The nodes, clients, faulty links and partition in the cluster diagram, as far as its layout depends on them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
@@ -74,8 +78,7 @@ impl LayoutInput {
             faulty_links: faulty_links.collect(),
             sites: sites.collect(),
             has_text: !frame.texts.is_empty(),
-            // The first client is usually at the left, where nobody looks for the east.
-            is_mirrored: frame.clients.first().is_some_and(|client| client.name == "East"),
+            is_mirrored: frame.clients.iter().zip(MIRRORED_NAMES).any(|(client, name)| client.name == name),
         }
     }
 

@@ -111,7 +111,7 @@ fn verdict_word(is_right: bool) -> &'static str {
 
 /// The explanation of an answer, after a bold `lead`.
 pub(super) fn feedback(lead: &'static str, choice: &AnswerChoice) -> AnyView {
-    view! { <p class="feedback why news" role="status"><strong>{lead}</strong> " " {line(&without_yes(&choice.why))}</p> }.into_any()
+    view! { <p class="feedback why news" role="status"><strong>{lead}</strong> " " {line(&choice.why)}</p> }.into_any()
 }
 
 /// A card that describes the event that decided the run's outcome, once that event is highlighted.
@@ -130,17 +130,6 @@ pub(super) fn DecidingMoment() -> impl IntoView {
             }
         })
     }
-}
-
-/// An explanation without the "Yes." with which those of right answers begin: the page says that itself.
-pub(super) fn without_yes(why: &[TextSpan]) -> Vec<TextSpan> {
-    let mut why = why.to_vec();
-    if let Some(TextSpan::Plain(first)) = why.first_mut()
-        && let Some(rest) = first.strip_prefix("Yes. ").or_else(|| first.strip_prefix("Yes."))
-    {
-        *first = rest.to_owned();
-    }
-    why
 }
 
 impl LessonPlayer {

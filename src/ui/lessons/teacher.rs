@@ -12,7 +12,6 @@ use netsplit_view::lessons::plan;
 use super::for_teachers::is_local;
 use super::projector_remote::{ProjectorPosition, ProjectorRemote};
 use super::prose::{blocks, line};
-use super::questions::without_yes;
 use super::teacher_pack::question_text;
 use crate::ui::time_slice;
 
@@ -97,7 +96,7 @@ fn speaker_notes(step: &LessonStep) -> AnyView {
     let choices = step.kind.question().into_iter().flat_map(|question| ('A'..).zip(&question.choices));
     let choices = choices.map(|(letter, it)| {
         let right = it.is_right.then(|| view! { <span class="promised">" right"</span> });
-        view! { <li class:right=it.is_right><p><b>{letter} " " {line(&it.text)}</b> {right}</p><p>{line(&without_yes(&it.why))}</p></li> }
+        view! { <li class:right=it.is_right><p><b>{letter} " " {line(&it.text)}</b> {right}</p><p>{line(&it.why)}</p></li> }
     });
     let runs = if let StepActivity::Compared { runs, .. } = step.kind.activity() { runs } else { Vec::new() };
     let runs = runs.iter().map(|run| view! { <li><p><b>{run.label.clone()}</b></p><p>{line(&run.say)}</p></li> });

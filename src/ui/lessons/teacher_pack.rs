@@ -10,7 +10,6 @@ use netsplit_view::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
 
 use super::for_teachers::is_local;
 use super::prose::{blocks, line};
-use super::questions::without_yes;
 use super::snapshots::StepSnapshots;
 use crate::ui::dialogs::page_url;
 use crate::ui::header::Header;
@@ -163,7 +162,7 @@ fn handout_question((number, step): (usize, &LessonStep)) -> AnyView {
 fn answer_key_entry((number, step): (usize, &LessonStep)) -> AnyView {
     let choices = step.kind.question().into_iter().flat_map(|question| ('A'..).zip(&question.choices));
     let right = choices.filter(|(_, it)| it.is_right).map(|(letter, it)| {
-        view! { <p><strong>{format!("{letter}: {}", plain_text(&it.text))}</strong> " " {line(&without_yes(&it.why))}</p> }
+        view! { <p><strong>{format!("{letter}: {}", plain_text(&it.text))}</strong> " " {line(&it.why)}</p> }
     });
     let model = if let StepKind::Explain { model, .. } = &step.kind { model.as_slice() } else { &[] };
     view! { <article><h3>{format!("Step {number}")}</h3> {right.collect_view()} {blocks(model)}</article> }.into_any()

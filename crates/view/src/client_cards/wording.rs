@@ -116,7 +116,9 @@ pub(super) fn card_outcomes(
     let values = if let Outcome::Ok { values, .. } = outcome { values.as_slice() } else { &[] };
     if let Some(words) = failure(update, outcome) {
         let shorter: &[&str] = if *outcome == Outcome::Unknown { &["?"] } else { &["failed", "no"] };
-        let full = Some(words).filter(|words| !words.ends_with('…'));
+        let is_whole =
+            whole(&format_values(values)).chars().count() <= MAX_VALUE_CHARS || matches!(update, Update::Lock(_));
+        let full = is_whole.then_some(words);
         return full.into_iter().chain(shorter.iter().map(|&words| words.to_owned())).collect();
     }
     let (suffix, last) = if status == ResponseStatus::Stale { (", stale", "stale") } else { ("", "ok") };

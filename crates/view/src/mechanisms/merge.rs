@@ -84,6 +84,8 @@ pub struct MergeColumn {
     pub label: String,
     /// The counts; for an element, 1 if it is there.
     pub cells: [u64; 3],
+    /// The replica whose decrements the column counts, if that is what it counts.
+    pub decrements_of: Option<NodeId>,
 }
 
 impl MergeColumn {
@@ -301,17 +303,18 @@ fn merge_rule(pair: [&Versions; 2], merged: &Versions, conflicts: Conflicts, nod
 /// The counts of three counters, replica by replica. Replicas that never counted fill any room that is left.
 fn counter_columns(counters: [&PnCounter; 3], nodes: NodeSet) -> Vec<MergeColumn> {
     let mut columns = Vec::new();
-    let mut add = |sign: &str, halves: [&GCounter; 3], idle: NodeSet| {
+    let mut add = |is_negative: bool, halves: [&GCounter; 3], idle: NodeSet| {
         let mut actors: Vec<NodeId> = halves[2].shares().map(|(actor, _)| actor).chain(idle.iter()).collect();
         netsplit_sim::base::sort(&mut actors);
         actors.dedup();
         for actor in actors {
             let count = |half: &GCounter| half.shares().find(|(other, _)| *other == actor).map_or(0, |it| it.1);
-            columns.push(MergeColumn { label: format!("{sign}{actor}"), cells: halves.map(count) });
+            let label = format!("{}{actor}", if is_negative { "−" } else { "" });
+            columns.push(MergeColumn { label, cells: halves.map(count), decrements_of: is_negative.then_some(actor) });
         }
     };
-    add("", counters.map(PnCounter::increments), nodes);
-    add("−", counters.map(PnCounter::decrements), NodeSet::EMPTY);
+    add(false, counters.map(PnCounter::increments), nodes);
+    add(true, counters.map(PnCounter::decrements), NodeSet::EMPTY);
     if columns.len() > MAX_COLUMNS {
         columns.retain(|column| column.cells[2] > 0);
     }
@@ -326,6 +329,7 @@ fn set_columns(sets: [&Versions; 3]) -> Vec<MergeColumn> {
     });
     let all = lists[0].iter().chain(lists[1].iter().filter(|element| !lists[0].contains(element)));
     let column = |element: &Element| MergeColumn {
+        decrements_of: None,
         label: element_text(element),
         cells: [0, 1, 2].map(|at| u64::from(lists[at].contains(element))),
     };

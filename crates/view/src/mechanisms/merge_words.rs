@@ -147,9 +147,9 @@ impl MergeCard {
                 }
                 MergeRule::Lww { .. } => (names, format!(" keep{ending} {own} {value}")),
                 MergeRule::Counter { columns, .. } => {
-                    let MergeColumn { label, cells } = columns.iter().find(|it| it.winner() == Some(side))?;
-                    let count =
-                        label.strip_prefix('−').map_or(format!("{label}’s count"), |it| format!("{it}’s decrements"));
+                    let MergeColumn { label, cells, decrements_of } =
+                        columns.iter().find(|it| it.winner() == Some(side))?;
+                    let count = decrements_of.map_or(format!("{label}’s count"), |it| format!("{it}’s decrements"));
                     let rise = format!(" {count} rose from {} to {}", cells[1 - side], cells[side]);
                     (self.side_name(side) + ":", rise)
                 }

@@ -6,7 +6,7 @@ use netsplit_sim::sim::AttemptEnd;
 
 use super::{Now, Rivalry};
 use crate::sides::Side;
-use crate::stage::nodes::{QuorumResponse, short_operation};
+use crate::stage::nodes::{QuorumResponse, unabridged_operation};
 use crate::stage::values_on_discs::write_hue;
 use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, last_write_quorum};
 use crate::story::Demo;
@@ -212,7 +212,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         },
         op: Some(op_span.op),
         // Half a value says less than "it".
-        value: Some(short_operation(&op_span.operation)).filter(|it| !it.ends_with('…')).unwrap_or_default(),
+        value: unabridged_operation(&op_span.operation).unwrap_or_default(),
         contact: attempt.to,
         counted,
         late,

@@ -226,24 +226,39 @@ pub(crate) fn cut_links_suffix<P: Protocol>(world: &World<P>, id: NodeId, seen_b
 
 /// An operation in at most four characters.
 pub(crate) fn short_operation(operation: &Operation) -> String {
+    operation_label(operation, abbreviate)
+}
+
+/// The same, if nothing has to be cut off.
+pub(crate) fn unabridged_operation(operation: &Operation) -> Option<String> {
+    Some(operation_label(operation, str::to_owned)).filter(|whole| *whole == short_operation(operation))
+}
+
+/// An operation as a sign and a value, which `fit` may shorten.
+fn operation_label(operation: &Operation, fit: fn(&str) -> String) -> String {
     match &operation.update {
         Update::Read | Update::ReadAt(_) => "read".to_owned(),
-        Update::Write(value) | Update::CompareAndSet { value, .. } => short_value(value),
-        Update::Append(value) | Update::Include(value) => format!("+{}", abbreviate(&element_text(value))),
+        Update::Write(value) | Update::CompareAndSet { value, .. } => fit(&value_text(value)),
+        Update::Append(value) | Update::Include(value) => format!("+{}", fit(&element_text(value))),
         Update::Lock(act) => {
             act.token().filter(|_| operation.update.is_save()).map(|token| token.to_string()).unwrap_or_default()
         }
-        Update::Exclude(value) => format!("−{}", abbreviate(&element_text(value))),
-        Update::Add(amount) => abbreviate(&format!("{amount:+}")),
+        Update::Exclude(value) => format!("−{}", fit(&element_text(value))),
+        Update::Add(amount) => fit(&format!("{amount:+}")),
         Update::Delete => "del".to_owned(),
     }
 }
 
 /// A value in at most four characters.
 pub(crate) fn short_value(value: &Value) -> String {
+    abbreviate(&value_text(value))
+}
+
+/// A value without quotation marks around a text.
+fn value_text(value: &Value) -> String {
     match value {
-        Value::Text(text) => abbreviate(text),
-        Value::Int(_) | Value::Bytes(_) | Value::List(_) => abbreviate(&value.to_string()),
+        Value::Text(text) => text.to_string(),
+        Value::Int(_) | Value::Bytes(_) | Value::List(_) => value.to_string(),
     }
 }
 
