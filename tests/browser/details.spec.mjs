@@ -95,7 +95,7 @@ test("beside another run, each has its own headline", { tag: "@rare" }, async ({
   await page.getByRole("button", { name: "conflicting versions stay side by side" }).click();
   await details(page);
   const leading = reading(page, "So far");
-  await expect(leading.locator(".of-run")).toHaveText(["this run", "conflicting versions stay side by side"]);
+  await expect(leading.locator(".of-run")).toHaveText(["Original run", "Conflicting versions stay side by side"]);
   await expect(leading.locator(".headline")).toHaveText([/^Lost: /, /^(?!Lost)/]);
 });
 

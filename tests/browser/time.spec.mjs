@@ -61,7 +61,7 @@ test("a link that was opened in a hidden tab is ready when somebody comes", asyn
 test("a twin runs beside on the same clock and says where the two part", async ({ page }) => {
   await at(page, "explore", 2);
   await part(page, ["n4", "n5", "Bob"]);
-  await twin(page, "without the last intervention");
+  await twin(page, "Without the last intervention");
   await playTo(page, 3.5, 3);
   await expect(page.locator("#twin-link-n1-n4")).toHaveAttribute("aria-label", /up/);
   await expect(link(page, "n1", "n4")).toHaveAttribute("aria-label", /cut/);
@@ -83,7 +83,7 @@ const isUp = (locator) => expect(locator).not.toHaveAttribute("aria-label", /dow
 
 test("what is done to one of two runs happens in both, and so do undo and redo", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 2);
-  await twin(page, "with check-quorum");
+  await twin(page, "With check-quorum");
   const both = (name) => [node(page, name), page.locator(`#twin-node-${name}`)];
   await choose(page, node(page, "n3"), "Crash");
   for (const third of both("n3")) await isDown(third);
@@ -107,7 +107,7 @@ test("what is done to one of two runs happens in both, and so do undo and redo",
 
 test("two runs stop where they part, and go on from there", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 2);
-  await twin(page, "with check-quorum");
+  await twin(page, "With check-quorum");
   await expect(page.locator(".stages .parting")).toContainText("They diverge at");
   await page.getByRole("slider", { name: "Moment of the run" }).focus();
   await page.keyboard.press("Home");

@@ -111,7 +111,7 @@ const DESK = {
     await choose(page, node(page, "n5"), "Crash");
     await details(page, "All settings");
     await page.getByRole("button", { name: "Second run", exact: true }).click();
-    await page.getByRole("button", { name: "without the last intervention" }).click();
+    await page.getByRole("button", { name: "Without the last intervention" }).click();
     await expect(page.locator("#twin-node-n1")).toBeVisible();
   },
   // Alice has read both, and whoever looks on is asked which is to hold.

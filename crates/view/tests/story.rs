@@ -171,6 +171,17 @@ fn both_prices_are_seen_for_two_seconds_before_one_is_lost() {
 }
 
 #[test]
+fn a_link_to_a_lesson_says_its_title() {
+    for scenario in netsplit_test_assets::scenarios() {
+        for next in &scenario.story.next {
+            if let LinkTarget::Lesson(id) = &next.open {
+                assert_eq!(next.say, format!("Lesson: {}", netsplit_test_assets::lesson(id).title), "{}", scenario.id);
+            }
+        }
+    }
+}
+
+#[test]
 fn every_follow_up_link_has_a_target() {
     let assets = netsplit_test_support::root().join("assets");
     for scenario in gallery_scenarios() {
@@ -379,4 +390,18 @@ fn a_comparison_names_the_run_that_lost_a_write() {
     assert_eq!(told.headline, "Only LWW lost an acknowledged write.");
     assert_eq!(told.detail, "CRDT: 6 of 6 requests answered. LWW: 6 of 6 requests answered, 1 write lost.");
     assert!(!text(&StoryPanel::of_comparison(&runs, true)).contains("lost"));
+}
+
+#[test]
+fn a_comparison_makes_a_sentence_of_any_labels() {
+    let headline = |names: [&str; 2], hides_outcomes| {
+        let runs = [(names[0], "show-crdt-merge"), (names[1], "show-lww-merge")].map(|(name, id)| {
+            let (playback, frame) = finished(id);
+            ComparedRun::at_cursor(name.to_owned(), &playback, &frame)
+        });
+        StoryPanel::of_comparison(&runs, hides_outcomes).headline
+    };
+    assert_eq!(headline(["CP", "AP"], true), "Comparing CP with AP.");
+    assert_eq!(headline(["Original run", "Without the last intervention"], true), "Comparing two runs side by side.");
+    assert_eq!(headline(["Keep both", "At n3"], false), "Only “At n3” lost an acknowledged write.");
 }

@@ -16,22 +16,22 @@ type Variation = (&'static str, fn(&mut System));
 /// The ways in which the user can make a comparison run differ from the main run. Each changes one thing, and leaves
 /// other protocols' systems alone.
 const VARIATIONS: [Variation; 12] = [
-    ("with check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = true)),
-    ("without check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = false)),
-    ("with pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = true)),
-    ("without pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = false)),
-    ("leader answers reads by itself (leases)", |system| edit_raft(system, |raft| raft.reads = ReadPath::Lease)),
-    ("leader asks a majority before each read", |system| edit_raft(system, |raft| raft.reads = ReadPath::ReadIndex)),
-    ("confirms before replicating (a rule off)", |system| {
+    ("With check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = true)),
+    ("Without check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = false)),
+    ("With pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = true)),
+    ("Without pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = false)),
+    ("Leader answers reads by itself (leases)", |system| edit_raft(system, |raft| raft.reads = ReadPath::Lease)),
+    ("Leader asks a majority before each read", |system| edit_raft(system, |raft| raft.reads = ReadPath::ReadIndex)),
+    ("Confirms before replicating (a rule off)", |system| {
         edit_raft(system, |raft| raft.break_it = raft.break_it.with(Break::AcknowledgeBeforeReplicating));
     }),
-    ("the last writer wins", |system| edit_leaderless(system, |it| it.conflicts = Conflicts::LastWriterWins)),
-    ("conflicting versions stay side by side", |system| {
+    ("The last writer wins", |system| edit_leaderless(system, |it| it.conflicts = Conflicts::LastWriterWins)),
+    ("Conflicting versions stay side by side", |system| {
         edit_leaderless(system, |it| it.conflicts = Conflicts::Siblings)
     }),
-    ("a read waits for one more replica", |system| edit_leaderless(system, |it| it.r = it.n.min(it.r + 1))),
-    ("others stand in for dead replicas", |system| edit_leaderless(system, |it| it.sloppy = true)),
-    ("reads repair before they answer", |system| edit_leaderless(system, |it| it.read_repair = ReadRepair::Blocking)),
+    ("A read waits for one more replica", |system| edit_leaderless(system, |it| it.r = it.n.min(it.r + 1))),
+    ("Others stand in for dead replicas", |system| edit_leaderless(system, |it| it.sloppy = true)),
+    ("Reads repair before they answer", |system| edit_leaderless(system, |it| it.read_repair = ReadRepair::Blocking)),
 ];
 
 /// Applies `change` to the system's configuration if it is Raft, and otherwise does nothing.
@@ -61,7 +61,7 @@ pub(crate) fn ComparisonDialog() -> impl IntoView {
         changed != now
     });
     let open = move |scenario: Scenario, record: RunRecord, difference: &str| {
-        open_comparison(run_state, scenario, record, (Some("this run".to_owned()), Some(difference.to_owned())));
+        open_comparison(run_state, scenario, record, (Some("Original run".to_owned()), Some(difference.to_owned())));
         run_state.dialog.set(None);
     };
     let last = record.commands.get((record.applied as usize).wrapping_sub(1)).cloned();
@@ -70,8 +70,8 @@ pub(crate) fn ComparisonDialog() -> impl IntoView {
         record.commands.truncate(record.applied as usize - 1);
         record.applied -= 1;
         view! {
-            <button type="button" class="choice" on:click=move |_| open(scenario.clone(), record.clone(), "without the last intervention")>
-                "without the last intervention"
+            <button type="button" class="choice" on:click=move |_| open(scenario.clone(), record.clone(), "Without the last intervention")>
+                "Without the last intervention"
             </button>
         }
     });

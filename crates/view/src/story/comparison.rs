@@ -40,6 +40,11 @@ impl ComparedRun {
         }
     }
 
+    /// The name as a noun in a sentence. A longer label may be any phrase, so it is quoted.
+    fn noun(&self) -> String {
+        if self.name.contains(' ') { format!("“{}”", self.name) } else { self.name.clone() }
+    }
+
     fn describe(&self) -> String {
         let lost = format!(", {} lost", count(self.lost as u64, "write", "writes"));
         let ended = count(self.ended as u64, "request", "requests");
@@ -52,9 +57,10 @@ impl StoryPanel {
     /// The narration of two runs. With `hides_outcomes`, it only names them.
     #[must_use]
     pub fn of_comparison([first, second]: &[ComparedRun; 2], hides_outcomes: bool) -> Self {
-        let both = headline_or(format!("{} beside {}.", first.name, second.name), "The same faults in two runs.");
+        let (one, other) = (first.noun(), second.noun());
+        let both = headline_or(format!("Comparing {one} with {other}."), "Comparing two runs side by side.");
         if hides_outcomes || first.ended + second.ended == 0 {
-            return Self::new(&both, &format!("{} and {} go through the same faults.", first.name, second.name));
+            return Self::new(&both, "Both runs play on the same timeline.");
         }
         let only = |name: &str, place: &str| {
             let general = format!("Only the {place} run lost an acknowledged write.");
@@ -66,8 +72,8 @@ impl StoryPanel {
         };
         let headline = match (first.lost > 0, second.lost > 0) {
             (true, true) => "Both runs lost an acknowledged write.".to_owned(),
-            (true, false) => only(&first.name, "first"),
-            (false, true) => only(&second.name, "second"),
+            (true, false) => only(&one, "first"),
+            (false, true) => only(&other, "second"),
             (false, false) => both,
         };
         let panel = Self::new(&headline, &format!("{} {}", first.describe(), second.describe()));
