@@ -116,6 +116,12 @@ pub(crate) fn scroll_text_to_top() {
     }
 }
 
+/// Whether an element stays in place while the text scrolls under it.
+fn is_sticky(element: &Element) -> bool {
+    let style = window().get_computed_style(element).ok().flatten();
+    style.is_some_and(|style| style.get_property_value("position").is_ok_and(|position| position == "sticky"))
+}
+
 /// Scrolls the lesson's text, but never the page, so that new feedback is visible from its start.
 pub(super) fn scroll_to_new_feedback() {
     let Some(scrolled) = column() else { return };
@@ -123,8 +129,10 @@ pub(super) fn scroll_to_new_feedback() {
     let fresh: Vec<Element> = (0..all.length()).filter_map(|at| all.item(at)?.dyn_into().ok()).collect();
     let (Some(first), Some(last)) = (fresh.first(), fresh.last()) else { return };
     let below = last.get_bounding_client_rect().bottom() + 8.0 - scrolled.get_bounding_client_rect().bottom();
+    let header = scrolled.query_selector(".so-far").ok().flatten().filter(is_sticky);
+    let covered = header.map_or(0.0, |header| header.get_bounding_client_rect().height());
     // Negative if the user has scrolled past it.
-    let room = first.get_bounding_client_rect().top() - scrolled.get_bounding_client_rect().top() - 8.0;
+    let room = first.get_bounding_client_rect().top() - scrolled.get_bounding_client_rect().top() - covered - 8.0;
     if below > 0.0 || room < 0.0 {
         scrolled.set_scroll_top(scrolled.scroll_top() + below.min(room) as i32);
     }
