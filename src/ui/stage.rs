@@ -14,7 +14,6 @@ mod map;
 mod mechanisms;
 mod messages;
 mod nodes;
-mod prediction;
 mod rules_off;
 mod sheet;
 mod siblings;

@@ -71,7 +71,7 @@ export async function faults(page) {
     };
     /** What lies on the stage and hides whatever is under it. */
     const SOLIDS = [
-      ".client-card :is(.face, .guess), .handle .knob, .conflicts, .stage-labels .pin:not(.link-name), .map-labels :is(.used, .trip, .effect)",
+      ".client-card .face, .handle .knob, .conflicts, .stage-labels .pin:not(.link-name), .map-labels :is(.used, .trip, .effect)",
       ".quorum-tally, .rivalry-stamp, .merge-card, .node-log, .node-tag",
     ].join();
     const ownerOf = (element) => element.closest(".node, .client-card, .handle") ?? element.closest(SOLIDS) ?? element;

@@ -1,38 +1,37 @@
-// What is shown and not reported: a guess on a card, and a text that closes like a zip.
+// What is shown and not reported: a prediction on a card, and a text that closes like a zip.
 import { at, open, playTo, skip } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const guess = (page, client) => page.locator(`.client-card:is(#client-${client}, :has(#client-${client})) .guess`);
+const card = (page, client) => page.locator(`.client-card:has(#client-${client})`);
 
-/** Answers what Alice and Bob are told, and watches the run that decides it. */
-async function predict(page, answer) {
+test("a card shows the predicted outcome during the question, and only the real one after the run", async ({ page }) => {
+  const predicted = page.locator(".client-card.is-predicted .told");
+  await open(page, "?lesson=cart&step=1");
+  await expect(predicted).toHaveCount(0);
   await open(page, "?lesson=minority-lockdown&step=predict-sides");
-  await expect(guess(page, "c1")).toHaveText("?");
-  await page.getByRole("button", { name: answer }).click();
-}
-
-async function watch(page) {
+  await expect(predicted).toHaveText(["?", "?"]);
+  await page.getByRole("button", { name: "Both: each side serves its own people." }).click();
+  await expect(predicted).toHaveText(["acknowledged?", "acknowledged?"]);
   await page.locator("#next").click();
-  await expect(guess(page, "c1")).toHaveClass(/open/);
   await expect(async () => {
     if ((await page.locator("#next").textContent()).includes("Skip to the end")) await skip(page);
-    else if ((await page.locator("#play").getAttribute("aria-label")) === "Play") await page.locator("#play").click();
-    await expect(guess(page, "c1")).not.toHaveClass(/open/, { timeout: 1_000 });
+    await expect(page.locator(".recall.news")).toContainText("Your pick", { timeout: 1_000 });
   }).toPass();
-}
-
-test("an answer flies into a person's slot, and the run confirms it or pushes it out", async ({ page }) => {
-  await open(page, "?lesson=cart&step=1");
-  await expect(page.locator(".guess")).toHaveCount(0);
-  await predict(page, "Both: each side serves its own people.");
-  await expect(guess(page, "c1")).toHaveText("acknowledged?");
-  await expect(guess(page, "c2")).toHaveText("acknowledged?");
-  await expect(guess(page, "c3")).toHaveCount(0);
-  await watch(page);
-  await expect(guess(page, "c1")).toHaveClass(/confirmed/);
-  await expect(guess(page, "c2")).toHaveClass(/pushed-out/);
-  await expect(guess(page, "c2")).toHaveCSS("text-decoration-line", "line-through");
+  await expect(predicted).toHaveCount(0);
+  await expect(card(page, "c1")).toContainText("acknowledged");
+  await expect(card(page, "c2")).not.toContainText(/acknowledged|\bok\b/);
 });
+
+for (const [width, height] of [[1280, 720], [390, 844]]) {
+  test(`at ${width} px, a lesson's name and progress stay in view while its text scrolls`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, "?lesson=the-cut&step=predict-c");
+    await page.locator("#step-line").click();
+    await page.locator("#again").scrollIntoViewIfNeeded();
+    expect(await page.locator(".lesson-column").evaluate((column) => column.scrollTop)).toBeGreaterThan(50);
+    for (const part of [".lesson-name", ".lesson-progress"]) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
+  });
+}
 
 test("a text closes like a zip, with the letters of both sides in their colours", async ({ page }) => {
   await at(page, "text-two-boxes", 2.4);

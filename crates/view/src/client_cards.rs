@@ -22,6 +22,7 @@ use netsplit_sim::protocol::{LockOp, Protocol, Update, Value};
 use netsplit_sim::sim::{Command, Outcome, World};
 
 use crate::describe::Names;
+use crate::lessons::prediction::CardPrediction;
 use crate::locks::wording::is_background;
 use crate::playback::Playback;
 use crate::stage::{Hue, SeenBy, WriteColours};
@@ -44,6 +45,8 @@ pub struct ClientCardContent {
     shorter_responses: Vec<String>,
     /// Whether the request has no outcome yet.
     pub is_pending: bool,
+    /// Whether the outcome is a learner's prediction.
+    pub is_predicted: bool,
     /// Whether the request returns something: a read, or a lock's token.
     has_result: bool,
     pub status: ResponseStatus,
@@ -70,6 +73,7 @@ impl ClientCardContent {
             shorter_requests: Vec::new(),
             shorter_responses: Vec::new(),
             is_pending: false,
+            is_predicted: false,
             has_result: false,
             status: ResponseStatus::Idle,
             after_loss: None,
@@ -89,9 +93,14 @@ impl ClientCardContent {
         self.status = ResponseStatus::Unknown;
     }
 
-    /// Names the request that a question is about, unless one is pending.
-    pub fn announce(&mut self, update: &Update) {
-        if self.request.is_empty() {
+    /// Puts a learner's prediction in the place of the outcome, as a question. It names the request that the question is
+    /// about, unless one is pending.
+    pub fn predict(&mut self, prediction: &CardPrediction) {
+        self.hide_outcome("");
+        self.shorter_responses = prediction.wordings.iter().map(|words| format!("{words}?")).collect();
+        self.shorter_responses.push("?".to_owned());
+        (self.response, self.is_predicted, self.has_result) = (self.shorter_responses.remove(0), true, false);
+        if let Some(update) = prediction.request.as_ref().filter(|_| self.request.is_empty()) {
             self.shorter_requests = wording::card_requests(update, None);
             self.request = self.shorter_requests.remove(0);
         }

@@ -7,7 +7,7 @@ use netsplit_sim::base::{ClientId, Endpoint};
 use netsplit_view::client_cards::only_request;
 use netsplit_view::decisive::{MomentSubject, describe_moment};
 use netsplit_view::lessons::answers::AnswerMark;
-use netsplit_view::lessons::prediction::{CardPrediction, QuestionPhase, card_predictions};
+use netsplit_view::lessons::prediction::{CardPrediction, card_predictions};
 use netsplit_view::stage::SeenBy;
 
 use super::prose::line;
@@ -56,31 +56,18 @@ impl LessonPlayer {
         asked.is_some_and(|asked| self.answer(asked.step).flatten().is_some() && !self.is_decided(asked))
     }
 
-    /// The responses that the learner predicts for clients, shown from the question until the deciding step is left.
+    /// The responses that the learner predicts for clients, while the question is on the screen. Once the run plays, a
+    /// card says only what really happens.
     pub(super) fn predicted_responses(self) -> Vec<CardPrediction> {
         let (lesson, here) = (self.lesson(), self.current_step.get());
-        if let StepKind::Predict(question) = &lesson.steps[here].kind {
-            let mut all = card_predictions(question, self.answer(here).flatten(), QuestionPhase::Asked);
-            if let Some(StepKind::Run { script, .. }) = lesson.steps.get(here + 1).map(|next| &next.kind) {
-                for prediction in &mut all {
-                    prediction.request = only_request(script, prediction.client);
-                }
+        let StepKind::Predict(question) = &lesson.steps[here].kind else { return Vec::new() };
+        let mut all = card_predictions(question, self.answer(here).flatten());
+        if let Some(StepKind::Run { script, .. }) = lesson.steps.get(here + 1).map(|next| &next.kind) {
+            for prediction in &mut all {
+                prediction.request = only_request(script, prediction.client);
             }
-            return all;
         }
-        // Of several runs, only one is the question's.
-        let is_its_run = |asked: &PredictionSteps| {
-            asked.decided_by == here && self.shown_option.get().is_none_or(|option| option == 0)
-        };
-        let Some(asked) = relevant_prediction(&lesson, here).filter(is_its_run) else { return Vec::new() };
-        let StepKind::Predict(question) = &lesson.steps[asked.step].kind else { return Vec::new() };
-        let progress = match self.is_decided(asked) {
-            _ if self.run_state.comparison.read().is_some() => None,
-            true => self.actual_answers.read().get(&asked.step).copied().flatten().map(QuestionPhase::Decided),
-            false => Some(QuestionPhase::Running),
-        };
-        progress
-            .map_or_else(Vec::new, |progress| card_predictions(question, self.answer(asked.step).flatten(), progress))
+        all
     }
 
     /// Records which of the prediction's answer choices came true in the run that decides it. If the learner changed

@@ -7,13 +7,11 @@ use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
 use netsplit_view::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
 use netsplit_view::layout::Rect;
-use netsplit_view::lessons::prediction::PredictionStatus;
 use netsplit_view::stage::Hue;
 
 use super::gestures::Gestures;
 use super::keyboard_navigation::on_key_down;
 use super::layout_state::LayoutState;
-use super::prediction::prediction_badge;
 use crate::ui::embed::use_scene;
 use crate::ui::icon::Icon;
 use crate::ui::lessons::is_marked;
@@ -115,9 +113,8 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
         card = *later;
     }
     let predictions = run_state.guided.predictions.read();
-    if let Some(asked) = predictions.iter().find(|it| it.client == id && it.status == PredictionStatus::Asked) {
-        card.hide_outcome("");
-        asked.request.iter().for_each(|update| card.announce(update));
+    if let Some(prediction) = predictions.iter().find(|it| it.client == id) {
+        card.predict(prediction);
     } else if run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle {
         card.hide_outcome("?");
     }
@@ -136,11 +133,12 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     }
     let is_hidden = client.is_some_and(|client| client.is_hidden);
     let class = format!(
-        "client-card {} {} is-{}{}{}{}{}",
+        "client-card {} {} is-{}{}{}{}{}{}",
         room.0.class(),
         card.hue.class(),
         card.status.class(),
         when(card.is_pending, " is-pending"),
+        when(card.is_predicted, " is-predicted"),
         when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
         when(is_marked(run_state, id.into()), " marked"),
         when(is_hidden, " dim"),
@@ -201,7 +199,6 @@ fn client_card(id: ClientId) -> AnyView {
                 {lines(shown)}
                 {toggle}
                 {move || has_form.get().then(|| form::request_form(id, shown))}
-                {prediction_badge(id, room)}
             </div>
         </div>
     }

@@ -10,6 +10,9 @@ const TIGHT_SIZE: f32 = 12.0;
 /// The room that the mark "lost" takes, in pixels.
 const LOST_WIDTH: f32 = 43.0;
 
+/// The room that the frame around a prediction takes, in pixels.
+const PREDICTION_PADDING: f32 = 10.0;
+
 /// How a card is arranged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CardShape {
@@ -124,7 +127,8 @@ impl ClientCardContent {
         let lost = if self.status == ResponseStatus::Lost { LOST_WIDTH } else { 0.0 };
         room -= if shape == CardShape::Line { avatar + fold } else { 0.0 };
         let dots = if self.is_pending { response_size } else { 0.0 };
-        let response_room = room - dots - if is_joined { lost } else { 0.0 };
+        let extra = dots + if self.is_predicted { PREDICTION_PADDING } else { 0.0 };
+        let response_room = room - extra - if is_joined { lost } else { 0.0 };
         let is_acked_write = !self.has_result && matches!(self.status, ResponseStatus::Ok | ResponseStatus::Lost);
         let responses = match self.shorter_responses.split_first() {
             // "Write 4: ok" says more than "acknowledged".
@@ -143,7 +147,7 @@ impl ClientCardContent {
         if is_joined {
             let size = if text.is_tight[1] { TIGHT_SIZE } else { response_size };
             // A colon and a gap lie between the two.
-            room -= measure(&text.response, size, true) + dots + 9.0;
+            room -= measure(&text.response, size, true) + extra + 9.0;
         }
         (text.request, text.is_tight[0]) =
             first_fitting((&self.request, &self.shorter_requests), room - lost, (request_size, false), measure);

@@ -8,6 +8,7 @@ use netsplit_test_assets::scenario;
 
 use super::{CardShape, ClientCardContent, ResponseStatus, WriteKind};
 use crate::legend::legend_entries;
+use crate::lessons::prediction::CardPrediction;
 use crate::messages_in_flight::MessageAnimations;
 use crate::pace::Speed;
 use crate::playback::Playback;
@@ -117,4 +118,18 @@ fn a_narrow_card_gets_shorter_words_and_cuts_none_off() {
     assert_eq!(fitted(80.0, 68.0), ["Bob", "", "", "got 4,\nstale"]);
     assert_eq!(fitted(112.0, 56.0), ["Bob", "", "", "got 4, stale"]);
     assert_eq!(fitted(80.0, 30.0), ["", "", "", "stale"]);
+}
+
+#[test]
+fn a_prediction_takes_the_place_of_the_outcome_in_words_that_fit() {
+    let measure = |text: &str, size: f32, _| 0.6 * size * text.chars().count() as f32;
+    let mut alice = cards(&played("show-lww-merge", 2_400)).remove(0);
+    let wordings = vec!["acknowledged".to_owned(), "ok".to_owned()];
+    alice.predict(&CardPrediction { client: alice.client, wordings, request: Some(Update::Add(2)) });
+    let fitted = |width, height| {
+        let text = alice.fitted("", (CardShape::of(width, height, false), width, false), &measure);
+        [text.request, text.response]
+    };
+    assert_eq!(fitted(148.0, 88.0), ["Add 2", "acknowledged?"]);
+    assert_eq!(fitted(108.0, 52.0), ["Add 2", "ok?"]);
 }

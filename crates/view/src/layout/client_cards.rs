@@ -21,8 +21,6 @@ pub struct ClientLayout {
     pub contact: NodeId,
     /// Whether its link to that node is cut.
     pub is_cut_off: bool,
-    /// Whether its card has a form. One that has none may carry a learner's prediction on its upper edge.
-    pub has_form: bool,
     /// Its card.
     pub card: Rect,
     /// The client's location on the map, if there is one and no node is drawn there.
@@ -39,7 +37,6 @@ impl Layout {
             client: it.client,
             contact: it.contact,
             is_cut_off: it.is_cut_off,
-            has_form: it.has_form,
             card: Rect::default(),
             map_pin: None,
             curve: None,

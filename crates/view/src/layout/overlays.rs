@@ -10,9 +10,6 @@ use super::{Layout, LinkLayout, NodeLayout};
 /// The length of a tally's tail when the tally is directly above its node.
 const TAIL_LENGTH: f32 = 13.0;
 
-/// How far a learner's prediction stands out above a client's card.
-const PREDICTION_HEIGHT: f32 = 13.0;
-
 /// The room for the count of cut links on a tear.
 const COUNT_SIZE: (f32, f32) = (116.0, 30.0);
 
@@ -34,12 +31,6 @@ impl Layout {
         rects
     }
 
-    /// The room above the cards that a learner's prediction may take.
-    fn prediction_rects(&self) -> impl Iterator<Item = Rect> {
-        let cards = self.clients.iter().filter(|client| !client.has_form).map(|client| client.card);
-        cards.map(|card| Rect::new(card.x, card.y - PREDICTION_HEIGHT, card.width, PREDICTION_HEIGHT))
-    }
-
     /// The part of the sheet in which overlays may lie.
     fn inner_sheet(&self) -> Rect {
         let margin = if self.is_small() || self.is_tall { -6.0 } else { -12.0 };
@@ -51,7 +42,6 @@ impl Layout {
     pub fn free_rect(&self, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
         let mut blocked = self.occupied_rects();
         blocked.extend_from_slice(taken);
-        blocked.extend(self.prediction_rects());
         nearest_free(wish, size, self.inner_sheet(), &blocked).map(|centre| Rect::around(centre, size.0, size.1))
     }
 
@@ -70,7 +60,6 @@ impl Layout {
                 .push(self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).grown(8.0, 2.0));
         }
         let stubs = self.links.iter().filter(|link| !link.is_hidden).filter_map(LinkLayout::loose_ends).flatten();
-        blocked.extend(self.prediction_rects());
         let pins = self.clients.iter().filter_map(|client| client.map_pin);
         blocked.extend(stubs.chain(pins).map(|at| Rect::around(at, 26.0, 26.0)));
         blocked.extend(taken.iter().map(|rect| rect.grown(3.0, 3.0)));
@@ -112,12 +101,9 @@ impl Layout {
         let beside = |way: f32| Point::new(x + way * (size.0 / 2.0 + place.radius), place.centre.y);
         let out = if x < self.ring_centre().x { -1.0 } else { 1.0 };
         let around = [beside(out), above, beside(-out), Point::new(x, place.outline.bottom() + size.1)];
-        let max_rise = self.prediction_rects().map(|rect| rect.height).fold(1.0, f32::max);
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
         let rect = on_side(above)
-            .filter(|rect| {
-                is_below_band && (-max_rise..1.0).contains(&(rect.centre().y - above.y)) && points_at_node(rect)
-            })
+            .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && points_at_node(rect))
             .or_else(|| on_side(corner).filter(points_at_node))
             .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
             .or_else(|| around.into_iter().filter_map(on_side).find(is_near))

@@ -6,63 +6,21 @@ use netsplit_sim::protocol::Update;
 
 use crate::describe::{format_values, unquoted};
 
-/// A learner's prediction of one client's response, shown on that client's card.
+/// A learner's prediction of one client's response. The client's card shows it in the place of the outcome, while the
+/// question is on the screen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CardPrediction {
     pub client: ClientId,
-    /// The predicted response. Empty until the learner chooses an answer.
-    pub text: String,
-    /// Whether it is an acknowledgement, for which "ok" is enough where there is little room.
-    pub is_ack: bool,
-    pub status: PredictionStatus,
+    /// Ever shorter wordings of the predicted response. Empty until the learner chooses an answer.
+    pub wordings: Vec<String>,
     /// The request that the question is about, if it is known before the run.
     pub request: Option<Update>,
-}
-
-/// Whether a prediction is still open, or turned out right or wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PredictionStatus {
-    /// The question is on the screen.
-    Asked,
-    /// The run that decides it hasn't finished.
-    Pending,
-    Correct,
-    /// The client got a different response.
-    Incorrect,
-}
-
-impl PredictionStatus {
-    /// The CSS class for this status.
-    #[must_use]
-    pub fn class(self) -> &'static str {
-        match self {
-            Self::Asked => "asked",
-            Self::Pending => "open",
-            Self::Correct => "confirmed",
-            Self::Incorrect => "pushed-out",
-        }
-    }
-}
-
-/// The phase of a prediction question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuestionPhase {
-    /// The question is on the screen.
-    Asked,
-    /// The run that decides the question is playing.
-    Running,
-    /// The run has shown that the choice with this index is right.
-    Decided(usize),
 }
 
 /// The responses that the learner's answer (`chosen`) predicts, to show on the clients' cards. It covers the clients
 /// for which every choice predicts the response to the same request.
 #[must_use]
-pub fn card_predictions(
-    question: &MultipleChoice,
-    chosen: Option<usize>,
-    progress: QuestionPhase,
-) -> Vec<CardPrediction> {
+pub fn card_predictions(question: &MultipleChoice, chosen: Option<usize>) -> Vec<CardPrediction> {
     let mut clients: Vec<ClientId> = question
         .choices
         .iter()
@@ -72,37 +30,20 @@ pub fn card_predictions(
         .collect();
     netsplit_sim::base::sort(&mut clients);
     clients.dedup();
-    let guess = |client: ClientId| {
+    let predict = |client: ClientId| {
         let all: Vec<(Option<u32>, Response)> =
             question.choices.iter().map(|choice| predicted_response(choice, client)).collect::<Option<_>>()?;
         let mut requests = all.iter().filter_map(|(nth, _)| *nth);
         if requests.next().is_some_and(|first| requests.any(|nth| nth != first)) {
             return None;
         }
-        let response = |at: usize| all.get(at).map(|(_, response)| response);
-        let own = chosen.and_then(response);
-        let is_ack = own == Some(&Response::Acknowledged);
-        let text = own.map(|own| own.label().to_owned());
-        let fate = match progress {
-            QuestionPhase::Asked => {
-                return Some(CardPrediction {
-                    client,
-                    text: text.unwrap_or_default(),
-                    is_ack,
-                    status: PredictionStatus::Asked,
-                    request: None,
-                });
-            }
-            QuestionPhase::Running => PredictionStatus::Pending,
-            QuestionPhase::Decided(actual) => judge(own?, response(actual)?)?,
-        };
-        Some(CardPrediction { client, text: text?, is_ack, status: fate, request: None })
+        let wordings = chosen.and_then(|at| all.get(at)).map(|(_, response)| response.wordings());
+        Some(CardPrediction { client, wordings: wordings.unwrap_or_default(), request: None })
     };
-    clients.into_iter().filter_map(guess).collect()
+    clients.into_iter().filter_map(predict).collect()
 }
 
 /// The response that a choice predicts.
-#[derive(PartialEq, Eq)]
 enum Response {
     /// The values that a read returns, formatted.
     Read(String),
@@ -122,25 +63,15 @@ impl Response {
         }
     }
 
-    fn label(&self) -> &str {
-        match self {
-            Self::Read(values) => values,
-            Self::Acknowledged => "acknowledged",
-            Self::Rejected => "rejected",
-            Self::Unanswered => "no answer",
-            Self::NotAcknowledged => "no ack",
-        }
-    }
-}
-
-/// Compares a predicted response with the actual one. `None` if the right choice is too vague to decide: "no ack" leaves
-/// open whether the request was rejected.
-fn judge(predicted: &Response, actual: &Response) -> Option<PredictionStatus> {
-    match (predicted, actual) {
-        _ if predicted == actual => Some(PredictionStatus::Correct),
-        (Response::NotAcknowledged, Response::Rejected | Response::Unanswered) => Some(PredictionStatus::Correct),
-        (Response::Rejected | Response::Unanswered, Response::NotAcknowledged) => None,
-        _ => Some(PredictionStatus::Incorrect),
+    fn wordings(&self) -> Vec<String> {
+        let words: &[&str] = match self {
+            Self::Read(values) => &[values],
+            Self::Acknowledged => &["acknowledged", "ok"],
+            Self::Rejected => &["rejected", "no ack"],
+            Self::Unanswered => &["no answer", "no ack"],
+            Self::NotAcknowledged => &["no ack"],
+        };
+        words.iter().map(|&words| words.to_owned()).collect()
     }
 }
 
@@ -189,33 +120,21 @@ mod tests {
         MultipleChoice { text: Vec::new(), choices: choices.into_iter().map(choice).collect() }
     }
 
-    fn seen(
-        question: &MultipleChoice,
-        chosen: Option<usize>,
-        progress: QuestionPhase,
-    ) -> Vec<(u8, String, PredictionStatus)> {
-        card_predictions(question, chosen, progress).into_iter().map(|it| (it.client.0, it.text, it.status)).collect()
+    fn seen(question: &MultipleChoice, chosen: Option<usize>) -> Vec<(ClientId, Option<String>)> {
+        card_predictions(question, chosen).into_iter().map(|it| (it.client, it.wordings.first().cloned())).collect()
     }
 
     #[test]
-    fn each_client_is_judged_separately() {
+    fn each_client_gets_its_own_part_of_the_answer() {
         let both = |alice, bob| vec![ends(ALICE, 2, alice), ends(BOB, 1, bob)];
         let asked = question(vec![
             both(ClaimedOutcome::Ok, ClaimedOutcome::Ok),
             both(ClaimedOutcome::Ok, ClaimedOutcome::Failed),
         ]);
+        assert_eq!(seen(&asked, None), [(ALICE, None), (BOB, None)]);
         assert_eq!(
-            seen(&asked, None, QuestionPhase::Asked),
-            [(0, String::new(), PredictionStatus::Asked), (1, String::new(), PredictionStatus::Asked)]
-        );
-        assert_eq!(seen(&asked, None, QuestionPhase::Running), [], "who skips has made no guess");
-        let judged = seen(&asked, Some(0), QuestionPhase::Decided(1));
-        assert_eq!(
-            judged,
-            [
-                (0, "acknowledged".to_owned(), PredictionStatus::Correct),
-                (1, "acknowledged".to_owned(), PredictionStatus::Incorrect)
-            ]
+            seen(&asked, Some(1)),
+            [(ALICE, Some("acknowledged".to_owned())), (BOB, Some("rejected".to_owned()))]
         );
     }
 
@@ -225,14 +144,7 @@ mod tests {
             |number| Literal { holds: true, fact: Fact::LastRead { client: BOB, is: vec![Value::Int(number)] } };
         let ok = |client, nth| ends(client, nth, ClaimedOutcome::Ok);
         let asked = question(vec![vec![ok(ALICE, 1), ok(BOB, 2), reads(2)], vec![reads(3)]]);
-        assert_eq!(seen(&asked, Some(0), QuestionPhase::Running), [(1, "2".to_owned(), PredictionStatus::Pending)]);
-        assert_eq!(seen(&question(vec![vec![ok(ALICE, 1)], vec![ok(ALICE, 2)]]), Some(0), QuestionPhase::Asked), []);
-    }
-
-    #[test]
-    fn not_acknowledged_covers_a_rejection_but_does_not_imply_one() {
-        assert_eq!(judge(&Response::NotAcknowledged, &Response::Rejected), Some(PredictionStatus::Correct));
-        assert_eq!(judge(&Response::Rejected, &Response::NotAcknowledged), None);
-        assert_eq!(judge(&Response::Acknowledged, &Response::NotAcknowledged), Some(PredictionStatus::Incorrect));
+        assert_eq!(seen(&asked, Some(0)), [(BOB, Some("2".to_owned()))]);
+        assert_eq!(seen(&question(vec![vec![ok(ALICE, 1)], vec![ok(ALICE, 2)]]), Some(0)), []);
     }
 }
