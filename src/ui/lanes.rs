@@ -14,7 +14,7 @@ use netsplit_view::timeline::{TimelineInput, find_bad_responses};
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice::now;
-use crate::ui::timeline::{Slider, Viewport, response_chip};
+use crate::ui::timeline::{Chip, Slider, Viewport, response_chip};
 
 /// The least time between two redraws of the space-time diagram during playback, in milliseconds.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
@@ -198,7 +198,8 @@ fn message_paths(lines: &[MessageLine], marked: [Option<RecordId>; 2]) -> impl I
 
 /// Draws each response that a client got as a pill-shaped label on that client's row.
 fn response_labels(shown: &Lanes) -> impl IntoView + use<> {
-    shown.responses.iter().map(|response| response_chip(response, shown.lanes[response.row].y)).collect_view()
+    let chips = shown.responses.iter().map(|response| Chip::new(response, shown.lanes[response.row].y, false));
+    chips.map(|chip| response_chip(Signal::stored(chip))).collect_view()
 }
 
 /// Scrolls a zoomed diagram so that the playhead stays visible, if it `has_moved`.

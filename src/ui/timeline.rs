@@ -1,25 +1,24 @@
 //! The playback bar: undo, Play, speed, and the timeline as a slider over the run. The timeline is redrawn only when
 //! its content changes; the playhead moves with the clock.
 
+mod picture;
 mod scrubber;
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
-use netsplit_view::timeline::{
-    Note, ResponseMarker, TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses,
-};
+use netsplit_view::timeline::{TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses};
 
 use crate::ui::playback::{LessonStepButtons, PlayButton, SpeedButton, UndoButton};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::side_by_side::run_label;
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice::now;
+pub(crate) use picture::{Chip, response_chip};
 pub(crate) use scrubber::{Slider, Viewport};
 
 /// The minimum time between two redraws of the timeline while the run plays, in milliseconds.
 const REDRAW_INTERVAL_MS: f64 = 250.0;
-
-/// The height of a client response's label on the timeline, in pixels.
-const LABEL_HEIGHT: f64 = 20.0;
 
 /// A slider lower than this has room for the strands only, in pixels.
 const FULL_HEIGHT: f64 = 96.0;
@@ -122,19 +121,17 @@ fn TimelineView() -> impl IntoView {
     let run_state = use_run_state();
     let slider = Slider::new(run_state);
     let timelines = track_timelines(run_state, slider);
-    let names = move || row_names(run_state, &timelines.read()).into_iter().map(|name| view! { <span>{name}</span> });
-    // A custom property restyles everything that inherits it, so this one changes only when the playhead passes a response.
-    let passed = Memo::new(move |_| {
-        let (timelines, now) = (timelines.read(), slider.cursor_x());
-        let all = timelines.iter().flat_map(|timeline| &timeline.responses).map(|response| response.x);
-        all.filter(|&x| x <= now + 1.0).fold(-2.0, f64::max)
-    });
+    let names = Memo::new(move |_| row_names(run_state, &timelines.read()));
+    let names = move || names.get().into_iter().map(|name| view! { <span>{name}</span> });
+    let (count, playhead) = (Memo::new(move |_| timelines.read().len()), Signal::derive(move || slider.cursor_x()));
+    let draw = move |at: usize| {
+        picture::draw(Memo::new(move |_| timelines.read().get(at).cloned().unwrap_or_default()), playhead)
+    };
     view! {
         <div class="row-names" aria-hidden="true">{move || names().collect_view()}</div>
         <div
             class="cable"
             node_ref=slider.element
-            style=("--passed", move || format!("{:.1}", passed.get()))
             role="slider"
             tabindex="0"
             aria-label="Moment of the run"
@@ -147,48 +144,9 @@ fn TimelineView() -> impl IntoView {
             on:pointerdown=move |event| slider.on_pointer_down(&event)
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
-            {move || timelines.read().iter().map(draw).collect_view()}
+            {picture::by_index(count.into(), Arc::new(draw))}
             <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
             <div class="now" style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
         </div>
     }
-}
-
-/// Draws the timeline of one run, in two layers, so that the playhead passes behind its words.
-fn draw(timeline: &Timeline) -> AnyView {
-    let size = timeline.size;
-    let bands = timeline.partitions.iter().map(|(from, until)| {
-        view! { <rect class="torn" x=*from y=4.0 width=(until - from).max(0.0) height={size.height() - 8.0}></rect> }
-    });
-    let strands = timeline.strands.iter().map(|strand| {
-        let class = format!("strand {}{}", strand.hue.class(), if strand.is_acknowledged { "" } else { " open" });
-        view! { <path class=class d=strand.path.clone()></path> }
-    });
-    let stem = |it: &ResponseMarker| format!("M{:.1} {}V{:.1}", it.x, size.row_y(it.row), it.stem_end);
-    let stems: String = timeline.responses.iter().map(stem).collect();
-    let note =
-        |(y, note): &(f64, Note)| view! { <text class="note" x=note.left y={y + 4.0}>{note.text.clone()}</text> };
-    view! {
-        <div class="layers" aria-hidden="true"><svg height=size.height() stroke-width=timeline.thickness>
-            {bands.collect_view()}
-            <path class="stem" d=stems></path>
-            {strands.collect_view()}
-        </svg><svg class="words" height=size.height()>
-            {timeline.notes.iter().map(note).collect_view()}
-            {timeline.responses.iter().map(|it| response_chip(it, size.row_y(it.row))).collect_view()}
-        </svg></div>
-    }
-    .into_any()
-}
-
-/// A request and its outcome as an SVG chip, with its middle at the height `y`.
-pub(crate) fn response_chip(response: &ResponseMarker, y: f64) -> AnyView {
-    let (struck, rest) = response.text.split_at(response.struck_len);
-    view! {
-        <g class=format!("answer {} {}", response.status.class(), response.hue.class()) style=("--x", format!("{:.1}", response.x))>
-            <rect x=response.left y={y - LABEL_HEIGHT / 2.0} width=response.width height=LABEL_HEIGHT></rect>
-            <text x={response.left + response.width / 2.0} y={y + 4.0}><tspan>{struck.to_owned()}</tspan>{rest.to_owned()}</text>
-        </g>
-    }
-    .into_any()
 }
