@@ -1,9 +1,11 @@
-//! The dialog that chooses the sides of a partition, as an alternative to a drag. It shows meanwhile what each side could do.
+//! The dialog that chooses the sides of a partition, as an alternative to cutting links. It shows meanwhile what each side could do.
 
+use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, NodeSet};
 use netsplit_view::partition_preview::{self, AvailabilityRule};
 use netsplit_view::stage::StageFrame;
+use web_sys::PointerEvent;
 
 use crate::ui::interventions;
 use crate::ui::run_state::{RunState, use_run_state};
@@ -27,7 +29,7 @@ struct SideAssignment {
 pub(crate) fn PartitionDialog() -> impl IntoView {
     let run_state = use_run_state();
     let members = suggested_assignments(&run_state.frame.get_untracked());
-    let rows = members.iter().map(|member| side_radios(member, &members)).collect_view();
+    let picker = side_picker(members.clone());
     let chosen = members.clone();
     let preview = move || {
         let rules = run_state
@@ -37,8 +39,8 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
         lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()
     };
     view! {
-        <p>"Put each node and client on side 1, 2 or 3. You can also drag across links on the stage, and then drag nodes from side to side."</p>
-        <div class="side-picker">{rows}</div>
+        <p>"Drag each node and client to side 1, 2 or 3. You can also click where it should go, or use the arrow keys."</p>
+        {picker}
         <div role="status">
             // In a lesson, this may be the answer to the next question.
             {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
@@ -71,31 +73,45 @@ fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
         .collect()
 }
 
-/// The radio buttons that put one node or client on a side of the partition. A node takes along the clients in `all`
-/// that follow it.
-fn side_radios(member: &SideAssignment, all: &[SideAssignment]) -> impl IntoView + use<> {
-    let SideAssignment { endpoint: end, name, side, .. } = member.clone();
-    let followers: Vec<RwSignal<usize>> =
-        all.iter().filter(|other| other.follows == Some(end)).map(|other| other.side).collect();
-    let options = (0..MAX_SIDES).map(|at| {
-        let followers = followers.clone();
-        view! {
-            <label>
-                <input
-                    type="radio"
-                    name=format!("side-{end}")
-                    prop:checked=move || side.get() == at
-                    on:change=move |_| followers.iter().chain([&side]).for_each(|side| side.set(at))
-                />
-                {at + 1}
-            </label>
-        }
-    });
+/// Puts a node or client on a side. A node takes along the clients that follow it.
+fn move_to_side(members: &[SideAssignment], endpoint: Endpoint, side: usize) {
+    let moved = members.iter().filter(|member| member.endpoint == endpoint || member.follows == Some(endpoint));
+    moved.for_each(|member| member.side.set(side));
+}
+
+/// The sides as columns, between which each node and client can be dragged. For the keyboard and for screen readers,
+/// each of them is a group of radio buttons.
+fn side_picker(members: Vec<SideAssignment>) -> impl IntoView {
+    let (picker, dragged) = (NodeRef::<Div>::new(), StoredValue::new(None));
+    let members = StoredValue::new(members);
+    let drag = move |event: PointerEvent| {
+        let Some((endpoint, picker)) = dragged.get_value().zip(picker.get_untracked()) else { return };
+        let bounds = picker.get_bounding_client_rect();
+        let column = (f64::from(event.client_x()) - bounds.left()) / bounds.width() * MAX_SIDES as f64;
+        move_to_side(&members.read_value(), endpoint, (column as usize).min(MAX_SIDES - 1));
+    };
+    let release = move |_: PointerEvent| dragged.set_value(None);
+    let row = move |SideAssignment { endpoint, name, side, .. }| {
+        let option = |at: usize| {
+            view! {
+                <label data-name=name.clone() on:pointerdown=move |_| dragged.set_value((side.get_untracked() == at).then_some(endpoint))>
+                    <input
+                        type="radio"
+                        name=format!("side-{endpoint}")
+                        prop:checked=move || side.get() == at
+                        on:change=move |_| move_to_side(&members.read_value(), endpoint, at)
+                    />
+                    <span class="unseen">{(at + 1).to_string()}</span>
+                </label>
+            }
+        };
+        view! { <fieldset><legend class="unseen">{name.clone()}</legend> {(0..MAX_SIDES).map(option).collect_view()}</fieldset> }
+    };
     view! {
-        <fieldset>
-            <legend>{name}</legend>
-            {options.collect_view()}
-        </fieldset>
+        <div class="side-picker" node_ref=picker on:pointermove=drag on:pointerup=release on:pointerleave=release>
+            <div aria-hidden="true">{(1..=MAX_SIDES).map(|side| view! { <b>{format!("Side {side}")}</b> }).collect_view()}</div>
+            {members.get_value().into_iter().map(row).collect_view()}
+        </div>
     }
 }
 

@@ -457,6 +457,10 @@ test("people follow their server to another side of a split", async ({ page }) =
   await side("n1", "3").check();
   await expect(side("Alice", "3")).toBeChecked();
   await expect(side("Bob", "3")).not.toBeChecked();
+  await side("n1", "3").dragTo(side("n2", "2"));
+  await expect(side("n1", "2"), "a drag moves it too").toBeChecked();
+  await side("n1", "2").press("ArrowLeft");
+  await expect(side("Alice", "1"), "and so does an arrow key").toBeChecked();
 });
 
 for (const [width, height] of [[1440, 900], [390, 844], [320, 640]]) {
