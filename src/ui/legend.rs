@@ -17,14 +17,18 @@ pub(crate) fn Legend() -> impl IntoView {
     let entries = Memo::new(move |_| {
         let (frame, is_playing) = (run_state.frame.read(), is_playing.get());
         let is_selected = matches!(run_state.selected.get(), Some(Selected::Node(_)));
-        let has_ack = run_state.traffic.read_untracked().labels.iter().any(|label| label.tone == LabelTone::Ack);
+        let traffic = run_state.traffic.read_untracked();
+        let has_ack = traffic.labels.iter().any(|label| label.tone == LabelTone::Ack);
+        let has_dropped = traffic.dropped.iter().any(|message| message.is_drawn(is_playing));
+        let marks = [(is_selected, Mark::Selected), (has_ack, Mark::Ack), (has_dropped, Mark::Dropped)];
+        let also_drawn: Vec<Mark> = marks.into_iter().filter_map(|(is_drawn, mark)| is_drawn.then_some(mark)).collect();
         let Some(scenario) = run_state.scenario() else { return Vec::new() };
         let mut held = held.write_value();
         // The marks of another scenario or protocol won't come back.
         let is_same_run = held.0 == scenario.id && held.2 == scenario.system.name();
         held.0.clone_from(&scenario.id);
         held.2 = scenario.system.name();
-        held.1.update(legend_entries(&frame, &scenario.system, is_selected, has_ack), now(), is_playing && is_same_run)
+        held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
     });
     view! { <div class="stage-legend" aria-hidden="true">{move || entries.read().iter().map(entry).collect_view()}</div> }
 }
@@ -41,6 +45,7 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::NoOp => ("is-no-op", None),
         Mark::Ack => ("", Some("check")),
         Mark::CutLink => ("is-cut", None),
+        Mark::Dropped => ("", Some("cross")),
         Mark::Seam => ("is-seam", None),
         Mark::Selected => ("is-selection", Some("selected")),
         Mark::Message => ("is-message", None),

@@ -95,7 +95,7 @@ fn log_entry_view(index: u64, cell: Option<&LogBoardEntry>) -> AnyView {
     let Some(LogBoardEntry { term, text, is_committed }) = cell else {
         return view! { <span class="entry gone"></span> }.into_any();
     };
-    let state = if *is_committed { "committed" } else { "not committed" };
+    let state = if *is_committed { "committed" } else { "not committed, as far as this node knows" };
     let said = format!("entry {index} of term {term}: {}, {state}", if text.is_empty() { "empty" } else { text });
     view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{text.clone()}</span> }
         .into_any()

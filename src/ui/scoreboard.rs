@@ -38,12 +38,7 @@ pub(crate) fn Scoreboard() -> impl IntoView {
         };
         let title = if run_state.comparison.read().is_some() { "First run" } else { "This run" };
         let title = if score.is_since_move { "Since the move" } else { title };
-        let note = match score {
-            Score { writes_at_risk: 1, .. } => " · 1 write at risk".to_owned(),
-            Score { writes_at_risk: writes @ 2.., .. } => format!(" · {writes} writes at risk"),
-            Score { waiting: waiting @ 1.., is_since_move: false, .. } => format!(" · {waiting} waiting"),
-            _ => String::new(),
-        };
+        let note = score.note().map(|note| format!(" · {note}")).unwrap_or_default();
         let latency = score.latency.map(format_duration).unwrap_or_else(|| "– ms".to_owned());
         let bad = |it: Incidents, name| figure(run_state, &it.count.to_string(), name, "tone-bad", it.latest);
         let answered = format!("{} of {}", score.answered, score.ended());
@@ -96,7 +91,10 @@ fn verdict(run_state: RunState, verdict: Verdict) -> AnyView {
             ("verdict-pill tone-bad", Some("cross"), "Not linearizable", Some((at, op)))
         }
     };
-    leading_to(run_state, class, cause, view! { {icon.map(|name| view! { <Icon name /> })} {words} }.into_any())
+    let meaning =
+        "Linearizable: the clients’ answers are those that a single, always up-to-date copy could have given.";
+    let content = view! { {icon.map(|name| view! { <Icon name /> })} <span title=meaning>{words}</span> };
+    leading_to(run_state, class, cause, content.into_any())
 }
 
 /// A button that pauses at `cause` and selects its request, or plain text if there is no cause.

@@ -82,7 +82,7 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
             None => ("", ""),
             Some(setup) if is_compact => ("", setup.cap.summary()),
             Some(_) if selected == Some(Mode::Pacelc) => {
-                ("", "Even without a partition, you have to choose between low latency and consistency.")
+                ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
             }
             Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
         };

@@ -69,7 +69,7 @@ test("split brain is stamped once two primaries have both acknowledged a write",
   await page.getByLabel("Fence the old primary").uncheck();
   await cutOffAlice(page);
   await send(page, "Alice", 99);
-  await expect(drawn(page, ".quorum-tally").filter({ hasText: "acknowledged alone" })).toBeVisible(SLOW);
+  await expect(drawn(page, ".quorum-tally").filter({ hasText: "so writes can be lost" })).toBeVisible(SLOW);
   await expect(drawn(page, ".side-note").filter({ hasText: "n1 doesn’t know it was replaced" })).toBeVisible(SLOW);
   await expect(drawn(page, ".rivalry-stamp")).toHaveCount(0);
   await send(page, "Bob", 77);

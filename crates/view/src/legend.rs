@@ -8,8 +8,13 @@ use crate::stage::{DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
 /// with every request would otherwise make the legend flicker.
 const HOLD_MS: f64 = 8_000.0;
 
-/// With more entries than this, the plain lines and dots go without saying.
-const MAX_ENTRIES_WITH_BASICS: usize = 3;
+/// How many characters fit on the legend's line in a window of 1280 pixels, and how many of them a mark and its gap take.
+const LINE_CHARS: usize = 104;
+const MARK_CHARS: usize = 6;
+
+/// The marks that go without saying when the line is full, the most obvious first.
+const DISPENSABLE: [Mark; 7] =
+    [Mark::Link, Mark::Connection, Mark::Message, Mark::Selected, Mark::Ack, Mark::Value(Hue::Neutral), Mark::Dropped];
 
 /// From this many nodes, the links across a partition are counted instead of drawn.
 const CROWDED_NODES: usize = 7;
@@ -32,6 +37,8 @@ pub enum Mark {
     /// An acknowledgement in flight.
     Ack,
     CutLink,
+    /// The cross where a message was dropped.
+    Dropped,
     /// The line that a healed partition leaves.
     Seam,
     Selected,
@@ -70,17 +77,23 @@ impl Legend {
             let at = self.entries.partition_point(|(other, _)| other.mark < entry.mark);
             self.entries.insert(at, (entry, now_ms));
         }
-        let is_basic = |mark: Mark| matches!(mark, Mark::Message | Mark::Link | Mark::Connection);
-        let all = self.entries.iter().map(|(entry, _)| entry);
-        let has_room = all.clone().filter(|entry| entry.mark < Mark::Message).count() <= MAX_ENTRIES_WITH_BASICS;
-        all.filter(|entry| has_room || !is_basic(entry.mark)).cloned().collect()
+        let mut shown: Vec<LegendEntry> = self.entries.iter().map(|(entry, _)| entry.clone()).collect();
+        for mark in DISPENSABLE {
+            if shown.iter().map(|entry| entry.text.chars().count() + MARK_CHARS).sum::<usize>() > LINE_CHARS {
+                shown.retain(|entry| entry.mark != mark);
+            }
+        }
+        shown
     }
 }
 
 impl Mark {
     /// Whether ordinary traffic makes it appear and disappear.
     fn comes_and_goes(self) -> bool {
-        matches!(self, Self::Value(_) | Self::Uncommitted | Self::Term | Self::NoOp | Self::Ack | Self::CutLink)
+        matches!(
+            self,
+            Self::Value(_) | Self::Uncommitted | Self::Term | Self::NoOp | Self::Ack | Self::CutLink | Self::Dropped
+        )
     }
 }
 
@@ -95,7 +108,7 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
     let writer = frame.cards.iter().find(|card| card.hue == hue);
     match (hue, version, writer) {
         (Hue::Neutral, ..) if frame.lock.is_some() => "No token".to_owned(),
-        (Hue::Neutral, ..) if system.has_elections() => "Committed value".to_owned(),
+        (Hue::Neutral, ..) if system.has_elections() => "Committed".to_owned(),
         (Hue::Neutral, ..) => "Stored value".to_owned(),
         (Hue::Stale, ..) => "Stale value".to_owned(),
         _ if is_lagging_map(frame) => "Latest value".to_owned(),
@@ -106,10 +119,10 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
     }
 }
 
-/// The entries for the marks in a frame. The frame doesn't say whether a node `is_selected`, or whether the stage
-/// `has_ack` in flight.
+/// The entries for the marks in a frame. The frame doesn't say which of the selection, an acknowledgement and a dropped
+/// message are `also_drawn`.
 #[must_use]
-pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, has_ack: bool) -> Vec<LegendEntry> {
+pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Vec<LegendEntry> {
     let (mechanisms, mut entries) = (&frame.mechanisms, Vec::new());
     let mut add = |mark: Mark, is_there: bool, text: &str| {
         entries.extend(is_there.then(|| LegendEntry { mark, text: text.to_owned() }));
@@ -137,7 +150,7 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
     let is_zombie = |node: &NodeFrame| {
         node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id) && !mechanisms.is_fenced(node.id)
     };
-    let leader = if system.has_primary() { "Primary; the other nodes are backups" } else { "Leader" };
+    let leader = if system.has_primary() { "Primary; others are backups" } else { "Leader" };
     // A zombie's own label explains the ghost, and the logs need the room.
     let has_logs = !mechanisms.logs.is_empty();
     add(
@@ -146,14 +159,15 @@ pub fn legend_entries(frame: &StageFrame, system: &System, is_selected: bool, ha
         leader,
     );
     add(Mark::Zombie, !has_logs && any(&is_zombie), "Replaced, but doesn’t know it");
-    add(Mark::Term, has_logs, "Term of a log entry");
-    add(Mark::NoOp, mechanisms.logs.iter().flat_map(|log| &log.entries).any(|it| it.is_noop), "New leader’s no-op");
-    add(Mark::Ack, has_ack, "ack: a replica has stored the write");
+    add(Mark::Term, has_logs, "Term 1");
+    add(Mark::NoOp, mechanisms.logs.iter().flat_map(|log| &log.entries).any(|it| it.is_noop), "No-op (empty)");
+    add(Mark::Ack, also_drawn.contains(&Mark::Ack), "ack: write stored");
     let cut = frame.links.iter().filter(|link| link.state == LinkState::Cut).count();
     let is_counted = frame.nodes.len() >= CROWDED_NODES && !frame.sides.is_empty();
     add(Mark::CutLink, cut > 0 && !is_counted, "Cut link");
+    add(Mark::Dropped, also_drawn.contains(&Mark::Dropped), "Dropped");
     add(Mark::Seam, mechanisms.merge.as_ref().is_some_and(|it| !it.former_sides.is_empty()), "Where the partition was");
-    add(Mark::Selected, is_selected, "Selected");
+    add(Mark::Selected, also_drawn.contains(&Mark::Selected), "Selected");
     let is_plain = !is_counted && frame.map.is_none() && mechanisms.merge.is_none();
     add(Mark::Message, !is_counted && !frame.links.is_empty(), "Message");
     add(Mark::Link, is_plain && !is_replicating && cut == 0 && !frame.links.is_empty(), "Network link");
@@ -175,7 +189,7 @@ mod tests {
     use super::*;
 
     fn entries(marks: &[Mark]) -> Vec<LegendEntry> {
-        marks.iter().map(|mark| LegendEntry { mark: *mark, text: String::new() }).collect()
+        marks.iter().map(|mark| LegendEntry { mark: *mark, text: "Twenty letters long.".to_owned() }).collect()
     }
 
     #[test]

@@ -67,7 +67,7 @@ pub struct LogBoardEntry {
     pub term: u64,
     /// A short label for what the entry writes. Empty if it isn't a client operation.
     pub text: String,
-    /// Whether any node on the board knows that the entry is committed. This node may not know yet.
+    /// Whether this node knows that the entry is committed, as on its disc. If it is down, whether any other does.
     pub is_committed: bool,
 }
 

@@ -72,6 +72,17 @@ pub struct DroppedMessage {
     pub age: f32,
 }
 
+impl DroppedMessage {
+    /// While playback is paused, it is drawn in full until its fall has got this far, and then not at all.
+    const PAUSED_FALL: f32 = 0.15;
+
+    /// Whether the stage draws its cross.
+    #[must_use]
+    pub fn is_drawn(&self, is_playing: bool) -> bool {
+        self.is_foreground && (is_playing || self.age < Self::PAUSED_FALL)
+    }
+}
+
 /// A streak: messages went by from one endpoint to another too fast to be seen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Streak {

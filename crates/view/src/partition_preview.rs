@@ -170,11 +170,15 @@ pub fn describe_current_partition(frame: &StageFrame, rules: &AvailabilityRule) 
                 false => format!("{node} goes on alone. Once the others have a new primary, both acknowledge writes."),
             })
         }
+        AvailabilityRule::Majority if sides.iter().filter(|side| side.has_quorum()).count() > 1 => {
+            Some("The sides disagree on who the voters are, so each counts a majority and can go on.".to_owned())
+        }
         AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
             Some(match sides.iter().find(|side| side.has_quorum()) {
                 Some(side) => format!(
-                    "{} of {of} are a majority, so {} can go on. The others can’t acknowledge a write.",
+                    "{} of {} are a majority, so {} can go on. The others can’t acknowledge a write.",
                     side.size(),
+                    side.total_voters,
                     list(side.running_voters.iter())
                 ),
                 None => format!(

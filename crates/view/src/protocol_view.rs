@@ -40,6 +40,11 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         None
     }
 
+    /// The voters as these nodes know them, in protocols whose membership can change.
+    fn voters_known_to(_: &World<Self>, _: NodeSet) -> Option<NodeSet> {
+        None
+    }
+
     /// The node that an operator should promote, when there is no leader and none will emerge automatically.
     fn promotion_candidate(_: &World<Self>) -> Option<NodeId> {
         None

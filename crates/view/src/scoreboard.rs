@@ -112,6 +112,22 @@ impl Score {
         score
     }
 
+    /// A few words beside the verdict: what is at risk, why the history is not linearizable, or who is waiting.
+    #[must_use]
+    pub fn note(&self) -> Option<String> {
+        let is_wrong = matches!(self.verdict, Verdict::NotLinearizable(..));
+        Some(match *self {
+            Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
+            Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
+            Self { is_since_move: true, .. } => return None,
+            Self { waiting: waiting @ 1.., .. } => format!("{waiting} waiting"),
+            _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
+            _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
+            _ if is_wrong => "answers conflict".to_owned(),
+            _ => return None,
+        })
+    }
+
     /// The number of requests that have ended, one way or another.
     #[must_use]
     pub fn ended(&self) -> usize {

@@ -257,6 +257,14 @@ fn on_the_map_a_partition_says_what_the_class_does() {
 }
 
 #[test]
+fn on_the_map_the_class_stays_in_the_headline_after_a_failover() {
+    let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(Class::ALL[2])]);
+    cut_for_me(&mut playback);
+    play_until(&mut playback, |playback| story(playback).detail.contains("has taken over")).expect("it fails over");
+    assert_eq!(story(&playback).headline, "PA/EC: writes go on, but some may be lost.");
+}
+
+#[test]
 fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
     let mut playback = changed(&[]);
     cut_for_me(&mut playback);

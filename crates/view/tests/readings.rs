@@ -146,7 +146,7 @@ fn the_indexed_sides_of_a_partition_match_the_stage() {
                 continue;
             };
             let told = playback.trace_index().sides_at(RecordId(last));
-            if told.first().map(|side| side.total_voters) != Some(stage[0].total_voters) {
+            if stage.iter().any(|side| told.first().map(|it| it.total_voters) != Some(side.total_voters)) {
                 // With a membership rule disabled, nodes disagree on who the voters are, so there is no single answer.
                 assert!(scenario.id.starts_with("broken-"), "{}: {stage:?} and {told:?}", scenario.id);
                 continue;

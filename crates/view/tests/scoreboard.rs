@@ -2,6 +2,7 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::region;
+use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::{Class, Operation, Update};
 use netsplit_sim::sim::Command;
@@ -115,4 +116,13 @@ fn a_move_changes_latency_and_staleness_about_as_estimated() {
             "{figures:?}"
         );
     }
+}
+
+#[test]
+fn a_run_that_loses_nothing_says_why_it_is_not_linearizable() {
+    let scenario = crate::runs::scenario("show-crdt-merge");
+    let mut playback = Playback::new(Session::new(&scenario, scenario.seed).expect("it can run"), Speed::Requests);
+    playback.seek(scenario.until);
+    let score = Score::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback));
+    assert_eq!((score.lost_writes.count, score.note().as_deref()), (0, Some("a read was stale")));
 }

@@ -1,18 +1,20 @@
 //! The timeline and its lanes over whole runs: nothing overlaps, nothing is shown that the viewer may not know yet, and
 //! the cursor never jumps.
 
-use netsplit_session::lesson::Scenario;
+use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Cluster, Session};
-use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::sim::Command;
 use netsplit_view::describe::Names;
 use netsplit_view::lanes::{LaneHit, Lanes, LanesViewport, LineEnd};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::stage::{Hue, SeenBy, StageFrame};
 use netsplit_view::timeline::{
     ResponseMarker, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
     find_bad_responses, slider_value_text,
 };
+use netsplit_view::trace_index::OperationSpan;
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 
@@ -231,24 +233,54 @@ fn the_writes_that_a_conclusion_is_about_keep_their_labels() {
     }
 }
 
+/// The strands of everything that has been simulated.
+fn strands(playback: &Playback) -> StrandColours {
+    let input = TimelineInput::from_playback(playback, SeenBy::Observer, false);
+    StrandColours::compute(&input, &connectivity_periods(&input))
+}
+
 #[test]
 fn a_strand_is_dashed_exactly_while_its_node_is() {
-    for id in ["show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge"] {
-        let scenario = scenario(id);
+    let demos = ["show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge"];
+    let mut synchronous = scenario("show-split-brain");
+    let System::Backup(config) = &mut synchronous.system else { panic!("it has a primary") };
+    (config.wait_for_replica_count, synchronous.id) = (2, "synchronous".to_owned());
+    for scenario in demos.map(scenario).into_iter().chain([synchronous]) {
+        let id = &scenario.id;
         let mut playback = playback(&scenario, scenario.until);
         if id == "show-zombie-leader" {
-            playback.apply(&netsplit_sim::sim::Command::HealAll).expect("it can be healed");
+            playback.apply(&Command::HealAll).expect("it can be healed");
         }
         let end = scenario.until.0 + 400_000;
         playback.seek(SimTime(end));
-        let input = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
-        let colours = StrandColours::compute(&input, &connectivity_periods(&input));
+        let colours = strands(&playback);
         for time in (900_007..end).step_by(7_000).map(SimTime) {
             playback.seek(time);
             for node in StageFrame::at_cursor(&playback, SeenBy::Observer).nodes {
                 let stop = colours.stops_of(node.id).iter().rfind(|stop| stop.from <= time).expect("it has begun");
                 assert_eq!(stop.is_acknowledged, node.disc.is_committed, "{id}: {} at {time}", node.id);
             }
+        }
+    }
+}
+
+#[test]
+fn a_write_that_is_in_flight_at_the_heal_colours_its_side() {
+    for id in ["show-lww-merge", "show-zombie-leader"] {
+        let scenario = scenario(id);
+        let index = build_index(&run_to_end(&scenario));
+        let is_bobs = |it: &&OperationSpan| it.client == ClientId(1) && !it.operation.update.is_read();
+        let write = index.operations().iter().rfind(is_bobs).expect("Bob writes");
+        let copy = index.messages().iter().find(|it| it.carried_write == Some(write.op) && it.from.node().is_some());
+        let heal = SimTime(copy.expect("it is replicated").sent_at.0 + 1_000);
+        let mut playback = playback(&scenario, heal);
+        playback.apply(&Command::HealAll).expect("it can be healed");
+        playback.seek(SimTime(heal.0 + 600_000));
+        let colours = strands(&playback);
+        for node in [3, 4, 5].map(NodeId) {
+            let stop =
+                colours.stops_of(node).iter().rfind(|stop| stop.from.0 < heal.0 + 500_000).expect("it has begun");
+            assert_eq!((stop.hue, stop.is_acknowledged), (Hue::Second, true), "{id}: {node}");
         }
     }
 }

@@ -102,7 +102,7 @@ fn table_view(table: LogTable, selected: NodeId) -> impl IntoView {
             </tr>
         }
     };
-    let indexes = table.indexes.iter().map(u64::to_string);
+    let indexes = table.indexes.iter().map(|index| format!("#{index}"));
     let columns = ["Log".to_owned()].into_iter().chain(indexes).chain(["Role".to_owned()]);
     view! {
         <p class="log-note">{table.note}</p>

@@ -157,16 +157,16 @@ fn quorum_sizes(run_state: RunState, nodes: u8, sizes: [u8; 3]) -> AnyView {
 fn overlap([n, r, w]: [u8; 3], has_fallbacks: bool) -> AnyView {
     let overlaps = r + w > n;
     let (tone, effect) = match overlaps {
-        false => ("tone-wait", "Read and write quorums may not overlap, so reads can be stale."),
+        false => ("tone-wait", "A trade-off: small quorums answer sooner, but may not overlap, so reads can be stale."),
         true if has_fallbacks => {
             ("tone-wait", "But the quorums are sloppy: with fallback nodes, they may not overlap.")
         }
         true => ("tone-ok", "Every read quorum includes a replica with the last acknowledged write."),
     };
-    let (answer, sign) = if overlaps { ("Yes", '>') } else { ("No", '≤') };
+    let sign = if overlaps { '>' } else { '≤' };
     view! {
         <p class=format!("setup-overlap {tone}")>
-            <b>"R + W > N? "</b> <b>{format!("{answer}: {r} + {w} {sign} {n} ")}</b> <span>{effect}</span>
+            <b>{format!("R + W {sign} N ")}</b> <b>{format!("{r} + {w} {sign} {n} ")}</b> <span>{effect}</span>
         </p>
     }
     .into_any()

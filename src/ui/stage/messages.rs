@@ -28,9 +28,6 @@ const ARROW_LENGTHS: (f32, f32) = (110.0, 18.0);
 /// A stage with a smaller area, in square pixels, has links too short for messages.
 const MIN_STAGE_AREA: f32 = 90_000.0;
 
-/// While playback is paused, a dropped message is drawn in full until its fall has got this far, and then not at all.
-const PAUSED_FALL: f32 = 0.15;
-
 /// The canvas over the cluster diagram on which messages in flight and dropped messages are drawn.
 #[component]
 pub(super) fn Messages() -> impl IntoView {
@@ -91,7 +88,7 @@ impl Painter<'_> {
                 None => {}
             }
         }
-        let is_shown = |it: &&DroppedMessage| it.is_foreground && (is_playing || it.age < PAUSED_FALL);
+        let is_shown = |it: &&DroppedMessage| it.is_drawn(is_playing);
         for mark in traffic.dropped.iter().filter(is_shown).filter(|it| self.shows(it.from, it.to)).take(MAX_MESSAGES) {
             let Some(fall) = layout.falling_message(mark.from, mark.to, mark.progress, mark.age) else { continue };
             let opacity = if is_playing { fall.opacity } else { 1.0 };

@@ -96,11 +96,11 @@ fn messages_of_a_scheduled_write_are_labelled_and_those_of_a_workload_are_not() 
 fn the_legend_lists_what_is_on_the_stage() {
     let texts = |id: &str, ms| {
         let frame = StageFrame::at_cursor(&played(id, ms), SeenBy::Observer);
-        legend_entries(&frame, &scenario(id).system, false, false).into_iter().map(|it| it.text).collect::<Vec<_>>()
+        legend_entries(&frame, &scenario(id).system, &[]).into_iter().map(|it| it.text).collect::<Vec<_>>()
     };
     assert_eq!(
         texts("playground", 900),
-        ["Committed value", "Stored, not committed", "Leader", "Message", "Client connection"]
+        ["Committed", "Stored, not committed", "Leader", "Message", "Client connection"]
     );
     assert_eq!(texts("show-lww-merge", 2_800)[..3], ["Alice’s write", "Bob’s write", "Cut link"]);
 }

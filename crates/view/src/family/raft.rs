@@ -49,6 +49,10 @@ impl ProtocolView for Raft {
         stage::membership(world)
     }
 
+    fn voters_known_to(world: &World<Self>, nodes: NodeSet) -> Option<NodeSet> {
+        stage::voters_known_to(world, nodes)
+    }
+
     fn under_replicated_entries(world: &World<Self>, voters: NodeSet) -> u64 {
         under_replicated::count_entries(world, voters)
     }

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use netsplit_sim::base::NodeSet;
 
+use crate::mechanisms::Mechanisms;
 use crate::stage::{DisplayRole, Hue, NodeFrame, StageFrame};
 
 /// The size of the paper.
@@ -70,7 +71,7 @@ impl LessonThumbnail {
                 let (sin, cos) = libm::sincosf((start + at as f32 / count) * TAU);
                 let (x, y) = (left + width / 2.0 + reach.0 * cos, SIZE.1 / 2.0 + 2.0 + reach.1 * sin);
                 placed.push((node.id, x, y));
-                picture.discs.push(disc(node, (x, y), radius, frame.mechanisms.keeps_crown(node.id)));
+                picture.discs.push(disc(node, (x, y), radius, &frame.mechanisms));
             }
             left += width;
         }
@@ -94,8 +95,9 @@ impl LessonThumbnail {
     }
 }
 
-/// The disc of a node. A superseded leader `has_crown` while it can still acknowledge writes.
-fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32, has_crown: bool) -> ThumbnailDisc {
+/// The disc of a node. A superseded leader keeps its crown while it can still acknowledge writes, and is no zombie once
+/// it is fenced.
+fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32, mechanisms: &Mechanisms) -> ThumbnailDisc {
     let is_down = node.role == DisplayRole::Down;
     let value = match node.disc.items.as_slice() {
         [only] if !is_down && (1..=2).contains(&only.text.chars().count()) => Some(only.text.clone()),
@@ -115,7 +117,8 @@ fn disc(node: &NodeFrame, (x, y): (f32, f32), radius: f32, has_crown: bool) -> T
         text: value.unwrap_or_else(|| if is_down { "×".to_owned() } else { node.id.to_string() }),
         badge: match node.role {
             DisplayRole::Leader => Some(CROWN),
-            DisplayRole::StaleLeader if has_crown => Some(CROWN),
+            DisplayRole::StaleLeader if mechanisms.keeps_crown(node.id) => Some(CROWN),
+            DisplayRole::StaleLeader if mechanisms.is_fenced(node.id) => None,
             DisplayRole::StaleLeader => Some(GHOST),
             _ => None,
         },
@@ -131,8 +134,12 @@ mod tests {
 
     #[test]
     fn a_crashed_node_is_crossed_out_not_dashed() {
-        let down =
-            disc(&blank_frame(NodeId(1), DisplayRole::Down, String::new(), String::new()), (0.0, 0.0), 13.0, false);
+        let down = disc(
+            &blank_frame(NodeId(1), DisplayRole::Down, String::new(), String::new()),
+            (0.0, 0.0),
+            13.0,
+            &Mechanisms::default(),
+        );
         assert_eq!((down.class.split(' ').nth(1), down.text.as_str()), (Some("down"), "×"));
     }
 }

@@ -7,7 +7,7 @@ use super::{Now, SHOWN_ENTRIES};
 use crate::ProtocolView;
 use crate::playback::Playback;
 use crate::stage::nodes::short_operation;
-use crate::stage::values_on_discs::write_hue;
+use crate::stage::values_on_discs::{is_applied_early, write_hue};
 use crate::stage::{Hue, NodeFrame, StageFrame};
 use crate::trace_index::{TracedCommand, TracedEntry};
 
@@ -62,8 +62,12 @@ pub fn log_tails(playback: &Playback, frame: &StageFrame, count: usize) -> Vec<N
     let is_observed = frame.nodes.iter().all(|node| !node.is_hidden);
     let log = |node: &NodeFrame| {
         let (entries, committed) = with_world!(cluster, world => world.node(node.id)?.process()?.log_tail(count));
+        let is_committed = |entry: &TracedEntry| {
+            entry.index <= committed
+                && !entry.request.is_some_and(|it| is_observed && is_applied_early(playback, it.op))
+        };
         let hue = |entry: &TracedEntry| match entry.request.filter(|_| is_observed) {
-            Some(request) if entry.index > committed => write_hue(playback, &frame.write_colours, request.op),
+            Some(request) if !is_committed(entry) => write_hue(playback, &frame.write_colours, request.op),
             Some(request) => frame.write_colours.hue_of(request.op),
             None => Hue::Neutral,
         };
@@ -76,7 +80,7 @@ pub fn log_tails(playback: &Playback, frame: &StageFrame, count: usize) -> Vec<N
             // A no-op belongs to the history that follows it.
             let next = entries.iter().find(|next| is_noop && (next.index, next.term) == (entry.index + 1, entry.term));
             let (index, term, hue) = (entry.index, entry.term, hue(next.unwrap_or(entry)));
-            LogCell { index, term, text, hue, is_committed: index <= committed, is_noop }
+            LogCell { index, term, text, hue, is_committed: is_committed(entry), is_noop }
         };
         (!entries.is_empty()).then(|| NodeLog { node: node.id, entries: entries.iter().map(cell).collect() })
     };

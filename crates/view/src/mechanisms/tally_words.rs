@@ -54,7 +54,7 @@ impl Tally {
                 (needs, "answered with fewer", Tone::Bad)
             }
             (TallySubject::WriteBack, TallyState::Reached) => {
-                (format!("{count}, {quorum} met"), "the result is written back", Tone::Ok)
+                (format!("{count} is enough"), "the result is written back", Tone::Ok)
             }
             (TallySubject::WriteBack, TallyState::Stuck) => {
                 (format!("Stuck at {count}"), "can’t write the result back", Tone::Wait)
@@ -81,7 +81,7 @@ impl Tally {
                     format!("{answerer} {} the read", if self.is_acknowledged { "answered" } else { "will answer" });
                 return (format!("{count}, still leader"), detail, Tone::Ok);
             }
-            (TallySubject::Read, _) => (format!("{count}, {quorum} met"), "it can answer the read", Tone::Ok),
+            (TallySubject::Read, _) => (format!("{count} is enough"), "it can answer the read", Tone::Ok),
             (TallySubject::PreVotes, _) => (needs, "would vote for it", Tone::Plain),
             (TallySubject::Votes, TallyState::Counting) => (needs, "have voted for it", Tone::Plain),
             (TallySubject::Votes, TallyState::Reached) => (format!("{count} votes"), "elected by a majority", Tone::Ok),
@@ -94,7 +94,7 @@ impl Tally {
         let value = if self.value.is_empty() { "it" } else { &self.value };
         let needs = format!("{count}, needs {quorum}");
         if self.needs_no_quorum() {
-            let detail = if self.is_acknowledged { "acknowledged alone" } else { "waits for no backup" };
+            let detail = if self.is_acknowledged { "so writes can be lost" } else { "waits for no backup" };
             return ("Needs no quorum".to_owned(), detail.to_owned(), Tone::Bad);
         }
         let is_short = self.is_short();
@@ -107,7 +107,7 @@ impl Tally {
                     if self.late.is_empty() { format!("{count}, committed") } else { format!("Committed at {count}") };
                 (title, format!("{value} {outcome}"), Tone::Ok)
             }
-            TallyState::Reached => (format!("{count}, {quorum} met"), format!("{value} {outcome}"), Tone::Ok),
+            TallyState::Reached => (format!("{count} is enough"), format!("{value} {outcome}"), Tone::Ok),
             TallyState::Stuck if self.has_leader => {
                 (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
             }

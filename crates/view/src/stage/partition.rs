@@ -1,6 +1,6 @@
 //! The sides of a partition, with labels that say what each can still do.
 
-use netsplit_sim::base::{Endpoint, NodeSet};
+use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
 use crate::ProtocolView;
@@ -15,8 +15,15 @@ pub(super) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
     let up: Vec<(Endpoint, Endpoint)> =
         world.links().filter(|(_, _, link)| link.health() == LinkHealth::Up).map(|(from, to, _)| (from, to)).collect();
     let voters = P::membership(world).map_or(NodeSet::EMPTY, |members| members.voters);
-    let sides = sides::sides(all, voters, running, |from, to| up.contains(&(from.into(), to.into())));
-    if sides.len() > 1 { sides } else { Vec::new() }
+    let passes = |from: NodeId, to: NodeId| up.contains(&(from.into(), to.into()));
+    let sides = sides::sides(all, voters, running, passes);
+    // A side that hasn't heard of a change of membership goes on if it has a quorum of the voters that it knows.
+    let recount = |side: Side| {
+        let own = P::voters_known_to(world, side.nodes).filter(|own| *own != voters && !side.has_quorum());
+        let recounted = own.and_then(|own| sides::sides(side.nodes, own, running, passes).pop());
+        recounted.filter(Side::has_quorum).unwrap_or(side)
+    };
+    if sides.len() > 1 { sides.into_iter().map(recount).collect() } else { Vec::new() }
 }
 
 /// A side's name, which lists its nodes: "n1 alone", "n2 and n3".

@@ -123,6 +123,11 @@ impl WriteColours {
         Some((write.op?, write.client?, write.value.as_ref()?))
     }
 
+    /// The latest write that gives a key this value.
+    pub(super) fn write_of(&self, key: &Key, value: &Value) -> Option<OpId> {
+        self.writes_to(key).rfind(|write| !write.reached_nodes.is_empty() && write.value.as_ref() == Some(value))?.op
+    }
+
     /// The colour of a value that a node holds.
     pub(super) fn hue_of_held_value(&self, node: NodeId, key: &Key, value: &Value, data: &[(Key, Value)]) -> Hue {
         let could_have = || self.writes_to(key).filter(|write| write.reached_nodes.contains(node));

@@ -1,6 +1,7 @@
 //! Fills each node's disc with its value for the key on display.
 
 use netsplit_check::Facts;
+use netsplit_protocols::raft::node::Break;
 use netsplit_session::session::Cluster;
 use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, OpId};
@@ -46,7 +47,11 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
             [Value::Int(_) | Value::Text(_)] => colours.hue_of_agreed_value(&key, value),
             _ => Hue::Neutral,
         };
-        node.disc = match (uncommitted_value(cluster, node.id, &key), values.as_slice()) {
+        let applied_early = || {
+            let write = colours.write_of(&key, values.first()?).filter(|op| is_applied_early(playback, *op));
+            values.first().cloned().zip(write)
+        };
+        node.disc = match (uncommitted_value(cluster, node.id, &key).or_else(applied_early), values.as_slice()) {
             (Some((value, op)), _) => {
                 let hue = if seen_by == SeenBy::Observer { write_hue(playback, &colours, op) } else { Hue::Neutral };
                 let values = vec![value];
@@ -89,6 +94,13 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
 /// The value that is in a node's log for a key but not yet known there to be committed, and its write.
 fn uncommitted_value(cluster: &Cluster, node: NodeId, key: &Key) -> Option<(Value, OpId)> {
     with_world!(cluster, world => world.node(node)?.process()?.uncommitted_value(key))
+}
+
+/// Whether followers take a write for committed as soon as they store it, although no leader has committed it yet.
+pub(crate) fn is_applied_early(playback: &Playback, op: OpId) -> bool {
+    let committed = || playback.trace_index().operation(op)?.committed;
+    playback.session().scenario().system.as_raft().is_some_and(|raft| raft.breaks(Break::ApplyBeforeCommit))
+        && committed().is_none_or(|when| when.record.0 >= playback.records_at_cursor())
 }
 
 /// The colour of a write that is on its way to a quorum. One that was made on purpose keeps its client's colour after

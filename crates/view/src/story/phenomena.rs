@@ -29,12 +29,13 @@ impl Situation<'_> {
                 (self.lww_merge(merge, one.0 == other.0), StoryAction::ReplayWithCrdt)
             }
             MergeRule::Counter { .. } => {
-                let how = "The counter keeps one count per replica. Each replica raises only its own, so the larger count \
-                           is always the newer one.";
+                let how = "In this conflict-free replicated data type (CRDT), each replica raises only its own count, so the \
+                           larger one is newer.";
                 (StoryPanel::new("CRDT merge: both writes survive.", how), StoryAction::ReplayWithLww)
             }
             MergeRule::Set { .. } => {
-                let how = "Every replica applies the same rule to each element, so they all end with the same set.";
+                let how = "In this conflict-free replicated data type (CRDT), every replica applies the same rule and ends \
+                           with the same set.";
                 (StoryPanel::new("CRDT merge: two sets become one.", how), StoryAction::ReplayWithLww)
             }
             MergeRule::Siblings => {

@@ -131,10 +131,13 @@ impl<'a> Situation<'a> {
         if let Some(warning) = self.frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
             return StoryPanel::new("The lock seems to have more than one holder.", &warning);
         }
-        let mut panel = self.first_zombie().or_else(|| self.conflict()).unwrap_or_else(|| match self.frame.sides[..] {
-            [] => self.aftermath().unwrap_or_else(|| self.connected()),
-            _ => self.partitioned(),
-        });
+        let mut panel =
+            self.first_zombie().or_else(|| self.fenced_failover()).or_else(|| self.conflict()).unwrap_or_else(|| {
+                match self.frame.sides[..] {
+                    [] => self.aftermath().unwrap_or_else(|| self.connected()),
+                    _ => self.partitioned(),
+                }
+            });
         if !is_playground(self.scenario()) {
             panel.is_finished = false;
             panel.choices.retain(|choice| {
@@ -154,6 +157,13 @@ impl<'a> Situation<'a> {
             .then(|| self.partitioned())
     }
 
+    /// A failover that fences the old primary is part of what a PACELC class does in a partition.
+    fn fenced_failover(&self) -> Option<StoryPanel> {
+        let is_fenced = self.frame.mechanisms.rivalry?.kind == RivalryKind::Fenced;
+        let panel = self.conflict().filter(|_| is_fenced && !self.frame.sides.is_empty())?;
+        Some(self.pacelc_in_partition(panel, false))
+    }
+
     fn partitioned(&self) -> StoryPanel {
         let nodes = self.scenario().world.nodes;
         let is_available = matches!(&self.scenario().system, System::Leaderless(config)
@@ -168,7 +178,8 @@ impl<'a> Situation<'a> {
         let what_if =
             (self.is_home() && heal == Some(StoryAction::Heal) && writers_on_both_sides(self.frame).is_some())
                 .then_some(StoryAction::ReplayAsAvailable);
-        if rules == AvailabilityRule::Majority && self.frame.lock.is_none() {
+        let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
+        if rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
         }
         let forecast = describe_current_partition(self.frame, &rules).unwrap_or_default();

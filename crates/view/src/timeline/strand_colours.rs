@@ -102,7 +102,10 @@ impl StrandColours {
             // Automatic traffic on a healthy cluster would fill the strands with dashes.
             let is_notable = hue != Hue::Neutral || op_span.is_scheduled;
             if is_notable && (!is_same || at + WRITES_FOLLOWED >= writes.len()) {
-                self.follow_write(input, op_span, (period.groups[side], end), [open_hue, hue]);
+                // A write that is in flight when a partition heals still reaches its side, and keeps its colour.
+                let until = if period.is_partitioned() { input.record_count } else { end };
+                let entry = log_entry(input, op_span, end).or_else(|| log_entry(input, op_span, until));
+                self.follow_write(input, (op_span, entry), (period.groups[side], until), [open_hue, hue]);
             } else if let Some(from) = acked_at.filter(|_| !is_same) {
                 period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
             }
@@ -115,16 +118,16 @@ impl StrandColours {
     fn follow_write(
         &mut self,
         input: &TimelineInput<'_>,
-        write: &OperationSpan,
+        (write, entry): (&OperationSpan, Option<(&QuorumRound, u64)>),
         (nodes, end): (NodeSet, u64),
         [open_hue, hue]: [Hue; 2],
     ) {
-        let entry = log_entry(input, write, end);
         for node in nodes.iter() {
             let own = entry.filter(|(round, _)| round.node == node).map(|(round, _)| round.from.at);
             let Some(from) = own.or_else(|| stored_at(input, write, node, end)) else { continue };
-            // Backups and leaderless replicas serve whatever they have stored.
-            let Some(entry) = entry.filter(|_| own.is_some() || !input.trace_index.is_primary_backup()) else {
+            // An asynchronous primary sends only what it has committed, and leaderless replicas have no commit.
+            let is_sent_committed = |round: &QuorumRound| input.trace_index.is_primary_backup() && round.needed == 1;
+            let Some(entry) = entry.filter(|(round, _)| own.is_some() || !is_sent_committed(round)) else {
                 self.paint(node, from, hue, true);
                 continue;
             };
@@ -230,6 +233,27 @@ fn known_committed(input: &TimelineInput<'_>, (round, index): (&QuorumRound, u64
     if node == round.node {
         return Some(first);
     }
-    let mut later = all[all.partition_point(|(when, ..)| *when < first)..].iter();
-    later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0).filter(|when| input.is_visible(when))
+    let known = if input.trace_index.is_primary_backup() {
+        next_word_from(input, (round.node, first), node)
+    } else {
+        // A follower that applies entries too early is right only once the leader has committed them.
+        let mut later = all[all.partition_point(|(when, ..)| *when < round.from)..].iter();
+        later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0.max(first))
+    };
+    known.filter(|when| input.is_visible(when))
+}
+
+/// When a backup first heard from its primary after a commit. Backups leave no record of the commit index that every
+/// such message carries.
+fn next_word_from(
+    input: &TimelineInput<'_>,
+    (primary, commit): (NodeId, TracePoint),
+    backup: NodeId,
+) -> Option<TracePoint> {
+    let all = input.trace_index.messages();
+    let sent = all[all.partition_point(|it| it.message < commit.record)..].iter();
+    let own = sent.filter(|it| (it.from, it.to) == (primary.into(), backup.into()));
+    let mut ends =
+        own.filter(|it| matches!(it.kind, MessageKind::Append | MessageKind::Heartbeat)).filter_map(|it| it.end);
+    ends.find(|end| end.how == MessageOutcome::Delivered).map(|end| TracePoint { record: end.record, at: end.at })
 }

@@ -39,7 +39,7 @@ pub(super) struct Indexer {
     pub(super) learners: NodeSet,
     /// The highest term in which a leader was elected.
     pub(super) latest_term: u64,
-    /// The highest index that any node knew to be committed.
+    /// The highest index that any leader has committed.
     pub(super) committed: u64,
     /// The membership with which every new process starts.
     initial_members: NodeSet,

@@ -243,14 +243,14 @@ impl Indexer {
     /// Records the entries up to `index` that are committed for the first time in the run, and adds a key event.
     fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
         tables.commit_indexes.push((when, node, index));
-        if index <= self.committed {
+        let is_leader = self.node(node).leadership_span.is_some();
+        // A follower that is ahead of its leader has applied an entry too early. Backups report no commits.
+        if index <= self.committed || !(is_leader || self.is_primary_backup) {
             return;
         }
         let first = self.committed + 1;
         self.committed = index;
-        let state = self.node(node);
-        let is_leader = state.leadership_span.is_some();
-        let log = state.log.clone();
+        let log = self.node(node).log.clone();
         let mut last_request = None;
         for index in first..=index {
             let Some(entry) = log.get(index) else { continue };

@@ -4,6 +4,7 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::Command;
+use netsplit_view::log_board::LogBoard;
 use netsplit_view::mechanisms::{Mechanisms, TallyState, TallySubject};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
@@ -87,7 +88,7 @@ fn a_primary_counts_its_synchronous_backups_or_nobody() {
         waits,
         ["n1 n2 | 2 of 3, needs 3 | 7 isn’t committed yet", "n1 n2 n3 | 3 of 3, committed | 7 is acknowledged"]
     );
-    assert_eq!(tallies(&frame("show-split-brain", 1_200)), ["n1 | Needs no quorum | acknowledged alone"]);
+    assert_eq!(tallies(&frame("show-split-brain", 1_200)), ["n1 | Needs no quorum | so writes can be lost"]);
 }
 
 #[test]
@@ -102,8 +103,8 @@ fn a_read_that_writes_back_counts_the_replicas_that_hold_its_result() {
     let expected = [
         "n2 | 1 of 3, needs R = 2 | the read waits for replies",
         "n1 | 1 of 3, needs W = 2 | writes the result back first",
-        "n1 n2 | 2 of 3, W = 2 met | the result is written back",
-        "n1 n2 (n3) | 2 of 3, W = 2 met | the result is written back",
+        "n1 n2 | 2 of 3 is enough | the result is written back",
+        "n1 n2 (n3) | 2 of 3 is enough | the result is written back",
     ];
     assert!(seen.ends_with(&expected.map(String::from)), "{seen:#?}");
 }
@@ -136,9 +137,9 @@ fn leaderless_requests_count_towards_r_and_w() {
     let seen = changes(&scenario("quorums-meet"), (0, 3_000, 20), tallies).concat();
     for expected in [
         "n1 | 1 of 5, needs W = 3 | 2 isn’t acknowledged yet",
-        "n1 n3 n2 | 3 of 5, W = 3 met | 2 is acknowledged",
+        "n1 n3 n2 | 3 of 5 is enough | 2 is acknowledged",
         "n5 n4 | 2 of 5, needs R = 3 | the read waits for replies",
-        "n5 n4 n3 | 3 of 5, R = 3 met | it can answer the read",
+        "n5 n4 n3 | 3 of 5 is enough | it can answer the read",
     ] {
         assert!(seen.iter().any(|tally| tally == expected), "{expected} in {seen:#?}");
     }
@@ -198,4 +199,18 @@ fn a_node_knows_only_its_own_count_and_a_client_none() {
     let Mechanisms { rivalry, logs, side_notes, tags, .. } = own.mechanisms;
     assert!(rivalry.is_none() && logs.is_empty() && side_notes.is_empty() && tags.is_empty());
     assert_eq!(StageFrame::at_cursor(&playback, SeenBy::Client(ClientId(0))).mechanisms, Mechanisms::default());
+}
+
+#[test]
+fn the_log_board_fills_an_entry_only_once_its_node_knows_of_the_commit() {
+    let scenario = scenario("show-quorum");
+    let mut playback = played(&scenario, 1_500);
+    for ms in (1_500..1_900).step_by(5) {
+        playback.seek(SimTime::from_millis(ms));
+        let board = LogBoard::from_cluster(playback.session().cluster(), SeenBy::Observer).expect("it runs Raft");
+        for (row, node) in board.rows.iter().zip(StageFrame::at_cursor(&playback, SeenBy::Observer).nodes) {
+            let is_filled = row.log.iter().flatten().all(|entry| entry.is_committed);
+            assert_eq!(is_filled, node.disc.is_committed, "{} at {ms} ms", node.id);
+        }
+    }
 }

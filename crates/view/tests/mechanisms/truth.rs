@@ -1,6 +1,7 @@
 //! Replays every bundled scenario, and checks what the stage draws against the trace and the nodes' own state.
 
 use netsplit_check::Facts;
+use netsplit_protocols::raft::node::Break;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Cluster, Session};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
@@ -96,7 +97,7 @@ impl Moment<'_> {
             .filter_map(move |it| Some((it.attempts.last().filter(|it| it.to == node)?.started, it.ended.as_ref()?.0)))
     }
 
-    /// In a system that waits for replicas, a solid value is committed, unless a rule is off and misleads the node.
+    /// In a system that waits for replicas, a solid value is committed, unless a rule is off and misleads a leader.
     fn disc_fault(&self, node: &NodeFrame) -> Option<&'static str> {
         let is_synchronous = matches!(&self.scenario.system, System::Backup(it) if it.wait_for_replica_count > 0);
         let key =
@@ -109,7 +110,8 @@ impl Moment<'_> {
         let sources: Vec<&OperationSpan> = self.index.operations().iter().filter(is_source).collect();
         let is_given = self.scenario.world.data.iter().any(|(other, value)| *other == key && is_shown(value));
         let is_committed = sources.iter().any(|it| it.committed.is_some_and(|point| self.has_passed(point)));
-        let is_misled = !self.scenario.system.switched_off().is_empty();
+        let applies_early = self.scenario.system.as_raft().is_some_and(|raft| raft.breaks(Break::ApplyBeforeCommit));
+        let is_misled = !self.scenario.system.switched_off().is_empty() && !applies_early;
         (!is_given && !is_committed && !is_misled && !sources.is_empty()).then_some("a solid value isn't committed")
     }
 

@@ -52,7 +52,8 @@ fn node_row(
         let commits = |raft: &Raft| {
             index <= raft.commit_index().0 && raft.log().term_at(Index(index)).is_none_or(|term| term == entry.term)
         };
-        Some(LogBoardEntry { term: entry.term.0, text, is_committed: furthest.is_some_and(commits) })
+        // A node that is down knows nothing, so its disk is judged by what the others know.
+        Some(LogBoardEntry { term: entry.term.0, text, is_committed: raft.or(furthest).is_some_and(commits) })
     };
     // A node counts itself only after its own disk write has completed.
     let counts = raft.and_then(|raft| pending_quorum(raft, node)).filter(|it| it.received > 0).and_then(

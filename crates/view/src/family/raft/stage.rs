@@ -27,6 +27,13 @@ pub(super) fn membership(world: &World<Raft>) -> Option<Configuration> {
     known.max_by_key(|raft| (raft.commit_index(), raft.term())).map(Raft::configuration)
 }
 
+/// The voters in the most up-to-date log among these nodes, which is the one that can win an election there.
+pub(super) fn voters_known_to(world: &World<Raft>, nodes: NodeSet) -> Option<NodeSet> {
+    let known = nodes.iter().filter_map(|node| world.node(node)?.process());
+    let newest = known.max_by_key(|raft| (raft.log().term_at(raft.log().last_index()), raft.log().last_index()))?;
+    Some(newest.configuration().voters)
+}
+
 /// The nodes that a write waits for: a majority of the voters, usually including the leader.
 pub(super) fn write_quorum(world: &World<Raft>) -> Option<WriteQuorum> {
     let running = || world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up);
