@@ -80,31 +80,3 @@ pub(crate) fn measure(text: &str, size: f32, is_bold: bool) -> f32 {
     // Without a canvas, as wide as in the widest of the usual fonts.
     measured.unwrap_or_else(|| text.chars().count() as f32 * size * 0.7)
 }
-
-/// Truncates a text with an ellipsis until it fits.
-pub(crate) fn ellipsize(text: &str, fits: impl Fn(&str) -> bool) -> String {
-    if fits(text) {
-        return text.to_owned();
-    }
-    let mut letters: Vec<char> = text.chars().collect();
-    while letters.pop().is_some() {
-        let short: String = letters.iter().copied().chain(['…']).collect();
-        if fits(&short) {
-            return short;
-        }
-    }
-    "…".to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_does_not_fit_ends_in_dots() {
-        let within = |most: usize| move |text: &str| text.chars().count() <= most;
-        assert_eq!(ellipsize("Frankfurt", within(9)), "Frankfurt");
-        assert_eq!(ellipsize("Frankfurt", within(5)), "Fran…");
-        assert_eq!(ellipsize("Frankfurt", within(0)), "…");
-    }
-}

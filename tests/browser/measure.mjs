@@ -67,7 +67,7 @@ export async function faults(page) {
     const things = [];
     const add = (element, name, owner, whole, isText) => {
       const rect = clipped(element, whole);
-      if (rect && !isCovered(element, rect)) things.push({ element, name, owner, rect, isText });
+      if (rect && !isCovered(element, rect)) things.push({ element, name, owner, rect, whole, isText });
     };
     /** What lies on the stage and hides whatever is under it. */
     const SOLIDS = [
@@ -144,14 +144,15 @@ export async function faults(page) {
       return [...pill.closest(".ground").querySelectorAll(".node .disc")].sort((one, other) => far(one) - far(other))[0];
     };
     const meets = (one, other) => {
-      const [a, b] = [one.rect, other.rect];
+      // A disc that is partly scrolled out of sight keeps its centre and its radius.
+      const [a, b] = [one, other].map((it) => (isRound(it) ? it.whole : it.rect));
       if (isRound(one) && isRound(other)) return Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom) < a.width + b.width - 4;
       if (isRound(one) || isRound(other)) {
         const [round, flat] = isRound(one) ? [one, other] : [other, one];
         // A role pill sits 4 px deep on the rim of its own disc, as it is drawn in the design. It may touch no other.
         const pill = flat.element.closest(".pin.role");
-        const isOwn = pill && pill.getBoundingClientRect().bottom < round.rect.y + round.rect.height / 2 && nearestDisc(pill) === round.element;
-        return depthIn(round.rect, flat.rect) > (isOwn ? 4 * round.element.getScreenCTM().d + 1 : 2);
+        const isOwn = pill && pill.getBoundingClientRect().bottom < round.whole.y + round.whole.height / 2 && nearestDisc(pill) === round.element;
+        return depthIn(round.whole, flat.rect) > (isOwn ? 4 * round.element.getScreenCTM().d + 1 : 2);
       }
       return Math.min(a.right, b.right) - Math.max(a.x, b.x) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.y, b.y) > 2;
     };

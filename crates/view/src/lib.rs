@@ -13,6 +13,7 @@ pub mod databases;
 pub mod decisive;
 pub mod describe;
 pub mod disabled_rules;
+pub mod disc_text;
 mod family;
 pub mod gallery;
 pub mod hash_ring;

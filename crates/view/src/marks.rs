@@ -105,20 +105,6 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -
     frame.nodes.iter().filter_map(pill).collect()
 }
 
-/// A value that is too wide for its disc, broken at spaces into at most three lines of about the same length.
-#[must_use]
-pub fn wrap_words(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        let is_full = lines.len() == 3;
-        match lines.last_mut() {
-            Some(line) if is_full || line.len() + word.len() <= text.len().div_ceil(3) => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
-}
-
 /// How strongly a link is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkWeight {
@@ -197,12 +183,6 @@ mod tests {
     fn pills(frame: &StageFrame, has_primary: bool) -> Vec<String> {
         let words = |pill: RolePill| format!("{} {} {}", pill.node, pill.mark.look().0, pill.detail).trim().to_owned();
         role_pills(frame, has_primary, false).into_iter().map(words).collect()
-    }
-
-    #[test]
-    fn a_long_value_is_broken_at_spaces() {
-        assert_eq!(wrap_words("The fat cat sat"), ["The", "fat", "cat sat"]);
-        assert_eq!(wrap_words("unbreakable"), ["unbreakable"]);
     }
 
     #[test]

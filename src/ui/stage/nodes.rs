@@ -3,14 +3,14 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
-use netsplit_view::marks::wrap_words;
-use netsplit_view::stage::{DiscContent, DiscItem, Hue};
+use netsplit_view::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE};
+use netsplit_view::stage::{DiscContent, Hue};
 
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;
 use crate::ui::lessons::is_marked;
 use crate::ui::run_state::{RunState, Selected, use_run_state};
-use crate::ui::text_width::{Ruler, ellipsize};
+use crate::ui::text_width::measure;
 
 /// Draws all nodes of the cluster diagram.
 #[component]
@@ -95,13 +95,6 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
     ] {
         class += if is_so { name } else { "" };
     }
-    if let [only] = disc.items.as_slice()
-        && disc.overflow_count == 0
-        && !layout.is_small()
-        && Ruler(MIN_FONT_SIZE).bold_width(&only.text) > 1.7 * place.radius
-    {
-        disc.items = wrap_words(&only.text).into_iter().map(|text| DiscItem { text, ..only.clone() }).collect();
-    }
     if is_hollow {
         (disc.items, disc.overflow_count) = (Vec::new(), 0);
     }
@@ -142,60 +135,40 @@ fn shapes((radius, halo, has_pill, merged_hues): (f32, f32, bool, Option<(Hue, H
     }
 }
 
-/// The smallest font size in a disc, in pixels. A value that needs less is truncated instead.
-pub(super) const MIN_FONT_SIZE: f32 = 12.0;
-
-/// A value up to this wide, in pixels, may overhang a small disc: truncated, it would say nothing.
-const SHORT_WORD_WIDTH: f32 = 36.0;
-
-/// A line of text in a disc: its CSS classes, text, font size and baseline.
-type Line = (String, String, f32, f32);
+/// A line of text in a disc: its CSS classes, text, font size, baseline, and the width to which it is condensed.
+type Line = (String, String, f32, f32, Option<f32>);
 
 /// Draws the line with this index, and updates it in place.
 fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
     let line = move || lines.read().get(at).cloned().unwrap_or_default();
     view! {
-        <text class=move || line().0 style=("font-size", move || format!("{:.1}px", line().2)) y=move || format!("{:.1}", line().3)>
+        <text
+            class=move || line().0
+            style=("font-size", move || format!("{:.1}px", line().2))
+            y=move || format!("{:.1}", line().3)
+            textLength=move || line().4.map(|width| format!("{width:.1}"))
+            lengthAdjust="spacingAndGlyphs"
+        >
             {move || line().1}
         </text>
     }
 }
 
-/// The text in a disc: one value as large as fits with the name below it, or up to three lines with the name on the
-/// rim. A disc that is too small for its value shows only its name.
+/// The text in a disc: one line with the name below it, or up to three with the name on the rim. A disc that is too
+/// small for its value shows only its name.
 fn texts(id: NodeId, look: &NodeLook) -> Vec<Line> {
-    let (disc, radius) = (&look.disc, look.radius - if look.disc.merged_hues.is_some() { 4.0 } else { 0.0 });
-    // A disc has three lines, and the number of the rest takes one of them.
-    let items = &disc.items[..disc.items.len().min(if disc.overflow_count > 0 { 2 } else { 3 })];
-    let more = disc.overflow_count + disc.items.len() - items.len();
-    let count = items.len() + usize::from(more > 0);
-    let step = (radius * if count == 3 { 0.54 } else { 0.64 }).max(MIN_FONT_SIZE - 1.0);
-    let (largest, middle) = match count {
-        1 if look.shows_name => ((0.95 * radius).min(1.15 * radius - 7.6), -0.15 * radius),
-        1 => (radius, 0.0),
-        _ => (0.9 * step, -2.0),
-    };
-    let line = |(at, item): (usize, &DiscItem)| {
-        let y = middle + step * (at as f32 - (count as f32 - 1.0) / 2.0);
-        let room = 1.7 * (radius * radius - y * y).max(0.0).sqrt();
-        let size = (largest * (room / Ruler(largest).bold_width(&item.text).max(1.0)).min(1.0)).max(MIN_FONT_SIZE);
-        let text = ellipsize(&item.text, |text| {
-            size > MIN_FONT_SIZE || Ruler(size).bold_width(text) <= (1.05 * room).max(SHORT_WORD_WIDTH)
-        });
-        let hue = if count > 1 { item.hue.class() } else { "" };
-        let (class, text) = if item.is_missing { ("value gap", "–".to_owned()) } else { ("value", text) };
-        (format!("{class} {hue}"), text, size, y + 0.355 * size)
-    };
-    let more = (more > 0).then(|| DiscItem { text: format!("+{more}"), ..DiscItem::default() });
-    let mut lines: Vec<_> = items.iter().chain(&more).enumerate().map(line).collect();
-    if (count > 1 && step * count as f32 > 2.0 * radius + 2.0) || lines.iter().any(|line| line.1 == "…") {
-        lines.clear();
-    }
-    let name = match lines.len() {
+    let NodeLook { radius, shows_name, .. } = *look;
+    let lines = DiscRoom { radius, shows_name, width_of: &|text, size| measure(text, size, true) }.lines(&look.disc);
+    let (count, inner) = (lines.len(), radius - if look.disc.merged_hues.is_some() { 4.0 } else { 0.0 });
+    let name = match count {
         0 => Some(("name", 4.3)),
-        1 => look.shows_name.then_some(("name", 0.67 * radius)),
-        _ => look.shows_name.then_some(("name rim", radius + 6.0)),
+        1 => shows_name.then_some(("name", 0.67 * inner)),
+        _ => shows_name.then_some(("name rim", inner + 6.0)),
     };
-    let name = name.map(|(class, y)| (class.to_owned(), id.to_string(), MIN_FONT_SIZE, y));
-    lines.into_iter().chain(name).collect()
+    let name = name.map(|(class, y)| (class.to_owned(), id.to_string(), MIN_FONT_SIZE, y, None));
+    let value = |DiscLine { item, size, baseline, condensed_width }| {
+        let (gap, hue) = (if item.is_missing { " gap" } else { "" }, if count > 1 { item.hue.class() } else { "" });
+        (format!("value{gap} {hue}"), item.text, size, baseline, condensed_width)
+    };
+    lines.into_iter().map(value).chain(name).collect()
 }

@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use netsplit_sim::base::NodeSet;
 use netsplit_sim::data::LetterId;
 use netsplit_view::describe::list;
+use netsplit_view::disc_text::MIN_FONT_SIZE;
 use netsplit_view::layout::Rect;
 use netsplit_view::stage::{Hue, TextVersion, newly_merged_chars};
 
 use super::layout_state::LayoutState;
-use super::nodes::MIN_FONT_SIZE;
 use crate::ui::run_state::use_run_state;
 use crate::ui::text_width::Ruler;
 use crate::ui::time_slice;

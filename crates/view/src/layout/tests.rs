@@ -206,6 +206,7 @@ fn discs_have_their_full_size_on_a_desk_and_a_phone() {
     assert_eq!(radii(DESK), [48, 48, 48, 38, 38, 38, 28, 28, 28]);
     assert_eq!(radii(PHONE)[..6], [28; 6]);
     assert_eq!(radii(PHONE_LESSON)[1..5], [26, 26, 22, 22], "large enough for their names");
+    assert_eq!(Cast::new(3, 3, &[]).on(PHONE_LESSON).radius() as u8, 26, "also above three cards");
 }
 
 #[test]
