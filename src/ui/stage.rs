@@ -27,6 +27,7 @@ use crate::ui::lanes::reasons;
 use crate::ui::locks::LockBoard;
 use crate::ui::log_board::LogBoardView;
 use crate::ui::run_state::{RunState, use_run_state};
+use crate::ui::text_width::measure;
 use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
 pub(crate) use gestures::{Gestures, MENU_MARGIN, MenuPage, OpenMenu};
@@ -41,7 +42,7 @@ use lights::LinkLights;
 use links::Links;
 use map::MapLabels;
 pub(crate) use map::fetch_coast;
-use mechanisms::Mechanisms;
+use mechanisms::{Mechanisms, visible_mechanisms};
 use messages::Messages;
 use nodes::Nodes;
 pub(crate) use rules_off::RulesOff;
@@ -104,7 +105,7 @@ pub(crate) fn Stage() -> impl IntoView {
                     <Sheet />
                     <Links /> <LinkLights />
                     <Texts /> <Nodes /> <Clients />
-                    <DragPreview /> <HealHandle /> {move || reasons::on_stage(&run_state.reasons.read(), &placing.layout.read())}
+                    <DragPreview /> <HealHandle /> {move || reason_badges(run_state, placing)}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 <Messages />
@@ -120,6 +121,16 @@ pub(crate) fn Stage() -> impl IntoView {
             </Show>
         </section>
     }
+}
+
+/// The badges that number the causes of a bad response, while there are any.
+fn reason_badges(run_state: RunState, placing: LayoutState) -> Option<AnyView> {
+    let reasons = run_state.reasons.read();
+    (!reasons.is_empty()).then(|| {
+        let (layout, shown) = (placing.layout.read(), visible_mechanisms(run_state));
+        let taken = shown.place(&layout, None, &measure).into_iter().map(|(rect, _)| rect).collect();
+        reasons::on_stage(&reasons, &layout, taken)
+    })
 }
 
 /// The stage in a sentence or two, for screen readers.

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_sim::base::Endpoint;
 use netsplit_view::client_cards::{ExplanationStep, explain_bad_response};
 use netsplit_view::lanes::Lanes;
-use netsplit_view::layout::{Layout, Point};
+use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::stage::SeenBy;
 
 use crate::ui::embed::use_scene;
@@ -54,18 +54,23 @@ pub(super) fn on_lanes(reasons: &[ExplanationStep], lanes: &Lanes, slider: Slide
 }
 
 /// Draws a numbered badge in the cluster diagram for each cause of a stale read or lost write, at its node, client or
-/// partition.
-pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout) -> AnyView {
-    badges(reasons, &|reason| match (reason.endpoint, layout.heal_handle.filter(|_| reason.is_partition)) {
-        (_, Some((handle, radius))) => Some(handle.plus(Point::new(0.0, radius + 2.0 * RADIUS))),
+/// partition. The partition's badge keeps clear of the other badges and of what is `taken`.
+pub(crate) fn on_stage(reasons: &[ExplanationStep], layout: &Layout, mut taken: Vec<Rect>) -> AnyView {
+    let pinned = |reason: &ExplanationStep| match reason.endpoint {
         _ if reason.is_partition => None,
-        (Endpoint::Node(node), _) => {
+        Endpoint::Node(node) => {
             layout.node(node).map(|it| it.centre.plus(Point::new(0.8, 0.8).times(it.radius.max(22.0))))
         }
-        (Endpoint::Client(client), _) => {
+        Endpoint::Client(client) => {
             layout.client(client).map(|it| Point::new(it.card.right() - 1.8 * RADIUS, it.card.y + 1.6 * RADIUS))
         }
-    })
+    };
+    let size = 2.0 * RADIUS;
+    taken.extend(reasons.iter().filter_map(pinned).map(|at| Rect::around(at, size, size)));
+    let by_tear = layout.heal_handle.and_then(|(handle, radius)| {
+        layout.free_rect(handle.plus(Point::new(0.0, radius + size)), (size, size), &taken).map(Rect::centre)
+    });
+    badges(reasons, &|reason| if reason.is_partition { by_tear } else { pinned(reason) })
 }
 
 /// Draws a numbered badge for each cause of a stale read or lost write, at the point that `place` gives. One that would
