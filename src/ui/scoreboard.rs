@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_view::describe::format_duration;
-use netsplit_view::scoreboard::{Incidents, Score, Verdict};
+use netsplit_view::scoreboard::{Score, Verdict};
 use netsplit_view::stage::SeenBy;
 
 use super::details::{SharedMetrics, pause_at};
@@ -31,29 +31,41 @@ fn use_score(run_state: RunState) -> Memo<Result<Score, &'static str>> {
 pub(crate) fn Scoreboard() -> impl IntoView {
     let run_state = use_run_state();
     let score = use_score(run_state);
-    let content = move || {
-        let score = match score.get() {
-            Ok(score) => score,
-            Err(reason) => return view! { <p>{reason}</p> }.into_any(),
-        };
-        let title = if run_state.comparison.read().is_some() { "First run" } else { "This run" };
-        let title = if score.is_since_move { "Since the move" } else { title };
-        let note = score.note().map(|note| format!(" · {note}")).unwrap_or_default();
-        let latency = score.latency.map(format_duration).unwrap_or_else(|| "– ms".to_owned());
-        let bad = |it: Incidents, name| figure(run_state, &it.count.to_string(), name, "tone-bad", it.latest);
-        let answered = format!("{} of {}", score.answered, score.ended());
-        view! {
-            <header><h2>{title} <small>{note}</small></h2> {verdict(run_state, score.verdict)}</header>
-            <div class="score-figures">
-                {figure(run_state, &answered, "Requests\nanswered", "tone-wait", score.unanswered.latest)}
-                {bad(score.stale_reads, "Stale\nreads")}
-                {bad(score.lost_writes, "Lost\nwrites")}
-                {figure(run_state, &latency, if score.is_mean { "Mean\nlatency" } else { "Median\nlatency" }, "", None)}
-            </div>
-        }
-        .into_any()
+    let why_hidden = Memo::new(move |_| score.get().err());
+    let content = move || match why_hidden.get() {
+        Some(reason) => view! { <p>{reason}</p> }.into_any(),
+        None => figures(run_state, Memo::new(move |_| score.get().unwrap_or_default())),
     };
     view! { <section class="scoreboard" aria-label="Scoreboard">{content}</section> }
+}
+
+/// The heading and the figures. The score changes with every request, so each part is redrawn only if it has changed.
+fn figures(run_state: RunState, score: Memo<Score>) -> AnyView {
+    let title = move || match () {
+        () if score.read().is_since_move => "Since the move",
+        () if run_state.comparison.read().is_some() => "First run",
+        () => "This run",
+    };
+    let note = move || score.read().note().map(|note| format!(" · {note}")).unwrap_or_default();
+    let judged = Memo::new(move |_| score.read().verdict);
+    let part = move |tone: &'static str, read: fn(&Score) -> Figure| {
+        let shown = Memo::new(move |_| read(&score.read()));
+        let cause = Memo::new(move |_| shown.read().2);
+        move || figure(run_state, shown, tone, cause.get())
+    };
+    view! {
+        <header><h2>{title} <small>{note}</small></h2> {move || verdict(run_state, judged.get())}</header>
+        <div class="score-figures">
+            {part("tone-wait", |it| (format!("{} of {}", it.answered, it.ended()), "Requests\nanswered", it.unanswered.latest))}
+            {part("tone-bad", |it| (it.stale_reads.count.to_string(), "Stale\nreads", it.stale_reads.latest))}
+            {part("tone-bad", |it| (it.lost_writes.count.to_string(), "Lost\nwrites", it.lost_writes.latest))}
+            {part("", |it| {
+                let latency = it.latency.map_or_else(|| "– ms".to_owned(), format_duration);
+                (latency, if it.is_mean { "Mean\nlatency" } else { "Median\nlatency" }, None)
+            })}
+        </div>
+    }
+    .into_any()
 }
 
 /// The scoreboard in one line, for phones.
@@ -69,16 +81,17 @@ pub(crate) fn ScoreSummary() -> impl IntoView {
     view! { <div class="score-summary">{content}</div> }
 }
 
-/// A figure above its name. Whatever follows the first word of `value` is small. `tone` applies if it has a `cause`.
-fn figure(
-    run_state: RunState,
-    value: &str,
-    name: &'static str,
-    tone: &'static str,
-    cause: Option<(SimTime, OpId)>,
-) -> AnyView {
-    let (number, rest) = value.split_at(value.find(' ').unwrap_or(value.len()));
-    let content = view! { <b>{number.to_owned()} <span>{rest.to_owned()}</span></b> " " <small>{name}</small> };
+/// A figure's value, its name, and the latest request that made it bad.
+type Figure = (String, &'static str, Option<(SimTime, OpId)>);
+
+/// A figure above its name. Whatever follows the first word of its value is small. `tone` applies if it has a `cause`.
+fn figure(run_state: RunState, shown: Memo<Figure>, tone: &'static str, cause: Option<(SimTime, OpId)>) -> AnyView {
+    let parts = move || {
+        let mut number = shown.get().0;
+        let rest = number.split_off(number.find(' ').unwrap_or(number.len()));
+        (number, rest)
+    };
+    let content = view! { <b>{move || parts().0} <span>{move || parts().1}</span></b> " " <small>{move || shown.read().1}</small> };
     leading_to(run_state, if cause.is_some() { tone } else { "" }, cause, content.into_any())
 }
 
