@@ -104,7 +104,9 @@ fn tear_button(run_state: RunState, gestures: Gestures, tear: &Tear) -> impl Int
     let (sides, count) = (tear.sides, tear.cut_links);
     let words = if count == 1 { "link cut" } else { "links cut" };
     let name = format!("{count} {words} from {} to {}. Heal", list(sides[0].iter()), list(sides[1].iter()));
-    let pill = Pill { at: tear.middle, class: "tear", icon: "join", bold: count.to_string(), plain: words.to_owned() };
+    // With the space, the visible words are part of the name, as speech input needs.
+    let pill =
+        Pill { at: tear.middle, class: "tear", icon: "join", bold: count.to_string(), plain: format!(" {words}") };
     let heal = move || gestures.apply(&heal_between(&run_state.frame.get_untracked(), sides));
     pill_button(pill, name, 0, Box::new(heal))
 }
