@@ -10,6 +10,9 @@ use super::{Layout, LinkLayout, NodeLayout};
 /// The length of a tally's tail when the tally is directly above its node.
 const TAIL_LENGTH: f32 = 13.0;
 
+/// The least distance between a tally and a disc above it.
+const MIN_HEADROOM: f32 = 24.0;
+
 /// The room for the count of cut links on a tear.
 const COUNT_SIZE: (f32, f32) = (116.0, 30.0);
 
@@ -29,6 +32,11 @@ impl Layout {
         rects.extend(self.text_areas.iter().map(|(_, area)| *area));
         rects.extend(self.heal_handle.map(|(at, radius)| Rect::around(at, 2.0 * radius, 2.0 * radius)));
         rects
+    }
+
+    /// Rectangles that cover the teeth of the tears.
+    pub(super) fn tear_rects(&self) -> impl Iterator<Item = Rect> {
+        self.tear_lines().concat().into_iter().map(|at| Rect::around(at, self.gap, self.gap + 16.0))
     }
 
     /// The part of the sheet in which overlays may lie.
@@ -70,8 +78,7 @@ impl Layout {
     /// The free rectangle nearest to `wish` that lies on the paper of a side, clear of the tears. On whole paper, a side
     /// has what is nearest to its nodes.
     fn free_rect_on(&self, side: NodeSet, wish: Point, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
-        let teeth = self.tear_lines().concat();
-        let mut blocked: Vec<Rect> = teeth.iter().map(|at| Rect::around(*at, self.gap, self.gap + 16.0)).collect();
+        let mut blocked: Vec<Rect> = self.tear_rects().collect();
         blocked.extend_from_slice(taken);
         self.free_rect(wish, size, &blocked).filter(|rect| {
             let nearest = || Some(NodeSet::EMPTY.with(self.nearest_node(rect.centre())?.node));
@@ -102,10 +109,16 @@ impl Layout {
         let out = if x < self.ring_centre().x { -1.0 } else { 1.0 };
         let around = [beside(out), above, beside(-out), Point::new(x, place.outline.bottom() + size.1)];
         let is_below_band = above.y - size.1 / 2.0 > inner.y + 4.0;
+        // Squeezed between two nodes, a tally would hide their link and seem to belong to both.
+        let is_squeezed = |rect: &Rect| {
+            let over = Rect::new(x - 1.0, rect.y - MIN_HEADROOM, 2.0, MIN_HEADROOM);
+            !self.is_tall && self.nodes.iter().any(|other| other.disc_rect().overlaps(over))
+        };
+        let is_clear = |rect: &Rect| points_at_node(rect) && !is_squeezed(rect);
         let rect = on_side(above)
-            .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && points_at_node(rect))
-            .or_else(|| on_side(corner).filter(points_at_node))
-            .or_else(|| on_side(Point::new(x, inner.y)).filter(points_at_node))
+            .filter(|rect| is_below_band && (rect.centre().y - above.y).abs() < 1.0 && is_clear(rect))
+            .or_else(|| on_side(corner).filter(is_clear))
+            .or_else(|| on_side(Point::new(x, inner.y)).filter(is_clear))
             .or_else(|| around.into_iter().filter_map(on_side).find(is_near))
             .or_else(|| self.free_rect(above, size, taken).filter(|rect| self.pieces.is_empty() && is_near(rect)))?;
         let towards = rect.clamp(place.centre).minus(place.centre).unit().times(place.halo_radius());

@@ -42,7 +42,13 @@ impl Layout {
             let Some(place) = self.node(node) else { continue };
             let forms = [(PillForm::Full, full), (PillForm::Name, name), (PillForm::Icon, icon)];
             let mut forms = forms.into_iter().skip(if self.is_small() { 2 } else { 0 });
-            let free = forms.find_map(|(form, width)| Some((form, self.free_pill_rect(place, width)?)));
+            let free = forms.find_map(|(form, width)| {
+                let rect = self.free_pill_rect(place, width)?;
+                // The sides of a tall stage are narrow, and a detail isn't worth hiding the tear between them.
+                let hides_tear =
+                    form == PillForm::Full && self.is_tall && self.tear_rects().any(|it| it.overlaps(rect));
+                (!hides_tear).then_some((form, rect))
+            });
             let free = free.or_else(|| Some((PillForm::Icon, self.pill_beside(place, icon)?)));
             self.roles.extend(free.map(|(form, rect)| PillLayout { node, rect, form }));
         }

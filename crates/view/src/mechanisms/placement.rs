@@ -89,7 +89,7 @@ impl Mechanisms {
             let is_minor = self.rivalry.is_some() || tally.subject == TallySubject::Reach;
             let is_routine =
                 tally.subject == TallySubject::Read && tally.has_leader && tally.state == TallyState::Reached;
-            is_inset && is_routine || !self.side_notes.is_empty() && (is_small || is_narrow && is_minor)
+            is_inset && is_routine || !self.side_notes.is_empty() && (is_small || is_narrow && (is_minor || is_routine))
         };
         self.tallies.iter().filter(|tally| !is_spared(tally)).for_each(|tally| placer.add_tally(tally));
         if !is_small {
