@@ -93,17 +93,15 @@ impl DiscRoom<'_> {
     }
 }
 
-/// A value that is too wide for its disc, broken at spaces into at most three lines of about the same length.
+/// A value that is too wide for its disc, broken at spaces into at most three lines. The middle one may be the longest.
 fn wrap_words(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        let is_full = lines.len() == MAX_LINES;
-        match lines.last_mut() {
-            Some(line) if is_full || line.len() + word.len() <= text.len().div_ceil(3) => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
+    let words: Vec<&str> = text.split(' ').collect();
+    let breaks = (0..=words.len()).flat_map(|second| (0..=second).map(move |first| (first, second)));
+    let ways =
+        breaks.map(|(first, second)| [&words[..first], &words[first..second], &words[second..]].map(|it| it.join(" ")));
+    let strain =
+        |lines: &[String; MAX_LINES]| lines.iter().zip([4, 3, 4]).map(|(it, weight)| weight * it.chars().count()).max();
+    ways.min_by_key(strain).into_iter().flatten().filter(|line| !line.is_empty()).collect()
 }
 
 #[cfg(test)]
@@ -130,7 +128,7 @@ mod tests {
 
     #[test]
     fn a_long_value_is_broken_at_spaces() {
-        assert_eq!(words(&["The fat cat sat"], 38.0), ["The", "fat", "cat sat"]);
+        assert_eq!(words(&["The fat cat sat."], 24.0), ["The", "fat cat", "sat."]);
         assert_eq!(words(&["unbreakable"], 38.0), ["unbreakable"]);
     }
 

@@ -107,7 +107,7 @@ fn each_cart_item_keeps_its_position() {
 #[test]
 fn long_text_shows_the_difference() {
     let cut = frame("text-two-boxes", 2_400);
-    assert_eq!(discs(&cut), ["…big cat sat. first", "…cat sat here. second", "…cat sat here. second"]);
+    assert_eq!(discs(&cut), ["The big cat sat. first", "…cat sat here. second", "…cat sat here. second"]);
 }
 
 #[test]

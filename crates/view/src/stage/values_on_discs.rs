@@ -16,7 +16,10 @@ use crate::playback::Playback;
 /// The maximum number of values or set elements shown in a node's circle.
 const MAX_ITEMS: usize = 3;
 
-/// The maximum number of characters of a text value shown in a node's circle.
+/// A text value of up to this many characters is shown whole in a node's circle, on up to three lines.
+const WHOLE_CHARS: usize = 16;
+
+/// The number of characters that are shown of a longer one.
 const EXCERPT_CHARS: usize = 12;
 
 /// How many recent operations are searched for a key that has a display name.
@@ -201,7 +204,7 @@ impl DiscLayout {
     fn abbreviate(&self, value: &Value) -> String {
         let Value::Text(text) = value else { return value.to_string() };
         let letters: Vec<char> = text.chars().collect();
-        if letters.len() <= EXCERPT_CHARS {
+        if letters.len() <= WHOLE_CHARS {
             return text.to_string();
         }
         let before = &letters[..self.common_prefix_len.min(letters.len())];
