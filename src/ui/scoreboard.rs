@@ -75,8 +75,9 @@ pub(crate) fn ScoreSummary() -> impl IntoView {
     let score = use_score(run_state);
     let content = move || {
         let score = score.get().ok()?;
-        let answered = format!("{} of {} answered", score.answered, score.ended());
-        Some(view! { {verdict(run_state, score.verdict)} <small>{answered}</small> })
+        let note = score.note().filter(|_| matches!(score.verdict, Verdict::NotLinearizable(..)));
+        let note = note.unwrap_or_else(|| format!("{} of {} answered", score.answered, score.ended()));
+        Some(view! { {verdict(run_state, score.verdict)} <small>{note}</small> })
     };
     view! { <div class="score-summary">{content}</div> }
 }
