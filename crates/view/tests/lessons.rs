@@ -13,10 +13,13 @@ use netsplit_sim::base::SimTime;
 use netsplit_test_assets::lesson;
 use netsplit_view::caption::transcript;
 use netsplit_view::describe::Names;
+use netsplit_view::layout::{PillForm, Rect, StageSize};
+use netsplit_view::layout_input::LayoutInput;
 use netsplit_view::lessons::course::{PARTS, place_in_course};
 use netsplit_view::lessons::ledger::{Fate, Ledger};
 use netsplit_view::lessons::outline::{name_in_list, next_label};
 use netsplit_view::lessons::thumbnail::LessonThumbnail;
+use netsplit_view::mechanisms::Overlay;
 use netsplit_view::pace::{Pace, Rate, Speed};
 use netsplit_view::playback::Playback;
 use netsplit_view::readings::ReadingsTracker;
@@ -194,6 +197,29 @@ fn each_of_two_runs_has_its_own_requests_and_verdict() {
     assert_eq!((ap.rows[3].outcome.as_str(), ap.rows[3].fate), ("4, should be 9", Fate::Inconsistent));
     assert_eq!((ap.verdict, ap.is_linearizable), ("Available, but not consistent", Some(false)));
     assert_eq!(ap.consequence, "Alice believes that the write is safe, but it’s gone.");
+}
+
+#[test]
+fn the_two_sides_of_a_partition_are_explained_without_crowding() {
+    let lesson = lesson("the-cut");
+    let step = lesson.step_named("refuse").expect("the lesson has this step");
+    let end = done(Walk::solve(&lesson, done(Walk::jump_to(&lesson, step))));
+    let playback = Playback::new(end.shown().clone(), Speed::Story { skip_quiet: true });
+    let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+    let layout = |width, height| LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
+    let measure = |text: &str, size: f32, _| 0.55 * size * text.chars().count() as f32;
+
+    let laptop = layout(872.0, 460.0);
+    let majority = Rect::around(laptop.nodes[1].centre.plus(laptop.nodes[2].centre).times(0.5), 2.0, 2.0);
+    let placed = frame.mechanisms.place(&laptop, None, &measure);
+    let tallies: Vec<Rect> = placed.iter().filter(|it| matches!(it.1, Overlay::Tally(..))).map(|it| it.0).collect();
+    assert_eq!(tallies.len(), 2, "{placed:#?}");
+    assert!(!tallies.iter().any(|tally| tally.overlaps(majority)), "the link stays visible: {tallies:?}");
+
+    let phone = layout(366.0, 224.0);
+    let placed = frame.mechanisms.place(&phone, None, &measure);
+    assert!(matches!(placed[..], [(_, Overlay::Note(..)), (_, Overlay::Note(..))]), "{placed:#?}");
+    assert!(phone.roles.iter().all(|pill| pill.form == PillForm::Name), "{:?}", phone.roles);
 }
 
 #[test]
