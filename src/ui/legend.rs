@@ -53,5 +53,7 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::Connection => ("is-connection", None),
         Mark::Remark => ("is-remark", None),
     };
+    let class =
+        if icon.is_none() && entry.mark != Mark::Remark { format!("{class} has-sample") } else { class.to_owned() };
     view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
 }
