@@ -25,7 +25,7 @@ test("the switch follows the settings, and undo takes a change back", async ({ p
   await expect(panel(page)).toContainText("Neither CP nor AP. R + W > N makes quorums overlap");
   expect(await findings(page, ".side-panel")).toEqual([]);
   await page.keyboard.press("Control+z");
-  await expect(panel(page)).toContainText("No: 4 + 1 ≤ 5");
+  await expect(panel(page)).toContainText("R + W ≤ N 4 + 1 ≤ 5");
   await mode(page, "PACELC").click();
   await panel(page).getByRole("button", { name: /^PC\/EL/ }).click();
   await expect(panel(page)).toContainText("with local reads");
