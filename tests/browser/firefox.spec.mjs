@@ -50,7 +50,8 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
   expect(await label(page, "#link-n1-n2")).toBe("Link n1–n2, up. Cut");
   const at = await page.evaluate(() => {
     const wire = document.querySelector("#link-n1-n2 .hit");
-    const { x, y } = wire.getPointAtLength(wire.getTotalLength() / 2).matrixTransform(wire.getScreenCTM());
+    // A link is two halves that each start at a node, so half its length may be the start of the second.
+    const { x, y } = wire.getPointAtLength(wire.getTotalLength() * 0.45).matrixTransform(wire.getScreenCTM());
     return { x, y };
   });
   await page.mouse.click(at.x, at.y);
@@ -96,7 +97,7 @@ test("Firefox: the first steps of a lesson are done by keys alone", { tag: "@rar
   await pressOn(page, "#next");
   await ready(/^Next/);
   await pressOn(page, "#next");
-  await expect.poll(() => text(page, "#step-line")).toContain("step 2 of");
+  await expect.poll(() => text(page, "#step-line")).toContain("Step 2 of");
   await expect.poll(() => page.evaluate(() => document.activeElement.id)).toBe("step-title");
   await expect.poll(() => text(page, "#why-not")).toContain("Reach the goal first");
   await pressOn(page, "#show-me");
