@@ -27,7 +27,6 @@ use crate::ui::lanes::reasons;
 use crate::ui::locks::LockBoard;
 use crate::ui::log_board::LogBoardView;
 use crate::ui::run_state::{RunState, use_run_state};
-use crate::ui::text_width::measure;
 use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
 pub(crate) use gestures::{Gestures, MENU_MARGIN, MenuPage, OpenMenu};
@@ -127,9 +126,8 @@ pub(crate) fn Stage() -> impl IntoView {
 fn reason_badges(run_state: RunState, placing: LayoutState) -> Option<AnyView> {
     let reasons = run_state.reasons.read();
     (!reasons.is_empty()).then(|| {
-        let (layout, shown) = (placing.layout.read(), visible_mechanisms(run_state));
-        let taken = shown.place(&layout, None, &measure).into_iter().map(|(rect, _)| rect).collect();
-        reasons::on_stage(&reasons, &layout, taken)
+        let layout = placing.layout.read();
+        reasons::on_stage(&reasons, &layout, hints::covered_rects(&visible_mechanisms(run_state), &layout))
     })
 }
 
