@@ -9,7 +9,7 @@ use netsplit_view::layout::Point;
 use crate::ui::details::RenderTick;
 use crate::ui::run_state::{Selected, use_run_state};
 
-/// The consistent-hashing ring as the selected replica sees it, if one is selected. It refreshes when `beat` changes.
+/// The consistent-hashing ring as the selected replica sees it, if one is selected. It refreshes when `tick` changes.
 #[component]
 pub(super) fn RingDiagram(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();

@@ -8,7 +8,7 @@ use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::time_labels;
 
-/// The last Merkle tree comparison of the selected replica or link, if there was one. It refreshes when `beat` changes.
+/// The last Merkle tree comparison of the selected replica or link, if there was one. It refreshes when `tick` changes.
 #[component]
 pub(super) fn MerkleDiagram(tick: RwSignal<RenderTick>) -> impl IntoView {
     let run_state = use_run_state();

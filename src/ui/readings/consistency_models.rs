@@ -10,7 +10,7 @@ use crate::ui::details::RenderTick;
 use crate::ui::run_state::{RunState, use_run_state};
 
 /// Lists which consistency models the main run's history satisfies, recomputed with `taken` on each render tick
-/// (`beat`).
+/// (`tick`).
 #[component]
 pub(super) fn ConsistencyModels(tick: RwSignal<RenderTick>, taken: Meters) -> impl IntoView {
     let run_state = use_run_state();

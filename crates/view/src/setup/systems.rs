@@ -184,13 +184,13 @@ impl<'a> Draft<'a> {
 
     fn enter_map(&mut self) {
         spread_over_the_globe(&mut self.scenario);
-        // A reader in step with a writer would never catch a replica while it lags, so it gets a beat of its own.
+        // A reader in step with a writer would never catch a replica while it lags, so it gets its own interval.
         let mut workloads: Vec<_> =
             self.scenario.world.clients.iter_mut().filter_map(|it| it.workload.as_mut()).collect();
         let writer = workloads.iter().find(|it| it.mix.read == 0).map(|it| it.pace);
         for reader in workloads.iter_mut().filter(|it| it.mix.read > 0 && Some(it.pace) == writer) {
-            if let Pace::Open { interval: Distribution::Constant(beat) } = &mut reader.pace {
-                beat.0 -= beat.0 * 2 / 9;
+            if let Pace::Open { interval: Distribution::Constant(interval) } = &mut reader.pace {
+                interval.0 -= interval.0 * 2 / 9;
             }
         }
         self.fit_timeouts_to_the_globe();
