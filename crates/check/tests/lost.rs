@@ -144,6 +144,7 @@ fn a_counter_that_falls_short_has_lost_an_addition() {
     let three = ["0 add n 5", "0 ok", "0 add n 1", "0 ok", "0 add n 1", "0 ok", "2 r n"];
     let short = |sum: &str| lost(&[&three[..], &[sum]].concat());
     assert_eq!([short("2 ok 2"), short("2 ok 6"), short("2 ok 0")], [vec![0], vec![2], vec![0, 1, 2]]);
+    assert_eq!(short("2 ok 5"), [1, 2], "the 5 would cover the shortfall too, but it is there");
     assert_eq!(lost(&["0 add n -1", "0 ok", "2 r n", "2 ok nil"]), [0]);
     let mixed = parse_history(&["0 add n 1", "0 ok", "0 add n -1", "0 ok", "2 r n", "2 ok 5"]);
     let found = lost_writes(&mixed, &setup(Model::Any, "nil"), None);

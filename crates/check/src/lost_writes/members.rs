@@ -81,8 +81,9 @@ impl KeyHistory<'_> {
         self.not_replaced().filter(is_lost).map(|(at, _)| at).collect()
     }
 
-    /// The fewest acknowledged additions that make up what the sum falls short by. Only for keys where all additions have
-    /// the same sign and nothing else changes the value: otherwise the sum proves nothing.
+    /// Acknowledged additions that make up what the sum falls short by: exactly if it finds some, or else the fewest
+    /// that cover it. Only for keys where all additions have the same sign and nothing else changes the value: otherwise the
+    /// sum proves nothing.
     fn lost_additions(&self) -> Result<Vec<usize>, Undecided> {
         let number = |value: &Datum| match value {
             Datum::Nil => Ok(0),
@@ -108,6 +109,15 @@ impl KeyHistory<'_> {
         for value in &self.final_values {
             shortfall = shortfall.min(sum.saturating_sub(number(value)?).saturating_mul(sign));
         }
+        // Each sibling may have the additions that the others lack.
+        let last_read =
+            self.ops.iter().find(|op| op.returned() == Some(self.final_event)).and_then(|op| op.value_read());
+        if shortfall > 0 && last_read.is_some_and(|read| read.alternatives().len() > 1) {
+            return Err(Undecided::NoFinalRead);
+        }
+        if let Some(lost) = adding_up_to(shortfall, &additions) {
+            return Ok(lost);
+        }
         let mut lost = Vec::new();
         while shortfall > 0
             && let Some(&(largest, _)) = additions.last()
@@ -119,6 +129,19 @@ impl KeyHistory<'_> {
         }
         Ok(lost)
     }
+}
+
+/// Additions whose amounts add up to exactly `sum`, if taking the largest that fits each time finds them.
+fn adding_up_to(mut sum: i128, additions: &BTreeSet<(i128, usize)>) -> Option<Vec<usize>> {
+    let (mut left, mut found) = (additions.clone(), Vec::new());
+    while sum > 0 {
+        let &(amount, _) = left.range(..=(sum, usize::MAX)).next_back()?;
+        let &(_, rank) = left.range((amount, 0)..).next()?;
+        left.remove(&(amount, rank));
+        sum -= amount;
+        found.push(usize::MAX - rank);
+    }
+    Some(found)
 }
 
 /// A final value, prepared for looking up its members.
