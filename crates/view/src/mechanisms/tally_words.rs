@@ -83,8 +83,14 @@ impl Tally {
             }
             (TallySubject::Read, _) => (format!("{count} is enough"), "it can answer the read", Tone::Ok),
             (TallySubject::PreVotes, _) => (needs, "would vote for it", Tone::Plain),
+            // A candidate counts its own vote only once that is on disk.
+            (TallySubject::Votes, TallyState::Counting) if self.counted.is_empty() => {
+                ("Votes for itself".to_owned(), "counts once it’s on disk", Tone::Plain)
+            }
             (TallySubject::Votes, TallyState::Counting) => (needs, "have voted for it", Tone::Plain),
-            (TallySubject::Votes, TallyState::Reached) => (format!("{count} votes"), "elected by a majority", Tone::Ok),
+            (TallySubject::Votes, TallyState::Reached) => {
+                (format!("Won at {count}"), "elected by a majority", Tone::Ok)
+            }
         };
         (title, detail.to_owned(), tone)
     }
