@@ -24,6 +24,7 @@ pub use availability::{AvailabilityReport, OutcomeCounts, PendingOperation, Unre
 pub use costs::{CostMetric, CostReport, CostSamples, ReadStaleness, RequestCosts, compare_with_tolerance};
 pub use duration_stats::DurationStats;
 pub use headline::{Headline, HeadlineSeverity};
+pub(crate) use incidents::is_incident;
 pub use incidents::{DirtyRead, RunIncidents};
 pub use linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation};
 pub use lost::{LossKind, LostWrite, ReadCoverage};

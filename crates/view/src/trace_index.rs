@@ -33,6 +33,7 @@ pub use spans::{
 };
 
 pub(crate) use replicas::conflicts::{VersionConflict, joined, plain_versions};
+pub(crate) use replicas::set_updates::shows_update;
 pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
 
 use indexer::Indexer;
@@ -63,7 +64,7 @@ const CHECKPOINT_BYTES_PER_KEY: u64 = 8_192;
 #[derive(Clone, Debug, Default)]
 pub struct TraceIndex {
     is_primary_backup: bool,
-    /// Whether it keeps neither checkpoints nor finished messages.
+    /// Whether it keeps neither checkpoints nor what is only drawn.
     is_for_report: bool,
     tables: Tables,
     /// How far the trace has been indexed.
@@ -89,8 +90,8 @@ impl TraceIndex {
         Self::default()
     }
 
-    /// The index of a whole run that isn't drawn. It forgets finished messages, because they would take more memory than
-    /// the run itself.
+    /// The index of a whole run that isn't drawn. It forgets finished messages and routine events, because they would take
+    /// more memory than the run itself.
     pub(crate) fn for_report(cluster: &Cluster) -> Self {
         let mut index = Self { is_for_report: true, ..Self::default() };
         index.catch_up(cluster);
@@ -119,6 +120,7 @@ impl TraceIndex {
     fn index_new_records<P: Indexable>(&mut self, world: &World<P>) {
         let trace = world.trace();
         self.is_primary_backup = P::IS_PRIMARY_BACKUP;
+        let mut reported_events = 0;
         while let Some(record) = trace.read_next(&mut self.position.cursor) {
             let indexer = self.position.indexer.get_or_insert_with(|| Indexer::new(world, &mut self.tables));
             indexer.index_record::<P>(record, &mut self.tables);
@@ -126,6 +128,8 @@ impl TraceIndex {
             let is_due = self.position.records.is_multiple_of(CHECKPOINT_INTERVAL);
             if is_due && self.is_for_report {
                 indexer.forget_finished_messages(&mut self.tables);
+                indexer.replicas.forget_siblings();
+                reported_events = self.tables.forget_detail(reported_events);
             } else if is_due {
                 self.checkpoints.push(self.position.clone());
                 let most = world.checkpoints_max(CHECKPOINT_BYTES_PER_KEY).min(CHECKPOINTS_MAX);
@@ -138,11 +142,11 @@ impl TraceIndex {
         }
     }
 
-    /// The acknowledged writes that a failover had left behind before a record, each with the time of that failover.
-    pub(crate) fn stranded_writes(&self, before: u64) -> impl Iterator<Item = (OpId, SimTime)> {
+    /// The acknowledged writes that a failover had left behind before a record, each with that failover.
+    pub(crate) fn stranded_writes(&self, before: u64) -> impl Iterator<Item = (OpId, TracePoint)> {
         let begun = self.tables.stranded.iter().take_while(move |write| write.from.record.0 < before);
         let open = begun.filter(move |write| write.until.is_none_or(|until| until.record.0 >= before));
-        open.map(|write| (write.op, write.from.at))
+        open.map(|write| (write.op, write.from))
     }
 
     /// The protocol's word for a leader's period in office: "term", or "epoch" in primary/backup replication.

@@ -10,9 +10,6 @@ use netsplit_view::scoreboard::Score;
 
 use super::runs::{run_to_end, scenarios};
 
-/// Runs in which a set's merge rule ignores an acknowledged update, which the page doesn't count.
-const MERGED_AWAY: [&str; 3] = ["broken-shared-actor-set", "set-fast-clock", "set-out-for-good"];
-
 /// A run that loses one write, and whose last read, at the deposed primary, misses another.
 const ENDS_WITH_A_STALE_READ: &str = "two-coasts";
 
@@ -30,8 +27,7 @@ fn the_page_counts_the_same_lost_writes_and_all_that_the_checker_finds() {
         assert!(counted.contains(&lost.len()), "{}: {score:?} against {lost:?}", scenario.id);
 
         let verdict = cluster.verdict(Consistency::AcknowledgedWrites);
-        let is_explained = (lost.is_empty() || scenario.id == ENDS_WITH_A_STALE_READ) && score.stale_reads.count > 0
-            || MERGED_AWAY.contains(&&*scenario.id);
+        let is_explained = (lost.is_empty() || scenario.id == ENDS_WITH_A_STALE_READ) && score.stale_reads.count > 0;
         // The checker can't tell a lost write from a stale last read, and the page can.
         if let Some(violation) = verdict.violation().filter(|_| !is_explained) {
             let history = cluster.history();

@@ -14,7 +14,7 @@ use netsplit_test_support::{files_in, root};
 use netsplit_view::halt_notice::halt_notice;
 use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::ReadingsTracker;
+use netsplit_view::readings::{ReadingsTracker, RunIncidents};
 
 use super::runs::{run_to_end, scenario, scenarios};
 
@@ -142,6 +142,7 @@ fn a_checked_run_uses_no_more_than_is_estimated() {
         let (estimate, peak) = peak_of(|| {
             let report = run_scenario(&scenario, scenario.seed, cluster.now().time, |_| true);
             let _history = report.cluster.history();
+            let _incidents = RunIncidents::find(&scenario, &report.cluster, report.end.time);
             report.cluster.satisfies(Consistency::Regular);
             report.cluster.footprint().bytes(MemoryUsage::Checked)
         });

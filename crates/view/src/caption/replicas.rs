@@ -3,7 +3,7 @@
 
 use netsplit_protocols::leaderless::node::{ArrivalPath, VersionContent};
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RequestId};
-use netsplit_sim::protocol::{Key, Update};
+use netsplit_sim::protocol::{Element, Key, Update};
 use netsplit_sim::sim::Outcome;
 
 use super::Rank;
@@ -32,14 +32,7 @@ impl CaptionWriter<'_> {
                 let rank = if *is_first { Rank::Quorum } else { Rank::Minor };
                 Some((rank, siblings_text(*node, key, *sibling_count, merged, *all_acknowledged)))
             }
-            ReplicaEvent::ElementResurrected { op, element, .. } => {
-                let who = self.client_name(*op)?;
-                let forms = [
-                    format!("{element} is back despite {who}'s acknowledged removal. A union forgets removals."),
-                    format!("{who}'s removal was acknowledged, but the union brings the element back."),
-                ];
-                Some((Rank::LostWrite, first_fitting(&forms)))
-            }
+            ReplicaEvent::ElementResurrected { op, element, .. } => self.element_back_caption(*op, element),
             ReplicaEvent::ValueResurrected { node, from, key, content, op } => {
                 Some(self.resurrection_caption(*node, *from, (key, content), *op))
             }
@@ -49,7 +42,10 @@ impl CaptionWriter<'_> {
             ReplicaEvent::OtherMerge { node, key, note } => {
                 Some((Rank::Minor, merge_text(*node, key, &merge::describe_note(note))))
             }
-            ReplicaEvent::LostWithSum { op } | ReplicaEvent::LastCopyLost { op } => self.lost_write_caption(*op),
+            ReplicaEvent::LostWithSum { op }
+            | ReplicaEvent::UpdateDropped { op }
+            | ReplicaEvent::LastCopyLost { op } => self.lost_write_caption(*op),
+            ReplicaEvent::Restored { op } => self.restored_caption(*op),
             ReplicaEvent::ReadRepair { node, key, behind } => {
                 Some((Rank::Minor, read_repair_text(*node, key, *behind)))
             }
@@ -87,6 +83,22 @@ impl CaptionWriter<'_> {
             ReplicaEvent::CaughtUp { node, with } => Some((Rank::Quorum, caught_up_text(*node, *with))),
             ReplicaEvent::StaleRead { op, missed } => self.stale_read_caption(*op, *missed),
         }
+    }
+
+    fn element_back_caption(&self, removal: OpId, element: &Element) -> ReplicaCaption {
+        let who = self.client_name(removal)?;
+        let forms = [
+            format!("{element} is back despite {who}'s acknowledged removal. A union forgets removals."),
+            format!("{who}'s removal was acknowledged, but the union brings the element back."),
+        ];
+        Some((Rank::LostWrite, first_fitting(&forms)))
+    }
+
+    fn restored_caption(&self, op: OpId) -> ReplicaCaption {
+        Some((
+            Rank::Quorum,
+            format!("{}'s write survives after all: another replica still had it.", self.client_name(op)?),
+        ))
     }
 
     /// The display name of the client that invoked an operation.

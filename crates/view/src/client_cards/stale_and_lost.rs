@@ -9,7 +9,7 @@ use netsplit_sim::sim::Outcome;
 
 use crate::playback::Playback;
 use crate::readings::reported_loss;
-use crate::trace_index::{KeyEventKind, LockEvent, OperationSpan};
+use crate::trace_index::{KeyEventKind, LockEvent, OperationSpan, ReplicaEvent};
 
 /// How many recent operations are searched for a write that a read missed.
 const OPERATIONS_SEARCHED: usize = 256;
@@ -90,6 +90,7 @@ pub fn misses_an_addition(playback: &Playback, read: &OperationSpan) -> bool {
     let (Some((end, _)), trace_index) = (&read.ended, playback.trace_index()) else { return false };
     expected_total(playback, read).is_some()
         && !trace_index.merges().iter().any(|merge| merge.when < *end && !merge.undoes.is_empty())
+        && trace_index.stranded_writes(end.record.0).next().is_none()
         && !trace_index.losses().iter().any(|it| it.when < *end && it.entries.iter().any(|it| it.is_lost_acked_write()))
 }
 
@@ -117,10 +118,15 @@ pub(crate) fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpI
     let (trace_index, seen) = (playback.trace_index(), playback.records_at_cursor());
     let events = trace_index.key_events();
     let passed = &events[..events.partition_point(|event| event.when.record.0 < seen)];
-    let mut lost_ops = Vec::new();
+    let stranded = trace_index.stranded_writes(seen).filter(|(_, from)| from.record >= since);
+    let mut lost_ops: Vec<OpId> = stranded.map(|(op, _)| op).collect();
+    let mut restored = Vec::new();
     for event in passed.iter().rev().take(EVENTS_SEARCHED).take_while(|event| event.when.record >= since) {
         match &event.kind {
-            KeyEventKind::Replica(event) => lost_ops.extend(reported_loss(event).map(|(op, _)| op)),
+            KeyEventKind::Replica(ReplicaEvent::Restored { op }) => restored.push(*op),
+            KeyEventKind::Replica(event) => {
+                lost_ops.extend(reported_loss(event).map(|(op, _)| op).filter(|op| !restored.contains(op)))
+            }
             KeyEventKind::Lock(LockEvent::Overwritten { lost, .. }) => lost_ops.push(lost.by.op),
             KeyEventKind::EntriesLost(at) => {
                 let cells = trace_index.losses()[*at].entries.iter().filter(|lost| lost.is_lost_acked_write());

@@ -1,7 +1,7 @@
 //! What cards, the timeline, message labels and the legend say about whole runs.
 
 use netsplit_session::session::Session;
-use netsplit_sim::base::{ClientId, SimTime};
+use netsplit_sim::base::{ClientId, NodeId, SimTime};
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::Command;
 use netsplit_test_assets::scenario;
@@ -59,6 +59,23 @@ fn a_lost_write_stays_on_the_card_and_a_later_request_by_the_user_is_offered_too
     let alice = &cards(&playback)[0];
     assert_eq!(words(alice), ("Add 5", "acknowledged", ResponseStatus::Lost));
     assert_eq!(alice.after_loss.as_deref().map(words), Some(("Read", "got 7", ResponseStatus::Ok)));
+}
+
+#[test]
+fn an_addition_that_a_set_ignores_is_lost() {
+    for id in ["set-fast-clock", "set-out-for-good"] {
+        let statuses: Vec<ResponseStatus> = cards(&played(id, 1_000)).iter().map(|card| card.status).collect();
+        assert_eq!(statuses, [ResponseStatus::Ok, ResponseStatus::Lost], "{id}");
+    }
+}
+
+#[test]
+fn a_write_that_a_failover_leaves_behind_is_lost_from_then_on() {
+    let mut playback = played("failover-loses-write", 2_100);
+    playback.apply(&Command::Crash { node: NodeId(1), keep_some: false }).expect("n1 is up");
+    assert_eq!(cards(&playback)[0].status, ResponseStatus::Ok, "n1 may yet come back with it");
+    playback.seek(SimTime::from_millis(5_500));
+    assert_eq!(cards(&playback)[0].status, ResponseStatus::Lost);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::playback::Playback;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
 use crate::stage::{Hue, StageFrame};
-use crate::trace_index::{OperationSpan, TracePoint, VersionConflict, joined, plain_versions};
+use crate::trace_index::{OperationSpan, TracePoint, VersionConflict, joined, plain_versions, shows_update};
 
 /// How long a card stays although clients go on with reads or automatic traffic.
 const READING_TIME: SimDuration = SimDuration::from_millis(4_000);
@@ -193,9 +193,10 @@ pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> boo
     let Some(world) = playback.session().cluster().as_leaderless() else { return false };
     let sides = playback.trace_index().conflicts().iter().rev().take(32).flat_map(|conflict| &conflict.sides);
     let held = || world.nodes().filter_map(|(_, slot)| slot.process()?.versions(&write.operation.key));
-    sides
-        .filter(|(side, _)| side.op == Some(write.op))
-        .any(|(side, _)| held().any(|it| *plain_versions(it) == side.versions))
+    held().any(|it| shows_update(it, write))
+        || sides
+            .filter(|(side, _)| side.op == Some(write.op))
+            .any(|(side, _)| held().any(|it| *plain_versions(it) == side.versions))
 }
 
 /// The counts that each replica of a counter holds, while the replicas differ. Only three counts fit beside a node.

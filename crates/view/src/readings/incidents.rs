@@ -12,7 +12,7 @@ use netsplit_sim::sim::Outcome;
 
 use super::lost::{LostWrite, describe_as_noun};
 use super::{RunPrefix, counter_reads, replicas, violations};
-use crate::trace_index::{ClockEvent, KeyEventKind, OperationSpan, TraceIndex};
+use crate::trace_index::{ClockEvent, KeyEventKind, LockEvent, OperationSpan, ReplicaEvent, TraceIndex};
 
 /// A read that returned a write which was never acknowledged, and was rolled back.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +58,18 @@ impl RunIncidents {
             self_stops: stops.collect(),
             lost_writes,
         }
+    }
+}
+
+/// Whether [`RunIncidents::find`] needs a key event.
+pub(crate) fn is_incident(kind: &KeyEventKind) -> bool {
+    match kind {
+        KeyEventKind::Replica(event) => {
+            replicas::reported_loss(event).is_some() || matches!(event, ReplicaEvent::Restored { .. })
+        }
+        KeyEventKind::Lock(LockEvent::Overwritten { .. })
+        | KeyEventKind::Clock { what: ClockEvent::SelfShutdown, .. } => true,
+        _ => false,
     }
 }
 

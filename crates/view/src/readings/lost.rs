@@ -25,6 +25,8 @@ pub enum LossKind {
     Superseded,
     /// The value or element that it removed has reappeared.
     Undone,
+    /// A set's merge rule, or the choice of one sibling, has dropped it.
+    Dropped,
     /// No node holds it any more.
     Gone,
     /// A failover left it behind, on nodes that no longer lead.
@@ -40,8 +42,9 @@ impl LossKind {
         match self {
             Self::Superseded => "A write that had not seen it has the later timestamp.",
             Self::Undone => "What was removed is there again.",
+            Self::Dropped => "Conflict resolution dropped it.",
             Self::Gone => "No node holds it any more.",
-            Self::Stranded => "The node that took over never received it.",
+            Self::Stranded => "The new leader never received it.",
             Self::Overwritten => "A client that no longer held the lock overwrote it.",
         }
     }

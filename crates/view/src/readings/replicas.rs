@@ -58,9 +58,15 @@ pub(super) fn measure_convergence(run: &RunPrefix<'_>) -> Option<ReplicaConverge
 /// The acknowledged writes that replicas have lost or undone before the cursor.
 pub(super) fn find_lost_writes(run: &RunPrefix<'_>) -> Vec<LostWrite> {
     let mut known = BTreeSet::new();
-    let mut all = Vec::new();
+    let mut all: Vec<LostWrite> = Vec::new();
     for event in run.trace_index.key_events().iter().take_while(|event| run.contains(event.when.record)) {
         let KeyEventKind::Replica(it) = &event.kind else { continue };
+        if let ReplicaEvent::Restored { op } = it
+            && let Some(at) = all.iter().rposition(|write| write.op == *op)
+        {
+            known.remove(op);
+            all.remove(at);
+        }
         let Some((op, fate)) = reported_loss(it).filter(|(op, _)| known.insert(*op)) else { continue };
         if let Some(op_span) = run.trace_index.operation(op) {
             all.push(LostWrite::new(run, op_span, fate, event.when.at));
@@ -78,9 +84,11 @@ pub(crate) fn reported_loss(event: &ReplicaEvent) -> Option<(OpId, LossKind)> {
         ReplicaEvent::ElementResurrected { op, .. } | ReplicaEvent::ValueResurrected { op: Some(op), .. } => {
             Some((*op, LossKind::Undone))
         }
+        ReplicaEvent::UpdateDropped { op } => Some((*op, LossKind::Dropped)),
         ReplicaEvent::LastCopyLost { op } => Some((*op, LossKind::Gone)),
         ReplicaEvent::Discarded { is_acknowledged: false, .. }
         | ReplicaEvent::ValueResurrected { op: None, .. }
+        | ReplicaEvent::Restored { .. }
         | ReplicaEvent::Deleted { .. }
         | ReplicaEvent::WriteQuorum { .. }
         | ReplicaEvent::Siblings { .. }

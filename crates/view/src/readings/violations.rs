@@ -75,7 +75,7 @@ pub(super) fn find_lost_writes(run: &RunPrefix<'_>) -> Vec<LostWrite> {
     let mut known = BTreeSet::new();
     let mut lost = Vec::new();
     let mut stranded = BTreeMap::new();
-    stranded.extend(run.trace_index.stranded_writes(run.record_count));
+    stranded.extend(run.trace_index.stranded_writes(run.record_count).map(|(op, from)| (op, from.at)));
     for dropped in passed {
         let broken = dropped.entries.iter().filter(|cell| cell.is_lost_acked_write());
         for op in broken.filter_map(|cell| cell.entry.request).map(|request| request.op) {

@@ -16,9 +16,11 @@ pub(super) fn is_acknowledged(tables: &Tables, op: OpId) -> bool {
     tables.operation(op).is_some_and(OperationSpan::is_acknowledged)
 }
 
-/// Whether an operation adds to a number.
-pub(super) fn is_addition(tables: &Tables, op: OpId) -> bool {
-    tables.operation(op).is_some_and(|op_span| matches!(op_span.operation.update, Update::Add(_)))
+/// Whether an operation changes the value that its coordinator holds, instead of replacing it.
+pub(super) fn is_read_modify_write(tables: &Tables, op: OpId) -> bool {
+    tables.operation(op).is_some_and(|op_span| {
+        matches!(op_span.operation.update, Update::Add(_) | Update::Append(_) | Update::Include(_) | Update::Exclude(_))
+    })
 }
 
 /// The record at which the operation was acknowledged to its client.

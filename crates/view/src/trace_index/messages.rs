@@ -193,7 +193,7 @@ impl Indexer {
         tables.messages[at].finish(message_end(when, MessageOutcome::Delivered));
         let (from, to, kind) = (tables.messages[at].from, tables.messages[at].to, tables.messages[at].kind);
         let Some(receiver) = to.node() else { return };
-        self.replicas.on_delivered(tables.messages[at].message, receiver, when);
+        self.replicas.on_delivered(tables.messages[at].message, receiver, when, tables);
         if matches!(kind, MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot) {
             self.node(receiver).unanswered.push_back((from, at));
         }
@@ -226,7 +226,7 @@ impl Indexer {
         let span = &mut tables.messages[at];
         span.finish(message_end(when, MessageOutcome::Dropped(why)));
         let (message, kind, from, to) = (span.message, span.kind, span.from, span.to);
-        self.replicas.on_dropped(message);
+        self.replicas.on_dropped(message, when, tables);
         let carried = self.entries_in_flight.remove(&message);
         let reply = self.replies_in_flight.remove(&message);
         if let Some(reply) = reply {

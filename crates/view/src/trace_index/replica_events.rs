@@ -44,7 +44,8 @@ pub enum ReplicaEvent {
         /// Whether the write had been acknowledged to its client.
         is_acknowledged: bool,
     },
-    /// An acknowledged write is lost because it was included in a sum that was just discarded.
+    /// An acknowledged write is lost to a later timestamp, and has no `Discarded` event of its own. Usually it was part
+    /// of a sum or a list that was just discarded.
     LostWithSum {
         /// The write.
         op: OpId,
@@ -95,6 +96,10 @@ pub enum ReplicaEvent {
         key: Key,
         note: MergeNote<VersionContent>,
     },
+    /// A set's merge rule, or the choice of one sibling, has dropped an acknowledged update.
+    UpdateDropped { op: OpId },
+    /// A lost write is back: a replica that still had it now has the winning version.
+    Restored { op: OpId },
     /// The last copy of an acknowledged write is gone, and no node holds a later version.
     LastCopyLost {
         /// The write.
@@ -229,6 +234,8 @@ impl ReplicaEvent {
             | Self::AckedAfterDiscard { .. }
             | Self::ElementResurrected { .. }
             | Self::ValueResurrected { .. }
+            | Self::UpdateDropped { .. }
+            | Self::Restored { .. }
             | Self::LastCopyLost { .. }
             | Self::ReadRepair { .. }
             | Self::HintsLost { .. }

@@ -2,7 +2,11 @@
 //! acknowledged, who had seen which, and which node may hold which version. When in doubt, it reports nothing.
 
 pub(super) mod conflicts;
+mod holders;
+mod lineage;
+mod losses;
 mod merges;
+pub(super) mod set_updates;
 mod versions;
 
 use std::sync::Arc;
@@ -21,6 +25,9 @@ use super::replica_events::{HintEvent, ReplicaEvent};
 use super::spans::{OperationSpan, QuorumWrite, TracePoint};
 use super::tables::Tables;
 use conflicts::ReplicaStates;
+use holders::WriteHolders;
+use lineage::Lineage;
+use set_updates::SetUpdates;
 use versions::VersionTracker;
 
 /// The indexer's state for leaderless replication. Clones share their maps.
@@ -44,7 +51,14 @@ pub(super) struct ReplicaTracker {
     reported_lost: SharedMap<OpId, ()>,
     /// Writes that were discarded before being acknowledged, each with the value that won.
     discarded_before_ack: SharedMap<OpId, VersionContent>,
+    /// The updates that conflict resolution has dropped since they were last applied.
+    dropped_updates: SharedMap<OpId, ()>,
+    /// The write that a coordinator applied last.
+    last_applied: Option<OpId>,
     versions: VersionTracker,
+    holders: WriteHolders,
+    sets: SetUpdates,
+    lineage: Lineage,
     states: ReplicaStates,
     /// The keys and timestamps of the versions carried by each message in flight.
     versions_in_flight: SharedMap<RecordId, Arc<[(Key, data::LwwTimestamp)]>>,
@@ -87,6 +101,11 @@ impl ReplicaTracker {
         self.nodes.insert(node);
     }
 
+    /// Forgets which siblings were merged before, which only decides how playback shows the next merge.
+    pub(super) fn forget_siblings(&mut self) {
+        self.seen_siblings = SharedMap::default();
+    }
+
     /// Whether the scenario deliberately switches off this protocol rule.
     fn is_rule_disabled(&self, rule: Break) -> bool {
         self.config.as_ref().is_some_and(|config| config.breaks(rule))
@@ -107,6 +126,9 @@ impl ReplicaTracker {
         self.registers.as_mut()?.complete(op_span.op.0 as usize - 1, completion_of(update, Some(outcome)));
         if !matches!(outcome, Outcome::Ok { .. }) {
             return None;
+        }
+        if let Some(loss) = self.loss_before_ack(op_span.op) {
+            return Some(loss);
         }
         // A later write on another replica may have built on it since.
         if let Some(kept) = self.discarded_before_ack.remove(&op_span.op)
@@ -142,66 +164,29 @@ impl ReplicaTracker {
 
     /// Records that the network's duplicate `copy` carries the same versions as the message `original`.
     pub(super) fn on_duplicated(&mut self, original: RecordId, copy: RecordId) {
+        self.holders.on_duplicated(original, copy);
         if let Some(carried) = self.versions_in_flight.get(&original).cloned() {
             self.versions_in_flight.insert(copy, carried);
         }
     }
 
     /// Records that `node` may now hold the versions that the delivered message carried.
-    pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, when: TracePoint) {
+    pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        let is_write = self.states.carries_write(message);
+        self.holders.on_delivered(message, node, self.versions.disk_writes_before(node, when.at));
         for (key, stamp) in self.versions_in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
+            let replaced = self.versions.held_by(node, key).filter(|held| held < stamp);
             self.versions.on_received(node, key, *stamp, when.at);
+            // A replica notes no merge when a client's write replaces its version.
+            if let Some(replaced) = replaced.filter(|_| is_write) {
+                self.report_if_last_copy(key, replaced, when, tables);
+            }
         }
-    }
-
-    /// Forgets the versions that a dropped message carried.
-    pub(super) fn on_dropped(&mut self, message: RecordId) {
-        self.versions_in_flight.remove(&message);
-        self.states.on_dropped(message);
     }
 
     /// Counts a disk write that a replica starts, to work out later which versions survive a crash.
     pub(super) fn on_persist_started(&mut self, node: NodeId, when: TracePoint) {
         self.versions.on_persist_started(node, when.at);
-    }
-
-    /// Handles the erasure of a replica's disk: reports its lost hints, and acknowledged writes that only it held.
-    pub(super) fn on_wiped(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
-        self.drop_hints(node, true, when, tables);
-        for (key, stamp) in self.versions.on_wiped(node) {
-            self.purged.remove(&(node, key.clone()));
-            self.report_if_last_copy(key, stamp, when, tables);
-        }
-    }
-
-    /// A process stops. It loses its memory and all writes that were not durable, even if its disk reported otherwise.
-    pub(super) fn on_stopped(&mut self, node: NodeId, lost_writes: u32, when: TracePoint, tables: &mut Tables) {
-        self.states.forget(node);
-        self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
-        if self.is_rule_disabled(Break::HintDroppedOnRestart) {
-            self.drop_hints(node, false, when, tables);
-        }
-        for (key, stamp) in self.versions.on_stopped(node, lost_writes) {
-            // A coordinator that is not a replica of the key may still hand the write off.
-            if self.lww_writes.get(&(key.clone(), stamp)).is_some_and(|write| write.has_copy) {
-                self.report_if_last_copy(key, stamp, when, tables);
-            }
-        }
-    }
-
-    /// Reports the acknowledged write with this key and timestamp as lost, unless a replica or a message in flight may
-    /// still hold it or a later version.
-    fn report_if_last_copy(&mut self, key: Key, stamp: data::LwwTimestamp, when: TracePoint, tables: &mut Tables) {
-        let is_elsewhere = self.versions.may_exist(&key, stamp)
-            || self
-                .versions_in_flight
-                .values()
-                .any(|carried| carried.iter().any(|(other, held)| *other == key && *held >= stamp));
-        let op = self.lww_writes.get(&(key, stamp)).map(|write| write.op);
-        if let Some(op) = op.filter(|op| !is_elsewhere && is_acknowledged(tables, *op)) {
-            self.reported_lost.insert(op, ());
-            push_event(tables, when, ReplicaEvent::LastCopyLost { op });
-        }
     }
 
     /// Forgets all hints (for hinted handoff) that a node stored, and reports their loss. `by_wipe` says that its disk
@@ -332,7 +317,17 @@ impl ReplicaTracker {
         if has_copy {
             self.purged.remove(&(node, key.clone()));
         }
-        let Some(content) = content else { return };
+        self.last_applied = Some(op);
+        self.dropped_updates.remove(&op);
+        if stamps.is_none() {
+            self.holders.on_applied(node, key, op, self.versions.disk_writes_before(node, when.at));
+        }
+        let Some(content) = content else {
+            if let Some(update) = tables.operation(op) {
+                self.sets.on_applied(update);
+            }
+            return;
+        };
         let writers = self.writers.get_or_insert_with((key.clone(), content.clone()), SharedVec::default);
         if writers.last() != Some(&op) {
             writers.push(op);
@@ -342,7 +337,12 @@ impl ReplicaTracker {
             if has_copy {
                 self.versions.on_received(node, key, stamp, when.at);
             }
+        } else if let (Some(update), Some(result)) = (tables.operation(op), content.value()) {
+            for lost in self.lineage.on_applied(update, self.states.held_by(node, key), result) {
+                self.report_dropped_update(lost, when, tables);
+            }
         }
+        self.restore_ancestors(op, key, when, tables);
         if *content == VersionContent::Deleted {
             push_event(tables, when, ReplicaEvent::Deleted { node, key: key.clone() });
         }

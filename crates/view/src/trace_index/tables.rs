@@ -5,12 +5,13 @@ use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
 use super::replicas::conflicts::VersionConflict;
-use super::rounds::QuorumRound;
+use super::rounds::{QuorumRound, ROUNDS_FOLLOWED};
 use super::spans::{
     Commit, LeadershipSpan, Locations, LogLoss, MembershipChange, Merge, MessageSpan, OperationSpan, Outage,
     QuorumWrite, TermChange, TracePoint,
 };
 use super::stranded::StrandedWrite;
+use crate::readings::is_incident;
 
 /// All tables of a trace index, each ordered by record.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,6 +52,20 @@ impl Tables {
 
     pub(super) fn operation_mut(&mut self, op: OpId) -> Option<&mut OperationSpan> {
         self.operations.get_mut((op.0 as usize).checked_sub(1)?)
+    }
+
+    /// Removes what a report of incidents doesn't need. The first `filtered` key events have been through this before.
+    /// Returns how many are left.
+    pub(super) fn forget_detail(&mut self, filtered: usize) -> usize {
+        self.rounds.drain(..self.rounds.len().saturating_sub(ROUNDS_FOLLOWED));
+        self.commit_indexes.clear();
+        self.terms.clear();
+        self.merges.clear();
+        self.conflicts.clear();
+        self.quorum_writes.clear();
+        let new = self.key_events.split_off(filtered);
+        self.key_events.extend(new.into_iter().filter(|event| is_incident(&event.kind)));
+        self.key_events.len()
     }
 
     /// Removes everything from record `first` on.

@@ -8,7 +8,7 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SharedMap};
 use netsplit_sim::data::{LwwRegister, Stamped};
 use netsplit_sim::protocol::Key;
 
-use super::super::client_history::{began_after_ack, is_addition, writer_had_seen};
+use super::super::client_history::{began_after_ack, is_read_modify_write, writer_had_seen};
 use super::super::spans::{OutageKind, TracePoint};
 use super::super::tables::Tables;
 use super::ReplicaTracker;
@@ -36,6 +36,8 @@ pub(crate) struct WrittenVersion {
 pub(super) struct ReplicaStates {
     held: SharedMap<(NodeId, Key), WrittenVersion>,
     in_flight: SharedMap<RecordId, Arc<[(Key, WrittenVersion)]>>,
+    /// The messages in flight that replicate a client's write.
+    writes_in_flight: SharedMap<RecordId, ()>,
 }
 
 /// A key's versions without their causal dependencies on other keys.
@@ -62,6 +64,15 @@ impl ReplicaStates {
     /// Forgets what a dropped message carried.
     pub(super) fn on_dropped(&mut self, message: RecordId) {
         self.in_flight.remove(&message);
+        self.writes_in_flight.remove(&message);
+    }
+
+    pub(super) fn carries_write(&self, message: RecordId) -> bool {
+        self.writes_in_flight.contains_key(&message)
+    }
+
+    pub(super) fn held_by(&self, node: NodeId, key: &Key) -> Option<&Versions> {
+        self.held.get(&(node, key.clone())).map(|held| &held.versions)
     }
 
     /// Merges a version into what a node holds. Returns what it held before.
@@ -93,6 +104,7 @@ impl ReplicaTracker {
         message: &LeaderlessMessage,
         tables: &Tables,
     ) {
+        self.holders.on_sent((record, from), message, tables);
         let mut carried = Vec::new();
         let mut add = |key: &Key, versions: &Versions, op: Option<OpId>, is_held: bool| {
             let mut version = WrittenVersion { versions: plain_versions(versions).clone(), op };
@@ -108,6 +120,9 @@ impl ReplicaTracker {
         match message {
             LeaderlessMessage::Put { request, key, versions, way: ArrivalPath::Write, .. } => {
                 add(key, versions, Some(request.op), true);
+                self.states.writes_in_flight.insert(record, ());
+                self.sets.on_sent(request.op, key, versions);
+                self.lineage.on_sent(request.op, key, plain_versions(versions));
             }
             LeaderlessMessage::Put { key, versions, .. } | LeaderlessMessage::Repair { key, versions } => {
                 add(key, versions, None, false);
@@ -118,7 +133,7 @@ impl ReplicaTracker {
                     add(&read.operation.key, versions, None, true);
                 }
             }
-            LeaderlessMessage::Sync { cells, .. } => {
+            LeaderlessMessage::Sync { cells, .. } | LeaderlessMessage::CatchUpPart { cells, .. } => {
                 cells.iter().for_each(|(key, versions)| add(key, versions, None, true));
             }
             _ => {}
@@ -135,9 +150,13 @@ impl ReplicaTracker {
         when: TracePoint,
         tables: &mut Tables,
     ) {
+        self.states.writes_in_flight.remove(&message);
         for (key, theirs) in self.states.in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
             if let Some(ours) = self.states.held.get(&(node, key.clone())) {
                 self.record_conflict(key, [ours.clone(), theirs.clone()], when, tables);
+                for op in self.sets.dropped_by_merge(key, [&ours.versions, &theirs.versions], tables) {
+                    self.report_dropped_update(op, when, tables);
+                }
             }
             self.states.absorb(node, key, theirs);
         }
@@ -199,7 +218,7 @@ impl ReplicaTracker {
         // A coordinator without a replica cannot have seen the loser, but its write may have begun after it.
         let is_blind = !winner.has_copy && began_after_ack(tables, winner.op, loser.op);
         let is_seen = self.overwrite_chain(key, Some(winner)).any(|write| write.op == loser.op)
-            || !is_addition(tables, winner.op)
+            || !is_read_modify_write(tables, winner.op)
                 && (is_blind || writer_had_seen(tables, winner.op, loser.op, &lost.value));
         (pair[0].op, pair[1].op) = (Some(first.op), Some(second.op));
         !is_seen

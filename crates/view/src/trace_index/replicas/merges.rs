@@ -10,8 +10,8 @@ use netsplit_sim::protocol::{Element, Key, Update};
 use netsplit_sim::sim::Outcome;
 
 use super::super::client_history::{
-    acknowledged_at, began_after_ack, contains_element, is_acknowledged, is_addition, last_deletion, may_add_element,
-    writer_had_seen,
+    acknowledged_at, began_after_ack, contains_element, is_acknowledged, is_read_modify_write, last_deletion,
+    may_add_element, writer_had_seen,
 };
 use super::super::replica_events::ReplicaEvent;
 use super::super::spans::OperationSpan;
@@ -20,7 +20,7 @@ use super::{LwwWrite, MergeContext, ReplicaTracker, push_event};
 
 /// The longest chain of overwritten versions that is followed. If a clock stands still, two writes can share a
 /// timestamp and appear to overwrite each other in a cycle.
-const MAX_CHAIN_LEN: usize = 10_000;
+pub(super) const MAX_CHAIN_LEN: usize = 10_000;
 
 impl ReplicaTracker {
     /// Turns the decisions (`notes`) of a replica's merge of `key` into key events. `held` is its number of siblings.
@@ -56,6 +56,14 @@ impl ReplicaTracker {
             }
         }
         self.purged.remove(&(context.node, key.clone()));
+        // A coordinator notes its own update of a set only if that had no effect.
+        let is_own = context.way == ArrivalPath::Write && context.from == context.node;
+        if let Some(op) = self.last_applied.filter(|_| is_own)
+            && self.coordinators.get(&op).is_some_and(|(_, since)| since.record.0 + 1 == context.when.record.0)
+            && tables.operation(op).is_some_and(|update| self.sets.is_unopposed(update, tables))
+        {
+            self.report_dropped_update(op, context.when, tables);
+        }
     }
 
     /// Adds a key event for a replica's merge decision, except for elements that a plain write adds or removes.
@@ -103,7 +111,8 @@ impl ReplicaTracker {
             // A coordinator that is not a replica cannot have seen the loser. It counts as seen if the write began
             // after the loser was acknowledged.
             let is_blind = !winner.has_copy && began_after_ack(tables, winner.op, op);
-            !is_addition(tables, winner.op) && (is_blind || writer_had_seen(tables, winner.op, op, &dropped.value))
+            !is_read_modify_write(tables, winner.op)
+                && (is_blind || writer_had_seen(tables, winner.op, op, &dropped.value))
         });
         if !is_immediate && (is_intended || self.surviving_writes(key, winner).any(|kept| kept == op)) {
             return self.report_received(context, key, &kept.value, has_come, tables);
@@ -142,17 +151,20 @@ impl ReplicaTracker {
         }
     }
 
-    /// The earlier writes that were included in a counter's discarded `sum` and do not survive in `winner`, latest
-    /// first.
+    /// The earlier writes that are lost with a discarded version, latest first: those that it included, as a sum or a list
+    /// does, and those that it overwrote although they came after `winner`.
     fn writes_lost_with_sum(&self, key: &Key, sum: &LwwWrite, winner: Option<&LwwWrite>, tables: &Tables) -> Vec<OpId> {
         let kept: BTreeSet<OpId> = self.surviving_writes(key, winner).collect();
         let parts = self.overwrite_chain(key, Some(sum)).zip(self.overwrite_chain(key, Some(sum)).skip(1));
-        let parts = parts.take_while(|(sum, part)| is_addition(tables, sum.op) && !kept.contains(&part.op));
+        let follows_winner = |op: OpId| winner.is_some_and(|winner| began_after_ack(tables, op, winner.op));
+        let parts = parts.take_while(|(sum, part)| {
+            (is_read_modify_write(tables, sum.op) || follows_winner(part.op)) && !kept.contains(&part.op)
+        });
         parts.map(|(_, part)| part.op).filter(|op| !self.is_reported(*op)).collect()
     }
 
     /// Whether a write was already reported as lost, or will be once it is acknowledged.
-    fn is_reported(&self, op: OpId) -> bool {
+    pub(super) fn is_reported(&self, op: OpId) -> bool {
         self.reported_lost.contains_key(&op) || self.discarded_before_ack.contains_key(&op)
     }
 
@@ -227,7 +239,10 @@ impl ReplicaTracker {
         netsplit_sim::base::sort(&mut merged);
         let all_acknowledged = merged.iter().all(|content| self.is_value_acknowledged(tables, key, content));
         let is_first = self.seen_siblings.insert((key.clone(), merged.clone()), ()).is_none();
-        let is_union = self.config.as_ref().is_some_and(|config| config.conflicts_of(key) == Conflicts::Union);
+        let conflicts = self.config.as_ref().map(|config| config.conflicts_of(key));
+        let hidden = self.states.held_by(node, key).filter(|_| conflicts == Some(Conflicts::Highest));
+        let hidden = hidden.map_or_else(Vec::new, |versions| self.lineage.not_chosen(key, versions));
+        let is_union = conflicts == Some(Conflicts::Union);
         let back = if is_union { self.resurrected_elements(tables, key, &merged) } else { Vec::new() };
         let key = key.clone();
         push_event(
@@ -235,6 +250,9 @@ impl ReplicaTracker {
             when,
             ReplicaEvent::Siblings { node, key: key.clone(), sibling_count: held, merged, all_acknowledged, is_first },
         );
+        for op in hidden {
+            self.report_dropped_update(op, when, tables);
+        }
         for (op, element) in back {
             self.reported_lost.insert(op, ());
             push_event(tables, when, ReplicaEvent::ElementResurrected { node, key: key.clone(), op, element });

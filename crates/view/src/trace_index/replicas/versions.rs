@@ -46,6 +46,15 @@ impl VersionTracker {
         self.disks.get(&node).copied().unwrap_or_default()
     }
 
+    pub(super) fn disk_writes(&self, node: NodeId) -> u64 {
+        self.write_count(node).total
+    }
+
+    /// The number of a replica's disk writes that can't contain what it learns at `now`.
+    pub(super) fn disk_writes_before(&self, node: NodeId, now: SimTime) -> u64 {
+        self.write_count(node).started_before(now)
+    }
+
     /// Counts a disk write that a replica starts at `now`.
     pub(super) fn on_persist_started(&mut self, node: NodeId, now: SimTime) {
         let writes = self.write_count(node);
@@ -60,10 +69,8 @@ impl VersionTracker {
         let name = (node, key.clone());
         let over = self.latest.get(&name).map(|held| held.stamp);
         if over.is_none_or(|over| over < stamp) {
-            self.latest.insert(
-                name,
-                HeldVersion { stamp, replaced: over, writes_before: self.write_count(node).started_before(now) },
-            );
+            self.latest
+                .insert(name, HeldVersion { stamp, replaced: over, writes_before: self.disk_writes_before(node, now) });
         }
     }
 
@@ -72,9 +79,9 @@ impl VersionTracker {
         self.latest.remove(&(node, key.clone()));
     }
 
-    /// Whether any replica may hold this version or a later one.
-    pub(super) fn may_exist(&self, key: &Key, stamp: LwwTimestamp) -> bool {
-        self.latest.iter().any(|((_, other), held)| other == key && held.stamp >= stamp)
+    /// The timestamp of the latest version of a key that a replica may hold.
+    pub(super) fn held_by(&self, node: NodeId, key: &Key) -> Option<LwwTimestamp> {
+        self.latest.get(&(node, key.clone())).map(|held| held.stamp)
     }
 
     /// A disk is erased. Returns the versions lost with it.

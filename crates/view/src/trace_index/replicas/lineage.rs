@@ -1,0 +1,116 @@
+//! Finds the additions and appends that are lost when one of several siblings is chosen. Both updates build on the greatest
+//! sibling and replace the others, and the conflict rule `highest` returns only the greatest.
+
+use std::collections::BTreeSet;
+
+use netsplit_protocols::leaderless::node::{SiblingValue, VersionContent, Versions};
+use netsplit_sim::base::{OpId, SharedMap};
+use netsplit_sim::protocol::{Key, Update, Value};
+
+use super::super::spans::OperationSpan;
+use super::merges::MAX_CHAIN_LEN;
+
+/// Which update each addition or append built on. Clones share their maps.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Lineage {
+    /// `None` for one that built on the initial value or on a plain write.
+    parents: SharedMap<OpId, Option<OpId>>,
+    /// The update behind each sibling. Two siblings can have the same value, but hardly the same time too.
+    by_sibling: SharedMap<(Key, SiblingValue), OpId>,
+    /// The latest update that led to each value.
+    by_value: SharedMap<(Key, Value), OpId>,
+    /// The greatest value of each key, which will be chosen over all others, and its update.
+    greatest: SharedMap<Key, (Value, OpId)>,
+}
+
+fn siblings(versions: &Versions) -> Vec<&SiblingValue> {
+    match versions {
+        Versions::Siblings(siblings) => siblings.values().filter(|it| it.content != VersionContent::Deleted).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// The value that an addition or an append turned into `result`.
+fn value_before(update: &Update, result: &Value) -> Option<Value> {
+    match (update, result) {
+        (Update::Add(amount), Value::Int(sum)) => sum.checked_sub(*amount).map(Value::Int),
+        (Update::Append(_), Value::List(list)) => list.split_last().map(|(_, rest)| Value::List(rest.to_vec())),
+        _ => None,
+    }
+}
+
+impl Lineage {
+    /// Records that a coordinator that held `before` has applied an update. Returns the updates that this discards.
+    pub(super) fn on_applied(
+        &mut self,
+        update: &OperationSpan,
+        before: Option<&Versions>,
+        result: &Value,
+    ) -> Vec<OpId> {
+        let key = &update.operation.key;
+        let Some(base) = value_before(&update.operation.update, result) else { return Vec::new() };
+        // The index only learns of a replica's state from its messages, so `before` may be out of date.
+        let chosen =
+            before.and_then(|it| siblings(it).into_iter().max()).filter(|it| it.content.value() == Some(&base));
+        let parent = match chosen {
+            Some(sibling) => self.update_behind(key, sibling),
+            None => self.by_value.get(&(key.clone(), base)).copied(),
+        };
+        // A retry applies the same update again, perhaps on top of itself.
+        self.parents.get_or_insert_with(update.op, || parent);
+        self.by_value.insert((key.clone(), result.clone()), update.op);
+        if self.greatest.get(key).is_none_or(|(greatest, _)| result >= greatest) {
+            self.greatest.insert(key.clone(), (result.clone(), update.op));
+        }
+        before.filter(|_| chosen.is_some()).map_or_else(Vec::new, |before| self.not_chosen(key, before))
+    }
+
+    /// Records the state that an update has led to.
+    pub(super) fn on_sent(&mut self, op: OpId, key: &Key, versions: &Versions) {
+        if self.parents.contains_key(&op)
+            && let [sibling] = siblings(versions)[..]
+        {
+            self.by_sibling.insert((key.clone(), sibling.clone()), op);
+        }
+    }
+
+    /// The updates that only the lesser siblings include, oldest first.
+    pub(super) fn not_chosen(&self, key: &Key, versions: &Versions) -> Vec<OpId> {
+        let Some((_, greatest)) = self.greatest.get(key).filter(|_| versions.count() > 1) else { return Vec::new() };
+        let all = siblings(versions);
+        // If a plain write is the greatest, it may be meant to replace the others.
+        let Some(chosen) = all.iter().max().and_then(|it| self.update_behind(key, it)) else { return Vec::new() };
+        let mut kept = BTreeSet::new();
+        kept.extend(self.ancestors(chosen).chain(self.ancestors(*greatest)));
+        let tips = all.iter().filter_map(|sibling| self.update_behind(key, sibling));
+        let mut lost: Vec<OpId> = tips.flat_map(|op| self.ancestors(op).take_while(|op| !kept.contains(op))).collect();
+        lost.reverse();
+        lost
+    }
+
+    /// Finds a key's greatest value anew if it has vanished, and returns whether it had.
+    pub(super) fn on_gone(&mut self, key: &Key, is_gone: impl Fn(OpId) -> bool) -> bool {
+        if !self.greatest.get(key).is_some_and(|(_, op)| is_gone(*op)) {
+            return false;
+        }
+        match self.by_value.iter().filter(|((other, _), op)| other == key && !is_gone(**op)).last() {
+            Some(((_, value), op)) => self.greatest.insert(key.clone(), (value.clone(), *op)),
+            None => self.greatest.remove(key),
+        };
+        true
+    }
+
+    /// The update behind a key's greatest value, followed by those that it built on.
+    pub(super) fn winning(&self, key: &Key) -> impl Iterator<Item = OpId> {
+        self.greatest.get(key).into_iter().flat_map(|(_, op)| self.ancestors(*op))
+    }
+
+    fn update_behind(&self, key: &Key, sibling: &SiblingValue) -> Option<OpId> {
+        self.by_sibling.get(&(key.clone(), sibling.clone())).copied()
+    }
+
+    /// An update, followed by those that it built on.
+    fn ancestors(&self, op: OpId) -> impl Iterator<Item = OpId> {
+        std::iter::successors(Some(op), |op| *self.parents.get(op)?).take(MAX_CHAIN_LEN)
+    }
+}
