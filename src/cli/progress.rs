@@ -20,7 +20,7 @@ const DRAW_INTERVAL: Duration = Duration::from_millis(100);
 
 static SCREEN: Mutex<Screen> = Mutex::new(Screen { tasks: Vec::new(), bar: None });
 
-/// The tasks under way, outermost first, and the bar of the innermost, once it is drawn.
+/// The tasks under way, outermost first, and the bar, once it is drawn.
 struct Screen {
     tasks: Vec<Arc<Task>>,
     bar: Option<ProgressBar>,
@@ -42,16 +42,23 @@ fn screen() -> MutexGuard<'static, Screen> {
 impl Screen {
     fn begin(&mut self, label: &'static str, template: &'static str, total: Option<u64>) -> Arc<Task> {
         let task = Arc::new(Task { label, template, total, done: AtomicU64::new(0), started_at: WallClock::now() });
-        self.clear();
         self.tasks.push(task.clone());
+        if self.shown().is_some_and(|shown| Arc::ptr_eq(shown, &task)) {
+            self.clear();
+        }
         task
     }
 
     fn end(&mut self, has_ended: impl Fn(&Arc<Task>) -> bool) {
-        if self.tasks.last().is_some_and(&has_ended) {
+        if self.shown().is_some_and(&has_ended) {
             self.clear();
         }
         self.tasks.retain(|task| !has_ended(task));
+    }
+
+    /// The outermost task that knows its size, since that tells how long the user has to wait. Otherwise the spinner.
+    fn shown(&self) -> Option<&Arc<Task>> {
+        self.tasks.iter().find(|task| task.total.is_some()).or(self.tasks.first())
     }
 
     fn clear(&mut self) {
@@ -61,7 +68,7 @@ impl Screen {
     }
 
     fn draw(&mut self) {
-        let Some(task) = self.tasks.last() else { return };
+        let Some(task) = self.shown().cloned() else { return };
         let done = task.done.load(Ordering::Relaxed);
         let bar = self.bar.get_or_insert_with(|| {
             let style = ProgressStyle::with_template(task.template).unwrap_or_else(|_| ProgressStyle::default_bar());
