@@ -230,3 +230,15 @@ fn only_a_change_of_the_task_makes_another_version() {
         assert_eq!((rows[0]["remarks"].contains("another version"), code), (is_other, Some(0)), "{edition:x}");
     }
 }
+
+#[test]
+fn a_task_that_was_added_since_is_named() {
+    let mut earlier = lesson();
+    earlier.steps.retain(|step| step.id != GOAL);
+    let mut homework = honest("Ada", 1);
+    homework.steps.retain(|work| work.step != GOAL);
+    homework.edition = Homework::new(&earlier, "Ada").expect("it has a name").edition;
+    let (rows, code) = graded("added-task", &[homework.to_file().as_bytes()]);
+    assert!(rows[0]["remarks"].ends_with("`cut-off` scores 0, but may not have been in that version"), "{rows:?}");
+    assert_eq!(code, Some(0));
+}

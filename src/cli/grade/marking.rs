@@ -62,12 +62,17 @@ impl Marker {
             row.remarks.push(OTHER_VERSION.to_owned());
         }
         if !self.holds_with(&lesson, seed) {
-            row.flags.push(format!("not graded: this version of the lesson doesn't hold with seed {seed}"));
+            row.flags.push(format!("not graded: this version of the lesson doesn't hold with seed {seed}; pass the earlier one with --lesson"));
             return Ok(());
         }
         let grades = HomeworkGrades::of(homework, &lesson);
         let outcomes = lesson.steps.iter().filter_map(|step| Some((step.id.clone(), work.outcome(step)?)));
         let mut tasks: Vec<_> = outcomes.collect();
+        for (step, outcome) in &tasks {
+            if !is_same_task && outcome.points().is_some() && homework.work(step).is_none() {
+                row.remarks.push(format!("`{step}` scores 0, but may not have been in that version"));
+            }
+        }
         for (step, grade) in &grades.goals {
             let GoalGrade::Refuted(why) = grade else { continue };
             tasks.iter_mut().filter(|(id, _)| id == step).for_each(|(_, outcome)| *outcome = TaskOutcome::NotDone);
