@@ -1,6 +1,7 @@
 //! Turns the notes of leaderless replicas into key events. From the trace alone, it tracks which writes were
 //! acknowledged, who had seen which, and which node may hold which version. When in doubt, it reports nothing.
 
+mod ancestry;
 pub(super) mod conflicts;
 mod holders;
 mod lineage;
@@ -39,6 +40,8 @@ pub(super) struct ReplicaTracker {
     registers: Option<LiveRegisters>,
     /// Writes by key and timestamp, under last-writer-wins.
     lww_writes: SharedMap<(Key, data::LwwTimestamp), LwwWrite>,
+    /// The earliest timestamp of each of those writes. A retry gets another.
+    earliest_stamps: SharedMap<OpId, data::LwwTimestamp>,
     /// The operations that wrote each value of a key.
     writers: SharedMap<(Key, VersionContent), SharedVec<OpId>>,
     /// The coordinator that accepted each operation's latest attempt, and when.
@@ -76,7 +79,8 @@ pub(super) struct ReplicaTracker {
 #[derive(Clone, Debug)]
 struct LwwWrite {
     op: OpId,
-    /// The timestamp of the version that its coordinator held before.
+    stamp: data::LwwTimestamp,
+    /// The timestamp of the version that its coordinator held before, if that is earlier.
     overwrites: Option<data::LwwTimestamp>,
     /// Whether the coordinator stores a replica of the key itself.
     has_copy: bool,
@@ -132,7 +136,7 @@ impl ReplicaTracker {
         }
         // A later write on another replica may have built on it since.
         if let Some(kept) = self.discarded_before_ack.remove(&op_span.op)
-            && self.surviving_writes(&op_span.operation.key, None).all(|op| op != op_span.op)
+            && !self.survives(op_span.op, &op_span.operation.key, None)
         {
             self.reported_lost.insert(op_span.op, ());
             return Some(ReplicaEvent::AckedAfterDiscard { op: op_span.op, kept });
@@ -333,7 +337,10 @@ impl ReplicaTracker {
             writers.push(op);
         }
         if let Some((stamp, over)) = stamps {
-            self.lww_writes.insert((key.clone(), stamp), LwwWrite { op, overwrites: over, has_copy });
+            let overwrites = over.filter(|earlier| *earlier < stamp);
+            self.lww_writes.insert((key.clone(), stamp), LwwWrite { op, stamp, overwrites, has_copy });
+            let earliest = self.earliest_stamps.get_or_insert_with(op, || stamp);
+            *earliest = stamp.min(*earliest);
             if has_copy {
                 self.versions.on_received(node, key, stamp, when.at);
             }

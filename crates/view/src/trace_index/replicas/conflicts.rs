@@ -217,7 +217,7 @@ impl ReplicaTracker {
         let (loser, winner, lost) = if one < other { (first, second, one) } else { (second, first, other) };
         // A coordinator without a replica cannot have seen the loser, but its write may have begun after it.
         let is_blind = !winner.has_copy && began_after_ack(tables, winner.op, loser.op);
-        let is_seen = self.overwrite_chain(key, Some(winner)).any(|write| write.op == loser.op)
+        let is_seen = self.led_to(key, [Some(winner), None])(loser.op)
             || !is_read_modify_write(tables, winner.op)
                 && (is_blind || writer_had_seen(tables, winner.op, loser.op, &lost.value));
         (pair[0].op, pair[1].op) = (Some(first.op), Some(second.op));

@@ -1,20 +1,18 @@
 //! Finds the additions and appends that are lost when one of several siblings is chosen. Both updates build on the greatest
 //! sibling and replace the others, and the conflict rule `highest` returns only the greatest.
 
-use std::collections::BTreeSet;
-
 use netsplit_protocols::leaderless::node::{SiblingValue, VersionContent, Versions};
 use netsplit_sim::base::{OpId, SharedMap};
 use netsplit_sim::protocol::{Key, Update, Value};
 
 use super::super::spans::OperationSpan;
-use super::merges::MAX_CHAIN_LEN;
+use super::ancestry::Ancestry;
 
 /// Which update each addition or append built on. Clones share their maps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lineage {
-    /// `None` for one that built on the initial value or on a plain write.
-    parents: SharedMap<OpId, Option<OpId>>,
+    /// Each update's number of ancestors, and its parent. That is `None` if it built on the initial value or a plain write.
+    parents: SharedMap<OpId, (u32, Option<OpId>)>,
     /// The update behind each sibling. Two siblings can have the same value, but hardly the same time too.
     by_sibling: SharedMap<(Key, SiblingValue), OpId>,
     /// The latest update that led to each value.
@@ -56,8 +54,9 @@ impl Lineage {
             Some(sibling) => self.update_behind(key, sibling),
             None => self.by_value.get(&(key.clone(), base)).copied(),
         };
+        let depth = parent.and_then(|it| self.parents.get(&it)).map_or(0, |(depth, _)| depth + 1);
         // A retry applies the same update again, perhaps on top of itself.
-        self.parents.get_or_insert_with(update.op, || parent);
+        self.parents.get_or_insert_with(update.op, || (depth, parent));
         self.by_value.insert((key.clone(), result.clone()), update.op);
         if self.greatest.get(key).is_none_or(|(greatest, _)| result >= greatest) {
             self.greatest.insert(key.clone(), (result.clone(), update.op));
@@ -80,10 +79,10 @@ impl Lineage {
         let all = siblings(versions);
         // If a plain write is the greatest, it may be meant to replace the others.
         let Some(chosen) = all.iter().max().and_then(|it| self.update_behind(key, it)) else { return Vec::new() };
-        let mut kept = BTreeSet::new();
-        kept.extend(self.ancestors(chosen).chain(self.ancestors(*greatest)));
-        let tips = all.iter().filter_map(|sibling| self.update_behind(key, sibling));
-        let mut lost: Vec<OpId> = tips.flat_map(|op| self.ancestors(op).take_while(|op| !kept.contains(op))).collect();
+        let (mut kept, mut lost) = (Ancestry::new([chosen, *greatest].map(|op| self.ancestors(op))), Vec::new());
+        for tip in all.iter().filter_map(|sibling| self.update_behind(key, sibling)) {
+            lost.extend(self.ancestors(tip).take_while(|(depth, op)| !kept.includes(*op, depth)).map(|(_, op)| op));
+        }
         lost.reverse();
         lost
     }
@@ -102,15 +101,16 @@ impl Lineage {
 
     /// The update behind a key's greatest value, followed by those that it built on.
     pub(super) fn winning(&self, key: &Key) -> impl Iterator<Item = OpId> {
-        self.greatest.get(key).into_iter().flat_map(|(_, op)| self.ancestors(*op))
+        self.greatest.get(key).into_iter().flat_map(|(_, op)| self.ancestors(*op)).map(|(_, op)| op)
     }
 
     fn update_behind(&self, key: &Key, sibling: &SiblingValue) -> Option<OpId> {
         self.by_sibling.get(&(key.clone(), sibling.clone())).copied()
     }
 
-    /// An update, followed by those that it built on.
-    fn ancestors(&self, op: OpId) -> impl Iterator<Item = OpId> {
-        std::iter::successors(Some(op), |op| *self.parents.get(op)?).take(MAX_CHAIN_LEN)
+    /// An update followed by those that it built on, each with its number of ancestors.
+    fn ancestors(&self, op: OpId) -> impl Iterator<Item = (u32, OpId)> {
+        let ops = std::iter::successors(Some(op), |op| self.parents.get(op)?.1);
+        ops.filter_map(|op| Some((self.parents.get(&op)?.0, op)))
     }
 }

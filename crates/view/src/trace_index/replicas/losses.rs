@@ -9,7 +9,7 @@ use super::super::client_history::{began_after_ack, is_acknowledged, is_read_mod
 use super::super::replica_events::ReplicaEvent;
 use super::super::spans::TracePoint;
 use super::super::tables::Tables;
-use super::{ReplicaTracker, push_event};
+use super::{LwwWrite, ReplicaTracker, push_event};
 
 impl ReplicaTracker {
     /// Forgets the versions that a dropped message carried.
@@ -63,21 +63,17 @@ impl ReplicaTracker {
         when: TracePoint,
         tables: &mut Tables,
     ) {
-        let write_at = |stamp: LwwTimestamp| self.lww_writes.get(&(key.clone(), stamp));
-        let chain = |from: LwwTimestamp| {
-            std::iter::successors(Some(from), |stamp| write_at(*stamp)?.overwrites.filter(|earlier| earlier < stamp))
-        };
+        let chain = |from: LwwTimestamp| self.overwrite_chain(key, self.lww_writes.get(&(key.clone(), from)));
         let existing = || {
             let carried = self.versions_in_flight.values().flat_map(|carried| carried.iter());
             let stored = self.nodes.iter().filter_map(|node| self.versions.held_by(node, key));
             stored.chain(carried.filter(|(other, _)| other == key).map(|(_, stamp)| *stamp))
         };
         let mut gone = Vec::new();
-        for stamp in chain(stamp) {
-            let Some(op) = write_at(stamp).map(|write| write.op) else { break };
+        for &LwwWrite { op, stamp, .. } in chain(stamp) {
             let may_replace = |later: OpId| !is_read_modify_write(tables, later) && !began_after_ack(tables, op, later);
-            let mut successors = existing().flat_map(|held| chain(held).take_while(move |it| *it >= stamp));
-            if successors.any(|it| write_at(it).is_none_or(|later| later.op == op || may_replace(later.op))) {
+            let mut successors = existing().flat_map(|held| chain(held).take_while(move |it| it.stamp >= stamp));
+            if self.is_reported(op) || successors.any(|later| later.op == op || may_replace(later.op)) {
                 break;
             }
             let is_superseded = existing().any(|held| held > stamp);
@@ -130,7 +126,8 @@ impl ReplicaTracker {
 
     /// Takes back the losses of the writes that `op` has built on, if its version is now the one that will win.
     pub(super) fn restore_ancestors(&mut self, op: OpId, key: &Key, when: TracePoint, tables: &mut Tables) {
-        let winning = || self.surviving_writes(key, None).chain(self.lineage.winning(key));
+        let winning =
+            || self.overwrite_chain(key, self.latest_write(key)).map(|it| it.op).chain(self.lineage.winning(key));
         if !is_read_modify_write(tables, op) || winning().next() != Some(op) {
             return;
         }

@@ -1,8 +1,6 @@
 //! Interprets merges at leaderless replicas: which write lost, whether it had been acknowledged, and which deleted
 //! values were resurrected.
 
-use std::collections::BTreeSet;
-
 use netsplit_protocols::leaderless::node::{ArrivalPath, Break, Conflicts, VersionContent};
 use netsplit_sim::base::{NodeId, OpId, Wall};
 use netsplit_sim::data::{self, MergeNote, Stamped};
@@ -16,11 +14,8 @@ use super::super::client_history::{
 use super::super::replica_events::ReplicaEvent;
 use super::super::spans::OperationSpan;
 use super::super::tables::Tables;
+use super::ancestry::Ancestry;
 use super::{LwwWrite, MergeContext, ReplicaTracker, push_event};
-
-/// The longest chain of overwritten versions that is followed. If a clock stands still, two writes can share a
-/// timestamp and appear to overwrite each other in a cycle.
-pub(super) const MAX_CHAIN_LEN: usize = 10_000;
 
 impl ReplicaTracker {
     /// Turns the decisions (`notes`) of a replica's merge of `key` into key events. `held` is its number of siblings.
@@ -114,7 +109,7 @@ impl ReplicaTracker {
             !is_read_modify_write(tables, winner.op)
                 && (is_blind || writer_had_seen(tables, winner.op, op, &dropped.value))
         });
-        if !is_immediate && (is_intended || self.surviving_writes(key, winner).any(|kept| kept == op)) {
+        if !is_immediate && (is_intended || self.survives(op, key, winner)) {
             return self.report_received(context, key, &kept.value, has_come, tables);
         }
         if is_immediate {
@@ -154,11 +149,11 @@ impl ReplicaTracker {
     /// The earlier writes that are lost with a discarded version, latest first: those that it included, as a sum or a list
     /// does, and those that it overwrote although they came after `winner`.
     fn writes_lost_with_sum(&self, key: &Key, sum: &LwwWrite, winner: Option<&LwwWrite>, tables: &Tables) -> Vec<OpId> {
-        let kept: BTreeSet<OpId> = self.surviving_writes(key, winner).collect();
+        let mut survives = self.led_to(key, [winner, self.latest_write(key)]);
         let parts = self.overwrite_chain(key, Some(sum)).zip(self.overwrite_chain(key, Some(sum)).skip(1));
         let follows_winner = |op: OpId| winner.is_some_and(|winner| began_after_ack(tables, op, winner.op));
         let parts = parts.take_while(|(sum, part)| {
-            (is_read_modify_write(tables, sum.op) || follows_winner(part.op)) && !kept.contains(&part.op)
+            (is_read_modify_write(tables, sum.op) || follows_winner(part.op)) && !survives(part.op)
         });
         parts.map(|(_, part)| part.op).filter(|op| !self.is_reported(*op)).collect()
     }
@@ -168,18 +163,26 @@ impl ReplicaTracker {
         self.reported_lost.contains_key(&op) || self.discarded_before_ack.contains_key(&op)
     }
 
-    /// The writes to `key` that don't count as lost: `winner` and the latest version anywhere (which will eventually
-    /// replace it), each with the chain of versions that it overwrote.
-    pub(super) fn surviving_writes<'a>(
+    /// The version of a key with the latest timestamp anywhere, which will eventually replace all others.
+    pub(super) fn latest_write(&self, key: &Key) -> Option<&LwwWrite> {
+        let end = data::LwwTimestamp { wall: Wall(i64::MAX), writer: NodeId(u8::MAX) };
+        self.lww_writes.floor(&(key.clone(), end)).filter(|((other, _), _)| other == key).map(|(_, write)| write)
+    }
+
+    /// A test for whether a write is one of two versions, or was overwritten on the way to one of them.
+    pub(super) fn led_to<'a>(
         &'a self,
         key: &Key,
-        winner: Option<&'a LwwWrite>,
-    ) -> impl Iterator<Item = OpId> + use<'a> {
-        let end = data::LwwTimestamp { wall: Wall(i64::MAX), writer: NodeId(u8::MAX) };
-        let latest = self.lww_writes.floor(&(key.clone(), end)).filter(|((other, _), _)| other == key);
-        self.overwrite_chain(key, winner)
-            .chain(self.overwrite_chain(key, latest.map(|(_, write)| write)))
-            .map(|write| write.op)
+        versions: [Option<&'a LwwWrite>; 2],
+    ) -> impl FnMut(OpId) -> bool + use<'a> {
+        let chains = versions.map(|version| self.overwrite_chain(key, version).map(|write| (write.stamp, write.op)));
+        let mut ancestry = Ancestry::new(chains);
+        move |op| self.earliest_stamps.get(&op).is_some_and(|stamp| ancestry.includes(op, stamp))
+    }
+
+    /// Whether a write to `key` doesn't count as lost, because it led to `winner` or to the latest version anywhere.
+    pub(super) fn survives(&self, op: OpId, key: &Key, winner: Option<&LwwWrite>) -> bool {
+        self.led_to(key, [winner, self.latest_write(key)])(op)
     }
 
     /// A version followed by the versions that it overwrote, latest first.
@@ -190,7 +193,6 @@ impl ReplicaTracker {
     ) -> impl Iterator<Item = &'a LwwWrite> + use<'a> {
         let key = key.clone();
         std::iter::successors(version, move |write| self.lww_writes.get(&(key.clone(), write.overwrites?)))
-            .take(MAX_CHAIN_LEN)
     }
 
     /// Reports that a replica received a version it was missing, unless it arrived as a normal write. Does nothing
