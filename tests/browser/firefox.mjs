@@ -50,6 +50,34 @@ async function watched(context, errors) {
   return page;
 }
 
+/** The middle of an element, once it is scrolled into view; `null` if it isn't shown. */
+function middle(page, selector) {
+  return page.evaluate((selector) => {
+    const element = document.querySelector(selector);
+    if (!element?.checkVisibility()) return null;
+    element.scrollIntoView({ block: "nearest" });
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x: x + width / 2, y: y + height / 2 };
+  }, selector);
+}
+
+/** Waits until an element is shown, or isn't. Puppeteer's own waits and locators need `eval`, which the page's policy forbids. */
+export function waitUntilShown(page, selector, isShown = true) {
+  return expect.poll(async () => (await middle(page, selector)) !== null, selector).toBe(isShown);
+}
+
+/** Clicks an element with the mouse, once it is shown and has stopped moving. */
+export async function click(page, selector) {
+  let at = null;
+  const hasSettled = async () => {
+    const before = at;
+    at = await middle(page, selector);
+    return at !== null && at.x === before?.x && at.y === before?.y;
+  };
+  await expect.poll(hasSettled, { message: selector, intervals: [50] }).toBe(true);
+  await page.mouse.click(at.x, at.y);
+}
+
 /** A text on the page, without the space around it; nothing while it is not there. */
 export function text(page, selector) {
   return page.evaluate((selector) => document.querySelector(selector)?.textContent.trim(), selector);
@@ -67,16 +95,16 @@ export function clock(page) {
 
 /** Opens what stands behind the button of the speed, or closes it. */
 export async function speeds(page, isOpen = true) {
-  if (((await page.$(".panel-above")) !== null) !== isOpen) await page.locator('[aria-label$=", speed"]').click();
-  await page.waitForSelector(".panel-above", { hidden: !isOpen });
+  if (((await middle(page, ".panel-above")) !== null) !== isOpen) await click(page, '[aria-label$=", speed"]');
+  await waitUntilShown(page, ".panel-above", isOpen);
 }
 
 /** The link to the run as it stands. */
 export async function shared(page) {
-  await page.locator("#share").click();
-  const input = await page.waitForSelector("#share-link");
-  const address = await input.evaluate((input) => input.value);
+  await click(page, "#share");
+  await waitUntilShown(page, "#share-link");
+  const address = await page.evaluate(() => document.querySelector("#share-link").value);
   await page.keyboard.press("Escape");
-  await page.waitForSelector("dialog[open], [role=dialog]", { hidden: true });
+  await waitUntilShown(page, "dialog[open], [role=dialog]", false);
   return address;
 }

@@ -1,17 +1,17 @@
 // A smoke run in stock Firefox, by `cargo xtask test --all`: what could differ there is looked at once, and everything else is
 // left to Chromium.
-import { clock, expect, label, shared, speeds, test, text } from "./firefox.mjs";
+import { click, clock, expect, label, shared, speeds, test, text, waitUntilShown } from "./firefox.mjs";
 import { deck, host } from "./host.mjs";
 import { nativeHash } from "./native.mjs";
 import { unsteered } from "./record.mjs";
 
-const press = async (page, name) => page.locator(`.panel-above button[aria-label="${name}"]`).click();
+const press = async (page, name) => click(page, `.panel-above button[aria-label="${name}"]`);
 const playing = (page) => label(page, "#play");
 
 /** Opens a run and waits until everything on the stage has its place. */
 async function opened(visit, address) {
   const page = await visit(address);
-  await page.waitForFunction(() => /[1-9]/.test(document.querySelector("#node-n1")?.getAttribute("transform")));
+  await expect.poll(() => page.evaluate(() => document.querySelector("#node-n1")?.getAttribute("transform") ?? "")).toMatch(/[1-9]/);
   return page;
 }
 
@@ -24,9 +24,9 @@ async function playTo(page, seconds) {
     slider.dispatchEvent(new Event("input", { bubbles: true }));
   });
   await speeds(page, false);
-  await page.locator("#play").click();
+  await click(page, "#play");
   await expect.poll(() => clock(page), { intervals: [50], timeout: 20_000 }).toBeGreaterThanOrEqual(seconds);
-  await page.locator("#play").click();
+  await click(page, "#play");
   await expect.poll(() => playing(page)).toBe("Play");
 }
 
@@ -38,7 +38,7 @@ test("Firefox: boots, the stage moves, and it can be paused", { tag: "@rare" }, 
   const before = await held();
   await expect.poll(held).not.toBe(before);
   expect(await playing(page)).toBe("Pause");
-  await page.locator("#play").click();
+  await click(page, "#play");
   await expect.poll(() => playing(page)).toBe("Play");
   const still = await held();
   await new Promise((resolve) => setTimeout(resolve, 3_000));
@@ -58,8 +58,8 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
   await expect.poll(() => label(page, "#link-n1-n2")).toBe("Link n1–n2, cut. Heal");
   const seen = new Set();
   for (const name of ["inspect", "log", "settings", "setup"]) {
-    await page.locator(`#tab-${name}`).click();
-    await page.waitForSelector(`#panel[aria-labelledby="tab-${name}"]`, { visible: true });
+    await click(page, `#tab-${name}`);
+    await waitUntilShown(page, `#panel[aria-labelledby="tab-${name}"]`);
     seen.add(await text(page, "#panel"));
   }
   expect(seen.size, "each part says something of its own").toBe(4);

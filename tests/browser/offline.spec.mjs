@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 import { dist, launchOptions, netsplit } from "./environment.mjs";
-import { expect, test, text } from "./firefox.mjs";
+import { click, expect, test, text } from "./firefox.mjs";
 import { serve, serveText } from "./server.mjs";
 
 function folder() {
@@ -24,7 +24,7 @@ function oneFile() {
 /** Plays the first step of the lesson on elections, in either browser. */
 async function plays(page) {
   await expect.poll(() => text(page, "#next")).toBe("Play");
-  await page.locator("#next").click();
+  await click(page, "#next");
   await expect.poll(() => text(page, ".meant"), { timeout: 60_000 }).toContain("timed out first");
 }
 
