@@ -1,7 +1,10 @@
 // A run that goes on for too long stops with a notice, before the page is too large for a phone.
 import { noteMemories } from "./bench/machine.mjs";
+import { at } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
+
+const memoryBytes = (page) => page.evaluate(() => Math.max(...window.benchMemories.map(({ buffer }) => buffer.byteLength)));
 
 const PLACES = {
   "an embed": "embed=1&mode=explore&",
@@ -15,9 +18,20 @@ for (const [place, query] of Object.entries(PLACES)) {
     const notice = page.locator("#notice p");
     await expect(notice).toHaveText(/^The run stopped after \d+ min .* memory limit\.$/, { timeout: 150_000 });
     await expect(notice).toBeInViewport();
-    const bytes = await page.evaluate(() => Math.max(...window.benchMemories.map(({ buffer }) => buffer.byteLength)));
-    expect(bytes, "half of 300 MB, since a second run can be shown beside it").toBeLessThan(150e6);
+    expect(await memoryBytes(page), "half of 300 MB, since a second run can be shown beside it").toBeLessThan(150e6);
     await page.getByRole("button", { name: "Dismiss" }).click();
     await expect(notice).toHaveCount(0);
+  });
+}
+
+for (const scenario of ["explore", "cart-and-ledger"]) {
+  test(`the playground stops ${scenario} within 300 MB`, { tag: "@rare" }, async ({ page }) => {
+    await page.addInitScript(noteMemories);
+    await at(page, scenario, 1);
+    await page.locator('[aria-label$=", speed"]').click();
+    await page.locator(".panel-above input").press("End");
+    await page.locator("#play").click();
+    await expect(page.locator("#notice p")).toHaveText(/memory limit\.$/, { timeout: 150_000 });
+    expect(await memoryBytes(page)).toBeLessThan(300e6);
   });
 }
