@@ -63,6 +63,22 @@ test("the teacher's strip gives each step's number and minutes", async ({ page }
   expect(await strip.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length)).toBe(0);
 });
 
+test("the teacher pauses a run on the wall, and resumes it", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto("./?page=teacher&lesson=first-election&step=predict-next");
+  const wall = page.frameLocator("iframe >> nth=0");
+  await expect(wall.locator("#question")).toBeVisible();
+  await expect(page.frameLocator("iframe >> nth=1").locator(".meant")).toBeVisible();
+  await expect(page.locator("#pause")).toBeDisabled();
+  await page.locator("#next").click();
+  await page.locator("#pause").click();
+  await expect(page.locator("#next")).toHaveText("Skip to the end");
+  await expect(wall.locator(".meant")).toHaveCount(0);
+  await page.getByRole("button", { name: "Resume" }).click();
+  await expect(wall.locator(".meant")).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator("#pause")).toBeDisabled();
+});
+
 test("exploring from a step keeps its board, and the way back fits on one line", async ({ page }) => {
   await page.goto("./?lesson=first-election&step=predict-tie&embed=1&mode=explore");
   await expect(next(page)).toHaveText("Back to the lesson");

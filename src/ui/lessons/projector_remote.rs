@@ -23,6 +23,8 @@ pub(super) struct ProjectorPosition {
 #[derive(Clone, Copy)]
 pub(super) struct ProjectorRemote {
     pub(super) position: RwSignal<ProjectorPosition>,
+    /// Whether the teacher has paused a run before its end.
+    pub(super) is_paused: RwSignal<bool>,
     /// The projector window, while it is open.
     pub(super) projector: RwSignal<Option<Window>, LocalStorage>,
     /// The preview of the projector, and the preview of the next press.
@@ -42,6 +44,7 @@ impl ProjectorRemote {
     pub(super) fn new(step: usize) -> Self {
         let remote = Self {
             position: RwSignal::new(ProjectorPosition { step, has_next: true, ..ProjectorPosition::default() }),
+            is_paused: RwSignal::new(false),
             projector: RwSignal::new_local(None),
             previews: [NodeRef::new(), NodeRef::new()],
         };
@@ -76,8 +79,25 @@ impl ProjectorRemote {
 
     /// Sends a key press to the projector window, or to the first preview if no projector is open.
     pub(super) fn press(self, key: &str) {
+        self.is_paused.set(false);
         self.poll_projector_closed();
         self.controlled_window().inspect(|leader| post_message(leader, "key", &[("key", key.into())]));
+        // Skipping to the end of a paused run doesn't change the position that the projector reports.
+        self.sync_previews();
+    }
+
+    /// Whether a run has begun and not ended. Tracked.
+    pub(super) fn is_running(self) -> bool {
+        self.position.get().is_playing || self.is_paused.get()
+    }
+
+    /// Pauses or resumes the run on the projector, and in the preview that mirrors it.
+    pub(super) fn toggle_pause(self) {
+        let pauses = !self.is_paused.get_untracked();
+        self.is_paused.set(pauses);
+        for window in self.projector.get_untracked().into_iter().chain(self.preview(0)) {
+            post_message(&window, if pauses { "pause" } else { "play" }, &[]);
+        }
     }
 
     /// Makes the projector window, or the first preview if none is open, jump to the lesson step at this index.
@@ -99,6 +119,9 @@ impl ProjectorRemote {
             Some("left") if Some(from) == self.controlled_window() => {
                 let number = |name| message.number(name).unwrap_or_default() as usize;
                 let (plays, has_next) = (message.is_truthy("plays"), message.is_truthy("next"));
+                if plays || number("step") != self.position.get_untracked().step {
+                    self.is_paused.set(false);
+                }
                 self.position.set(ProjectorPosition {
                     step: number("step"),
                     progress: number("shown"),
@@ -114,7 +137,8 @@ impl ProjectorRemote {
 
     /// Moves one preview to the projector's position in the lesson, and the other one key press further.
     fn sync_previews(self) {
-        let ProjectorPosition { step, progress: shown, is_playing: plays, .. } = self.position.get_untracked();
+        let ProjectorPosition { step, progress: shown, .. } = self.position.get_untracked();
+        let plays = untrack(|| self.is_running());
         for (at, preview) in (0..2).filter_map(|at| Some((at, self.preview(at)?))) {
             if Some(&preview) != self.controlled_window().as_ref() {
                 let ahead = ("ahead", (at == 1).into());

@@ -55,7 +55,7 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
                     }}</p>
                 </Show>
                 {preview(0, "On the wall")}
-                {preview(1, "After the next press")}
+                {preview(1, "Coming next")}
                 {is_local().then(|| view! { <p class="quiet">"Phones cannot open this page: it is on your computer only. For the QR code, present from a host that they can reach."</p> })}
             </aside>
             <footer>
@@ -67,7 +67,10 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
                     aria-disabled=move || (!remote.position.get().has_next).to_string()
                     on:click=move |_| remote.press("PageDown")
                 >
-                    {move || next_press_label(&lesson.read_value().steps[here.get()], remote.position.get())}
+                    {move || next_press_label(&lesson.read_value().steps[here.get()], remote.position.get(), remote.is_running())}
+                </button>
+                <button type="button" class="go quiet" id="pause" disabled=move || !remote.is_running() on:click=move |_| remote.toggle_pause()>
+                    {move || if remote.is_paused.get() { "Resume" } else { "Pause" }}
                 </button>
                 <Timing remote here minutes lesson />
             </footer>
@@ -77,9 +80,9 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
 
 /// The label of the presenter's Next button, which says what it will do. `wall` is the projector window's position in
 /// the lesson.
-fn next_press_label(step: &LessonStep, wall: ProjectorPosition) -> &'static str {
+fn next_press_label(step: &LessonStep, wall: ProjectorPosition, is_running: bool) -> &'static str {
     match (step.kind.word(), step.kind.activity()) {
-        _ if wall.is_playing => "Skip to the end",
+        _ if is_running => "Skip to the end",
         _ if !wall.has_next => "The end",
         (StepKeyword::Predict, _) => "Show what happens",
         (StepKeyword::Observe, _) if wall.progress == 0 => "Show the answer",
@@ -96,7 +99,7 @@ fn speaker_notes(step: &LessonStep) -> AnyView {
     let choices = step.kind.question().into_iter().flat_map(|question| ('A'..).zip(&question.choices));
     let choices = choices.map(|(letter, it)| {
         let right = it.is_right.then(|| view! { <span class="promised">" right"</span> });
-        view! { <li class:right=it.is_right><p><b>{letter} " " {line(&it.text)}</b> {right}</p><p>{line(&it.why)}</p></li> }
+        view! { <li class:right=it.is_right><p><b>{letter} ". " {line(&it.text)}</b> {right}</p><p>{line(&it.why)}</p></li> }
     });
     let runs = if let StepActivity::Compared { runs, .. } = step.kind.activity() { runs } else { Vec::new() };
     let runs = runs.iter().map(|run| view! { <li><p><b>{run.label.clone()}</b></p><p>{line(&run.say)}</p></li> });
