@@ -29,6 +29,7 @@ mod steps;
 mod teacher;
 mod teacher_pack;
 mod thumbnail;
+mod unfinished_homework;
 
 pub(crate) use catalogue::CataloguePage;
 pub(crate) use fetching::{fetch, fetch_index};

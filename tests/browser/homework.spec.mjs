@@ -83,6 +83,32 @@ test("the run can't be played on or taken elsewhere while a question is open", a
   await expect(next(page)).toHaveText("Next");
 });
 
+test("the ordinary lesson and the teacher's pages cost the open questions", async ({ page }) => {
+  await begin(page);
+  await predict(page, "predict-votes", 0);
+  for (const more of ["page=pack", "page=teacher", "mode=wall", "step=second-election"]) {
+    await page.goto(`./?lesson=first-election&${more}`);
+    await expect(page.locator("#skip-questions")).toBeInViewport();
+    await expect(page.locator("#step-title, .replies, .still")).toHaveCount(0);
+  }
+  expect(await findings(page)).toEqual([]);
+  await page.locator("#continue-homework").click();
+  await expect(page.locator("#hand-in")).toBeVisible();
+  await page.goto("./?lesson=first-election&step=predict-next");
+  await page.locator("#skip-questions").click();
+  await expect(title(page)).toHaveText("Silence");
+  await predict(page, "predict-next", 1);
+  await page.locator("#hand-in").click();
+  await expect(page.locator(".homework-tasks li")).toContainText(["One vote each Correct", "Silence Skipped", "Two at once Skipped"]);
+});
+
+test("handing in counts the answer that is picked", async ({ page }) => {
+  await begin(page, `${HOMEWORK}&step=predict-votes`);
+  await page.locator(".question .answer").first().click();
+  await page.locator("#hand-in").click();
+  await expect(page.locator("#score")).toContainText("1 of 5");
+});
+
 test("the run stops at a goal that comes before an open question", async ({ page }) => {
   await begin(page);
   await predict(page, "predict-votes", 0);

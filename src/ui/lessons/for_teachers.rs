@@ -6,6 +6,7 @@ use leptos::task::spawn_local;
 use super::fetching::fetch;
 use super::teacher::TeacherWindow;
 use super::teacher_pack::TeacherPack;
+use super::unfinished_homework::unless_homework_is_open;
 use crate::ui::not_found::problem;
 use crate::ui::page_layout::LoadState;
 use crate::ui::url_parameters::Query;
@@ -21,8 +22,14 @@ pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
         Some(Err(reason)) => view! { <main>{problem(&LoadState::NoLesson(reason))}</main> }.into_any(),
-        Some(Ok((lesson, _))) if is_pack => view! { <TeacherPack lesson /> }.into_any(),
-        Some(Ok((lesson, step))) => view! { <TeacherWindow lesson step /> }.into_any(),
+        Some(Ok((lesson, step))) => unless_homework_is_open(lesson.clone(), move || {
+            let lesson = lesson.clone();
+            if is_pack {
+                view! { <TeacherPack lesson /> }.into_any()
+            } else {
+                view! { <TeacherWindow lesson step /> }.into_any()
+            }
+        }),
     }
 }
 

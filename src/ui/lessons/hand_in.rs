@@ -14,7 +14,7 @@ use crate::ui::storage;
 impl LessonPlayer {
     /// Brings the homework up to date, and opens the dialog for handing it in.
     pub(super) fn hand_in(self) {
-        self.record_work(|_| {});
+        self.record_prediction(true);
         self.show_hand_in();
     }
 
@@ -41,6 +41,10 @@ pub(crate) fn HandIn(file: HomeworkFile, tasks: Vec<(String, TaskOutcome)>) -> i
     let words = homework.name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let name = format!("{}-{}.txt", homework.lesson, words.collect::<Vec<_>>().join("-").to_lowercase());
     let (saved, asks) = (RwSignal::new(String::new()), RwSignal::new(false));
+    let advice = format!(
+        "Nothing is sent from here. Save the file and give it to your teacher. It carries the name {}.",
+        homework.name
+    );
     let (file, lesson) = (text.clone(), homework.lesson);
     let start_over = move |_| {
         if asks.get_untracked() {
@@ -52,16 +56,17 @@ pub(crate) fn HandIn(file: HomeworkFile, tasks: Vec<(String, TaskOutcome)>) -> i
     };
     view! {
         {score(tasks)}
+        <p>{advice}</p>
         <button type="button" class="go" id="save-homework" on:click=move |_| saved.set(save_text(&file, "text/plain", &name))>"Save the file"</button>
         <p role="status">{move || saved.get()}</p>
         <details id="homework-text">
-            <summary>"See or copy the file's text"</summary>
+            <summary>"Or copy the file's text"</summary>
             <p>"This is all that the file holds. Its last line encodes the same data and your exact actions, so that your teacher \
                 can replay them. Don't change it."</p>
             <CopyField label="Text" text id="homework" />
         </details>
         <button type="button" class="link" id="other-name" on:click=start_over>
-            {move || if asks.get() { "Press again to delete this homework from the browser" } else { "Start over, or change your name" }}
+            {move || if asks.get() { "Press again to delete this homework from the browser" } else { "Delete my answers and start over" }}
         </button>
     }
 }

@@ -59,7 +59,7 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>
             <h1>{title}</h1>
             <p>"Take the lesson as usual. At the end, you save a small file and give it to your teacher. It has your name, your \
                 choices and written answers, what you did to reach each goal, the hints and solutions that you looked at, and your time."</p>
-            <p>"Only your first answer to each question counts, and you can't look ahead before you give it. Nothing leaves this browser by itself."</p>
+            <p>"You get one attempt at each question, and you can't look ahead. A prediction is final once you go on or hand in. Nothing leaves this browser by itself."</p>
             <label for="name">"Your name, as your teacher knows it"</label>
             <input
                 id="name"
@@ -147,12 +147,17 @@ impl LessonPlayer {
     /// Prepares to go to the step `to`, and returns how far the learner may go. Moving on records their prediction,
     /// which they can change until then.
     pub(super) fn leave_for(self, to: usize) -> usize {
+        self.record_prediction(to > self.current_step.get_untracked());
+        self.limit_to_open_question(to)
+    }
+
+    /// Brings the current step's record up to date, with the learner's prediction if that `is_final`.
+    pub(super) fn record_prediction(self, is_final: bool) {
         let here = self.current_step.get_untracked();
         let is_prediction = self.with_step(here, |step| step.kind.word()) == StepKeyword::Predict;
-        let answer = untrack(|| self.answer(here)).filter(|_| is_prediction && to > here);
+        let answer = untrack(|| self.answer(here)).filter(|_| is_prediction && is_final);
         let answer = answer.map(|answer| answer.map(|choice| choice as u8));
         self.record_work(|work| work.answers.extend(answer.filter(|answer| work.answers.last() != Some(answer))));
-        self.limit_to_open_question(to)
     }
 
     /// The step `to`, or the open question before it, with a notice that says why.
@@ -220,6 +225,7 @@ pub(super) fn HomeworkAnswer() -> impl IntoView {
         }
     };
     view! {
+        <p class="not-saved" role="status">{|| storage::warning().map(|warning| format!("{warning} Hand in before you leave."))}</p>
         <textarea
             id="own-words"
             rows="5"
@@ -228,7 +234,6 @@ pub(super) fn HomeworkAnswer() -> impl IntoView {
             prop:value=move || player.written_answer(step)
             on:input=move |event| write(event_target_value(&event))
         ></textarea>
-        <p class="not-saved" role="status">{|| storage::warning().map(|warning| format!("{warning} Hand in before you leave."))}</p>
         <p class="quiet">{note}</p>
     }
 }

@@ -24,6 +24,7 @@ use super::saved_progress;
 use super::shared_run::SharedRun;
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use super::steps::controls;
+use super::unfinished_homework::unless_homework_is_open;
 use crate::ui::details::LessonDetails;
 use crate::ui::embed::{Scene, use_scene};
 use crate::ui::run_state::use_run_state;
@@ -35,7 +36,9 @@ use crate::ui::url_parameters::Query;
 pub(crate) fn LessonPanel(lesson: Arc<Lesson>, step: usize, linked: SharedRun) -> impl IntoView {
     document().set_title(&format!("{} – Netsplit", lesson.title));
     if !Query::read().is_homework {
-        return view! { <GuidedLesson lesson step linked homework=None /> }.into_any();
+        let own = lesson.clone();
+        let page = move || view! { <GuidedLesson lesson=own.clone() step linked homework=None /> }.into_any();
+        return unless_homework_is_open(lesson, page);
     }
     // Homework can't start from a shared run.
     linked.set_value(None);

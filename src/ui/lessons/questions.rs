@@ -65,6 +65,8 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
                     <button type="button" class="link" on:click=move |_| player.predict(step, None)>"Skip the question"</button>
                 }
                 .into_any(),
+                Some(Some(_)) if player.is_homework() => view! { <p class="quiet">"You can change it until you go on or hand in."</p> }.into_any(),
+                Some(None) if player.is_homework() => view! { <p class="quiet">"Skipping earns no point. You can still answer."</p> }.into_any(),
                 Some(Some(_)) => view! { <p class="quiet">"You can still change your answer."</p> }.into_any(),
                 Some(None) => view! { <p class="quiet">"Skipped. You can still answer."</p> }.into_any(),
             }}

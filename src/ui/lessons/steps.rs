@@ -196,8 +196,8 @@ fn PrivateAnswer() -> impl IntoView {
     let step = player.current_step.get_untracked();
     let written = saved_progress::written_answer(&player.lesson().id, &player.step_id(step));
     view! {
-        <textarea id="own-words" rows="5" prop:value=move || written.get() on:input=move |event| written.set(event_target_value(&event))></textarea>
         <p class="not-saved" role="status">{move || written.warning()}</p>
+        <textarea id="own-words" rows="5" prop:value=move || written.get() on:input=move |event| written.set(event_target_value(&event))></textarea>
         <p class="quiet" hidden=move || written.warning().is_some()>"Your answer stays in this browser. Nobody else sees it."</p>
     }
 }
