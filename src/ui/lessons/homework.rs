@@ -59,7 +59,8 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>
             <h1>{title}</h1>
             <p>"Take the lesson as usual. At the end, you save a small file and give it to your teacher. It has your name, your \
                 choices and written answers, what you did to reach each goal, the hints and solutions that you looked at, and your time."</p>
-            <p>"You get one attempt at each question, and you can't look ahead. A prediction is final once you go on or hand in. Nothing leaves this browser by itself."</p>
+            <p>"Each goal earns a point, and so does each question that you get right the first time. You can't look ahead, and a \
+                prediction is final once you go on or hand in. Nothing leaves this browser by itself."</p>
             <label for="name">"Your name, as your teacher knows it"</label>
             <input
                 id="name"

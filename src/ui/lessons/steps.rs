@@ -102,7 +102,7 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
                     }}
                 </button>
                 <button type="button" class="go quiet" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
-                {player.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>"Skip this goal"</button> })}
+                {player.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>{move || if player.has_recorded(player.current_step.get(), |work| work.actions.is_some()) { "Go on: this goal already counts" } else { "Skip this goal" }}</button> })}
             </p>
         </Show>
     }
