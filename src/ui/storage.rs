@@ -54,9 +54,11 @@ pub(crate) fn read(name: &str) -> Option<String> {
 
 /// Replaces a value, and returns whether it was stored. Values that could not be stored earlier are tried again.
 pub(crate) fn write(name: &str, value: &str) -> bool {
-    if is_disabled() {
-        return false;
-    }
+    !is_disabled() && write_on_request(name, value)
+}
+
+/// Like [`write()`], but also on a projector: for a change that the user has explicitly asked for.
+pub(crate) fn write_on_request(name: &str, value: &str) -> bool {
     let mut all = UNSAVED.write();
     let replaces = all.remove(name).map_or_else(|| stored(name), |earlier| earlier.replaces);
     all.insert(name.to_owned(), Unsaved { value: value.to_owned(), replaces, warning: "" });

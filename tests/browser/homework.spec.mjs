@@ -102,6 +102,14 @@ test("the ordinary lesson and the teacher's pages cost the open questions", asyn
   await expect(page.locator(".homework-tasks li")).toContainText(["One vote each Correct", "Silence Skipped", "Two at once Skipped"]);
 });
 
+test("opening the wall costs them too, although it saves no progress", async ({ page }) => {
+  await begin(page);
+  await page.goto("./?lesson=first-election&mode=wall&step=predict-next");
+  await page.locator("#skip-questions").click();
+  await expect(page.locator("#question")).toBeVisible();
+  expect(await stored(page)).toMatch(/predict-next: 0 s; answer none/);
+});
+
 test("handing in counts the answer that is picked", async ({ page }) => {
   await begin(page, `${HOMEWORK}&step=predict-votes`);
   await page.locator(".question .answer").first().click();

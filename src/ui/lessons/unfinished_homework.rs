@@ -44,5 +44,5 @@ fn skip_open_questions(lesson: &Lesson) {
     while let Some(open) = file.homework.first_open_question(lesson) {
         file.homework.work_mut(&lesson.steps[open].id).answers.push(None);
     }
-    storage::write(&storage_key(&lesson.id), &file.to_text());
+    storage::write_on_request(&storage_key(&lesson.id), &file.to_text());
 }
