@@ -92,7 +92,8 @@ fn opposite(predicate: &Predicate) -> Predicate {
 
 #[test]
 fn titles_are_unique_and_summaries_are_sentences() {
-    let all = scenarios();
+    let mut all = scenarios();
+    all.retain(|scenario| !netsplit::lesson::editions::is_superseded(&scenario.id));
     let titles: BTreeSet<&str> = all.iter().map(|scenario| scenario.title.as_str()).collect();
     assert_eq!(titles.len(), all.len());
     for scenario in &all {

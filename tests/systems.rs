@@ -190,3 +190,12 @@ fn regression_seeds_pass() {
         assert!(failures.is_empty(), "{id} {seed}: {failures:?}");
     }
 }
+
+#[test]
+fn the_options_of_a_protocol_survive_the_encoding_of_links() {
+    use netsplit::lesson::{Scenario, packed};
+    for it in systems() {
+        let scenario = with_system(&scenario("cart-set"), &it.system);
+        assert_eq!(packed::unpack::<Scenario>(&packed::pack(&scenario)).ok(), Some(scenario), "{}", it.id);
+    }
+}

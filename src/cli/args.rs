@@ -11,6 +11,7 @@ use netsplit::check::{Dialect, HistoryDialect, Setup};
 use netsplit::lesson::{Scenario, format};
 
 use crate::check::ModelArg;
+use crate::record::RecordArguments;
 
 pub(super) use swarm::{Shard, SwarmArguments};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
@@ -63,6 +64,12 @@ pub(super) enum CliCommand {
         #[arg(long, value_name = "DIR", conflicts_with = "json")]
         out: Option<PathBuf>,
     },
+    /// Partition a real database, and print what happened beside what the simulation says
+    ///
+    /// Starts three nodes in private network namespaces, runs two clients, isolates the leader and heals the partition.
+    /// It needs Linux, the program netsplit-record and the database's server, but not root. The exit code is 1 if the
+    /// recording disagrees with the simulation. See docs/recording.md.
+    Record(RecordArguments),
     /// Check histories of client operations against a consistency model
     ///
     /// A history records each operation's invocation and outcome, with the fields of Jepsen's operations:

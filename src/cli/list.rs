@@ -3,6 +3,8 @@
 use serde::Serialize;
 use std::io::Write;
 
+use netsplit::lesson::editions::is_superseded;
+
 use crate::{Failure, library, output};
 
 /// The output of `netsplit list`: the built-in scenarios and lessons.
@@ -24,7 +26,7 @@ struct ListEntry {
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     let scenarios = library::scenarios().into_iter();
     let lessons = library::lessons().into_iter();
-    let list = List {
+    let mut list = List {
         scenarios: scenarios.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
         lessons: lessons.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
     };
@@ -33,6 +35,7 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
         serde_json::to_writer(&mut out, &list).map_err(std::io::Error::from)?;
         writeln!(out)?;
     } else {
+        list.scenarios.retain(|it| !is_superseded(&it.id));
         write_section(&mut out, "scenarios, for `netsplit run NAME`", &list.scenarios)?;
         writeln!(out)?;
         write_section(&mut out, "lessons, for `netsplit lesson check NAME`, in the order to take them", &list.lessons)?;

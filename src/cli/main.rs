@@ -19,6 +19,7 @@ mod patterns;
 mod place;
 mod progress;
 mod question;
+mod record;
 mod run;
 mod saved;
 mod site;
@@ -54,9 +55,10 @@ impl From<io::Error> for Failure {
 fn main() -> ExitCode {
     interrupt::install();
     let arguments = Arguments::parse();
-    // A server has no end to wait for, and a spinner would overwrite a history that is being typed in.
+    // A server has no end to wait for, the recorder shows its own progress, and a spinner would overwrite a history
+    // that is being typed in.
     let waits = match &arguments.task {
-        CliCommand::Serve(_) => true,
+        CliCommand::Serve(_) | CliCommand::Record(_) => true,
         CliCommand::Check(check) => check.files.iter().any(|file| file.as_os_str() == "-") && io::stdin().is_terminal(),
         _ => false,
     };
@@ -74,6 +76,7 @@ fn main() -> ExitCode {
             None => systems::run(*json),
         }
         .map(code),
+        CliCommand::Record(record) => record::run(record),
         CliCommand::Check(check) => check::check(check),
         CliCommand::Scenario { task: ScenarioCommand::Check { files } } => compile::check(&expand(files)).map(code),
         CliCommand::Scenario { task: ScenarioCommand::Build { files, gallery, out } } => {

@@ -6,11 +6,11 @@ use std::path::Path;
 
 use netsplit::base::SimDuration;
 use netsplit::lesson::format::{self, known};
-use netsplit::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario};
+use netsplit::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, SystemCard};
 use netsplit::protocol::Class;
 use netsplit::session::pacelc::PacelcMeasurement;
 use netsplit::session::under_cut::measure_partition;
-use netsplit::view::databases;
+use netsplit::view::databases::{self, Row};
 
 use crate::library::SYSTEMS;
 use crate::{Failure, folder, load, output, place};
@@ -28,6 +28,11 @@ struct SystemReport<'s> {
     nodes: u8,
     published: Option<Class>,
     published_by: &'s str,
+    /// Whether `published_by` is a citation. Otherwise the rating is the project's own.
+    cited: bool,
+    cap: &'static str,
+    /// The version of the real database that was recorded.
+    checked_against: Option<&'s str>,
     /// The measured PACELC class. Like `published`, it is `None` for a single node.
     measured: Option<Class>,
     /// Why the measured class is not the published one.
@@ -59,10 +64,12 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
         serde_json::to_writer(&mut out, &entries).map_err(std::io::Error::from)?;
         writeln!(out)?;
     } else {
-        let width = all.iter().map(|it| it.id.len()).max().unwrap_or(0);
-        for KnownSystem { id, published, setup, .. } in &all {
-            let class = published.class.map_or("-", Class::name);
-            writeln!(out, "{id:width$}  {class:5}  {setup}")?;
+        let width = all.iter().map(|(it, _)| it.id.len()).max().unwrap_or(0);
+        for (known @ KnownSystem { id, setup, .. }, card) in &all {
+            let Row { class, cap, .. } = Row::new(known, card);
+            let class = class.map_or("-", Class::name);
+            let evidence = if card.recorded.is_some() { "recorded" } else { "manual" };
+            writeln!(out, "{id:width$}  {class:5}  {cap:13}  {evidence:8}  {setup}")?;
         }
     }
     out.flush()?;
@@ -81,14 +88,18 @@ pub(super) fn build(to: &Path) -> Result<bool, Failure> {
             system,
         })
     };
-    let all: Vec<MeasuredSystem> = load_all()?.into_iter().map(placed).collect::<Result<_, Failure>>()?;
+    let (systems, cards): (Vec<KnownSystem>, Vec<SystemCard>) = load_all()?.into_iter().unzip();
+    let all: Vec<MeasuredSystem> = systems.into_iter().map(placed).collect::<Result<_, Failure>>()?;
     folder::create(to)?;
     folder::write_if_changed(&to.join("systems.json"), &all)?;
+    folder::write_if_changed(&to.join("cards.json"), &cards)?;
+    let recorded: Vec<&String> = cards.iter().filter(|card| card.recorded.is_some()).map(|card| &card.id).collect();
+    folder::write_if_changed(&to.join("recorded.json"), &recorded)?;
     Ok(true)
 }
 
 /// Simulates a database profile to measure its PACELC class and its behaviour in a partition.
-fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
+fn system_report((it, card): &(KnownSystem, SystemCard)) -> Result<SystemReport<'_>, Failure> {
     let scenario = it.scenario();
     let place = it.published.class.map(|_| place::measure(&scenario)).transpose()?;
     let met = measure_partition(it);
@@ -101,6 +112,9 @@ fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
         nodes: it.nodes,
         published: it.published.class,
         published_by: &it.published.by,
+        cited: card.is_cited,
+        cap: Row::new(it, card).cap,
+        checked_against: card.recorded.as_ref().map(|recorded| recorded.version.as_str()),
         measured: place.as_ref().map(|place| place.class),
         differs: it.published.measured.as_ref().map(|(_, why)| why.as_str()),
         write_ms: place.as_ref().map(|place| place::ms(place.write)),
@@ -117,23 +131,26 @@ fn system_report(it: &KnownSystem) -> Result<SystemReport<'_>, Failure> {
 }
 
 /// Loads all profiles of real-world databases, in the order of their ids.
-fn load_all() -> Result<Vec<KnownSystem>, Failure> {
+pub(super) fn load_all() -> Result<Vec<(KnownSystem, SystemCard)>, Failure> {
     load::known_ids(&SYSTEMS).iter().map(|id| read(id)).collect()
 }
 
 /// Loads and parses a database profile, given its id or its file's path.
-fn read(id: &str) -> Result<KnownSystem, Failure> {
+fn read(id: &str) -> Result<(KnownSystem, SystemCard), Failure> {
     let load::SourceFile { file, id, text } = load::source(Path::new(id), &SYSTEMS)?;
-    known::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
+    known::parse_with_card(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
 /// Finds a real-world database's profile by any of its names, or loads one from the user's file.
 pub(super) fn find_by_name(word: &str) -> Result<KnownSystem, Failure> {
     if is_file(word) {
-        return read(word);
+        return read(word).map(|(known, _)| known);
     }
-    let all = load_all()?;
+    let all: Vec<KnownSystem> = load_all()?.into_iter().map(|(known, _)| known).collect();
     if let Some(it) = all.iter().find(|it| it.is_called(word)) {
+        if let Some(warning) = databases::alias_warning(it, word) {
+            output::print_error(&format!("note: {warning}"));
+        }
         return Ok(it.clone());
     }
     let names = all.iter().flat_map(|it| [&it.id, &it.name].into_iter().chain(&it.also)).map(String::as_str);

@@ -34,6 +34,7 @@ pub(crate) fn App(query: Query) -> impl IntoView {
         Route::Teacher => OtherPage::Teacher(query).view(),
         Route::Gallery => OtherPage::Gallery.view(),
         Route::Databases => OtherPage::Databases.view(),
+        Route::Recording => OtherPage::Recording(query).view(),
         Route::Main if query.is_scene => OtherPage::Embed(query).view(),
         Route::Main => view! { <PageLayout query /> }.into_any(),
     }

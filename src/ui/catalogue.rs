@@ -1,11 +1,12 @@
 //! Fetches the scenarios and database profiles that ship with the page.
 
+use super::dropped_files::RECORDING_PAGE;
 use super::fetch::{self, FetchError};
 pub(crate) use netsplit_session::lesson::ScenarioEntry;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use netsplit_session::lesson::{INDEX_FORMAT, MeasuredSystem, Scenario, ScenarioIndex, packed};
+use netsplit_session::lesson::{INDEX_FORMAT, MeasuredSystem, Scenario, ScenarioIndex, SystemCard, packed};
 use netsplit_view::databases::find_by_name;
 
 /// The folder of compiled scenarios, relative to the page's URL.
@@ -19,6 +20,26 @@ pub(crate) async fn fetch_list() -> Result<Vec<ScenarioEntry>, FetchError> {
 /// Fetches the profiles of well-known databases.
 pub(crate) async fn fetch_systems() -> Result<Vec<MeasuredSystem>, FetchError> {
     fetch::packed("systems/systems.bin").await
+}
+
+/// Fetches the databases with their cards, in the order of the list.
+pub(crate) async fn fetch_cards() -> Result<Vec<(MeasuredSystem, SystemCard)>, FetchError> {
+    let (systems, cards): (_, Vec<SystemCard>) = (fetch_systems().await?, fetch::packed("systems/cards.bin").await?);
+    let with_card =
+        |it: MeasuredSystem| cards.iter().find(|card| card.id == it.system.id).map(|card| (it, card.clone()));
+    let mut all: Vec<_> = systems.into_iter().filter_map(with_card).collect();
+    netsplit_sim::base::sort_by_key(&mut all, |(_, card)| card.position);
+    Ok(all)
+}
+
+/// Fetches the ids of the databases that have a recording. The playground needs no more of their cards.
+pub(crate) async fn fetch_recorded_ids() -> Result<Vec<String>, FetchError> {
+    fetch::packed("systems/recorded.bin").await
+}
+
+/// The address of a database's bundled recording.
+pub(crate) fn recording_url(id: &str) -> String {
+    format!("{RECORDING_PAGE}&system={id}")
 }
 
 /// Fetches a database profile by any of its names.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
@@ -98,7 +99,7 @@ fn all_scenarios(all: &[ScenarioEntry]) -> impl IntoView + use<> {
     let subjects = by_subject(all).into_iter().map(|(title, entries)| {
         view! { <h3>{title} " " <small>{entries.len()}</small></h3> <ul>{entries.into_iter().map(link).collect_view()}</ul> }
     });
-    view! { <section id="all"><h2>{format!("All {} scenarios", all.len())}</h2> {subjects.collect_view()}</section> }
+    view! { <section id="all"><h2>{format!("All {} scenarios", all.iter().filter(|it| !is_superseded(&it.id)).count())}</h2> {subjects.collect_view()}</section> }
 }
 
 /// A titled group of featured runs. `all` lists every scenario.

@@ -16,6 +16,7 @@ use super::embed::ScenePage;
 use super::gallery::GalleryPage;
 use super::interview::InterviewPanel;
 use super::lessons::{CataloguePage, LessonPanel, SharedRun, TeachersPage};
+use super::recording::RecordingPage;
 use super::runs::RunsPage;
 use super::url_parameters::{Query, Route};
 
@@ -27,6 +28,7 @@ pub(crate) enum OtherPage {
     Teacher(Query),
     Gallery,
     Databases,
+    Recording(Query),
     Embed(Query),
     /// A lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
@@ -81,6 +83,7 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::Teacher(query) => view! { <TeachersPage query is_pack=false /> }.into_any(),
         OtherPage::Gallery => view! { <GalleryPage /> }.into_any(),
         OtherPage::Databases => view! { <DatabasesPage /> }.into_any(),
+        OtherPage::Recording(query) => view! { <RecordingPage query /> }.into_any(),
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
         OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
         OtherPage::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),

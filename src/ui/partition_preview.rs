@@ -36,7 +36,7 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
             .with_playback(|playback| AvailabilityRule::from_cluster(playback.session().cluster()))
             .unwrap_or(AvailabilityRule::Majority);
         let lines = partition_preview::preview(&run_state.frame.read_untracked(), &rules, &sides(&chosen));
-        lines.into_iter().map(|line| view! { <li>{line}</li> }).collect_view()
+        lines.into_iter().map(|line| view! { <li>{run_state.reword(&line)}</li> }).collect_view()
     };
     view! {
         <p>"Drag each node and client to side 1, 2 or 3. You can also click where it should go, or use the arrow keys."</p>

@@ -20,6 +20,7 @@ use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::story::{HOME_SCENARIO, StoryProgress, is_playground};
+use netsplit_view::terms::Terms;
 
 use super::animation_loop::{AnimationLoop, NextFrame};
 use super::deferred::{DeferredMount, use_deferred_mount};
@@ -201,6 +202,11 @@ impl RunState {
     /// The current scenario, read without subscribing to its signal.
     pub(crate) fn scenario(self) -> Option<Arc<Scenario>> {
         self.scenario.get_untracked()
+    }
+
+    /// Puts a text into the words of the database that is running.
+    pub(crate) fn reword(self, text: &str) -> String {
+        self.scenario().map_or_else(Terms::default, |it| Terms::of(&it.system)).reword(text)
     }
 
     /// The current scenario. Tracked, so the caller reruns when it is replaced.

@@ -88,7 +88,7 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
         };
         view! {
             <div class="modes" role="group" aria-label="Trade-off">{buttons.collect_view()}</div>
-            <p aria-live="polite"><b>{qualifier}</b> " " {sentence}</p>
+            <p aria-live="polite"><b>{qualifier}</b> " " {run_state.reword(sentence)}</p>
         }
     };
     view! { <div class=if is_compact { "mode-switch compact" } else { "mode-switch" }>{content}</div> }

@@ -26,6 +26,7 @@ use crate::ui::deferred::use_deferred_mount;
 use crate::ui::lanes::reasons;
 use crate::ui::locks::LockBoard;
 use crate::ui::log_board::LogBoardView;
+use crate::ui::partition_log::PartitionLogBoard;
 use crate::ui::run_state::{RunState, use_run_state};
 use clients::{ClientCards, Clients};
 use drag_preview::DragPreview;
@@ -77,7 +78,7 @@ pub(crate) fn Stage() -> impl IntoView {
             </p>
             <LockBoard />
             <ClockBoardView />
-            <LogBoardView />
+            <LogBoardView /> <PartitionLogBoard />
             <div class="window"><div
                 class="ground"
                 class:tall=is_tall

@@ -55,6 +55,8 @@ pub(crate) enum Route {
     Gallery,
     /// The overview of well-known databases.
     Databases,
+    /// A real database's recording beside its simulation.
+    Recording,
     /// Batches of runs.
     Runs,
     /// What a teacher needs to prepare a lesson.
@@ -152,7 +154,7 @@ impl Query {
             Route::Runs | Route::NotFound => return None,
             Route::Catalogue | Route::TeacherPack | Route::Teacher => Section::Lessons,
             Route::Gallery => Section::Scenarios,
-            Route::Databases => Section::Databases,
+            Route::Databases | Route::Recording => Section::Databases,
             Route::Main if self.lesson.is_some() => Section::Lessons,
             Route::Main if self.is_interview() => Section::Interview,
             Route::Main if self.system.is_some() => Section::Databases,
@@ -170,6 +172,7 @@ impl Query {
             Some("lessons") => Route::Catalogue,
             Some("explore") => Route::Gallery,
             Some("databases") => Route::Databases,
+            Some("recording") => Route::Recording,
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
             _ if self.run => Route::Runs,

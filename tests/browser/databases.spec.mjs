@@ -52,7 +52,13 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   await page.goto("./?page=databases");
   const rows = page.getByRole("row");
   await expect(page.getByRole("link", { name: "Redis", exact: true }).first()).toBeVisible();
-  await expect(rows.filter({ hasText: "MongoDB with w: 1" })).toContainText("ok, lost later rejected after about 10 s");
+  await expect(rows.filter({ hasText: "MongoDB" })).toContainText(/PC\/EC CP for writes\s*Checked against MongoDB \d/);
+  await expect(rows.filter({ hasText: "Kafka" })).toContainText("From the manual");
+  await page.getByRole("button", { name: "+1 variant of MongoDB" }).click();
+  await expect(rows.filter({ hasText: "MongoDB with w: 1" })).toContainText("Writes acknowledged for 10 s, then rejected");
+  await page.getByRole("button", { name: "PACELC map" }).click();
+  await expect(page.locator(".pacelc section").first()).toContainText(/PA\/EC.*MySQL, semi-synchronous not CP or AP/);
+  await page.getByRole("button", { name: "Table" }).click();
   await page.getByRole("searchbox").fill("mongo");
   await expect(page.locator("#results a").first()).toHaveAttribute("href", "?system=mongodb");
   await expect(rows).toHaveCount(0);

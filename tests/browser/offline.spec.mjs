@@ -55,7 +55,7 @@ const OTHER_PAGES = {
   "?page=lessons": "#first-election",
   "?lesson=the-cut": "#step-title",
   "?page=pack&lesson=the-cut": ".pack .ways",
-  "?page=databases": ".pacelc",
+  "?page=databases": ".database-table",
   "?page=explore": ".card svg",
   "?page=interview&question=concert-seats": ".talk",
   "?page=runs": ".runs h1",

@@ -88,6 +88,20 @@ for (const query of [...databases.map((id) => `?system=${id}`), "?system=postgre
   });
 }
 
+for (const id of JSON.parse(readFileSync(join(dist, "systems", "recorded.json"), "utf8"))) {
+  test(`the recording of ${id} can be read from its start to its end`, RARE, async ({ page, look }) => {
+    await page.goto(`./?page=recording&system=${id}`);
+    const time = page.getByRole("slider");
+    const end = Number(await time.getAttribute("max"));
+    for (const share of [0, 0.2, 0.6, 0.75, 1]) {
+      await time.fill(String(Math.floor(end * share)));
+      await look(`at ${share}`);
+    }
+    await page.getByRole("combobox", { name: "Requests to show" }).selectOption("defaults");
+    await look("defaults");
+  });
+}
+
 for (const question of interviews) {
   test(`?page=interview&question=${question.id} can be read in each part`, RARE, async ({ page, look }) => {
     if (!question.is_exercise) return finishQuestion(page, question, look);

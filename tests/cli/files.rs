@@ -28,7 +28,12 @@ fn built_in_scenarios_and_lessons_are_embedded() {
     assert!(scenarios.len() >= 100 && lessons.len() >= 10, "{} and {}", scenarios.len(), lessons.len());
     let printed = elsewhere(&["list"]);
     for id in scenarios.iter().chain(&lessons) {
-        assert!(out(&printed).contains(&format!("\n  {id} ")), "{id} is not in\n{}", out(&printed));
+        assert_ne!(
+            out(&printed).contains(&format!("\n  {id} ")),
+            netsplit::lesson::editions::is_superseded(id),
+            "{id} in\n{}",
+            out(&printed)
+        );
     }
     let all: Vec<&str> = ["scenario", "check"].into_iter().chain(scenarios.iter().map(String::as_str)).collect();
     let checked = elsewhere(&all);

@@ -65,6 +65,7 @@ fn the_page_reads_what_is_compiled() {
         "linearizability",
         "split-brain-fencing",
         "timeouts-and-retries",
+        "what-your-driver-sees",
         "lww-wiki",
         "crdts",
         "multi-primary",

@@ -57,3 +57,50 @@ fn a_custom_database_can_be_given_as_a_file() {
     let swarm = run(&["swarm", "--system", file, "--seeds", "3"]);
     assert!(swarm.status.success(), "{}{}", out(&swarm), err(&swarm));
 }
+
+#[test]
+fn a_file_may_be_just_a_known_database_with_one_setting_changed() {
+    let file = folder("changed-database").join("ours.toml");
+    let place = |text: &str| {
+        std::fs::write(&file, text).expect("a file can be written");
+        run(&["place", "--system", file.to_str().expect("the path is text")])
+    };
+    let arbiter = "system.known = \"mongodb\"\nsystem.backup.arbiters = 1\n";
+    assert!(out(&place(arbiter)).starts_with("ours: PC/EC"), "{}", err(&place(arbiter)));
+    assert!(out(&place(&format!("{arbiter}system.backup.wait_for_replica_count = 0"))).starts_with("ours: PA/EC"));
+    assert!(out(&place("[system.raft]")).starts_with("ours: PC/EC"));
+    let mixed = err(&place("system.known = \"mongodb\"\nsystem.raft.pre_vote = true")).to_owned();
+    assert!(mixed.contains("the settings of MongoDB go in `backup`, not `raft`"), "{mixed}");
+}
+
+#[test]
+fn a_name_of_a_different_product_still_works_and_says_so() {
+    let done = run(&["run", "minority-cut", "--system", "redpanda"]);
+    assert!(done.status.success() && err(&done).contains("This is Kafka. Redpanda isn't modelled"), "{}", err(&done));
+}
+
+#[test]
+fn check_finds_lost_writes_in_exactly_the_recordings_that_have_them() {
+    for file in netsplit_test_support::files_in("assets/recordings", "jsonl") {
+        let real = netsplit_test_assets::recording(&netsplit_test_assets::id_of(&file));
+        let lost: usize = real.setup.connections.iter().map(|it| real.lost(&it.name).count()).sum();
+        let done = run(&["check", "--model", "acknowledged-writes", file.to_str().expect("the path is text")]);
+        assert_eq!(done.status.code(), Some((lost > 0).into()), "{}", out(&done));
+        assert!(out(&done).contains(&format!("lost {lost},")), "{}", out(&done));
+    }
+}
+
+#[test]
+fn bad_input_to_record_and_a_truncated_recording_are_rejected() {
+    let file = folder("truncated-recording").join("redis.jsonl");
+    let start: Vec<&str> = include_str!("../../assets/recordings/redis.jsonl").lines().take(50).collect();
+    std::fs::write(&file, start.join("\n")).expect("a file can be written");
+    for (arguments, says) in [
+        (&["record", "kafka"][..], "cannot record `kafka`; choose from etcd, "),
+        (&["record", "redis", "--out", "no/such/folder.jsonl"], "no/such/folder.jsonl"),
+        (&["check", "--model", "linearizable", file.to_str().expect("the path is text")], "it has no `end` event"),
+    ] {
+        let done = run(arguments);
+        assert!(done.status.code() == Some(2) && err(&done).contains(says), "{arguments:?}: {}", err(&done));
+    }
+}

@@ -138,6 +138,7 @@ fn headers(policy: &str, hashed: &[String]) -> String {
         "/lessons/*",
         "/interviews/*",
         "/systems/*",
+        "/recordings/*",
         "/net-split.js",
         "/netsplit-deck.js",
         "/manifest.json",

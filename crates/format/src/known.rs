@@ -1,15 +1,19 @@
 //! The authors' format for well-known databases: TOML, read as strictly as scenarios.
 
+mod card;
+
+use std::path::Path;
+
 use include_dir::{Dir, include_dir};
 use netsplit_session::lesson::{
-    KnownSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy, System,
+    KnownSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy, SystemCard,
 };
-use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
 use super::document::check_id;
-use super::keys::{FieldKind, TableDef, TomlItem};
-use super::kinds::{DurationKind, Instant, Integer, Keywords, List, Text};
+use super::keys::{FieldKind, Form, TableDef, TomlItem};
+use super::kinds::{DurationKind, Flag, Instant, Integer, Keywords, List, Text};
 use super::nearest::help;
 use super::reader::FileReader;
 use super::schema_model::{SchemaBuilder, SchemaType};
@@ -23,27 +27,22 @@ use super::{Problems, extension_tables, parse_table};
 ///
 /// All problems of the file, sorted by position; a syntax error is reported alone.
 pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<KnownSystem, Problems> {
-    parse_table(source, file, "system", stem, &KNOWN, |_, _| Vec::new())
+    parse_with_card(source, file, stem).map(|(known, _)| known)
+}
+
+/// Like [`parse`], and also returns what the list of databases says about it.
+#[doc(hidden)]
+pub fn parse_with_card(source: &[u8], file: &str, stem: Option<&str>) -> Result<(KnownSystem, SystemCard), Problems> {
+    let (mut known, mut card) = parse_table(source, file, "system", stem, &KNOWN, |_, _| Vec::new())?;
+    let own = Path::new(file).file_stem().unwrap_or_default().to_string_lossy();
+    for name in [&mut known.id, &mut known.name, &mut card.id].into_iter().filter(|name| name.is_empty()) {
+        *name = own.to_string();
+    }
+    Ok((known, card))
 }
 
 /// The files of the databases that come with the program.
 pub const FILES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../../assets/systems");
-
-/// Parses any name of a bundled well-known database, such as `"redis"`, into its protocol settings.
-#[derive(Clone, Copy)]
-pub(crate) struct KnownSettings;
-
-impl FieldKind for KnownSettings {
-    type Value = System;
-
-    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<System> {
-        KnownDatabase.read(item, reader).map(|known| known.system)
-    }
-
-    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
-        KnownDatabase.describe(schema)
-    }
-}
 
 /// Parses any name of a bundled well-known database, such as `"redis"`, into its full description.
 #[doc(hidden)]
@@ -82,26 +81,27 @@ const NAME: Text = Text { min: 1, max: 60 };
 const SENTENCE: Text = Text { min: 1, max: 300 };
 
 /// The top-level table of a file that describes a well-known database.
-const KNOWN: TableDef<KnownSystem> = TableDef {
+const KNOWN: TableDef<(KnownSystem, SystemCard)> = TableDef {
     name: "known system",
     heading: "the system",
-    doc: "The top level of the file.",
+    doc: "The top level of the file. A file of your own needs only `system`.",
     form: |form| {
-        let id = form.required(
-            "id",
-            NAME,
-            "Its name for `--system`: lower-case words with hyphens. It must match the file name.",
-        );
+        let doc = "Its name for `--system`: lower-case words with hyphens. It must match the file name, which is the default.";
+        let id = form.optional("id", NAME, doc);
         if let Some(id) = &id {
             check_id(form, id, "toml");
         }
-        let name = form.required("name", NAME, "Its display name.");
-        let also = form.optional("also", List { of: NAME, min: 1, max: 12 }, "Its other names.");
-        let setup = form.required("setup", SENTENCE, "How it is run here, in a sentence.");
+        let id = id.unwrap_or_default();
+        let name = form.optional("name", NAME, "Its display name, if that isn't the id.").unwrap_or_else(|| id.clone());
+        let also = form.optional("also", List { of: NAME, min: 1, max: 12 }, "Its other names.").unwrap_or_default();
+        let setup = form.optional("setup", SENTENCE, "How it is run here, in a sentence.").unwrap_or_default();
         let doc = "Its place among the buttons below the first story. Others are found by search.";
         let button = form.optional("button", Integer { min: 1, max: 8 }, doc);
-        let nodes =
-            form.with_default("nodes", Integer { min: 1, max: NodeId::MAX }, "How many nodes it usually has.", 3);
+        let (usual, doc) = (
+            inherited_nodes(form),
+            "How many nodes it usually has. With `system.known`, the default is that database's.",
+        );
+        let nodes = form.with_default("nodes", Integer { min: 1, max: NodeId::MAX }, doc, usual.unwrap_or(3));
         if let Some(reader) = form.reader() {
             reader.names.nodes = nodes;
         }
@@ -109,32 +109,49 @@ const KNOWN: TableDef<KnownSystem> = TableDef {
         if let Some((key, problem)) = system.as_ref().and_then(|system| system.problems(nodes).into_iter().next()) {
             form.problem("system", format!("`{key}` {problem}"));
         }
-        let published = form.required("published", PUBLISHED, "Its published PACELC class.");
-        let cut = form.required("cut", PARTITION_BEHAVIOUR, "What clients see during a partition.");
+        if let Some(reader) = form.reader() {
+            reader.names.system.clone_from(&system);
+        }
+        let published = form.optional("published", PUBLISHED, "Its PACELC class.");
+        let cut = form.optional("cut", PARTITION_BEHAVIOUR, "What clients see during a partition.").unwrap_or(UNSTATED);
         let remedy = form.optional("remedy", REMEDY, "The setting that makes the difference.");
+        let card = form.optional("card", card::CARD, "Its row in the list of databases.").unwrap_or_default();
+        let recorded = form.optional("recorded", card::RECORDED, "What the real system did in a partition.");
+        let sentences = List { of: SENTENCE, min: 1, max: 8 };
         let doc = "What the model leaves out of the real system, and which timings it shortens.";
-        let missing = form.required("missing", List { of: SENTENCE, min: 1, max: 8 }, doc);
-        let sources = form.required("sources", List { of: SENTENCE, min: 1, max: 8 }, "Where the settings are from.");
-        Some(KnownSystem {
-            id: id?,
-            name: name?,
-            also: also.unwrap_or_default(),
-            setup: setup?,
-            button,
-            nodes,
-            system: system?,
-            published: published?,
-            cut: cut?,
-            remedy,
-            missing: missing?,
-            sources: sources?,
-        })
+        let missing = form.optional("missing", sentences, doc).unwrap_or_default();
+        let sources = form.optional("sources", sentences, "Where the settings are from.").unwrap_or_default();
+        let system = system?;
+        let (published, is_cited) =
+            published.unwrap_or((PublishedClass { class: None, measured: None, by: String::new() }, false));
+        let card = SystemCard { id: id.clone(), is_cited, recorded, ..card };
+        Some((
+            KnownSystem { id, name, also, setup, button, nodes, system, published, cut, remedy, missing, sources },
+            card,
+        ))
     },
 };
 
-/// The `[published]` table: a database's PACELC class according to others, and why the simulated one differs, if it
-/// does.
-const PUBLISHED: TableDef<PublishedClass> = TableDef {
+/// The partition of a file without `[cut]`: late and long enough for the slowest bundled database.
+const UNSTATED: PartitionBehaviour = PartitionBehaviour {
+    at: SimTime::from_secs(36),
+    lasts: SimDuration::from_secs(24),
+    settles: SimDuration::from_secs(25),
+    write: MinorityWrite::NoAnswer,
+    read: MinorityRead::NoAnswer,
+    others: String::new(),
+    why: String::new(),
+    refuses_after: None,
+};
+
+/// The number of nodes of the database that `system.known` names. Its errors are reported when `system` is read.
+fn inherited_nodes(form: &Form<'_, '_>) -> Option<u8> {
+    let name = form.table()?.get("system")?.get_ref().get("known")?;
+    KnownDatabase.read(name, &mut FileReader::new(None)).map(|known| known.nodes)
+}
+
+/// The `[published]` table: a database's PACELC class with its source, and whether that source is a citation.
+const PUBLISHED: TableDef<(PublishedClass, bool)> = TableDef {
     name: "published class",
     heading: "[published]",
     doc: "A PACELC class that is cited or inferred rather than measured.",
@@ -146,7 +163,9 @@ const PUBLISHED: TableDef<PublishedClass> = TableDef {
         if measured.is_some() != why.is_some() {
             form.problem("measured", "set both `measured` and `why`, or neither");
         }
-        Some(PublishedClass { class, measured: measured.zip(why), by: by? })
+        let doc = "Whether `by` cites a publication. Only then is the class shown as published.";
+        let is_cited = form.with_default("cited", Flag, doc, false);
+        Some((PublishedClass { class, measured: measured.zip(why), by: by? }, is_cited))
     },
 };
 

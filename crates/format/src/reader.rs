@@ -44,6 +44,8 @@ pub struct Scope {
     pub(crate) regions: Vec<(Endpoint, String)>,
     /// The protocol; `None` until the file names one.
     pub(crate) system: Option<System>,
+    /// The settings of the database that `known` names, in the `system` table that is being read.
+    pub(crate) known: Option<System>,
     /// The stores with their protocols, if the scenario has several.
     pub(crate) stores: Vec<(String, Option<System>)>,
     /// The links of a lesson's scenario, to which its steps make changes.
@@ -89,6 +91,7 @@ impl FileReader {
             has_borrowed_clients: false,
             regions: Vec::new(),
             system: None,
+            known: None,
             stores: Vec::new(),
             network: None,
             until: Scenario::UNTIL_MAX,

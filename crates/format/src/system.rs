@@ -1,15 +1,15 @@
 //! `[system]`: the protocol that runs, with the settings that it defines.
 
 use netsplit_protocols::families;
-use netsplit_session::lesson::System;
 use netsplit_session::lesson::system::Configures;
+use netsplit_session::lesson::{KnownSystem, System};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Setting, SettingType, Settings, Unit};
 
 use super::keys::{FieldKind, Form, TableDef, TomlItem};
 use super::kinds::{DurationKind, DurationRange, Flag, Integer, List, Percent};
-use super::known::KnownSettings;
-use super::nearest::help;
+use super::known::KnownDatabase;
+use super::nearest::{help, one_of};
 use super::reader::FileReader;
 use super::schema_model::{SchemaBuilder, SchemaType};
 
@@ -25,20 +25,26 @@ macro_rules! tables {
         pub(crate) const SYSTEM: TableDef<System> = TableDef {
             name: "system",
             heading: "[system]",
-            doc: "Which protocol runs. Exactly one table, or `system.known = \"redis\"` for the settings of a database.",
+            doc: "Which protocol runs. One table, or `system.known = \"redis\"` for the settings of a database. With both, \
+                  the table changes the database's settings.",
             form: |form| {
+                let known = read_known(form);
                 let mut choice = form.choice("a protocol");
                 $({
                     let table = TableDef {
                         name: $name,
                         heading: concat!("[system.", $name, "]"),
                         doc: "Its settings.",
-                        form: |form| Some(settings(form, netsplit_protocols::$module::node::$Config::default())),
+                        form: |form| {
+                            let known = form.reader().and_then(|reader| reader.names.known.clone());
+                            let base = known.as_ref().and_then(netsplit_protocols::$module::node::$Config::of).cloned();
+                            Some(settings(form, base.unwrap_or_default()))
+                        },
                     };
                     choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::$Family);
                 })+
-                choice.case("known", KnownSettings, "A built-in database, with its usual settings.", |known| known);
-                choice.end()
+                let own = choice.end_optional();
+                combine(form, known, own, &[$($name),+])
             },
         };
 
@@ -49,6 +55,7 @@ macro_rules! tables {
             doc: "Changes to the system. The protocol may differ from the scenario's: the cluster, clients, seed and \
                   faults stay the same, and commands that don't apply to it are skipped.",
             form: |form| {
+                let known = read_known(form);
                 let mut choice = form.choice("a protocol");
                 $({
                     let table = TableDef {
@@ -57,21 +64,48 @@ macro_rules! tables {
                         doc: "Changes to its settings. Omitted ones keep the scenario's values, or their defaults if \
                             the scenario runs a different protocol.",
                         form: |form| {
-                            let system = form.reader().and_then(|reader| reader.names.system.clone());
+                            let system = form.reader().and_then(|it| it.names.known.clone().or(it.names.system.clone()));
                             let base = system.as_ref().and_then(netsplit_protocols::$module::node::$Config::of).cloned();
                             Some(settings(form, base.unwrap_or_default()))
                         },
                     };
                     choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::$Family);
                 })+
-                choice.case("known", KnownSettings, "A built-in database, with its usual settings.", |known| known);
-                choice.end()
+                let own = choice.end_optional();
+                combine(form, known, own, &[$($name),+])
             },
         };
     };
 }
 
 families!(tables);
+
+/// Reads `known`, whose settings are the defaults for a protocol's table beside it.
+fn read_known(form: &mut Form<'_, '_>) -> Option<KnownSystem> {
+    let known = form.optional("known", KnownDatabase, "A built-in database, with its usual settings.");
+    form.reader()?.names.known = known.as_ref().map(|it| it.system.clone());
+    known
+}
+
+/// The system that `known` and a protocol's table describe together. At least one must be there.
+fn combine(
+    form: &mut Form<'_, '_>,
+    known: Option<KnownSystem>,
+    own: Option<System>,
+    protocols: &[&'static str],
+) -> Option<System> {
+    let (keys, table) = ([protocols, &["known"]].concat(), form.table()?);
+    if keys.iter().all(|key| table.get(*key).is_none()) {
+        form.report_missing(format!("[system] needs a protocol: {}", one_of(&keys)));
+    }
+    match (known, own) {
+        (Some(KnownSystem { name, system, .. }), Some(own)) if system.name() != own.name() => {
+            form.problem(own.name(), format!("the settings of {name} go in `{}`, not `{}`", system.name(), own.name()));
+            None
+        }
+        (known, own) => own.or(known.map(|it| it.system)),
+    }
+}
 
 /// Reads a protocol's settings on top of `config`, and the `break_it` list of protocol rules to switch off.
 fn settings<C: FileConfigurable>(form: &mut Form<'_, '_>, mut config: C) -> C {

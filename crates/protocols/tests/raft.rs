@@ -3,6 +3,7 @@
 mod check_quorum;
 mod everything;
 mod figure_eight;
+mod held_requests;
 mod lease;
 mod membership;
 mod monitors;

@@ -34,6 +34,8 @@ pub use compiled::{
 };
 pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
 pub use known::{KnownSystem, MeasuredSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy};
+#[doc(hidden)]
+pub use known::{Outcomes, Recorded, SystemCard};
 pub use regions::{Region, region, region_links, regions, round_trip};
 pub use scenario::{SCENARIO_FORMAT, Scenario, ScenarioError};
 pub use step::{

@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 use netsplit_format::lesson::Library;
-use netsplit_session::lesson::{INDEX_FORMAT, KnownSystem, Lesson, Scenario, ScenarioEntry, ScenarioIndex};
+use netsplit_recording::Recording;
+use netsplit_session::lesson::{INDEX_FORMAT, KnownSystem, Lesson, Scenario, ScenarioEntry, ScenarioIndex, SystemCard};
 use netsplit_test_support::{files_in, root};
 
 /// A file's name without its extension, which is the id of what it holds.
@@ -67,9 +68,20 @@ pub fn lessons() -> Vec<Arc<Lesson>> {
 
 /// Every bundled database, sorted by file name.
 pub fn known_systems() -> Vec<KnownSystem> {
+    systems_with_cards().into_iter().map(|(known, _)| known).collect()
+}
+
+/// The committed recording of a database.
+pub fn recording(id: &str) -> Recording {
+    let text = fs::read_to_string(root().join(format!("assets/recordings/{id}.jsonl"))).expect("the file can be read");
+    Recording::parse(&text).unwrap_or_else(|error| panic!("{id}: {error}"))
+}
+
+/// Every bundled database with its card, sorted by file name.
+pub fn systems_with_cards() -> Vec<(KnownSystem, SystemCard)> {
     let parse = |path: &PathBuf| {
         let (id, source) = (id_of(path), fs::read(path).expect("a system file can be read"));
-        netsplit_format::known::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"))
+        netsplit_format::known::parse_with_card(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"))
     };
     files_in("assets/systems", "toml").iter().map(parse).collect()
 }

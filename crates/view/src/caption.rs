@@ -8,7 +8,7 @@ mod outcome;
 mod replicas;
 mod routine;
 mod transcript;
-mod wording;
+pub(crate) mod wording;
 
 pub use display_time::{CaptionScheduler, TimedCaption};
 pub use routine::Routine;

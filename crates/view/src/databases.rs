@@ -1,29 +1,22 @@
-//! The list of real-world databases: finding one by name, and sorting them.
+//! The list of real-world databases: finding one by name, and what is said about each.
 
-use netsplit_session::lesson::{KnownSystem, MeasuredSystem, MinorityWrite, Remedy, Scenario};
+mod rows;
+
+pub use rows::{Cell, Row, class_source};
+
+use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario};
 use netsplit_sim::protocol::Class;
 
 use crate::describe::format_duration;
 use crate::settings::with_system;
 
-/// The databases, those with the worst outcome under a partition first.
+/// The warning for a name that finds this database but belongs to a product that replicates differently, such as
+/// Redpanda. It is the limit of the model that starts with that name.
 #[must_use]
-pub fn worst_first(all: &[MeasuredSystem]) -> Vec<&MeasuredSystem> {
-    let mut found: Vec<&MeasuredSystem> = all.iter().collect();
-    netsplit_sim::base::sort_by_key(&mut found, |it| (severity_rank(it.system.cut.write), it.system.name.clone()));
-    found
-}
-
-/// Ranks what happens to the write of a client that is partitioned away. 0 is the worst.
-fn severity_rank(write: MinorityWrite) -> u8 {
-    match write {
-        MinorityWrite::Lost => 0,
-        MinorityWrite::Yields => 1,
-        MinorityWrite::Both => 2,
-        MinorityWrite::Refused => 3,
-        MinorityWrite::NoAnswer => 4,
-        MinorityWrite::Kept => 5,
-    }
+pub fn alias_warning(known: &KnownSystem, word: &str) -> Option<String> {
+    let is_about =
+        |line: &&String| line.split_once(" isn't modelled:").is_some_and(|(name, _)| name.eq_ignore_ascii_case(word));
+    known.missing.iter().find(is_about).map(|line| format!("This is {}. {line}", known.name))
 }
 
 /// Up to three example databases of a PACELC class: "As in etcd, Kafka or MongoDB". The one that the user named (`own`)

@@ -18,6 +18,7 @@ use netsplit_sim::sim::World;
 
 use crate::ProtocolView;
 use crate::stage::SeenBy;
+use crate::terms::Terms;
 use crate::trace_index::TraceIndex;
 pub(crate) use context::InspectContext;
 pub use logs::{LogSlot, LogTable, LogTableRow};
@@ -115,8 +116,13 @@ pub fn inspect_as(
         // No participant can know the state of a link or of a message in flight.
         InspectTarget::Link(..) | InspectTarget::Message(_) => false,
     };
-    let page =
+    let mut page =
         is_known.then(|| with_world!(cluster, world => build_page(world, trace_index, target, is_observer)))??;
+    let terms = Terms::of_cluster(cluster);
+    page.title = terms.reword(&page.title);
+    for row in page.sections.iter_mut().flat_map(|section| &mut section.rows) {
+        row.name = terms.reword(&row.name);
+    }
     Some(if is_observer { page } else { InspectorPage { causes: Vec::new(), ..page } })
 }
 

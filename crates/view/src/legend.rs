@@ -123,7 +123,7 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
 pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Vec<LegendEntry> {
     let (mechanisms, mut entries) = (&frame.mechanisms, Vec::new());
     let mut add = |mark: Mark, is_there: bool, text: &str| {
-        entries.extend(is_there.then(|| LegendEntry { mark, text: text.to_owned() }));
+        entries.extend(is_there.then(|| LegendEntry { mark, text: frame.terms.reword(text) }));
     };
     let any = |test: &dyn Fn(&NodeFrame) -> bool| frame.nodes.iter().any(|node| !node.is_hidden && test(node));
     for hue in [Hue::Neutral, Hue::Stale, Hue::First, Hue::Second, Hue::Third] {

@@ -11,6 +11,7 @@ use netsplit_sim::sim::{Kind, Location, TraceRecord, World};
 use crate::describe::{Describer, Vocabulary};
 use crate::inspector::InspectTarget;
 use crate::stage::SeenBy;
+use crate::terms::Terms;
 use crate::trace_index::TraceIndex;
 
 /// The category of a line in the event log.
@@ -92,7 +93,7 @@ impl EventLog {
             let from = seen.saturating_sub(MAX_LOOKBACK);
             *self = Self { filter, revision: Some(revision), from, through: from, lines: VecDeque::new() };
         }
-        with_world!(cluster, world => self.read_new_records(world, trace_index));
+        with_world!(cluster, world => self.read_new_records(world, trace_index, Terms::of_cluster(cluster)));
     }
 
     /// The lines, oldest first.
@@ -107,13 +108,13 @@ impl EventLog {
     }
 
     /// Appends a line for each unread trace record that matches the filter, dropping the oldest beyond `MAX_LINES`.
-    fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex) {
+    fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex, terms: Terms) {
         let describer = Describer::new(world.config(), world.trace());
         for record in world.trace().iter_from(RecordId(self.through)) {
             if !self.matches_filter(&record, world, trace_index) {
                 continue;
             }
-            let words = describer.line(&record);
+            let words = terms.reword(&describer.line(&record));
             let (category, target) = (category_of(&record.kind), link_target::<P>(&record));
             self.lines.push_back(EventLogLine {
                 record: record.id,

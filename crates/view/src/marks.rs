@@ -1,7 +1,7 @@
 //! The marks that tell nodes and links apart on the stage: the pill above a node, the weight of a link, and the places
 //! of the hints that teach the gestures.
 
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
 use crate::layout::{Layout, NodeLayout, Point};
 use crate::stage::{ClockSkew, DisplayRole, NodeFrame, StageFrame};
@@ -62,9 +62,10 @@ pub struct RolePill {
     pub detail: String,
 }
 
-/// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`.
+/// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
+/// minority shows how much of its lease is left at the time `now`.
 #[must_use]
-pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -> Vec<RolePill> {
+pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, now: SimTime) -> Vec<RolePill> {
     let shows_terms = asks_for_terms
         || !frame.sides.is_empty()
         || !frame.mechanisms.tallies.is_empty()
@@ -93,14 +94,23 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool) -
             RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie | RoleMark::Candidate
         );
         let term = node.term.filter(|_| has_term && shows_terms);
+        let is_in_minority =
+            frame.sides.iter().any(|side| side.nodes.contains(node.id) && side.total_voters > 0 && !side.has_quorum());
+        let lease_end = node.lease_end.filter(|_| is_in_minority && node.role == DisplayRole::Leader);
         // The pill has room for one detail.
         let detail = match term {
             _ if has_term && node.is_paused => "paused".to_owned(),
             _ if has_term && node.is_slow => "slow".to_owned(),
+            _ if let Some(end) = lease_end.filter(|_| clock.is_none()) => {
+                match end.0.saturating_sub(now.0).div_ceil(100_000) {
+                    0 => "no lease".to_owned(),
+                    tenths => format!("lease {}.{} s", tenths / 10, tenths % 10),
+                }
+            }
             Some(term) if clock.is_none() => format!("{} {term}", if has_primary { "epoch" } else { "term" }),
             _ => clock.unwrap_or_default(),
         };
-        Some(RolePill { node: node.id, mark, detail })
+        Some(RolePill { node: node.id, mark, detail: frame.terms.reword(&detail) })
     };
     frame.nodes.iter().filter_map(pill).collect()
 }
@@ -182,7 +192,7 @@ mod tests {
 
     fn pills(frame: &StageFrame, has_primary: bool) -> Vec<String> {
         let words = |pill: RolePill| format!("{} {} {}", pill.node, pill.mark.look().0, pill.detail).trim().to_owned();
-        role_pills(frame, has_primary, false).into_iter().map(words).collect()
+        role_pills(frame, has_primary, false, SimTime::ZERO).into_iter().map(words).collect()
     }
 
     #[test]

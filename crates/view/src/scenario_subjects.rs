@@ -1,6 +1,7 @@
 //! All scenarios, grouped by subject.
 
 use netsplit_session::lesson::ScenarioEntry;
+use netsplit_session::lesson::editions::is_superseded;
 
 /// The title of each subject, and how the ids of its scenarios begin. The longest beginning that fits decides. The last
 /// subject takes all other scenarios, such as an author's own.
@@ -35,11 +36,11 @@ const SUBJECTS: [(&str, &str); 13] = [
     ("More scenarios", ""),
 ];
 
-/// The subjects that have scenarios, each with its title. Every scenario is in exactly one.
+/// The subjects that have scenarios, each with its title. Every current scenario is in exactly one.
 #[must_use]
 pub fn by_subject(all: &[ScenarioEntry]) -> Vec<(&'static str, Vec<&ScenarioEntry>)> {
     let mut groups: Vec<_> = SUBJECTS.iter().map(|(title, _)| (*title, Vec::new())).collect();
-    for entry in all {
+    for entry in all.iter().filter(|entry| !is_superseded(&entry.id)) {
         let fit =
             |at: &usize| SUBJECTS[*at].1.split(' ').filter(|start| entry.id.starts_with(start)).map(str::len).max();
         groups[(0..SUBJECTS.len()).max_by_key(fit).unwrap_or_default()].1.push(entry);

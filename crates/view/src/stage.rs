@@ -46,6 +46,7 @@ use crate::map::MapFrame;
 use crate::mechanisms::{Mechanisms, show_mechanisms};
 use crate::playback::Playback;
 use crate::sides::Side;
+use crate::terms::Terms;
 use crate::{ProtocolView, partition_preview};
 
 /// The viewpoint from which the run is shown.
@@ -98,13 +99,15 @@ pub struct StageFrame {
     pub map: Option<MapFrame>,
     /// A summary in a sentence or two, for screen readers.
     pub summary: String,
+    /// The words of the database that is running.
+    pub terms: Terms,
 }
 
 impl StageFrame {
     /// The cluster diagram at the cluster's current moment, as `seen_by` sees it.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Self {
-        with_world!(cluster, world => Self::from_world(world, seen_by))
+        Self { terms: Terms::of_cluster(cluster), ..with_world!(cluster, world => Self::from_world(world, seen_by)) }
     }
 
     /// The cluster diagram at the playback position, including what only the run's history can show: conflicting
@@ -128,6 +131,9 @@ impl StageFrame {
         if seen_by == SeenBy::Observer {
             values_on_discs::colour_latest_write(&mut frame, playback);
         }
+        let names = frame.nodes.iter_mut().flat_map(|node| [&mut node.role_label, &mut node.accessible_name]);
+        let notes = frame.mechanisms.side_notes.iter_mut().map(|note| &mut note.text);
+        names.chain(notes).chain([&mut frame.summary]).for_each(|text| *text = frame.terms.reword(text));
         frame
     }
 

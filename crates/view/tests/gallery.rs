@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_session::lesson::ScenarioEntry;
+use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::index;
@@ -67,9 +68,13 @@ fn a_thumbnail_shows_the_two_sides_of_a_partition() {
 fn every_scenario_is_listed_under_one_subject() {
     let all = index().scenarios;
     let subjects = by_subject(&all);
-    assert_eq!(subjects.iter().map(|(_, entries)| entries.len()).sum::<usize>(), all.len());
+    assert_eq!(
+        subjects.iter().map(|(_, entries)| entries.len()).sum::<usize>(),
+        all.iter().filter(|it| !is_superseded(&it.id)).count()
+    );
     let subject = |id: &str| subjects.iter().find(|(_, entries)| entries.iter().any(|it| it.id == id)).map(|it| it.0);
     assert_eq!(subject("read-the-past"), Some("Clocks"), "the longest beginning decides");
+    assert_eq!((subject("like-etcd"), subject("like-etcd-2")), (None, Some("Modelled on real databases")));
     assert_eq!(subject("own-cluster"), Some("More scenarios"));
     assert!(subjects.last().is_some_and(|(_, others)| others.len() < 20), "most scenarios have a subject");
 }

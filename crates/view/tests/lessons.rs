@@ -28,7 +28,7 @@ use netsplit_view::story::{Audience, StoryPanel};
 use netsplit_view::thumbnail::Thumbnail;
 use netsplit_view::trace_index::{MessageOutcome, TraceIndex};
 
-pub(super) const LESSONS: [&str; 26] = [
+pub(super) const LESSONS: [&str; 27] = [
     "the-cut",
     "quorum-arithmetic",
     "minority-lockdown",
@@ -53,6 +53,7 @@ pub(super) const LESSONS: [&str; 26] = [
     "failover",
     "linearizability",
     "timeouts-and-retries",
+    "what-your-driver-sees",
     "raft-hard-cases",
     "consistency-per-request",
 ];

@@ -262,7 +262,8 @@ fn clients_stay_at_their_nodes_in_every_mode_and_class() {
     }
 }
 
-/// The hashes are those of `netsplit run minority-cut --system ID --until 10s` in version 0.4.0.
+/// The hashes are those of `netsplit run minority-cut --system ID --until 10s` in version 0.4.0, whose etcd and ZooKeeper
+/// wrongly rejected requests while they had no leader. Nothing else may differ.
 #[test]
 fn a_scenario_on_another_database_runs_as_released() {
     for (id, hash) in [
@@ -273,7 +274,10 @@ fn a_scenario_on_another_database_runs_as_released() {
         ("riak", 0x0cc5_3cfe_c621_ba93),
     ] {
         let known = known_systems().into_iter().find(|known| known.id == id).expect("it is known");
-        let changed = scenario_on_database(&known, &scenario("minority-cut"));
+        let mut changed = scenario_on_database(&known, &scenario("minority-cut"));
+        if let Some(raft) = changed.system.as_raft_mut() {
+            raft.options_mut().waits_for_leader = false;
+        }
         let mut cluster = Cluster::new(&changed, changed.seed);
         cluster.advance(SimTime::from_secs(10));
         assert_eq!(cluster.trace_hash(), hash, "{id}");

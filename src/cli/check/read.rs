@@ -14,6 +14,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use netsplit::check::{Datum, EventLine};
+use netsplit_recording::Recording;
 
 use super::clock;
 use crate::Failure;
@@ -78,6 +79,10 @@ impl EventFile {
     pub(super) fn read(path: &Path, format: Option<HistoryFormat>, unit: Option<TimeUnitArg>) -> Result<Self, Failure> {
         let name = path.display().to_string();
         let text = decode::decode_text(read_bytes(path, &name)?).map_err(|bad| bad.into_failure(&name))?;
+        // A recording that is cut off would otherwise pass as a shorter history.
+        if Recording::is_one(&text) {
+            Recording::parse(&text).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
+        }
         let format = format.unwrap_or_else(|| HistoryFormat::detect(&text));
         let mut source = Self { name, format, events: Vec::new(), skipped_count: 0, has_whole_operations: false };
         let operations = source.parse_events(&text).map_err(|bad| bad.into_failure(&source.name))?;

@@ -16,8 +16,9 @@ pub(super) fn html(site: &Site) -> String {
     let text = |ending| named(ending).map(|name| site.text(name)).unwrap_or_default();
     let packed = |bytes: &[u8]| BASE64_STANDARD.encode(gzip(bytes));
     // The program's script asks for its second module by name, as it does for data.
-    let is_data =
-        |name: &str| [".bin", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm");
+    let is_data = |name: &str| {
+        [".bin", ".jsonl", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm")
+    };
     let data = site.0.iter().filter(|(name, _)| is_data(name));
     let mut files: BTreeMap<&str, String> = data.map(|(name, bytes)| (name.as_str(), packed(bytes))).collect();
     if let Some(program) = named("_bg.wasm") {

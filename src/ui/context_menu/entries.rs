@@ -12,6 +12,7 @@ use netsplit_view::network_edits::is_broken;
 use netsplit_view::playback::Playback;
 use netsplit_view::setup::Change;
 use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
+use netsplit_view::terms::Terms;
 
 use super::endpoint_name;
 use crate::ui::details::{self, use_details};
@@ -192,8 +193,8 @@ fn member_entries(run_state: RunState, node: NodeId, could_lead: bool) -> Vec<Me
         return Vec::new();
     };
     let order = |label, order| command_entry(run_state, label, Command::Order { node: None, order });
-    let label = if running.system.has_primary() { "Make primary" } else { "Make leader" };
-    let lead = could_lead.then(|| order(label, AdminCommand::Transfer { to: node }));
+    let label = format!("Make {}", Terms::of(&running.system).leader);
+    let lead = could_lead.then(|| order(label.as_str(), AdminCommand::Transfer { to: node }));
     let members = run_state.with_playback(|playback: &Playback| membership(playback.session().cluster())).flatten();
     let Some(members) = members.filter(|_| running.system.changes_members()) else { return lead.into_iter().collect() };
     let remove = order("Remove from cluster", AdminCommand::RemoveServer(node));

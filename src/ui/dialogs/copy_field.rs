@@ -48,7 +48,7 @@ pub(crate) fn CopyField(
 }
 
 /// Copies a text to the clipboard, and sets the status `done` to `copied`, or to `or` if the browser does not allow it.
-fn copy(text: String, done: RwSignal<String>, copied: String, or: String) {
+pub(crate) fn copy(text: String, done: RwSignal<String>, copied: String, or: String) {
     // Only secure contexts have a clipboard.
     if !window().is_secure_context() {
         done.set(or);

@@ -27,6 +27,7 @@ use super::steps::controls;
 use super::unfinished_homework::unless_homework_is_open;
 use crate::ui::details::LessonDetails;
 use crate::ui::embed::{Scene, use_scene};
+use crate::ui::recording::excerpt::excerpt;
 use crate::ui::run_state::use_run_state;
 use crate::ui::url_parameters::Query;
 
@@ -182,6 +183,15 @@ fn StepControls(here: usize) -> impl IntoView {
     // A step's own question or runs come first; the earlier prediction is the subject only of a step that has neither.
     let is_recap_first = matches!(step.kind, StepKind::Run { .. } | StepKind::Twin { .. });
     let recap = |is_here: bool| is_here.then(|| view! { <PredictionRecap /> });
+    let is_about_recording = matches!(step.kind, StepKind::Explain { .. });
+    // A recording would give away the end of a run.
+    let is_run = matches!(step.kind, StepKind::Run { .. });
+    let is_due = Memo::new(move |_| !is_run || player.phase.get() == StepPhase::Done);
+    let recordings = move || {
+        let lesson = player.lesson();
+        let cited = lesson.steps[here].sources.iter().filter_map(|at| lesson.sources.get(*at));
+        is_due.get().then(|| cited.filter_map(excerpt).collect_view())
+    };
     view! {
         <div class="lesson-news">
             {move || match player.phase.get() {
@@ -194,8 +204,10 @@ fn StepControls(here: usize) -> impl IntoView {
                 _ => None,
             }}
             {recap(is_recap_first)}
+            {is_about_recording.then_some(recordings)}
             {controls(step)}
             {recap(!is_recap_first)}
+            {(!is_about_recording).then_some(recordings)}
             {player.is_last(here).then(|| view! { <Takeaways /> })}
             {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
             {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}

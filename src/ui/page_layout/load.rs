@@ -130,6 +130,11 @@ async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, 
         Ok(found) => found,
         Err(reason) => return missing_or_failed(query, reason).await,
     };
+    if let Some(word) = &query.system
+        && let Some(warning) = databases::alias_warning(&catalogue::fetch_system(word).await?.system, word)
+    {
+        run_state.notice.set(Some(warning.trim_end_matches('.').to_owned()));
+    }
     let seed = requested_seed(run_state, query, &scenario);
     let mut run = LoadedRun::new(&scenario, seed, reference)?;
     if scenario.id == HOME_SCENARIO && query.source.is_none() && query.start.is_none() {

@@ -1,16 +1,14 @@
 //! Opens a saved run from a file that was picked or dropped on the page. The user can still return to what was open
 //! before.
 
-use js_sys::Reflect;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use leptos::wasm_bindgen::JsCast;
 use netsplit_session::session::link::{self, LinkError};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{DragEvent, File, FileList};
+use web_sys::File;
 
 use super::load::{LoadState, replay_record, show_run};
 use crate::ui::dialogs::page_url;
+use crate::ui::dropped_files;
 use crate::ui::run_state::RunState;
 
 /// The size limit for a saved run, with room for an editor having re-saved it as UTF-16.
@@ -21,17 +19,22 @@ const BYTES_MAX: f64 = 3_000_000.0;
 pub(crate) struct SavedRuns(pub(super) RwSignal<LoadState>);
 
 impl SavedRuns {
-    /// Opens the run in a file. Whatever the page shows stays if that fails.
+    /// Opens the run or the recording in a file. Whatever the page shows stays if that fails.
     ///
     /// # Errors
     /// When the file contains no run, or one that cannot be replayed: the reason, with the file's name.
     pub(crate) async fn open_file(self, run_state: RunState, file: File) -> Result<(), String> {
-        let opened = if file.size() > BYTES_MAX {
+        let opened = if file.name().ends_with(".jsonl") {
+            dropped_files::open_as_recording(&file).await
+        } else if file.size() > BYTES_MAX {
             Err("it is too large for a Netsplit run".to_owned())
         } else {
-            match JsFuture::from(file.text()).await {
-                Ok(text) => self.open(run_state, &text.as_string().unwrap_or_default()).await,
-                Err(_) => Err("this browser could not read it".to_owned()),
+            match dropped_files::read(&file).await {
+                Ok(text) if text.starts_with(r#"{"event":"recording""#) => {
+                    dropped_files::open_as_recording(&file).await
+                }
+                Ok(text) => self.open(run_state, &text).await,
+                Err(reason) => Err(reason),
             }
         };
         opened.map_err(|reason| format!("{} cannot be opened: {reason}", file.name()))
@@ -66,15 +69,7 @@ impl SavedRuns {
 
     /// Opens a file that is dropped anywhere on the page.
     pub(super) fn listen_for_drops(self, run_state: RunState) {
-        // The browser would leave the page and show the file instead.
-        let over = window_event_listener(leptos::ev::dragover, move |event| {
-            if has_files(&event) {
-                event.prevent_default();
-            }
-        });
-        let dropped = window_event_listener(leptos::ev::drop, move |event| {
-            let Some(file) = files(&event).and_then(|files| files.get(0)) else { return };
-            event.prevent_default();
+        dropped_files::listen(move |file| {
             spawn_local(async move {
                 match self.open_file(run_state, file).await {
                     Ok(()) => run_state.dialog.set(None),
@@ -82,22 +77,5 @@ impl SavedRuns {
                 }
             });
         });
-        on_cleanup(move || {
-            over.remove();
-            dropped.remove();
-        });
     }
-}
-
-/// Whether files are being dragged, rather than text or an image from the page. Their contents are unknown until they
-/// are dropped.
-fn has_files(event: &DragEvent) -> bool {
-    let types = Reflect::get(event, &"dataTransfer".into()).and_then(|data| Reflect::get(&data, &"types".into()));
-    types.is_ok_and(|types| js_sys::Array::from(&types).includes(&"Files".into(), 0))
-}
-
-/// The files that a drag-and-drop event carries.
-fn files(event: &DragEvent) -> Option<FileList> {
-    let data = Reflect::get(event, &"dataTransfer".into()).ok()?;
-    Reflect::get(&data, &"files".into()).ok()?.dyn_into().ok()
 }

@@ -31,7 +31,7 @@ fn render(run_state: RunState, it: &Leaders) -> AnyView {
         view! {
             <li>
                 <button type="button" class="link" on:click=move |_| run_state.selected.set(Some(Selected::Node(node)))>{node.to_string()}</button>
-                {says} {*term} ", since " {format_time(*since)}
+                {run_state.reword(says)} {*term} ", since " {format_time(*since)}
             </li>
         }
     });

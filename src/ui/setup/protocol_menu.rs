@@ -17,10 +17,12 @@ use crate::ui::settings::run_again::switch_to_system;
 pub(crate) fn ProtocolMenu() -> impl IntoView {
     let run_state = use_run_state();
     let databases = RwSignal::new(Vec::<KnownSystem>::new());
+    let recorded = RwSignal::new(Vec::<String>::new());
     use_deferred_mount().on_mounted(move || {
         spawn_local(async move {
             // Without the list, the protocols can still be chosen.
             let all = catalogue::fetch_systems().await.unwrap_or_default();
+            recorded.try_set(catalogue::fetch_recorded_ids().await.unwrap_or_default());
             databases.try_set(all.into_iter().map(|measured| measured.system).collect());
         });
     });
@@ -46,6 +48,14 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
         let option = |it: &str| view! { <option prop:selected={it == name}>{it.to_owned()}</option> };
         let protocols: Vec<_> = Protocol::ALL.iter().map(|protocol| option(protocol.name())).collect();
         let known: Vec<_> = all.iter().map(|known| option(&known.name)).collect();
+        let source = database.filter(|known| recorded.read().contains(&known.id)).map(|known| {
+            let url = catalogue::recording_url(&known.id);
+            view! { <p class="segmented"><span aria-current="true">"Simulated"</span> <a href=url>"Real recording"</a></p> }
+        });
+        let limits = database.map(|known| {
+            let title = if source.is_some() { "Limits of the model" } else { "From the manual: limits of the model" };
+            view! { <details><summary>{title}</summary><small>{known.missing.join("\n")}</small></details> }
+        });
         Some(view! {
             <div class="protocol-menu">
                 <small aria-hidden="true">"Protocol or database"</small>
@@ -57,7 +67,9 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
                         <optgroup label="Databases">{known}</optgroup>
                     </select>
                 </div>
+                {source}
                 <small>{database.map(|known| known.setup.clone())}</small>
+                {limits}
             </div>
         })
     }

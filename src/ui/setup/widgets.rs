@@ -60,7 +60,7 @@ pub(super) fn switch(
 ) -> AnyView {
     view! {
         <label class="setup-switch">
-            <b>{name}</b> " " <small>{explanation}</small>
+            <b>{run_state.reword(name)}</b> " " <small>{run_state.reword(&explanation)}</small>
             <input type="checkbox" role="switch" prop:checked=is_on on:change=move |_| change_setup(run_state, change(!is_on)) />
         </label>
     }

@@ -49,13 +49,16 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let roles = Memo::new(move |_| {
         let has_primary = run_state.tracked_scenario().is_some_and(|scenario| scenario.system.has_primary());
-        role_pills(&run_state.frame.read(), has_primary, run_state.guided.panels.read().contains(&Panel::Terms))
+        // Only a lease changes between events.
+        let now = if has_primary { run_state.status.read().time } else { run_state.status.read_untracked().time };
+        let frame = run_state.frame.read();
+        (role_pills(&frame, has_primary, run_state.guided.panels.read().contains(&Panel::Terms), now), frame.terms)
     });
     let role_views = move || {
         let layout = placing.layout.read();
         let pill = |role: &RolePill| {
             let (place, (name, icon, class)) = (layout.role(role.node)?, role.mark.look());
-            let bold = if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name }.to_owned();
+            let bold = roles.read().1.reword(if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name });
             let plain = if place.form == PillForm::Full { role.detail.clone() } else { String::new() };
             // The layout leaves room for the widest words, so these may fit nearer to the middle of the disc.
             let spare =
@@ -63,7 +66,7 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
             let at = Rect::around(place.rect.centre(), 2.0 * spare.max(0.0), 0.0).clamp(layout.node(role.node)?.centre);
             Some(Pill { at, class, icon, bold, plain }.view())
         };
-        roles.read().iter().filter_map(pill).collect_view()
+        roles.read().0.iter().filter_map(pill).collect_view()
     };
     let hovered = Memo::new(move |_| hovered_link_pill(run_state, gestures));
     let tears = move || {

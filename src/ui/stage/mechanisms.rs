@@ -55,7 +55,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         }
         let lists: Vec<AnyView> = lists.into_iter().map(|list| group("", list)).collect();
         Some(view! {
-            <p class="unseen">{shown.summary()}</p>
+            <p class="unseen">{run_state.reword(&shown.summary())}</p>
             <div aria-hidden="true"><svg class="healed-seam" height=seam_end><path d=seam /></svg>{lists}</div>
         })
     };
@@ -125,7 +125,7 @@ fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
                 if is_split { " split" } else { "" },
                 if reason.is_empty() { " small" } else { "" }
             );
-            (class, vec![text("strong", name), text("detail", reason)])
+            (class, vec![text("strong", name), text("detail", &use_run_state().reword(reason))])
         }
         Overlay::Log(log) => ("node-log".to_owned(), log.entries.iter().map(log_cell).collect()),
         Overlay::Tag(tag) => {

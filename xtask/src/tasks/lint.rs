@@ -1,5 +1,6 @@
 //! Formatting, linters and documentation.
 
+use super::recordings;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
 use crate::paths;
@@ -10,12 +11,14 @@ const DENY: [&str; 3] = ["--", "-D", "warnings"];
 
 /// The task `fmt`: formats all of the code.
 pub(super) fn format(_: &Args) -> Outcome {
-    cargo::run(&mut cargo(["fmt", "--all"]))
+    cargo::run(&mut cargo(["fmt", "--all"]))?;
+    cargo::run(&mut cargo(["fmt", recordings::MANIFEST]))
 }
 
 /// Fails when `fmt` would change something.
 pub(super) fn format_check() -> Outcome {
-    cargo::run(&mut cargo(["fmt", "--all", "--check"]))
+    cargo::run(&mut cargo(["fmt", "--all", "--check"]))?;
+    cargo::run(&mut cargo(["fmt", recordings::MANIFEST, "--check"]))
 }
 
 /// The task `lint`.

@@ -10,6 +10,7 @@ mod cli;
 mod compiled;
 mod lint;
 mod native;
+mod recordings;
 mod release;
 mod screenshots;
 mod serve;
@@ -32,7 +33,7 @@ struct Task {
     run: fn(&Args) -> Outcome,
 }
 
-const TASKS: [Task; 17] = [
+const TASKS: [Task; 18] = [
     Task {
         name: "serve",
         usage: "[--port N] [--open] [--release]",
@@ -74,6 +75,13 @@ const TASKS: [Task; 17] = [
         summary: "Compile the scenarios, lessons, interviews, systems and styles into target/site (serve and build do it too)",
         accepts: Accepts::NOTHING,
         run: compiled::run,
+    },
+    Task {
+        name: "recordings",
+        usage: "[--only SYSTEM]",
+        summary: "Install the real databases, partition each, and renew assets/recordings",
+        accepts: Accepts { flags: &[], options: &["--only"] },
+        run: recordings::run,
     },
     Task { name: "fmt", usage: "", summary: "Format the code", accepts: Accepts::NOTHING, run: lint::format },
     Task {

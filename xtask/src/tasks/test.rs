@@ -1,7 +1,7 @@
 //! Everything that must pass before a change lands, in stages.
 
 use super::build::Page;
-use super::{browser_test, cli, lint, native, size, web_test};
+use super::{browser_test, cli, lint, native, recordings, size, web_test};
 use crate::args::Args;
 use crate::nearest::nearest;
 use crate::paths;
@@ -24,9 +24,10 @@ struct Stage {
 
 /// Quick stages come first, so that a slip is reported soon; the page is built before the stages that test it; stages that take
 /// long and seldom fail alone come last.
-const STAGES: [Stage; 12] = [
+const STAGES: [Stage; 14] = [
     Stage { run: |_, count| one(count, lint::format_check()), ..stage("format") },
     Stage { needs: &[Need::Node], run: |_, count| one(count, lint::check()), ..stage("lint") },
+    Stage { run: |_, count| recordings::lint(count), ..stage("recorder") },
     Stage { run: |_, count| one(count, lint::docs()), ..stage("docs") },
     Stage { run: |_, count| native::check(count), ..stage("native") },
     Stage { needs: Page::Test.needs(), run: |tools, count| one(count, Page::Test.build(tools)), ..stage("page") },
@@ -53,6 +54,7 @@ const STAGES: [Stage; 12] = [
     Stage { is_rare: true, run: |_, count| native::check_ui(count), ..stage("ui-units") },
     Stage { is_rare: true, needs: &web_test::NEEDS, run: web_test::check, ..stage("wasm") },
     Stage { is_rare: true, run: |_, count| swarms(count), ..stage("swarms") },
+    Stage { is_rare: true, run: |_, count| recordings::check(count), ..stage("real-database") },
 ];
 
 /// A stage that needs nothing and does nothing, as the base for the others.

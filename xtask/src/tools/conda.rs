@@ -15,6 +15,10 @@ pub(super) enum Manager {
 }
 
 impl Manager {
+    /// The arguments with which micromamba and conda make an environment. Its folder and packages follow.
+    pub(super) const CREATE: [&str; 7] =
+        ["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"];
+
     /// The managers on `PATH`, quickest first.
     pub(super) fn present() -> impl Iterator<Item = Manager> {
         let all = [Manager::Micromamba, Manager::Pixi, Manager::Conda];
@@ -39,9 +43,7 @@ impl Manager {
         };
         let environment: Option<PathBuf> = match self {
             Manager::Micromamba | Manager::Conda => {
-                let create =
-                    ["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"];
-                run(command(&create).arg(&work).arg(spec)).then(|| work.clone())
+                run(command(&Manager::CREATE).arg(&work).arg(spec)).then(|| work.clone())
             }
             Manager::Pixi => {
                 let is_added = run(command(&["init", "--channel", "conda-forge"]).arg(&work))

@@ -33,6 +33,18 @@ pub(crate) fn once(folder: &Path, fill: impl FnOnce(&Path) -> Outcome) -> Outcom
     Ok(())
 }
 
+/// Like [`once`], for an installation that records its own path and so can't be renamed. A file marks it as complete.
+pub(crate) fn in_place(folder: PathBuf, fill: impl FnOnce(&Path) -> Outcome) -> Outcome<PathBuf> {
+    let (lock, marker) = (folder.with_added_extension("lock"), folder.join("complete"));
+    let _held = lock_file(&lock).map_err(|error| unusable(&lock, &error))?;
+    if !marker.is_file() {
+        let _ = fs::remove_dir_all(&folder);
+        fill(&folder)?;
+        fs::write(&marker, "").map_err(|error| unusable(&marker, &error))?;
+    }
+    Ok(folder)
+}
+
 fn lock_file(path: &Path) -> std::io::Result<File> {
     fs::create_dir_all(paths::cache())?;
     let file = File::create(path)?;

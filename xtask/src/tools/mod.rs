@@ -9,6 +9,7 @@ mod conda;
 pub(crate) mod fonts;
 mod install;
 mod node;
+pub(crate) mod servers;
 mod wasm_opt;
 mod wasm_target;
 

@@ -136,8 +136,12 @@ const SOURCE: TableDef<(String, Citation)> = TableDef {
     form: |form| {
         let id = form.required("id", Text { min: 1, max: 30 }, "Its name within the lesson.");
         let title = form.required("title", Text { min: 1, max: 200 }, "Author, title and year.");
-        let url = form.optional("url", Text { min: 1, max: 300 }, "Its URL, starting with `https://`.");
-        if url.as_ref().is_some_and(|url| !url.starts_with("https://")) {
+        let url = form.optional(
+            "url",
+            Text { min: 1, max: 300 },
+            "Its URL, starting with `https://`. A step that cites `?page=recording&system=ID` shows that recording.",
+        );
+        if url.as_ref().is_some_and(|url| !url.starts_with("https://") && !url.starts_with("?page=recording&")) {
             form.problem("url", "the URL must start with `https://`");
         }
         Some((id?, Citation { title: title?, url }))

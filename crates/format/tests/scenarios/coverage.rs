@@ -67,7 +67,7 @@ fn expected(schema: &serde_json::Value, all: &mut BTreeSet<String>) {
 #[test]
 fn every_key_is_used() {
     let mut used = BTreeSet::new();
-    for path in good_files() {
+    for path in good_files().into_iter().chain(netsplit_test_support::files_in("assets/systems", "toml")) {
         let text = fs::read_to_string(&path).expect("a good file can be read");
         gather(&toml::Value::Table(text.parse().expect("a good file is TOML")), &mut used);
     }

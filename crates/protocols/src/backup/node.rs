@@ -19,6 +19,7 @@ mod leadership;
 mod lease;
 mod message;
 mod note;
+mod options;
 mod replication;
 mod requests;
 mod session;
@@ -36,6 +37,7 @@ pub use leadership::{BackupProgress, Leadership};
 pub use lease::Lease;
 pub use message::{BackupMessage, EntryBatch, EpochRequest};
 pub use note::BackupNote;
+pub use options::{BackupOptions, Terminology};
 
 #[doc(hidden)]
 pub use crate::compat::backup_node::*;

@@ -3,7 +3,7 @@
 //! the node's state and dispatches its inputs; each concern has its own file.
 //!
 //! Decisions, as pure functions: [`vote`], [`log_match`], [`commit_rule`], [`quorum`]. Behaviour: `election`,
-//! `replication`, `apply`, `persist`, `requests`, `forward`, `typing`, `reads`, `lease`, `check_quorum`, `transfer`,
+//! `replication`, `apply`, `persist`, `requests`, `forward`, `held_requests`, `typing`, `reads`, `lease`, `check_quorum`, `transfer`,
 //! [`membership`], [`snapshot`], `expiry`, `fenced_storage`. State: [`log`], [`locks`], [`store`], `sessions`,
 //! `leadership`, [`progress`]. Rules that can be switched off: [`breaks`].
 
@@ -16,6 +16,7 @@ mod election;
 mod expiry;
 mod fenced_storage;
 mod forward;
+mod held_requests;
 mod leadership;
 mod lease;
 pub mod locks;
@@ -24,6 +25,7 @@ pub mod log_match;
 pub mod membership;
 mod message;
 mod note;
+mod options;
 mod persist;
 pub mod progress;
 pub mod quorum;
@@ -47,6 +49,7 @@ pub use log::{Command, Entries, Entry, Index, Log, LogEnd, Proposal, Term};
 pub use membership::Configuration;
 pub use message::{Append, AppendOutcome, InstallSnapshot, RaftMessage};
 pub use note::{AppendRefusal, OrderRefusal, RaftNote, ReadGuarantee, StepDownReason, VoteRefusal};
+pub use options::RaftOptions;
 pub use persist::{RaftChange, RaftDurable};
 pub use progress::{FollowerProgress, ReplicationMode};
 pub use reads::{FollowerRead, PendingRead, ReadRequester};
@@ -58,7 +61,7 @@ pub use vote::Ballot;
 #[doc(hidden)]
 pub use crate::compat::raft_node::*;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, RequestId, TimerId};
@@ -67,6 +70,7 @@ use netsplit_sim::protocol::settings::Settings;
 use netsplit_sim::protocol::storage::{Files, Storage};
 use netsplit_sim::protocol::{Effects, Input, Key, LockPolicy, Observation, Protocol, Role, Value};
 
+use self::held_requests::HeldRequest;
 use self::membership::ConfigurationHistory;
 use self::persist::DiskWrites;
 use self::store::StateMachine;
@@ -114,6 +118,7 @@ pub struct Raft {
     follower_reads: Vec<FollowerRead>,
     /// Client requests that were forwarded to the leader and are not applied here yet.
     forwarded: BTreeSet<RequestId>,
+    held: VecDeque<HeldRequest>,
     draft: TextDraft,
     disk_writes: DiskWrites,
     /// Whether this is the first node after the initial members, which hosts the fenced storage if there is one.
@@ -162,6 +167,7 @@ impl Protocol for Raft {
             store: StateMachine::default(),
             follower_reads: Vec::new(),
             forwarded: BTreeSet::new(),
+            held: VecDeque::new(),
             draft: TextDraft::default(),
             disk_writes: DiskWrites::default(),
             is_storage_node: usize::from(id.0) == members.len() + 1,
@@ -172,6 +178,7 @@ impl Protocol for Raft {
     fn handle(&mut self, now: LocalTime, input: Input<Self>, out: &mut Effects<Self>) {
         self.now = now.monotonic;
         let is_timer = matches!(input, Input::Timer(_));
+        let was_leader = matches!(self.role, RaftRole::Leader(_));
         match input {
             Input::Start(durable) => self.on_start(durable, out),
             Input::Message { from, body } => self.on_message(from, body, out),
@@ -181,6 +188,7 @@ impl Protocol for Raft {
             Input::Order(order) => self.on_order(order, out),
             Input::Typed(typing) => self.on_typed(typing, out),
         }
+        self.retry_held(was_leader, out);
         self.update_lease_countdowns(is_timer, out);
     }
 

@@ -31,6 +31,12 @@ pub fn earlier_editions(id: &str) -> impl Iterator<Item = String> {
     CHANGED_SINCE.iter().filter_map(move |(release, _)| earlier_edition(id, release))
 }
 
+/// Whether a corrected scenario has taken this one's place in the lists. It still opens under its id.
+#[must_use]
+pub fn is_superseded(id: &str) -> bool {
+    ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"].contains(&id)
+}
+
 /// Today's name of a client that the built-in scenarios used to call `name`, in any case. Pages and lessons that were
 /// written for those scenarios still use the old one.
 #[must_use]

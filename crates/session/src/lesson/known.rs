@@ -1,8 +1,11 @@
 //! Well-known databases in their usual configuration, one file each in `assets/systems`. Independent of any protocol: a
 //! file configures a [`System`] like any other.
 
+mod card;
 mod partition;
 
+#[doc(hidden)]
+pub use card::{Outcomes, Recorded, SystemCard};
 pub use partition::{MinorityRead, MinorityWrite, PartitionBehaviour, Remedy};
 
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
@@ -27,7 +30,8 @@ pub struct KnownSystem {
     pub system: System,
     /// Its published PACELC class.
     pub published: PublishedClass,
-    /// How it behaves during a partition.
+    /// How it behaves during a partition. If its file doesn't say, `why` is empty and the outcomes are placeholders:
+    /// `measure_partition` finds the true ones.
     pub cut: PartitionBehaviour,
     /// The setting that changes its behaviour during a partition.
     pub remedy: Option<Remedy>,

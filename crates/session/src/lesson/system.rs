@@ -1,8 +1,9 @@
 //! The protocol of a scenario, with its settings.
 
+use netsplit_protocols::backup::node::{BackupConfig, BackupOptions};
 use netsplit_protocols::families;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
-use netsplit_protocols::raft::node::{AppFeatures, RaftConfig};
+use netsplit_protocols::raft::node::{AppFeatures, RaftConfig, RaftOptions};
 use netsplit_sim::protocol::settings::{Consequence, Field, Setting, SettingType, Settings};
 use netsplit_sim::protocol::{Class, Key, LockPolicy, Role};
 use serde::{Deserialize, Serialize};
@@ -206,6 +207,8 @@ macro_rules! written {
             RaftWithApps(RaftConfig, AppFeatures),
             LeaderlessCausal(LeaderlessConfig),
             $($Family(netsplit_protocols::$module::node::$Config),)*
+            RaftWithOptions(RaftConfig, Option<AppFeatures>, RaftOptions),
+            BackupWithOptions(BackupConfig, BackupOptions),
         }
 
         impl From<Written> for System {
@@ -215,6 +218,14 @@ macro_rules! written {
                     Written::Leaderless(leaderless) => Self::Leaderless(leaderless),
                     Written::RaftWithApps(raft, apps) => Self::Raft(RaftConfig { apps: Some(apps), ..raft }),
                     Written::LeaderlessCausal(leaderless) => Self::Leaderless(LeaderlessConfig { causal: true, ..leaderless }),
+                    Written::RaftWithOptions(mut raft, apps, options) => {
+                        *raft.options_mut() = options;
+                        Self::Raft(RaftConfig { apps, ..raft })
+                    }
+                    Written::BackupWithOptions(mut backup, options) => {
+                        *backup.options_mut() = options;
+                        Self::Backup(backup)
+                    }
                     $(Written::$Family(config) => Self::$Family(config),)*
                 }
             }
@@ -223,6 +234,14 @@ macro_rules! written {
         impl From<System> for Written {
             fn from(system: System) -> Self {
                 match system {
+                    System::Raft(mut raft) if raft.options() != RaftOptions::default() => {
+                        let (apps, options) = (raft.apps.take(), raft.options());
+                        Self::RaftWithOptions(raft, apps, options)
+                    }
+                    System::Backup(backup) if backup.options() != BackupOptions::default() => {
+                        let options = backup.options();
+                        Self::BackupWithOptions(backup, options)
+                    }
                     System::Raft(mut raft) => match raft.apps.take() {
                         None => Self::Raft(raft),
                         Some(apps) => Self::RaftWithApps(raft, apps),

@@ -2,10 +2,13 @@
 //! protocol has its own list.
 
 /// Defines `Break`, the rules of one protocol that can be switched off, and `Breaks`, a set of them.
+///
+/// `Breaks` also carries the protocol's options, if it has any: a released configuration can't gain fields, and this is
+/// its only field with private contents.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! switches {
-    (of $config:ty; $($(#[doc = $effect:literal])+ $rule:ident = $name:literal,)+) => {
+    (of $config:ty $(, with $options:ty)?; $($(#[doc = $effect:literal])+ $rule:ident = $name:literal,)+) => {
         /// Each rule as a setting that is on while the rule is off.
         pub(super) const RULES: [$crate::protocol::settings::Setting<$config>; [$($name),+].len()] = [$(
             $crate::protocol::settings::Setting {
@@ -65,31 +68,35 @@ macro_rules! switches {
 
         /// A set of rules that are switched off.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-        pub struct Breaks(u32);
+        pub struct Breaks {
+            bits: u32,
+            $(pub(super) options: $options,)?
+        }
 
         impl Breaks {
-            pub const NONE: Self = Self(0);
+            pub const NONE: Self = Self { bits: 0, $(options: <$options>::NONE)? };
 
             /// The same set with one more rule switched off.
             #[must_use]
             pub fn with(self, rule: Break) -> Self {
-                Self(self.0 | rule.bit())
+                self.switched(rule, true)
             }
 
             /// The same set with one rule switched off or on.
             #[must_use]
-            pub fn switched(self, rule: Break, is_off: bool) -> Self {
-                if is_off { self.with(rule) } else { Self(self.0 & !rule.bit()) }
+            pub fn switched(mut self, rule: Break, is_off: bool) -> Self {
+                self.bits = if is_off { self.bits | rule.bit() } else { self.bits & !rule.bit() };
+                self
             }
 
             #[must_use]
             pub fn contains(self, rule: Break) -> bool {
-                self.0 & rule.bit() != 0
+                self.bits & rule.bit() != 0
             }
 
             #[must_use]
             pub fn is_empty(self) -> bool {
-                self.0 == 0
+                self.bits == 0
             }
 
             pub fn iter(self) -> impl Iterator<Item = Break> {
@@ -99,13 +106,13 @@ macro_rules! switches {
 
         impl FromIterator<Break> for Breaks {
             fn from_iter<I: IntoIterator<Item = Break>>(rules: I) -> Self {
-                Self(rules.into_iter().fold(0, |bits, rule| bits | rule.bit()))
+                rules.into_iter().fold(Self::NONE, Self::with)
             }
         }
 
         impl From<Break> for Breaks {
             fn from(rule: Break) -> Self {
-                Self(rule.bit())
+                Self::NONE.with(rule)
             }
         }
 

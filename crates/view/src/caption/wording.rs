@@ -451,7 +451,7 @@ fn to_sentence(line: &str) -> String {
 }
 
 /// Capitalizes the first letter, except in ids such as `n1` and `c2`, which stay lower case.
-pub(super) fn capitalize(line: &str) -> String {
+pub(crate) fn capitalize(line: &str) -> String {
     let mut letters = line.chars();
     let (first, second) = (letters.next(), letters.next());
     match first {

@@ -64,7 +64,11 @@ impl LogTable {
                 None if entries.first().is_some_and(|first| first.index > *index) => LogSlot::NotShown,
                 None => LogSlot::Empty,
             };
-            LogTableRow { node: node.id, slots: indexes.iter().map(slot).collect(), role: role(node, has_primary) }
+            LogTableRow {
+                node: node.id,
+                slots: indexes.iter().map(slot).collect(),
+                role: frame.terms.reword(&role(node, has_primary)),
+            }
         };
         let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
         let rows = shown.map(row).collect();

@@ -36,6 +36,7 @@ pub const PARTS: [(&str, &[&str]); 7] = [
             "consistency-per-request",
             "linearizability",
             "timeouts-and-retries",
+            "what-your-driver-sees",
             "causal-chat",
         ],
     ),

@@ -1,5 +1,6 @@
 //! What can be found, and the texts by which it is found.
 
+use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::lesson::{KnownSystem, LessonEntry, ScenarioEntry, ScenarioIndex, Topic};
 
 use crate::glossary::{Term, terms};
@@ -107,7 +108,7 @@ pub fn documents(lessons: &[LessonEntry], systems: &[KnownSystem], scenarios: &S
     let glossary = terms();
     let mut all: Vec<Document> = lessons.iter().map(|it| lesson(it, &glossary)).collect();
     all.extend(systems.iter().map(database));
-    all.extend(scenarios.scenarios.iter().map(scenario));
+    all.extend(scenarios.scenarios.iter().filter(|it| !is_superseded(&it.id)).map(scenario));
     let cards = scenarios.gallery.iter().flat_map(|group| &group.cards);
     let teasers = cards.map(|card| (format!("?scenario={}", card.scenario), &card.say));
     for (url, phrase) in scenarios.questions.iter().map(|it| (url_for(&it.open), &it.ask)).chain(teasers) {

@@ -1,5 +1,6 @@
 //! What the Setup tab shows for a scenario: its protocol or database, its size, and the settings that matter most.
 
+use netsplit_protocols::backup::node::Terminology;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
@@ -60,7 +61,8 @@ pub enum Controls {
         /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
         followers_reject: [bool; 2],
     },
-    /// `fencing` is `None` without failover. `waits_for` counts backups, and is `None` for an in-sync set.
+    /// `fencing` is `None` without failover, and for Kafka, which has no such lease.
+    /// `waits_for` counts backups, and is `None` for an in-sync set.
     Backup {
         fencing: Option<bool>,
         waits_for: Option<u8>,
@@ -105,7 +107,8 @@ impl Setup {
                     .map(|it| it && raft.apps.is_none()),
             },
             System::Backup(it) => Controls::Backup {
-                fencing: it.has_failover().then_some(it.fencing),
+                fencing: (it.has_failover() && (it.fencing || it.options().terminology != Terminology::Kafka))
+                    .then_some(it.fencing),
                 waits_for: (!it.has_in_sync_set()).then_some(it.wait_for_replica_count),
             },
             System::Leaderless(it) => Controls::Leaderless {

@@ -3,7 +3,7 @@
 use netsplit_protocols::backup::node::{BackupConfig, Failover, ReadRouting};
 use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
-use netsplit_protocols::raft::node::{Breaks, FollowerReads};
+use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{KnownSystem, Scenario, System};
 use netsplit_sim::base::{Distribution, SimDuration, SimTime, TimeSpan};
@@ -56,7 +56,7 @@ impl<'a> Draft<'a> {
         let (nodes, mut system) = (self.scenario.world.nodes, self.scenario.system.clone());
         match &mut system {
             System::Raft(raft) => {
-                raft.break_it = Breaks::NONE;
+                raft.break_it = raft.break_it.iter().fold(raft.break_it, |left, rule| left.switched(rule, false));
                 raft.follower_reads = match (class.otherwise, raft.follower_reads.may_be_stale()) {
                     (Otherwise::Wait, true) => FollowerReads::ReadIndex,
                     (Otherwise::BeFast, false) => FollowerReads::Local,

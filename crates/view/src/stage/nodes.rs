@@ -1,6 +1,6 @@
 //! The state of a node on the stage, in terms that all protocols share.
 
-use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Protocol, Update, Value};
 use netsplit_sim::sim::{LinkHealth, NodeSlot, World};
 
@@ -17,6 +17,8 @@ pub struct NodeFrame {
     pub role: DisplayRole,
     /// Its term or epoch. `None` if the protocol has none, or the node is down or hidden.
     pub term: Option<u64>,
+    /// When its lease ends, or ended, unless it is renewed. `None` unless it is a primary that needs one.
+    pub lease_end: Option<SimTime>,
     /// Whether it is outside the cluster's newest membership.
     pub is_removed: bool,
     /// Whether its process is paused. It keeps its role.
@@ -176,6 +178,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         id,
         role,
         term: None,
+        lease_end: None,
         is_removed: false,
         is_paused,
         is_slow: false,

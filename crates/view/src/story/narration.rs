@@ -85,7 +85,7 @@ impl StoryPanel {
     pub fn at_cursor(playback: &Playback, frame: &StageFrame, audience: Audience<'_>) -> Self {
         let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
         let protocol = || format!("This cluster uses {}.", scenario.system.title());
-        match audience {
+        let mut panel = match audience {
             Audience::Predictor => Self::new(&describe_state(frame), &protocol()),
             Audience::Learner => {
                 let panel = running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false)
@@ -105,7 +105,11 @@ impl StoryPanel {
             // A demonstration stops at its own end.
             Audience::Reader(..) => StoryPanel { is_finished: false, ..Situation::new(playback, frame).narrate() },
             Audience::Driver => Situation::new(playback, frame).narrate(),
+        };
+        for text in [&mut panel.headline, &mut panel.detail, &mut panel.gist] {
+            *text = frame.terms.reword(text);
         }
+        panel
     }
 
     /// A scenario's title and summary. A title that is too long for a headline stands in the summary's place.

@@ -3,7 +3,7 @@
 use netsplit_sim::switches;
 
 switches! {
-    of super::config_and_defaults::BackupConfig;
+    of super::config_and_defaults::BackupConfig, with super::BackupOptions;
     /// The primary confirms a write before its own disk has it.
     AnswerBeforePersisting = "answer_before_persisting",
     /// The primary sends a write to its backups before its own disk has it: after a crash they may have writes that it lacks.

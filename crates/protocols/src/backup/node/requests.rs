@@ -8,7 +8,7 @@ use super::config_and_defaults::ReadRouting;
 use super::entry::EntryContent;
 use super::leadership::{BackupProgress, Leadership, OnCommit};
 use super::note::BackupNote;
-use super::{Backup, BackupRole, Entry};
+use super::{Backup, BackupRole, Entry, Lease};
 
 impl Backup {
     /// Handles a client's request: rejects it, redirects it, or treats it as a local, strong or session read or as a
@@ -19,6 +19,12 @@ impl Backup {
         }
         if self.is_arbiter() {
             return self.redirect(request.id, out);
+        }
+        if self.config.options().shuts_down_without_lease
+            && self.lease(self.now) == Lease::Expired
+            && !self.may_acknowledge()
+        {
+            return reject_without_lease(request.id, out);
         }
         match (&request.operation.update, self.config.reads) {
             (Update::ReadAt(Level::Fast), _) | (Update::Read, ReadRouting::AnyCopy) => self.serve_read(request, out),

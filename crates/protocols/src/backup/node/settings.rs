@@ -9,6 +9,7 @@ use netsplit_sim::{chosen, field, length, maybe_length, number};
 
 use super::breaks::{Break, RULES};
 use super::config_and_defaults::{BackupConfig, Failover, ReadRouting};
+use super::options::Terminology;
 
 impl Settings for BackupConfig {
     const NAME: &'static str = "a primary with backups";
@@ -82,7 +83,7 @@ impl Settings for BackupConfig {
 }
 
 /// Describes the user-editable settings for how writes are replicated to backups and when they are acknowledged.
-const REPLICATION: [Setting<BackupConfig>; 7] = [
+const REPLICATION: [Setting<BackupConfig>; 8] = [
     Setting {
         key: "copy_interval",
         name: "Updates are resent every",
@@ -142,10 +143,30 @@ const REPLICATION: [Setting<BackupConfig>; 7] = [
             backups replicate the empty state. Redis: `appendonly no` and no snapshots.",
         value: SettingType::Switch(field!(keeps_data)),
     },
+    Setting {
+        key: "terminology",
+        name: "Terminology",
+        phrase: "Roles are named as in {}.",
+        sentence: "Whose words the page uses for the roles. It has no effect on the run.",
+        value: SettingType::Choice(
+            &[
+                ChoiceOption { key: "general", name: "textbooks", sentence: "A primary and backups." },
+                ChoiceOption { key: "kafka", name: "Kafka", sentence: "A leader and followers, whose logs are drawn." },
+                ChoiceOption { key: "mongodb", name: "MongoDB", sentence: "A primary and secondaries." },
+                ChoiceOption { key: "mysql", name: "MySQL", sentence: "A source and replicas." },
+                ChoiceOption { key: "postgresql", name: "PostgreSQL", sentence: "A primary and standbys." },
+                ChoiceOption { key: "redis", name: "Redis", sentence: "A primary and replicas." },
+            ],
+            Field {
+                get: |it| it.options().terminology as usize,
+                set: |it, at| it.options_mut().terminology = Terminology::ALL[at],
+            },
+        ),
+    },
 ];
 
 /// Describes the user-editable settings for which nodes serve reads, and what those reads may see.
-const READS: [Setting<BackupConfig>; 3] = [
+const READS: [Setting<BackupConfig>; 4] = [
     Setting {
         key: "reads",
         name: "Reads",
@@ -180,6 +201,17 @@ const READS: [Setting<BackupConfig>; 3] = [
         sentence: "How long a replica that is behind the session token waits to catch up before it redirects the \
             client to the primary.",
         value: SettingType::Number(WAIT_RANGE, length!(session_wait)),
+    },
+    Setting {
+        key: "shuts_down_without_lease",
+        name: "Shut down without a lease",
+        phrase: "A primary whose lease has expired rejects every read.",
+        sentence: "Whether a primary whose lease has expired also rejects reads that any replica may serve, as when \
+            Patroni shuts PostgreSQL down.",
+        value: SettingType::Switch(Field {
+            get: |it| it.options().shuts_down_without_lease,
+            set: |it, is_on| it.options_mut().shuts_down_without_lease = is_on,
+        }),
     },
     Setting {
         key: "shows_unconfirmed",

@@ -4,7 +4,7 @@
 use netsplit_sim::switches;
 
 switches! {
-    of super::config_and_defaults::RaftConfig;
+    of super::config_and_defaults::RaftConfig, with super::RaftOptions;
     /// Term and vote are not written to disk before a vote is given (figure 2): after a crash a server votes twice.
     VoteWithoutPersisting = "vote_without_persisting",
     /// Entries are acknowledged, and counted by their leader, before they are on disk (figure 2).

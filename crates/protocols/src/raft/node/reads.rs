@@ -60,8 +60,10 @@ impl Raft {
             }
             // No majority has responded for too long, so a read-index round would not succeed either.
             (ReadPath::Lease, Lease::Expired) => {
-                out.note(RaftNote::ReadRefused { request: id });
-                out.reply(id, Reply::Refused(Refusal::Unavailable), None);
+                if !self.config.options().waits_for_leader {
+                    out.note(RaftNote::ReadRefused { request: id });
+                }
+                self.reject_or_hold(request, Refusal::Unavailable, out);
             }
             (ReadPath::ReadIndex | ReadPath::Lease, _) => self.begin_read(id, ReadRequester::Client(key.clone()), out),
         }
@@ -220,8 +222,9 @@ impl Raft {
     /// Rejects pending follower reads when the leader changes: clients must retry.
     pub(super) fn reject_follower_reads(&mut self, out: &mut Effects<Self>) {
         let hint = self.known_leader();
-        for read in self.follower_reads.extract_if(.., |read| read.index.is_none()) {
-            out.reply(read.request, Reply::Refused(Refusal::NotLeader { hint }), None);
+        let pending: Vec<FollowerRead> = self.follower_reads.extract_if(.., |read| read.index.is_none()).collect();
+        for read in pending {
+            self.reject_or_hold_read(read.request, read.key, Refusal::NotLeader { hint }, out);
         }
     }
 
@@ -230,7 +233,9 @@ impl Raft {
         let RaftRole::Leader(leadership) = &mut self.role else { return };
         for PendingRead { request, asker, .. } in std::mem::take(&mut leadership.reads) {
             match asker {
-                ReadRequester::Client(_) => out.reply(request, Reply::Refused(Refusal::NotLeader { hint: None }), None),
+                ReadRequester::Client(key) => {
+                    self.reject_or_hold_read(request, key, Refusal::NotLeader { hint: None }, out)
+                }
                 ReadRequester::Follower(follower) => {
                     out.send(follower, RaftMessage::ReadIndexReply { term: self.term, request, index: None });
                 }

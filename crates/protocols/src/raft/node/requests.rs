@@ -48,8 +48,8 @@ impl Raft {
     }
 
     /// Rejects a request because this node can't act as leader. `hint` is the node that the client should try next.
-    fn redirect(&self, request: &Request, hint: Option<NodeId>, out: &mut Effects<Self>) {
-        out.reply(request.id, Reply::Refused(Refusal::NotLeader { hint }), None);
+    fn redirect(&mut self, request: &Request, hint: Option<NodeId>, out: &mut Effects<Self>) {
+        self.reject_or_hold(request, Refusal::NotLeader { hint }, out);
     }
 
     /// Appends a client's request to the leader's log and starts replicating it. The reply follows once it is

@@ -82,7 +82,7 @@ impl Settings for RaftConfig {
 }
 
 /// Describes the settings in the "Elections" section: timeouts, pre-vote, stickiness, check quorum, the no-op entry.
-const ELECTIONS: [Setting<RaftConfig>; 6] = [
+const ELECTIONS: [Setting<RaftConfig>; 7] = [
     Setting {
         key: "election_timeout",
         name: "Election timeout",
@@ -127,6 +127,17 @@ const ELECTIONS: [Setting<RaftConfig>; 6] = [
         sentence: "Whether a new leader starts its term with an empty (no-op) entry, so that older entries can \
             be committed.",
         value: SettingType::Switch(field!(noop_on_election)),
+    },
+    Setting {
+        key: "waits_for_leader",
+        name: "Wait for a leader",
+        phrase: "A node without a leader holds requests until it has one.",
+        sentence: "Whether a node that knows no leader holds a request instead of rejecting it, as etcd does. It gives up \
+            after about 5 s plus two election timeouts, and the client doesn't learn the outcome.",
+        value: SettingType::Switch(Field {
+            get: |it| it.options().waits_for_leader,
+            set: |it, is_on| it.options_mut().waits_for_leader = is_on,
+        }),
     },
 ];
 

@@ -2,6 +2,7 @@
 //! and the possible outcomes. Alice is in the largest possible minority, together with the first node, which leads. Bob
 //! is in the majority. Both set the price.
 
+use netsplit_protocols::backup::node::Terminology;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::pacelc::minority;
 use netsplit_sim::protocol::{AdminCommand, Key, Operation, Update, Value};
@@ -12,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::KnownSystem;
 use crate::lesson::{
     ClaimedOutcome, Fact, FollowUpLink, LinkTarget, Literal, Predicate, PredictionChoice, Scenario, Story,
-    StoryPrediction,
+    StoryPrediction, System,
 };
 
 /// How a database behaves during a partition, and why.
@@ -112,7 +113,8 @@ impl KnownSystem {
     #[must_use]
     pub fn partition_scenario(&self) -> Scenario {
         // If no write is lost, a stale read is the worst that Alice can see, so include one.
-        let reads = (self.cut.write, self.cut.read) == (MinorityWrite::Refused, MinorityRead::Old);
+        let reads = matches!(self.cut.write, MinorityWrite::Refused | MinorityWrite::NoAnswer)
+            && self.cut.read == MinorityRead::Old;
         self.partition_scenario_with(true, reads.then_some(Update::Read))
     }
 
@@ -205,16 +207,17 @@ impl KnownSystem {
             when,
             then: then.to_owned(),
         };
+        let is_log = matches!(&self.system, System::Backup(it) if it.options().terminology == Terminology::Kafka);
         let bet = StoryPrediction {
             at: at + PREDICTION_AFTER,
-            say: "Cut off, Alice sets the price.".to_owned(),
+            say: format!("Cut off, Alice {}.", if is_log { "produces a record" } else { "sets the price" }),
             ask: "What response does she get, and does her write survive?".to_owned(),
             // The first that holds is right.
             answers: vec![
                 answer(
                     "an error or a timeout",
                     Predicate::All(told_ok(false)),
-                    "Alice's write was never acknowledged, so nothing was promised.",
+                    "Alice's write was never acknowledged.",
                 ),
                 answer(
                     "ok, and it survives",

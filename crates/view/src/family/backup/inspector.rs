@@ -85,7 +85,7 @@ fn failover_section(it: &Backup, now: Monotonic) -> InspectorSection {
     if let Some((of, left)) = it.promised(now) {
         group.add_text(
             "has promised",
-            format!("to take {of} for the primary, and to grant no epoch, for another {}", ceil_to_ms(left)),
+            format!("to follow {of}, and to vote for no other node, for another {}", ceil_to_ms(left)),
         );
     }
     group

@@ -1,7 +1,7 @@
 //! The primary and its backups on the stage: their roles and the progress of replication.
 
 use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Lease};
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
 use crate::mechanisms::RivalryKind;
@@ -39,7 +39,14 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     let oddities = machine_anomalies(slot, clock);
     let first = it.store().next().map(|(_, value)| value);
     let (value, number) = (first.map_or_else(String::new, short_value), first.and_then(short_number));
+    let local = slot.clock(world.now().time).monotonic;
+    let lease_end = match it.lease(local) {
+        Lease::Until(until) => Some(world.now().time + until.since(local)),
+        Lease::Expired => Some(SimTime::ZERO),
+        Lease::NotNeeded | Lease::None => None,
+    };
     NodeFrame {
+        lease_end,
         term: Some(it.epoch().max(1)),
         is_removed: !it.is_member(),
         is_paused,
