@@ -112,7 +112,11 @@ fn write_report(out: &mut impl Write, comparison: &Comparison, recorded: &Record
             }
         }
     }
+    let lost: usize = real.setup.connections.iter().map(|it| real.lost(&it.name).count()).sum();
     let path = path.display();
     writeln!(out, "\nSaved {path}. To watch it, run `netsplit serve` and drop the file on the page.")?;
-    writeln!(out, "To check the writes of all connections: netsplit check --model acknowledged-writes {path}")
+    writeln!(
+        out,
+        "All connections together lost {lost}. To check that: netsplit check --model acknowledged-writes {path}"
+    )
 }

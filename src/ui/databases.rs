@@ -11,7 +11,7 @@ use netsplit_view::databases::{Row, class_source};
 use netsplit_view::describe::format_duration;
 
 use crate::ui::catalogue;
-use crate::ui::dropped_files::{self, RECORDING_PAGE};
+use crate::ui::dropped_files::RECORDING_PAGE;
 use crate::ui::header::Header;
 use crate::ui::other_pages::list_place;
 use crate::ui::other_pages::search::{Search, SearchField, SearchResults};
@@ -43,15 +43,9 @@ pub(crate) fn PopularDatabases() -> impl IntoView {
 /// The page that compares real-world databases by PACELC class and by their behaviour in a partition.
 #[component]
 pub(crate) fn DatabasesPage() -> impl IntoView {
-    let (all, drop_error) = (RwSignal::new(None), RwSignal::new(None));
+    let all = RwSignal::new(None);
     spawn_local(async move {
         all.try_set(Some(catalogue::fetch_cards().await));
-    });
-    dropped_files::listen(move |file| {
-        spawn_local(async move {
-            let opened = dropped_files::open_as_recording(&file).await;
-            drop_error.set(opened.err().map(|why| format!("{} cannot be opened: {why}.", file.name())));
-        });
     });
     let (search, shows_map) = (Search::new(), RwSignal::new(false));
     let view_button = move |is_map: bool, label: &'static str| {
@@ -71,7 +65,6 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
                     <span class="segmented" role="group" aria-label="View">{view_button(false, "Table")} {view_button(true, "PACELC map")}</span>
                     <SearchField search examples="postgres, acks, etcd" />
                 </div>
-                {move || drop_error.get().map(|error| view! { <p class="trouble" role="alert">{error}</p> })}
                 <SearchResults search />
                 {move || match &*all.read() {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),

@@ -2,6 +2,7 @@
 
 use js_sys::Reflect;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, File, FileList, Storage};
@@ -32,6 +33,20 @@ pub(crate) fn listen(open: impl Fn(File) + 'static) {
 pub(crate) async fn read(file: &File) -> Result<String, String> {
     let text = JsFuture::from(file.text()).await.map_err(|_| "this browser could not read it")?;
     Ok(text.as_string().unwrap_or_default())
+}
+
+/// Lets a page that opens no files of its own take a dropped recording. It draws nothing but an error.
+#[component]
+pub(crate) fn RecordingDrop() -> impl IntoView {
+    let error = RwSignal::new(None);
+    listen(move |file| {
+        spawn_local(async move {
+            error.set(
+                open_as_recording(&file).await.err().map(|why| format!("{} cannot be opened: {why}.", file.name())),
+            );
+        });
+    });
+    move || error.get().map(|text| view! { <p class="replay-error" role="alert">{text}</p> })
 }
 
 /// Goes to the page of recordings with this file.

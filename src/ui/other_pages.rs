@@ -12,6 +12,7 @@ use netsplit_interview::Interview;
 use netsplit_session::lesson::Lesson;
 
 use super::databases::DatabasesPage;
+use super::dropped_files::RecordingDrop;
 use super::embed::ScenePage;
 use super::gallery::GalleryPage;
 use super::interview::InterviewPanel;
@@ -78,11 +79,11 @@ impl OtherPage {
 fn render(page: OtherPage) -> AnyView {
     match page {
         OtherPage::Runs(query) => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
-        OtherPage::Catalogue => view! { <CataloguePage /> }.into_any(),
+        OtherPage::Catalogue => view! { <RecordingDrop /> <CataloguePage /> }.into_any(),
         OtherPage::TeacherPack(query) => view! { <TeachersPage query is_pack=true /> }.into_any(),
         OtherPage::Teacher(query) => view! { <TeachersPage query is_pack=false /> }.into_any(),
-        OtherPage::Gallery => view! { <GalleryPage /> }.into_any(),
-        OtherPage::Databases => view! { <DatabasesPage /> }.into_any(),
+        OtherPage::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),
+        OtherPage::Databases => view! { <RecordingDrop /> <DatabasesPage /> }.into_any(),
         OtherPage::Recording(query) => view! { <RecordingPage query /> }.into_any(),
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
         OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),

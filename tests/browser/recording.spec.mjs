@@ -47,6 +47,13 @@ test("a dropped recording plays, survives a reload and a bad file, and its texts
   await expect(page.getByText(/mine.jsonl/)).toBeVisible();
 });
 
+test("the list that `netsplit serve` opens takes a recording too", async ({ page }) => {
+  await page.goto("./?page=lessons");
+  await expect(page.getByRole("searchbox")).toBeVisible();
+  await drop(page, "mine.jsonl", ETCD);
+  await expect(page.getByText("The two agree during the partition.")).toBeVisible();
+});
+
 test("Kafka has a leader, a log and an in-sync set, and no recording", async ({ page }) => {
   await open(page, "?system=kafka&start=10500");
   await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("Kafka");

@@ -80,12 +80,17 @@ impl EventFile {
         let name = path.display().to_string();
         let text = decode::decode_text(read_bytes(path, &name)?).map_err(|bad| bad.into_failure(&name))?;
         // A recording that is cut off would otherwise pass as a shorter history.
-        if Recording::is_one(&text) {
+        let is_recording = Recording::is_one(&text);
+        if is_recording {
             Recording::parse(&text).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
         }
         let format = format.unwrap_or_else(|| HistoryFormat::detect(&text));
         let mut source = Self { name, format, events: Vec::new(), skipped_count: 0, has_whole_operations: false };
         let operations = source.parse_events(&text).map_err(|bad| bad.into_failure(&source.name))?;
+        if is_recording {
+            // Its other lines have been validated, so there is nothing to warn about.
+            source.skipped_count = 0;
+        }
         clock::normalize_times(&mut source.events, unit);
         source.has_whole_operations = !operations.is_empty();
         operations

@@ -77,7 +77,7 @@ impl Loader {
             // Otherwise choosing the same file again would do nothing.
             input.set_value("");
         };
-        view! { <label class="replay-open">"Open a file…"<input type="file" class="unseen" on:change=pick /></label> }
+        view! { <label class="replay-open">"Open a file"<input type="file" class="unseen" on:change=pick /></label> }
     }
 }
 

@@ -46,7 +46,7 @@ fn title(loaded: &Loaded) -> impl IntoView + use<> {
     });
     let version = &loaded.run(true).setup.versions[0];
     let evidence = match &loaded.file_name {
-        Some(name) => view! { <small>{format!("Your recording of {version}: {name}")}</small> }.into_any(),
+        Some(name) => view! { <small>{format!("Your recording of {version}: {name}. A link doesn’t include it, so share the file.")}</small> }.into_any(),
         None => view! { <small class="evidence"><Icon name="check" />{format!("Checked against {version}")}</small> }
             .into_any(),
     };
@@ -66,13 +66,17 @@ fn figures(loaded: &Loaded, replay: Replay) -> impl IntoView + use<> {
     let rows = loaded.comparison.figures().map(|Figure { label, simulated, real, is_harmful }| {
         view! { <tr><th scope="row">{label}</th><td>{simulated}</td><td class:is-harmful=is_harmful>{real}</td></tr> }
     });
+    let verdict = match &loaded.comparison.disagreements()[..] {
+        [] if loaded.file_name.is_some() => "The two agree during the partition.".to_owned(),
+        found => found.join(" "),
+    };
     let differs = loaded.card.recorded.as_ref().map(|it| it.differs.clone());
     view! {
         <table>
             <thead><tr><td>{move || (!replay.lane.read().is_main()).then_some("Main connection")}</td><th scope="col">"Simulated"</th><th scope="col">"Real"</th></tr></thead>
             <tbody>{Vec::from(rows)}</tbody>
         </table>
-        <small><b>{loaded.comparison.disagreements().join(" ")}</b> " " {differs}</small>
+        <small><b>{verdict}</b> " " {differs}</small>
     }
 }
 
@@ -139,7 +143,8 @@ fn setup(loaded: &Loaded) -> impl IntoView + use<> {
         <details>
             <summary>"How it was recorded"</summary>
             <ul>{lines.map(|line| view! { <li>{line}</li> }).collect_view()}</ul>
-            <p>"The menu under the timeline chooses the connection."</p>
+            <p>"The menu under the timeline chooses the connection. A request counts as rejected if it certainly had no effect, even if connecting timed out."</p>
+            <p>"A node has a client’s colour while the other side lacks its latest write. It is dashed if that write wasn’t acknowledged."</p>
         </details>
     }
 }

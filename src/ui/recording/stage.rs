@@ -56,7 +56,14 @@ fn drawing(frame: &ReplayFrame, places: &Places, class: &'static str) -> AnyView
         format!("M{} {}l{} {}", x * 10, y * 10, (to_x - x) * tenths, (to_y - y) * tenths)
     };
     let across = |to| if frame.is_partitioned { line(0, to, 3) + &line(to, 0, 3) } else { line(0, to, 10) };
-    let contacts = (3..).zip(&frame.clients).filter_map(|(at, it)| Some(line(at, usize::from(it.node?) - 1, 10)));
+    // In the wide layout, a straight line from Alice to n2 or n3 would seem to end at n1.
+    let contact = |from: usize, to: usize| match (places[from], places[to]) {
+        ((x, y), (to_x, to_y)) if from == 3 && to > 0 && *places == WIDE => {
+            format!("M{x}0 {y}0Q300 {} {to_x}0 {to_y}0", if to_y < y { -100 } else { 1000 })
+        }
+        _ => line(from, to, 10),
+    };
+    let contacts = (3..).zip(&frame.clients).filter_map(|(at, it)| Some(contact(at, usize::from(it.node?) - 1)));
     view! {
         <svg class=class viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true">
             {half(0)} {half(1)}
@@ -82,7 +89,8 @@ fn write_dots(frame: &ReplayFrame) -> Vec<AnyView> {
         .iter()
         .enumerate()
         .filter(|(_, it)| matches!(it.outcome, Some(Outcome::Acknowledged | Outcome::Lost)));
-    let requests = served.filter_map(|(side, it)| Some(dot(3 + side, usize::from(it.node?) - 1, side)));
+    let straight = served.filter(|(side, it)| *side == 1 || it.node == Some(1));
+    let requests = straight.filter_map(|(side, it)| Some(dot(3 + side, usize::from(it.node?) - 1, side)));
     let replicates = |(from, to): &(usize, usize)| frame.nodes[*from].leads && frame.nodes[*to].is_ahead;
     requests.chain([(1, 2), (2, 1)].into_iter().filter(replicates).map(|(from, to)| dot(from, to, 1))).collect()
 }

@@ -198,7 +198,7 @@ impl Moment<'_> {
         let leader = self.terms.leader;
         let minority = match self.recording.demotion().filter(|t| *t <= self.t) {
             _ if self.t < self.recording.partition => (String::new(), ""),
-            Some(t) => (format!("n1 stopped leading at {}", seconds(t)), ""),
+            Some(_) => ("n1 no longer leads".to_owned(), ""),
             None if self.is_partitioned() => ("Minority:".to_owned(), " 1 of 3"),
             None if self.is_losing_after_heal() => ("Not demoted yet:".to_owned(), " its new writes will be discarded"),
             None => ("Not demoted yet".to_owned(), ""),
