@@ -28,9 +28,11 @@ test("the head links to a cluster of your own", async ({ page }) => {
 test("every scenario is listed below the featured ones", async ({ page }) => {
   await page.goto("./?page=explore");
   const { scenarios } = await (await page.request.get("./scenarios/index.json")).json();
-  await expect(page.locator("#all a")).toHaveCount(scenarios.length);
+  const superseded = ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"];
+  const current = scenarios.filter(({ id }) => !superseded.includes(id));
+  await expect(page.locator("#all a")).toHaveCount(current.length);
   await page.getByRole("button", { name: "All scenarios" }).click();
-  await expect(page.getByRole("heading", { name: `All ${scenarios.length} scenarios` })).toBeInViewport();
+  await expect(page.getByRole("heading", { name: `All ${current.length} scenarios` })).toBeInViewport();
 });
 
 test("a search lists hits of every kind, admits when there are none, and leads back", async ({ page }) => {
