@@ -1,6 +1,6 @@
 //! What the Setup tab shows for a scenario: its protocol or database, its size, and the settings that matter most.
 
-use netsplit_protocols::backup::node::Terminology;
+use netsplit_protocols::backup::node::{BackupConfig, Terminology};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
@@ -61,7 +61,6 @@ pub enum Controls {
         /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
         followers_reject: [bool; 2],
     },
-    /// `fencing` is `None` without failover, and for Kafka, which has no such lease.
     /// `waits_for` counts backups, and is `None` for an in-sync set.
     Backup {
         fencing: Option<bool>,
@@ -107,8 +106,7 @@ impl Setup {
                     .map(|it| it && raft.apps.is_none()),
             },
             System::Backup(it) => Controls::Backup {
-                fencing: (it.has_failover() && (it.fencing || it.options().terminology != Terminology::Kafka))
-                    .then_some(it.fencing),
+                fencing: fencing_switch(it),
                 waits_for: (!it.has_in_sync_set()).then_some(it.wait_for_replica_count),
             },
             System::Leaderless(it) => Controls::Leaderless {
@@ -167,4 +165,10 @@ pub fn was_rejected_by_follower(playback: &Playback) -> bool {
         let Some((end, Outcome::Failed(Refusal::NotLeader { hint: Some(_) }))) = &request.ended else { return false };
         request.is_scheduled && end.record.0 < playback.records_at_cursor()
     })
+}
+
+/// Whether fencing is on, or `None` where it isn't offered: without failover, and for Kafka, which has no such lease.
+pub(crate) fn fencing_switch(config: &BackupConfig) -> Option<bool> {
+    let applies = config.has_failover() && (config.fencing || config.options().terminology != Terminology::Kafka);
+    applies.then_some(config.fencing)
 }

@@ -20,6 +20,7 @@ use crate::locks::LockFrame;
 use crate::mechanisms::{RivalryKind, TallyState};
 use crate::partition_preview::{AvailabilityRule, describe_current_partition};
 use crate::playback::Playback;
+use crate::setup::fencing_switch;
 use crate::sides::Side;
 use crate::stage::{DisplayRole, Hue, StageFrame};
 use crate::trace_index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
@@ -278,8 +279,8 @@ impl<'a> Situation<'a> {
                 if system.has_leaders() { "the winning side never had it" } else { "a concurrent write replaced it" };
             let detail =
                 format!("The partition has healed, and {} is gone because {why}.", self.describe_acknowledged(write));
-            let fencing =
-                matches!(system, System::Backup(config) if !config.fencing).then_some(StoryAction::ReplayWithFencing);
+            let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
+                .then_some(StoryAction::ReplayWithFencing);
             let panel = StoryPanel::new(&headline_or(named, "An acknowledged write is lost."), &detail);
             return Some(StoryPanel { shows_violation: true, ..panel }.offering(fencing.map(StoryChoice::Main)));
         }
