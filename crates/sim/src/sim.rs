@@ -33,6 +33,8 @@ pub use holder::{ClientClock, HeldLease, LockHolder};
 pub use memory::{Footprint, MemoryLimit, MemoryUsage};
 pub use network::{Link, LinkHealth};
 pub use node::{NodeSlot, NodeStatus};
+#[doc(hidden)]
+pub use queue::Queue as EventQueue;
 pub use record::{DropReason, Kind, Location, Payload, Record};
 pub use site::Site;
 pub use trace::{TRACE_HASH_NAME, Trace, TraceCursor, TraceRecord};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::config::{ClientConfig, Contact, Jitter};
+use super::config::{ClientConfig, Contact};
 use super::holder::{ClientClock, HeldLease, LockState};
 use super::queue::Event;
 use super::waits::Drops;
@@ -325,13 +325,7 @@ impl Client {
     pub(super) fn draw_backoff(&mut self, attempt: u16) -> SimDuration {
         let n = self.backoffs;
         self.backoffs += 1;
-        let longest = self.config.retry.backoff_before(attempt).0;
-        let shortest = match self.config.retry.jitter {
-            Jitter::None => longest,
-            Jitter::Equal => longest / 2,
-            Jitter::Full => 0,
-        };
-        SimDuration(range(self.backoff_draws.at(n), shortest, longest))
+        self.config.retry.jittered_backoff(attempt, self.backoff_draws.at(n))
     }
 
     /// Numbers a new operation in the client's session. `oldest_open` is the number of the oldest operation that is

@@ -6,7 +6,7 @@ use super::command::LinkPatch;
 use super::holder::LockHolder;
 use super::workload::Workload;
 use super::{Command, LinkSpec};
-use crate::base::{Distribution, Endpoint, NodeId, SimDuration, SimTime};
+use crate::base::{Distribution, Endpoint, NodeId, SimDuration, SimTime, range};
 use crate::protocol::{Key, Value};
 
 /// Everything that a world needs besides the protocol's settings and the seed.
@@ -206,6 +206,19 @@ impl Default for Retry {
 }
 
 impl Retry {
+    /// The backoff before the attempt with this number, with the jitter that a random number gives it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn jittered_backoff(&self, attempt: u16, draw: u64) -> SimDuration {
+        let longest = self.backoff_before(attempt).0;
+        let shortest = match self.jitter {
+            Jitter::None => longest,
+            Jitter::Equal => longest / 2,
+            Jitter::Full => 0,
+        };
+        SimDuration(range(draw, shortest, longest))
+    }
+
     /// The longest backoff before the attempt with this number (2 is the first retry).
     #[must_use]
     pub fn backoff_before(&self, attempt: u16) -> SimDuration {

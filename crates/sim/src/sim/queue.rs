@@ -39,34 +39,34 @@ pub(super) enum Event {
 
 /// An event and when it is due. Sequence numbers are unique, so the events themselves are never compared.
 #[derive(Clone, Copy, Debug)]
-struct QueuedEvent {
+struct QueuedEvent<E> {
     time: SimTime,
     sequence: u64,
-    event: Event,
+    event: E,
 }
 
-impl QueuedEvent {
+impl<E: Copy> QueuedEvent<E> {
     /// Time and sequence as one number, which is compared without a branch: branches in a heap are hard to predict.
     fn sort_key(&self) -> u128 {
         u128::from(self.time.0) << 64 | u128::from(self.sequence)
     }
 }
 
-impl PartialEq for QueuedEvent {
+impl<E: Copy> PartialEq for QueuedEvent<E> {
     fn eq(&self, other: &Self) -> bool {
         self.sort_key() == other.sort_key()
     }
 }
 
-impl Eq for QueuedEvent {}
+impl<E: Copy> Eq for QueuedEvent<E> {}
 
-impl PartialOrd for QueuedEvent {
+impl<E: Copy> PartialOrd for QueuedEvent<E> {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl Ord for QueuedEvent {
+impl<E: Copy> Ord for QueuedEvent<E> {
     /// Reversed: `BinaryHeap` keeps its greatest element on top, and the earliest event must be there.
     fn cmp(&self, other: &Self) -> Ordering {
         other.sort_key().cmp(&self.sort_key())
@@ -74,17 +74,23 @@ impl Ord for QueuedEvent {
 }
 
 /// Pending events. The earliest is at the front of `fifo` or on top of `heap`.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Queue {
-    heap: BinaryHeap<QueuedEvent>,
+#[derive(Clone, Debug)]
+pub struct Queue<E> {
+    heap: BinaryHeap<QueuedEvent<E>>,
     /// A first-in, first-out queue of events that were due after all others in it when they were added. Most are client
     /// timeouts, which are far in the future and usually stale by then. In the heap they would slow down access to the
     /// few events that are due soon.
-    fifo: VecDeque<QueuedEvent>,
+    fifo: VecDeque<QueuedEvent<E>>,
     next_sequence: u64,
 }
 
-impl Queue {
+impl<E: Copy> Default for Queue<E> {
+    fn default() -> Self {
+        Self { heap: BinaryHeap::new(), fifo: VecDeque::new(), next_sequence: 0 }
+    }
+}
+
+impl<E: Copy> Queue<E> {
     /// Takes the next sequence number, which breaks ties between events that are due at the same time.
     pub(super) fn sequence(&mut self) -> u64 {
         self.next_sequence += 1;
@@ -92,13 +98,13 @@ impl Queue {
     }
 
     /// Schedules an event at `time`, after all events already scheduled for that time.
-    pub(super) fn push(&mut self, time: SimTime, event: Event) {
+    pub fn push(&mut self, time: SimTime, event: E) {
         let sequence = self.sequence();
         self.push_with_sequence(time, sequence, event);
     }
 
     /// Schedules an event with a tie-breaking sequence number that was reserved earlier with `sequence`.
-    pub(super) fn push_with_sequence(&mut self, time: SimTime, sequence: u64, event: Event) {
+    pub(super) fn push_with_sequence(&mut self, time: SimTime, sequence: u64, event: E) {
         let pending = QueuedEvent { time, sequence, event };
         if self.fifo.back().is_none_or(|last| last.sort_key() < pending.sort_key()) {
             self.fifo.push_back(pending);
@@ -108,13 +114,13 @@ impl Queue {
     }
 
     /// The earliest pending event, with its due time and tie-breaking sequence number.
-    pub(super) fn peek(&self) -> Option<(SimTime, u64, Event)> {
+    pub fn peek(&self) -> Option<(SimTime, u64, E)> {
         let next = if self.is_fifo_next() { self.fifo.front() } else { self.heap.peek() };
         next.map(|next| (next.time, next.sequence, next.event))
     }
 
     /// Removes the earliest pending event.
-    pub(super) fn pop(&mut self) {
+    pub fn pop(&mut self) {
         if self.is_fifo_next() {
             self.fifo.pop_front();
         } else {

@@ -1,9 +1,11 @@
 //! The world: owns true time, randomness, network, disks, clocks and clients, and processes one event at a time. Each
 //! concern has a file of its own: `delivery`, `timers`, `inputs` (a node processes an input), `interventions`
-//! (commands), `operations` (clients), `lock_clients` and `sleep` (clients that hold locks), and `limits`.
+//! (commands), `operations` (clients), `lock_clients` and `sleep` (clients that hold locks), `limits`, and
+//! `hosting` (the world as part of a larger simulation).
 
 mod client_pool;
 mod delivery;
+mod hosting;
 mod inputs;
 mod interventions;
 mod limits;
@@ -46,7 +48,7 @@ pub struct World<P: Protocol> {
     config: Arc<WorldConfig>,
     protocol: P::Config,
     now: Moment,
-    queue: Queue,
+    queue: Queue<Event>,
     nodes: Vec<NodeSlot<P>>,
     /// The initial members: all nodes that the run began with, except a storage server.
     members: NodeSet,
@@ -63,6 +65,10 @@ pub struct World<P: Protocol> {
     events_at_this_instant: u32,
     /// Where nodes and clients were moved to, the latest last.
     sites: Vec<(Endpoint, Site)>,
+    /// Whether the world is part of a larger simulation: see `hosting`.
+    is_hosted: bool,
+    /// The message that arrived in the last event of a hosted world.
+    arrival: Option<Flight<P::Message>>,
     buffer: EffectsBuffer<P>,
     history_memo: MemoizedU32,
     verdict_memo: MemoizedU32,
@@ -157,6 +163,8 @@ impl<P: Protocol> World<P> {
             memory: MemoryWatch::new(Footprint::new(config)),
             events_at_this_instant: 0,
             sites: Vec::new(),
+            is_hosted: false,
+            arrival: None,
             buffer: EffectsBuffer::default(),
             history_memo: MemoizedU32::default(),
             verdict_memo: MemoizedU32::default(),
@@ -407,6 +415,9 @@ impl<P: Protocol> World<P> {
 
     /// Appends a record to the trace at the current moment and returns its id. `cause` is the record that led to it.
     fn record(&mut self, cause: Option<RecordId>, kind: &Kind<&Payload<P::Message>, &P::Note>) -> RecordId {
+        if self.is_hosted {
+            return RecordId(0);
+        }
         let before = self.trace.bytes();
         let id = self.trace.push(self.now, cause, kind);
         self.memory.footprint.add(kind, self.trace.bytes() - before);

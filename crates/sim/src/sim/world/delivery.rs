@@ -57,6 +57,7 @@ impl<P: Protocol> World<P> {
         let flight = self.flights.take(slot);
         match flight.fate {
             DeliveryOutcome::Dies { why, .. } => self.drop_message(&flight, why),
+            DeliveryOutcome::Arrives if self.is_hosted => self.arrival = Some(flight),
             DeliveryOutcome::Arrives => self.arrive(flight),
         }
     }
@@ -120,7 +121,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Hands a message that has crossed its link to the receiving node or client.
-    fn arrive(&mut self, flight: Flight<P::Message>) {
+    pub(super) fn arrive(&mut self, flight: Flight<P::Message>) {
         match flight.to {
             Endpoint::Client(client) => self.arrive_at_client(client, flight),
             Endpoint::Node(node) => self.arrive_at_node(node, flight),

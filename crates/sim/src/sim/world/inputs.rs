@@ -65,6 +65,8 @@ impl<P: Protocol> World<P> {
             Effect::SetTimer { id, span } => self.set_timer(node, id, span),
             Effect::CancelTimer(id) => self.cancel_timer(node, id),
             Effect::Persist { token, change } => self.persist(node, token, change, cause),
+            // Waits only explain timeouts in the trace.
+            Effect::Await { .. } | Effect::Answered { .. } if self.is_hosted => {}
             Effect::Await { wait, request, members, need } => {
                 let record = self.record(Some(cause), &Kind::Awaits { node, wait, request, members, need });
                 self.nodes[node.slot()].waits.begin(wait, request, record, members);
