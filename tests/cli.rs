@@ -16,6 +16,7 @@ mod streams;
 mod swarm;
 mod systems;
 mod teaching;
+mod under_load;
 
 use serde_json::Value;
 use std::fs;

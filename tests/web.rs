@@ -23,3 +23,12 @@ fn slices_and_jumps_change_nothing() {
         assert_eq!(wandering(run), straight(run), "{} with seed {}", run.name, run.seed);
     }
 }
+
+#[wasm_bindgen_test]
+fn runs_under_load_have_the_hashes_that_they_have_natively() {
+    for line in include_str!("load_scenarios.tsv").lines() {
+        let (scenario, _) = netsplit_load::link::decode(line).and_then(Result::ok).expect("the line has a link");
+        let hash = format!("{:016x}", netsplit_load::Simulation::run(scenario).hash());
+        assert!(line.contains(&hash), "{hash} isn't in {line}");
+    }
+}

@@ -12,8 +12,9 @@ use netsplit::lesson::{Scenario, format};
 
 use crate::check::ModelArg;
 use crate::record::RecordArguments;
+use crate::under_load::{parse_change, sweep::SweepArguments};
 
-pub(super) use swarm::{Shard, SwarmArguments};
+pub(super) use swarm::{Shard, SwarmArguments, shard};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
 
 /// Pull the cable and see what your database does: a deterministic simulator of replication protocols.
@@ -40,6 +41,10 @@ pub(super) enum CliCommand {
     /// The claims of a scenario are about its own seed and its whole length. With another --seed or --until they are
     /// shown, and do not decide the exit code; invariants always do, and so does a run that reaches one of its limits.
     Run(RunArguments),
+    /// Vary one setting of a load scenario over many seeds, and print latency and goodput with their spread
+    ///
+    /// It uses all cores. To spread it over several machines, give each a --shard and --merge their files. See docs/load.md.
+    Sweep(SweepArguments),
     /// Measure where a scenario's system stands in PACELC: PC/EC, PC/EL, PA/EC or PA/EL
     ///
     /// Runs the cluster with a test client beside every node: first on a healthy network, to measure latency and stale
@@ -128,6 +133,9 @@ pub(super) struct RunArguments {
     /// Run it on this database, such as postgresql or a .toml file of yours; `netsplit systems` names them. The scenario's claims are left out
     #[arg(long, value_name = "NAME", conflicts_with = "store")]
     pub(super) system: Option<String>,
+    /// In a load scenario, hold a setting at this value, such as retries=0; can be repeated. The scenario's claims are left out
+    #[arg(long, value_name = "KEY=VALUE", value_parser = parse_change)]
+    pub(super) set: Vec<(netsplit_load::Setting, u64)>,
     /// In a scenario with several stores, run only this one
     #[arg(long, value_name = "NAME")]
     pub(super) store: Option<String>,

@@ -8,7 +8,7 @@ fn main() {
     }
     println!("cargo::rerun-if-changed=src/cli/build.rs");
     if cfg!(feature = "cli") {
-        for folder in ["scenarios", "earlier-scenarios", "lessons", "interviews"] {
+        for folder in ["scenarios", "earlier-scenarios", "load", "lessons", "interviews"] {
             println!("cargo::rerun-if-changed=assets/{folder}");
         }
     }

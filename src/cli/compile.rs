@@ -10,12 +10,11 @@ use netsplit_session::lesson::editions::earlier_editions;
 
 use crate::folder::{self, write_if_changed};
 use crate::library::SCENARIOS;
-use crate::{Failure, interrupt, library, load, output};
+use crate::{Failure, interrupt, library, load, output, under_load};
 
-/// Loads scenario files, keyed by id. The error lists all problems of all files.
-fn load_all(files: &[PathBuf]) -> Result<BTreeMap<String, Scenario>, Failure> {
+/// Loads scenario files, keyed by id. The error lists all problems of all files, after those found earlier.
+fn load_all(files: &[PathBuf], mut problems: Vec<String>) -> Result<BTreeMap<String, Scenario>, Failure> {
     let mut scenarios: BTreeMap<String, Scenario> = BTreeMap::new();
-    let mut problems = Vec::new();
     for path in files {
         interrupt::check()?;
         match load::scenario(path) {
@@ -34,10 +33,21 @@ fn load_all(files: &[PathBuf]) -> Result<BTreeMap<String, Scenario>, Failure> {
 
 /// `netsplit scenario check`: validates scenario files, and prints how many claims (expected results) each has.
 pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
-    let scenarios = load_all(files)?;
+    let (mut counts, mut ordinary, mut problems) = (Vec::new(), Vec::new(), Vec::new());
+    for path in files {
+        match under_load::find(path) {
+            Ok(Some(scenario)) => counts.push((scenario.id, scenario.claims.len())),
+            Ok(None) => ordinary.push(path.clone()),
+            Err(Failure::Input(message)) => problems.push(message),
+            Err(other) => return Err(other),
+        }
+    }
+    for (id, scenario) in load_all(&ordinary, problems)? {
+        counts.push((id, scenario.per_store().iter().map(|store| store.claims.len()).sum()));
+    }
+    counts.sort();
     let mut out = output::stdout();
-    for (id, scenario) in &scenarios {
-        let claims: usize = scenario.per_store().iter().map(|store| store.claims.len()).sum();
+    for (id, claims) in counts {
         writeln!(out, "{id}: good ({claims} {})", if claims == 1 { "claim" } else { "claims" })?;
     }
     out.flush()?;
@@ -47,7 +57,7 @@ pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
 /// `netsplit scenario build`: compiles scenario files into `folder` for the web page, and updates its index. `gallery`
 /// is a file that lists the featured scenarios.
 pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) -> Result<bool, Failure> {
-    let scenarios = load_all(files)?;
+    let scenarios = load_all(files, Vec::new())?;
     if scenarios.contains_key("index") {
         return Err(Failure::Input(
             "error: a scenario cannot have the id `index`: that file lists them all".to_owned(),

@@ -25,6 +25,13 @@ pub(super) static SCENARIOS: Library = Library {
     sources: include_dir!("$CARGO_MANIFEST_DIR/assets/scenarios"),
 };
 
+pub(super) static LOAD_SCENARIOS: Library = Library {
+    noun: "scenario",
+    folder: "load",
+    extension: "toml",
+    sources: include_dir!("$CARGO_MANIFEST_DIR/assets/load"),
+};
+
 /// The scenarios as earlier releases had them, for the links that those releases made.
 static EARLIER_SCENARIOS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios");
 

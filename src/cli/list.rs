@@ -5,13 +5,14 @@ use std::io::Write;
 
 use netsplit::lesson::editions::is_superseded;
 
-use crate::{Failure, library, output};
+use crate::{Failure, library, output, under_load};
 
 /// The output of `netsplit list`: the built-in scenarios and lessons.
 #[derive(Serialize)]
 struct List {
     scenarios: Vec<ListEntry>,
     lessons: Vec<ListEntry>,
+    load: Vec<ListEntry>,
 }
 
 /// A built-in scenario or lesson in the output of `netsplit list`.
@@ -26,7 +27,9 @@ struct ListEntry {
 pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     let scenarios = library::scenarios().into_iter();
     let lessons = library::lessons().into_iter();
+    let load = under_load::built_in().into_iter();
     let mut list = List {
+        load: load.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
         scenarios: scenarios.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
         lessons: lessons.map(|it| ListEntry { id: it.id, title: it.title, summary: it.summary }).collect(),
     };
@@ -37,6 +40,8 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     } else {
         list.scenarios.retain(|it| !is_superseded(&it.id));
         write_section(&mut out, "scenarios, for `netsplit run NAME`", &list.scenarios)?;
+        writeln!(out)?;
+        write_section(&mut out, "load scenarios, for `netsplit run NAME` and `netsplit sweep NAME`", &list.load)?;
         writeln!(out)?;
         write_section(&mut out, "lessons, for `netsplit lesson check NAME`, in the order to take them", &list.lessons)?;
     }

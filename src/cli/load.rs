@@ -8,11 +8,13 @@ use netsplit::lesson::packed::{self, PackedError};
 use netsplit::lesson::{Scenario, format};
 
 use crate::encoding::{EncodingError, to_utf8};
-use crate::library::{LESSONS, Library, SCENARIOS};
+use crate::library::{LESSONS, LOAD_SCENARIOS, Library, SCENARIOS};
 use crate::{Failure, saved};
 
 /// The maximum number of bytes read from a file. No compiled scenario is larger.
 const BYTES_MAX: usize = 16 << 20;
+
+const ONLY_UNDER_LOAD: &str = "is a load scenario: give its name or file to `run`, `sweep` or `scenario check`";
 
 /// The contents of a scenario, lesson or other input file, with the name to use in messages.
 pub(super) struct SourceFile {
@@ -36,6 +38,9 @@ pub(super) fn scenario(argument: &Path) -> Result<Scenario, Failure> {
     let is_json = Path::new(&file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"));
     if is_json || text.trim_ascii_start().starts_with(b"{") {
         return parse_compiled(&text, &file);
+    }
+    if netsplit_format::load::is_load_scenario(&text) {
+        return Err(Failure::Input(format!("error: {file} {ONLY_UNDER_LOAD}")));
     }
     format::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
@@ -145,7 +150,14 @@ fn suggest_name(argument: &Path, library: &Library) -> String {
     if let Some(other) = others.into_iter().find(|other| other.text(&word).is_some()) {
         return format!("\n  = `{word}` is a {}", other.noun);
     }
-    match format::nearest(&word, known_ids(library).iter().map(String::as_str)) {
+    if LOAD_SCENARIOS.text(&word).is_some() {
+        return format!("\n  = `{word}` {ONLY_UNDER_LOAD}");
+    }
+    let mut ids = known_ids(library);
+    if library.noun == LOAD_SCENARIOS.noun {
+        ids.extend(known_ids(&LOAD_SCENARIOS));
+    }
+    match format::nearest(&word, ids.iter().map(String::as_str)) {
         Some(nearest) => format!("\n  = did you mean `{nearest}`?"),
         None => "\n  = `netsplit list` names what comes with the program".to_owned(),
     }

@@ -15,6 +15,7 @@ mod library;
 mod list;
 mod load;
 mod output;
+mod parallel;
 mod patterns;
 mod place;
 mod progress;
@@ -26,6 +27,7 @@ mod site;
 mod summary;
 mod swarm;
 mod systems;
+mod under_load;
 
 use clap::Parser;
 use std::io::{self, IsTerminal};
@@ -98,6 +100,7 @@ fn main() -> ExitCode {
         CliCommand::Page(page) => site::write(page).map(code),
         CliCommand::Grade(grade) => grade::run(grade).map(code),
         CliCommand::Hashes(hashes) => hashes::run(hashes).map(code),
+        CliCommand::Sweep(sweep) => under_load::sweep::run(sweep).map(code),
         CliCommand::Swarm(swarm) => swarm::run(swarm).map(code),
     };
     progress::end_spinner();

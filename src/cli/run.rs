@@ -16,7 +16,7 @@ use crate::args::RunArguments;
 use crate::progress::ProgressReporter;
 use crate::saved::RunPlan;
 use crate::summary::Summary;
-use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, saved, systems};
+use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, saved, systems, under_load};
 
 /// How many lines are written between two checks for Ctrl-C.
 const LINES_PER_INTERRUPT_CHECK: usize = 4_096;
@@ -24,6 +24,9 @@ const LINES_PER_INTERRUPT_CHECK: usize = 4_096;
 /// `netsplit run`: runs a scenario or replays a saved run, and prints a summary. The exit code says whether it passed
 /// in every store (each system that the scenario compares).
 pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
+    if let Some(scenario) = under_load::find(&arguments.scenario)? {
+        return under_load::run::run(&scenario, arguments);
+    }
     let saved = saved::read(&arguments.scenario)?;
     if saved.is_some() && arguments.seed.is_some() {
         return Err(Failure::Input("error: a saved run has its own seed: leave --seed out".to_owned()));
@@ -32,6 +35,9 @@ pub(super) fn run(arguments: &RunArguments) -> Result<u8, Failure> {
         return Err(Failure::Input("error: a saved run has its own system: leave --system out".to_owned()));
     }
     let scenario = saved.as_ref().map_or_else(|| load::scenario(&arguments.scenario), saved::scenario)?;
+    if !arguments.set.is_empty() {
+        return Err(Failure::Input("error: --set needs a scenario with a `[load]` table".to_owned()));
+    }
     let scenario = systems::with_system(scenario, arguments.system.as_deref())?;
     let stores = selected_stores(&scenario, arguments)?;
     let run = |(at, store): &(usize, Scenario)| {

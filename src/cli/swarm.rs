@@ -9,18 +9,15 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::mpsc;
-use std::thread;
-use std::time::Duration;
 
 use netsplit::lesson::Scenario;
 use netsplit::swarm::{FaultClass, Trial, fingerprint_of, reduce, try_scenario};
+use netsplit_load::random::Subject;
 
 use crate::args::{Shard, SwarmArguments};
 use crate::output::AtomicFile;
 use crate::progress::ProgressReporter;
-use crate::{Failure, interrupt, load, output};
+use crate::{Failure, interrupt, load, output, parallel, under_load};
 use report::{FailedSeed, ReductionSummary, SwarmReport};
 use target::TestTarget;
 
@@ -28,8 +25,6 @@ use target::TestTarget;
 const REDUCED_MAX: usize = 3;
 /// How many simulation runs may be spent on shrinking one failing scenario.
 const REDUCTION_RUNS: u32 = 600;
-/// How long to wait for the next result before checking for Ctrl-C.
-const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The randomized test runs to perform: every class of faults with every seed in this shard of the seed range.
 struct SwarmPlan {
@@ -49,36 +44,21 @@ impl SwarmPlan {
         if classes.is_empty() {
             classes = tested.default_classes().to_vec();
         }
-        let (first, count) = match (arguments.seed, arguments.from, arguments.count) {
-            (Some(seed), ..) => (seed, 1),
-            (None, Some(first), Some(count)) => (first, count),
-            _ => (1, arguments.seeds),
-        };
-        if count == 0 {
-            return Err(Failure::Input("error: no seeds at all: write --seeds 2000".to_owned()));
-        }
-        if u64::from(first) + u64::from(count) > u64::from(u32::MAX) + 1 {
-            return Err(Failure::Input(format!("error: there is no seed above {}", u32::MAX)));
-        }
-        let shard = arguments.shard.unwrap_or(Shard { at: 0, of: 1 });
+        let (first, count) = arguments.seed_range()?;
+        let shard = arguments.shard.unwrap_or(Shard::WHOLE);
         Ok(Self { classes, first_seed: first, count: u64::from(count), shard, target: tested })
-    }
-
-    /// How many seeds of the range fall into this shard. Each is run with every fault class.
-    fn seeds_in_shard(&self) -> u64 {
-        (self.count + self.shard.of - 1 - self.shard.at) / self.shard.of
     }
 
     /// The total number of runs: this shard's seeds times the fault classes.
     fn len(&self) -> u64 {
-        self.seeds_in_shard() * self.classes.len() as u64
+        self.shard.count_of(self.count) * self.classes.len() as u64
     }
 
-    /// The fault class and seed of the `n`th run; `None` past the end. All classes of a seed are adjacent.
-    fn job(&self, n: u64) -> Option<(FaultClass, u32)> {
+    /// The fault class and seed of the `n`th run. All classes of a seed are adjacent.
+    fn job(&self, n: u64) -> (FaultClass, u32) {
         let classes = self.classes.len() as u64;
-        let seed = u64::from(self.first_seed) + self.shard.at + n / classes * self.shard.of;
-        (n < self.len()).then(|| (self.classes[(n % classes) as usize], seed as u32))
+        let seed = u64::from(self.first_seed) + self.shard.nth(n / classes);
+        (self.classes[(n % classes) as usize], seed as u32)
     }
 }
 
@@ -86,6 +66,9 @@ impl SwarmPlan {
 pub(super) fn run(arguments: &SwarmArguments) -> Result<bool, Failure> {
     if let Some(path) = &arguments.replay {
         return replay(path, arguments.json);
+    }
+    if let Some((_, subject, _)) = Subject::ALL.into_iter().find(|(name, ..)| *name == arguments.system) {
+        return under_load::swarm::run(subject, arguments);
     }
     let plan = SwarmPlan::new(arguments)?;
     if let Some(folder) = &arguments.write {
@@ -114,43 +97,22 @@ fn run_all(
     arguments: &SwarmArguments,
     report: &mut SwarmReport,
 ) -> BTreeMap<(FaultClass, u32), Trial> {
-    let available = thread::available_parallelism().map_or(1, usize::from);
-    let threads = arguments.threads.map_or(available, usize::from).min(plan.len().max(1) as usize);
-    let (next, watch) = (AtomicU64::new(0), crash::CrashReporter::new(threads, plan.target.clone()));
+    let threads = parallel::threads(arguments.threads, plan.len());
+    let watch = crash::CrashReporter::new(threads, plan.target.clone());
     let mut progress = ProgressReporter::counting(plan.len(), "seeds");
     let mut failing = BTreeMap::new();
-    let (sender, results) = mpsc::channel();
-    thread::scope(|scope| {
-        for worker in 0..threads {
-            let (sender, next, watch) = (sender.clone(), &next, &watch);
-            let work = move || {
-                while !interrupt::is_requested()
-                    && let Some((class, seed)) = plan.job(next.fetch_add(1, Ordering::Relaxed))
-                {
-                    watch.begin(worker, class, seed);
-                    if sender.send((class, plan.target.run(class, seed))).is_err() {
-                        break;
-                    }
-                }
-            };
-            let named = thread::Builder::new().name(crash::thread_name(worker)).spawn_scoped(scope, work);
-            named.expect("the system can start a thread");
+    let work = |worker, n| {
+        let (class, seed) = plan.job(n);
+        watch.begin(worker, class, seed);
+        (class, plan.target.run(class, seed))
+    };
+    parallel::run(plan.len(), threads, work, |(class, trial)| {
+        report.add(class, &trial, fingerprint_of(class, &trial));
+        if !trial.failures.is_empty() {
+            progress.println(&format!("failed: {class} {}: {}", trial.seed, trial.failures[0].what));
+            failing.insert((class, trial.seed), trial);
         }
-        drop(sender);
-        loop {
-            match results.recv_timeout(POLL_INTERVAL) {
-                Ok((class, trial)) => {
-                    report.add(class, &trial, fingerprint_of(class, &trial));
-                    if !trial.failures.is_empty() {
-                        progress.println(&format!("failed: {class} {}: {}", trial.seed, trial.failures[0].what));
-                        failing.insert((class, trial.seed), trial);
-                    }
-                }
-                Err(mpsc::RecvTimeoutError::Timeout) => {}
-                Err(mpsc::RecvTimeoutError::Disconnected) => break,
-            }
-            progress.set(report.runs());
-        }
+        progress.set(report.runs());
     });
     report.wall_seconds = progress.elapsed().as_secs_f64();
     failing

@@ -90,14 +90,14 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
 }
 
 /// A scenario's id, title and summary.
-struct ScenarioMetadata {
-    id: String,
-    title: String,
-    summary: String,
+pub(super) struct ScenarioMetadata {
+    pub(super) id: String,
+    pub(super) title: String,
+    pub(super) summary: String,
 }
 
 /// Reads a scenario's `id`, `title` and `summary`, and validates the id.
-fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
+pub(super) fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/scenarios` it must match the file name.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
@@ -161,7 +161,7 @@ fn count_added_nodes(form: &mut Form<'_, '_>) {
 }
 
 /// Rejects `[[claim]]` assertions with the same name: a report could not tell them apart.
-fn reject_duplicate_claims(form: &mut Form<'_, '_>) {
+pub(super) fn reject_duplicate_claims(form: &mut Form<'_, '_>) {
     let Some(claims) = form.table().and_then(|table| table.get("claim")?.get_ref().as_array()) else { return };
     let name =
         |claim: &TomlItem<'_>| claim.get_ref().get("name").and_then(|name| name.get_ref().as_str().map(str::to_owned));

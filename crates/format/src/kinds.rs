@@ -8,6 +8,7 @@ mod names;
 mod time;
 mod value;
 
+pub(crate) use basic::Fraction;
 #[doc(hidden)]
 pub use basic::{Flag, Integer, Keywords, Percent, Text, TrueOnly};
 #[doc(hidden)]

@@ -24,6 +24,8 @@ pub mod kinds;
 pub mod known;
 pub mod lesson;
 #[doc(hidden)]
+pub mod load;
+#[doc(hidden)]
 pub mod locate;
 mod markdown;
 mod nearest;

@@ -1,7 +1,8 @@
 //! One run that the user steers: commands in, states out. Owns checkpoints, seek, branches, undo and the run record;
 //! [`Cluster`] hides which protocol runs. Knows nothing of Leptos.
 
-mod base64;
+#[doc(hidden)]
+pub mod base64;
 mod branch;
 mod checkpoints;
 mod cluster;

@@ -6,6 +6,8 @@ use std::path::PathBuf;
 
 use netsplit::swarm::FaultClass;
 
+use crate::Failure;
+
 #[derive(Debug, Args)]
 #[command(
     after_help = "Exit codes: 0 no seed failed, 1 some did, 2 bad input, 130 Ctrl-C (what was found so far is printed)."
@@ -47,7 +49,8 @@ pub(crate) struct SwarmArguments {
     /// Switch a rule of the protocol off in every seed, to check that the tests catch it; may be given more than once
     #[arg(long = "break", value_name = "RULE")]
     pub(crate) breaks: Vec<String>,
-    /// What to test: `raft`, `leaderless`, `backup`, `locks` (on Raft) or `redlock` with settings that each seed draws, or a database that `netsplit systems`
+    /// What to test: `raft`, `leaderless`, `backup`, `locks` (on Raft), `redlock`, `resharding`, `two-phase-commit` or `saga`
+    /// with settings that each seed draws, or a database that `netsplit systems`
     /// names or a .toml file of yours describes, with its own
     #[arg(long, value_name = "SYSTEM", default_value = "raft", conflicts_with = "replay")]
     pub(crate) system: String,
@@ -88,8 +91,40 @@ pub(crate) struct Shard {
     pub(crate) of: u64,
 }
 
+impl Shard {
+    pub(crate) const WHOLE: Self = Self { at: 0, of: 1 };
+
+    /// How many of `total` things fall into this shard.
+    pub(crate) fn count_of(self, total: u64) -> u64 {
+        total.saturating_sub(self.at).div_ceil(self.of)
+    }
+
+    /// The index of this shard's `n`th thing among all of them.
+    pub(crate) fn nth(self, n: u64) -> u64 {
+        self.at + n * self.of
+    }
+}
+
+impl SwarmArguments {
+    /// The first seed, and how many there are.
+    pub(crate) fn seed_range(&self) -> Result<(u32, u32), Failure> {
+        let (first, count) = match (self.seed, self.from, self.count) {
+            (Some(seed), ..) => (seed, 1),
+            (None, Some(first), Some(count)) => (first, count),
+            _ => (1, self.seeds),
+        };
+        if count == 0 {
+            return Err(Failure::Input("error: no seeds at all: write --seeds 2000".to_owned()));
+        }
+        if u64::from(first) + u64::from(count) > u64::from(u32::MAX) + 1 {
+            return Err(Failure::Input(format!("error: there is no seed above {}", u32::MAX)));
+        }
+        Ok((first, count))
+    }
+}
+
 /// Parses a shard such as `3/8`.
-fn shard(text: &str) -> Result<Shard, String> {
+pub(crate) fn shard(text: &str) -> Result<Shard, String> {
     let parts = text.split_once('/').and_then(|(at, of)| Some((at.parse::<u64>().ok()?, of.parse::<u64>().ok()?)));
     match parts {
         Some((at, of)) if (1..=of).contains(&at) => Ok(Shard { at: at - 1, of }),

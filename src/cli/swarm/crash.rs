@@ -10,14 +10,10 @@ use netsplit::swarm::FaultClass;
 
 use super::target::TestTarget;
 use crate::output;
+use crate::parallel::THREAD_PREFIX;
 
 /// Tracks each worker thread's current fault class and seed, so that the panic hook can report them.
 pub(super) struct CrashReporter(Arc<Vec<AtomicU64>>);
-
-/// The name of a worker's thread.
-pub(super) fn thread_name(worker: usize) -> String {
-    format!("swarm-{worker}")
-}
 
 impl CrashReporter {
     /// Installs the panic hook for a number of workers.
@@ -25,7 +21,8 @@ impl CrashReporter {
         let jobs: Arc<Vec<AtomicU64>> = Arc::new((0..workers).map(|_| AtomicU64::new(u64::MAX)).collect());
         let (seen, usual) = (jobs.clone(), panic::take_hook());
         panic::set_hook(Box::new(move |crash| {
-            let worker = thread::current().name().and_then(|name| name.strip_prefix("swarm-")?.parse::<usize>().ok());
+            let worker =
+                thread::current().name().and_then(|name| name.strip_prefix(THREAD_PREFIX)?.parse::<usize>().ok());
             let job = worker.and_then(|worker| seen.get(worker)).map(|job| job.load(Ordering::Relaxed));
             if let Some((class, seed)) = job.and_then(unpack_job) {
                 output::print_error(&format!(

@@ -126,7 +126,8 @@ fn one(count: &mut Count, outcome: Outcome) -> Outcome {
 /// folder.
 fn swarms(count: &mut Count) -> Outcome {
     let netsplit = cli::build_release(None)?;
-    for family in paths::folders_in("crates/protocols/src")? {
+    let across_shards = ["resharding", "two-phase-commit", "saga"].map(str::to_owned);
+    for family in paths::folders_in("crates/protocols/src")?.into_iter().chain(across_shards) {
         let mut command = Command::new(&netsplit);
         command.args(["swarm", "--seeds", "3000", "--system", &family]);
         one(count, process::run(&mut command, &format!("the swarm of {family}")))?;

@@ -129,7 +129,9 @@ pub fn trim_punctuation(name: &str) -> &str {
 }
 
 /// Decodes percent-encoding, even if it was applied twice. Removes the zero bytes of a file that an editor has saved as UTF-16.
-fn unescaped(text: &str) -> String {
+#[doc(hidden)]
+#[must_use]
+pub fn unescaped(text: &str) -> String {
     let once = percent_decode_str(text).decode_utf8_lossy();
     percent_decode_str(&once).decode_utf8_lossy().replace('\0', "")
 }

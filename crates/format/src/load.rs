@@ -1,0 +1,142 @@
+//! Scenario files that have a `[load]` table: clusters under load.
+
+mod action;
+mod setting;
+
+use netsplit_load::sweep::{SEEDS_MAX, Sweep};
+use netsplit_load::{Break, Claim, LoadScenario, Measure, ProblemSource, Setting};
+use netsplit_sim::base::{SimDuration, SimTime};
+use toml::de::DeTable;
+
+use crate::document::{CLAIMS_MAX, ScenarioMetadata, read_metadata, reject_duplicate_claims};
+use crate::keys::{FieldKind, Form, TableDef};
+use crate::kinds::{DurationKind, Fraction, Instant, Integer, Keywords, List};
+use crate::problem::Problem;
+use crate::schema_model::SchemaBuilder;
+use crate::system::SYSTEM;
+use crate::{Problems, extension_tables, parse_table};
+use setting::{Changes, SETTINGS, SettingName, SettingValue};
+pub use setting::{setting_named, setting_value};
+
+/// Whether a file is meant as a load scenario, even if it has errors.
+#[must_use]
+pub fn is_load_scenario(source: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(source);
+    let Some(Ok(document)) = (source.len() <= crate::SOURCE_MAX).then(|| DeTable::parse(&text)) else { return false };
+    // No key of an ordinary scenario is this close, so a misspelt `[load]` is reported as such.
+    document.get_ref().keys().any(|key| strsim::osa_distance(key.get_ref(), "load") <= 1)
+}
+
+/// Parses a load scenario, as [`crate::parse`] does an ordinary one.
+///
+/// # Errors
+/// The problems of the file, sorted by position.
+pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<LoadScenario, Problems> {
+    let located = |parsed: &Parsed, document: &DeTable<'_>| {
+        let Err(problem) = parsed.scenario.validate() else { return Vec::new() };
+        let below = |key: &str| Some(document.get(key)?.get_ref());
+        let item = match problem.cause {
+            ProblemSource::Key(key) => document.get(key),
+            ProblemSource::Setting(it) => {
+                below("load").and_then(|load| load.get(it.describe().key)).or(document.get("load"))
+            }
+            ProblemSource::Action(at) => below("at").and_then(|list| list.get(parsed.entries[at])),
+            ProblemSource::Claim(at) => below("claim").and_then(|list| list.get(at)),
+        };
+        vec![Problem { span: item.map_or(0..0, |item| item.span()), message: problem.message, help: None }]
+    };
+    parse_table(source, file, "scenario", stem, &SCENARIO, located).map(|parsed| parsed.scenario)
+}
+
+/// The tables of `docs/load-reference.md`.
+#[must_use]
+pub fn tables() -> String {
+    let mut schema = SchemaBuilder::default();
+    SCENARIO.describe(&mut schema);
+    extension_tables(schema, &[])
+}
+
+struct Parsed {
+    scenario: LoadScenario,
+    /// For each scheduled action, which `[[at]]` it came from.
+    entries: Vec<usize>,
+}
+
+const SCENARIO: TableDef<Parsed> =
+    TableDef { name: "load scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
+
+fn scenario(form: &mut Form<'_, '_>) -> Option<Parsed> {
+    let about = read_metadata(form);
+    let seed = form.with_default("seed", Integer { min: 0, max: u32::MAX }, "The seed that its claims are about.", 1);
+    let length = DurationKind { min: netsplit_load::SAMPLE_INTERVAL, max: SimDuration(LoadScenario::UNTIL_MAX.0) };
+    let until = form
+        .required("until", length, "When the run ends: a multiple of 100 ms, up to 10 minutes.")
+        .map(|it| SimTime(it.0));
+    if let Some(reader) = form.reader() {
+        (reader.names.until, reader.names.nodes) =
+            (until.unwrap_or(LoadScenario::UNTIL_MAX), Setting::Nodes.describe().kind.bounds().1 as u8);
+    }
+    let system = form.required("system", SYSTEM, "What every shard runs: `raft`, `backup` or `leaderless`.");
+    let settings = form.required("load", SETTINGS, "The clients, the shards and what is between them.");
+    let rules = List { of: Keywords { what: "a rule to break", words: &Break::ALL }, min: 0, max: Break::ALL.len() };
+    let breaks = form.optional("break_it", rules, "Rules of resharding or two-phase commit that are switched off.");
+    let timed =
+        form.optional("at", List { of: action::AT, min: 0, max: LoadScenario::ACTIONS_MAX }, "Changes and faults.");
+    let claims = form.optional("claim", List { of: CLAIM, min: 0, max: CLAIMS_MAX }, "What the run must show.");
+    reject_duplicate_claims(form);
+    let sweep = form.optional("sweep", SWEEP, "What `netsplit sweep` does by default.");
+
+    let mut actions = Vec::new();
+    for (entry, (time, own)) in timed.into_iter().flatten().enumerate() {
+        actions.extend(own.into_iter().map(|action| (entry, (time, action))));
+    }
+    actions.sort_by_key(|(_, (time, _))| *time);
+    let (entries, schedule) = actions.into_iter().unzip();
+    let (ScenarioMetadata { id, title, summary }, breaks, claims) =
+        (about?, breaks.unwrap_or_default(), claims.unwrap_or_default());
+    let base = LoadScenario::new(system?, settings?, until?);
+    Some(Parsed {
+        scenario: LoadScenario { id, title, summary, seed, schedule, breaks, claims, sweep, ..base },
+        entries,
+    })
+}
+
+const CLAIM: TableDef<Claim> = TableDef {
+    name: "load claim",
+    heading: "[[claim]]",
+    doc: "Bounds on a figure that is measured between two times.",
+    form: |form| {
+        let name = form.required("name", crate::claim::NAME, "The claim in plain words.");
+        let measure = form.required("measure", Keywords { what: "a measure", words: &Measure::ALL }, "The figure.");
+        let bound = || Fraction { min_milli: 0, max_milli: 4_000_000_000 };
+        let at_least = form.optional("at_least", bound(), "Its lower bound.");
+        let at_most = form.optional("at_most", bound(), "Its upper bound.");
+        let from = form.with_default("from", Instant, "When measuring starts.", SimTime::ZERO);
+        let until = form.optional("until", Instant, "When it stops. Defaults to the end of the run.");
+        let with =
+            form.optional("with", Changes, "Makes the claim about another run, which has these settings throughout.");
+        let until = until.unwrap_or(form.reader()?.names.until);
+        Some(Claim { name: name?, measure: measure?, from, until, at_least, at_most, with: with.unwrap_or_default() })
+    },
+};
+
+const SWEEP: TableDef<Sweep> = TableDef {
+    name: "sweep",
+    heading: "[sweep]",
+    doc: "One setting varied over many seeds.",
+    form: |form| {
+        let vary = form.required("vary", SettingName, "A key of `[load]` that has a number or a duration.");
+        let from = form.required("from", SettingValue(vary), "Its first value.");
+        let to = form.required("to", SettingValue(vary), "Its last value.");
+        let by = form.required("by", SettingValue(vary), "The step between values.");
+        let seeds =
+            form.with_default("seeds", Integer { min: 1, max: SEEDS_MAX }, "Runs per value.", Sweep::DEFAULT_SEEDS);
+        let compare = form.optional("compare", SettingName, "Another key of `[load]`.");
+        let values = form.optional("values", List { of: SettingValue(compare), min: 2, max: 2 }, "Its two values.");
+        if form.table()?.get("compare").is_some() != form.table()?.get("values").is_some() {
+            form.report_missing("[sweep] needs both `compare` and `values`, or neither");
+        }
+        let compare = compare.zip(values.and_then(|values| values.try_into().ok()));
+        Some(Sweep { vary: vary?, from: from?, to: to?, by: by?, seeds, compare })
+    },
+};

@@ -1,0 +1,77 @@
+//! How popular each key is, and which shard has it. Keys are numbered from 0, the most popular first.
+
+use std::sync::Arc;
+
+use netsplit_sim::base::{NodeSet, range};
+use netsplit_sim::data::{Ring, RingPosition};
+
+use crate::Settings;
+use crate::settings::Placement;
+
+/// The share of the calls that each key gets.
+#[must_use]
+pub fn popularity(settings: &Settings) -> Vec<f64> {
+    let exponent = -f64::from(settings.zipf) / 1_000.0;
+    let weights: Vec<f64> = (1..=settings.keys).map(|rank| libm::pow(rank.into(), exponent)).collect();
+    let total: f64 = weights.iter().sum();
+    weights.into_iter().map(|weight| weight / total).collect()
+}
+
+/// The shard of each key, if there are this many shards.
+#[must_use]
+pub fn owners(settings: &Settings, shards: u32) -> Vec<u8> {
+    let hashes = (0..settings.keys).map(|key| RingPosition::of_key(&key.to_le_bytes()));
+    match settings.placement {
+        Placement::Modulo => hashes.map(|hash| (hash.0 % u64::from(shards)) as u8).collect(),
+        Placement::RoundRobin => (0..settings.keys).map(|key| (key % shards) as u8).collect(),
+        Placement::Ring => {
+            let ring = Ring::new(NodeSet::first(shards as u8), settings.virtual_nodes as u16);
+            hashes.map(|hash| ring.vnodes()[ring.start(hash)].1.slot() as u8).collect()
+        }
+    }
+}
+
+/// The share of the keys that move when the number of shards changes.
+#[must_use]
+pub fn share_moved(settings: &Settings, from: u32, to: u32) -> f64 {
+    let moved = owners(settings, from).into_iter().zip(owners(settings, to)).filter(|(old, new)| old != new);
+    moved.count() as f64 / f64::from(settings.keys)
+}
+
+/// The share of the calls that each shard gets.
+#[must_use]
+pub fn shard_shares(settings: &Settings, shards: u32) -> Vec<f64> {
+    let mut shares = vec![0.0; shards as usize];
+    for (shard, share) in owners(settings, shards).into_iter().zip(popularity(settings)) {
+        shares[usize::from(shard)] += share;
+    }
+    shares
+}
+
+/// Maps a random number to a key.
+#[derive(Clone, Debug)]
+pub(crate) enum KeyChooser {
+    Uniform(u32),
+    /// For each key, the highest random number that selects it.
+    Skewed(Arc<[u64]>),
+}
+
+impl KeyChooser {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        if settings.zipf == 0 {
+            return Self::Uniform(settings.keys);
+        }
+        let cumulative = popularity(settings).into_iter().scan(0.0, |sum: &mut f64, share| {
+            *sum += share;
+            Some((*sum * u64::MAX as f64) as u64)
+        });
+        Self::Skewed(cumulative.collect())
+    }
+
+    pub(crate) fn choose(&self, draw: u64) -> u32 {
+        match self {
+            Self::Uniform(keys) => range(draw, 0, u64::from(keys - 1)) as u32,
+            Self::Skewed(bounds) => bounds.partition_point(|bound| *bound < draw).min(bounds.len() - 1) as u32,
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! Clusters under load. Clients make calls at a given rate, a router turns them into requests to shards, and each shard
+//! is a world of its own that runs a real protocol. A run is determined by its [`LoadScenario`] alone.
+//!
+//! A *call* is what a user waits for. It needs one or more *operations* on the store, and each of those is sent as one
+//! or more *requests*, because of retries and hedging.
+
+mod claim;
+mod draws;
+mod group;
+pub mod keys;
+pub mod link;
+mod measure;
+mod node_queue;
+pub mod random;
+mod replay;
+mod sample;
+mod scenario;
+pub mod settings;
+mod simulation;
+mod slots;
+pub mod sweep;
+mod validate;
+
+pub use claim::{Claim, Verdict};
+pub use measure::{Measure, Window};
+pub use replay::Replay;
+pub use sample::{Counts, Gauges, NodeSample, SAMPLE_INTERVAL, Sample, ShardCounts, ShardSample};
+pub use scenario::{Action, Break, LOAD_FORMAT, LoadScenario, Target};
+pub use settings::{Setting, Settings};
+pub use simulation::{Audit, Halt, Simulation};
+pub use validate::{Problem, ProblemSource};

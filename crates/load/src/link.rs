@@ -1,0 +1,67 @@
+//! Share links of runs under load. A link holds the whole scenario, so it doesn't depend on any bundled file.
+
+use netsplit_session::session::base64;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::base::packing::{pack, unpack};
+use xxhash_rust::xxh64::xxh64;
+
+use crate::{LoadScenario, Problem};
+
+const KEY: &str = "load";
+const VERSION: &str = "1";
+/// More than a scenario with the most actions needs.
+const LETTERS_MAX: usize = 32_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum LinkError {
+    #[error("this link is damaged or truncated: copy the whole link again")]
+    Damaged,
+    #[error("a newer Netsplit made this link")]
+    Newer,
+    #[error("the run in this link can't be opened: {0}")]
+    Invalid(#[from] Problem),
+}
+
+fn checksum(bytes: &[u8]) -> [u8; 4] {
+    (xxh64(bytes, 0) as u32).to_le_bytes()
+}
+
+/// The fragment of a link to a moment of a run, without the `#`. The summary and the claims are left out.
+#[must_use]
+pub fn encode(scenario: &LoadScenario, time: SimTime) -> String {
+    let bare = LoadScenario { summary: String::new(), claims: Vec::new(), ..scenario.clone() };
+    let record = pack(&(bare, time), Vec::new());
+    // With its length in front, the record can be told apart from any text that follows the link.
+    let bytes = [&(record.len() as u16).to_le_bytes()[..], &checksum(&record), &record].concat();
+    format!("{KEY}{VERSION}.{}", base64::encode(&bytes))
+}
+
+/// Reads the run in an address or a fragment, or returns `None` if there is none. Ignores the line breaks and
+/// punctuation that mail and chat programs add.
+#[must_use]
+pub fn decode(text: &str) -> Option<Result<(LoadScenario, SimTime), LinkError>> {
+    let text = netsplit_session::session::link::unescaped(text);
+    let (version, letters) =
+        text.rsplit_once('#')?.1.strip_prefix(KEY).map(|it| it.split_once('.').unwrap_or(("", "")))?;
+    Some(match version {
+        VERSION => read(letters),
+        _ if version.parse::<u32>().is_ok() => Err(LinkError::Newer),
+        _ => Err(LinkError::Damaged),
+    })
+}
+
+fn read(letters: &str) -> Result<(LoadScenario, SimTime), LinkError> {
+    let letters: String = letters.chars().filter(|letter| base64::is_in_alphabet(*letter)).take(LETTERS_MAX).collect();
+    let bytes = |from: usize, count: usize| {
+        letters.get(from..from + (count * 4).div_ceil(3)).and_then(base64::decode).ok_or(LinkError::Damaged)
+    };
+    let head = bytes(0, 6)?;
+    let record = bytes(8, u16::from_le_bytes([head[0], head[1]]).into())?;
+    if head[2..] != checksum(&record) {
+        return Err(LinkError::Damaged);
+    }
+    let ((scenario, time), _): ((LoadScenario, SimTime), _) = unpack(&record).map_err(|_| LinkError::Newer)?;
+    scenario.validate_run()?;
+    let time = time.min(scenario.until);
+    Ok((scenario, time))
+}

@@ -1,0 +1,196 @@
+//! A load scenario: everything that determines a run. Links store these types by position, so
+//! new fields and variants go at the end.
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::Role;
+use netsplit_sim::words;
+use serde::{Deserialize, Serialize};
+
+use crate::sweep::Sweep;
+use crate::{Claim, Setting, Settings};
+
+/// The version of compiled load scenarios.
+pub const LOAD_FORMAT: u32 = 1;
+
+/// How many entries a Raft node applies between snapshots, unless the scenario says.
+const SNAPSHOT_AFTER: u32 = 1_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LoadScenario {
+    pub format: u32,
+    pub id: String,
+    pub title: String,
+    pub summary: String,
+    pub seed: u32,
+    pub until: SimTime,
+    /// The protocol that every shard runs.
+    pub system: System,
+    pub settings: Settings,
+    /// Sorted by time.
+    pub schedule: Vec<(SimTime, Action)>,
+    pub breaks: Vec<Break>,
+    pub claims: Vec<Claim>,
+    pub sweep: Option<Sweep>,
+}
+
+/// A node of a shard. Shards are counted from 0 here, and from 1 wherever people read them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Target {
+    pub shard: u8,
+    /// `None` means the leader at that moment, or n1 if there is none.
+    pub node: Option<NodeId>,
+}
+
+/// A change to a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Action {
+    Set(Setting, u64),
+    /// This many calls arrive at the same instant.
+    Burst(u32),
+    /// A node's threads stop for a while. Its protocol keeps running, so it stays the leader.
+    Stall(Target, SimDuration),
+    /// Leaves the router with this node on one side, and the shard's other nodes on the other.
+    Partition(Target),
+    /// Cuts a node off from the router and from the other nodes.
+    Isolate(Target),
+    /// Gives the links from the other nodes to this one a longer delay.
+    Lag(Target, SimDuration),
+    /// Makes the links between the router and a shard lose and reorder messages.
+    Degrade {
+        shard: u8,
+        delay: SimDuration,
+        loss_ppm: u32,
+    },
+    /// Restores all links of a shard.
+    Heal(u8),
+    Crash(Target),
+    /// Restarts the nodes of a shard that are down.
+    Restart(u8),
+    AddShard,
+    FlushCache,
+    /// Every worker loses its job and starts again.
+    CrashWorkers,
+    CrashCoordinator,
+    RestartCoordinator,
+}
+
+impl Action {
+    /// The shard that it applies to, and the node if it names one.
+    #[must_use]
+    pub fn target(self) -> Option<Target> {
+        match self {
+            Self::Stall(it, _) | Self::Partition(it) | Self::Isolate(it) | Self::Lag(it, _) | Self::Crash(it) => {
+                Some(it)
+            }
+            Self::Degrade { shard, .. } | Self::Heal(shard) | Self::Restart(shard) => {
+                Some(Target { shard, node: None })
+            }
+            _ => None,
+        }
+    }
+}
+
+words! {
+    /// A safety rule of resharding or two-phase commit that is switched off.
+    Break {
+        WriteDuringCopy = "write_during_copy", "Requests for a key go to its old shard while it is copied.";
+        CopyWithoutDraining = "copy_without_draining", "A key is copied while writes to it are still unanswered.";
+        CopyFromAnyReplica = "copy_from_any_replica", "A key is copied with an ordinary read, which may be stale.";
+        CopyOverwrites = "copy_overwrites", "A copy is unconditional, so a delayed one replaces newer writes.";
+        SwitchBeforeCopy = "switch_before_copy", "Requests go to the new shard before it has acknowledged the copy.";
+        PrepareBeforeLogging = "prepare_before_logging", "The coordinator sends prepares without logging the participants.";
+        IgnoreLocks = "ignore_locks", "A participant prepares an account that another transaction has locked.";
+        CommitOnFirstVote = "commit_on_first_vote", "The coordinator commits as soon as one participant votes yes.";
+        CommitBeforeLogging = "commit_before_logging", "The coordinator announces a commit before it is durable.";
+        ParticipantTimesOut = "participant_times_out", "A prepared participant aborts by itself after the timeout.";
+        PrepareAfterAbort = "prepare_after_abort", "A participant accepts a prepare that arrives after the abort.";
+    }
+}
+
+impl LoadScenario {
+    /// A scenario in which nothing happens but the load.
+    #[must_use]
+    pub fn new(system: System, settings: Settings, until: SimTime) -> Self {
+        Self {
+            format: LOAD_FORMAT,
+            id: String::new(),
+            title: String::new(),
+            summary: String::new(),
+            seed: 1,
+            until,
+            system,
+            settings,
+            schedule: Vec::new(),
+            breaks: Vec::new(),
+            claims: Vec::new(),
+            sweep: None,
+        }
+    }
+
+    /// Adds an action after all others up to its time. It replaces a change of the same setting at the same time.
+    pub fn add(&mut self, time: SimTime, action: Action) {
+        if let Action::Set(setting, _) = action {
+            self.schedule.retain(|it| !matches!(*it, (at, Action::Set(other, _)) if (at, other) == (time, setting)));
+        }
+        let position = self.schedule.partition_point(|(at, _)| *at <= time);
+        self.schedule.insert(position, (time, action));
+    }
+
+    /// The same scenario with some settings held at other values for the whole run. Faults of shards and nodes that
+    /// no longer exist move to the last one.
+    #[must_use]
+    pub fn with(&self, values: &[(Setting, u64)]) -> Self {
+        let mut changed = self.clone();
+        for &(setting, value) in values {
+            changed.settings.set(setting, value);
+            changed.schedule.retain(|(_, action)| !matches!(action, Action::Set(other, _) if *other == setting));
+        }
+        let (mut last_shard, last_node) = (changed.settings.shards as u8 - 1, NodeId(changed.settings.nodes as u8));
+        for (_, action) in &mut changed.schedule {
+            match action {
+                Action::AddShard => last_shard = last_shard.saturating_add(1),
+                Action::Stall(it, _)
+                | Action::Partition(it)
+                | Action::Isolate(it)
+                | Action::Lag(it, _)
+                | Action::Crash(it) => {
+                    *it = Target { shard: it.shard.min(last_shard), node: it.node.map(|node| node.min(last_node)) };
+                }
+                Action::Degrade { shard, .. } | Action::Heal(shard) | Action::Restart(shard) => {
+                    *shard = last_shard.min(*shard)
+                }
+                _ => {}
+            }
+        }
+        changed
+    }
+
+    /// The actions up to and including a time.
+    #[must_use]
+    pub fn actions_until(&self, time: SimTime) -> &[(SimTime, Action)] {
+        &self.schedule[..self.schedule.partition_point(|(at, _)| *at <= time)]
+    }
+
+    #[must_use]
+    pub fn has_leaders(&self) -> bool {
+        self.system.roles().contains(&Role::Leader)
+    }
+
+    /// The protocol as the shards run it: logs are compacted, there is no lock service, and leaderless replicas store counters.
+    pub(crate) fn shard_system(&self) -> System {
+        let mut system = self.system.clone();
+        match &mut system {
+            System::Raft(config) => {
+                config.snapshot_after = config.snapshot_after.or(Some(SNAPSHOT_AFTER));
+                config.locks = None;
+            }
+            System::Leaderless(config) => (config.conflicts, config.rules) = (Conflicts::Counter, Vec::new()),
+            _ => {}
+        }
+        system
+    }
+}

@@ -1,0 +1,108 @@
+//! The types of settings. Links and sweeps handle every value as one integer.
+
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::settings::ChoiceOption;
+
+/// What a setting's integer stands for, with its lowest and highest value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Switch,
+    /// A number of things, with their unit.
+    Count(u64, u64, &'static str),
+    /// Microseconds.
+    Duration(u64, u64),
+    /// Parts per million.
+    Share,
+    /// Thousandths, from zero.
+    Decimal(u64),
+    /// An index into the options.
+    Choice(&'static [ChoiceOption]),
+}
+
+impl Kind {
+    #[must_use]
+    pub fn bounds(self) -> (u64, u64) {
+        match self {
+            Self::Switch => (0, 1),
+            Self::Count(min, max, _) | Self::Duration(min, max) => (min, max),
+            Self::Share => (0, 1_000_000),
+            Self::Decimal(max) => (0, max),
+            Self::Choice(options) => (0, options.len() as u64 - 1),
+        }
+    }
+
+    /// The unit in which people enter a number, and how many of the integer's steps make one.
+    #[must_use]
+    pub fn unit(self) -> (&'static str, u64) {
+        match self {
+            Self::Switch | Self::Choice(_) => ("", 1),
+            Self::Count(_, _, unit) => (unit, 1),
+            Self::Duration(..) => ("ms", 1_000),
+            Self::Share => ("%", 10_000),
+            Self::Decimal(_) => ("", 1_000),
+        }
+    }
+
+    #[must_use]
+    pub fn is_number(self) -> bool {
+        !matches!(self, Self::Switch | Self::Choice(_))
+    }
+
+    /// A value as a keyword, or as a bare number in its unit.
+    #[must_use]
+    pub fn plain(self, value: u64) -> String {
+        match self {
+            Self::Switch => (value == 1).to_string(),
+            Self::Choice(options) => options[value as usize].key.to_owned(),
+            _ => (value as f64 / self.unit().1 as f64).to_string(),
+        }
+    }
+
+    /// A value as people read it.
+    #[must_use]
+    pub fn label(self, value: u64) -> String {
+        match self {
+            Self::Switch => if value == 1 { "On" } else { "Off" }.to_owned(),
+            Self::Choice(options) => options[value as usize].name.to_owned(),
+            Self::Duration(..) if value > 0 => SimDuration(value).to_string(),
+            Self::Share => self.plain(value) + "%",
+            _ => format!("{} {}", self.plain(value), self.unit().0).trim_end().to_owned(),
+        }
+    }
+}
+
+/// A type that a setting can have. `from_integer` is only given values within the setting's bounds.
+pub(super) trait AsInteger {
+    fn to_integer(self) -> u64;
+    fn from_integer(value: u64) -> Self;
+}
+
+impl AsInteger for u32 {
+    fn to_integer(self) -> u64 {
+        self.into()
+    }
+
+    fn from_integer(value: u64) -> Self {
+        value as Self
+    }
+}
+
+impl AsInteger for bool {
+    fn to_integer(self) -> u64 {
+        self.into()
+    }
+
+    fn from_integer(value: u64) -> Self {
+        value != 0
+    }
+}
+
+impl AsInteger for SimDuration {
+    fn to_integer(self) -> u64 {
+        self.0
+    }
+
+    fn from_integer(value: u64) -> Self {
+        Self(value)
+    }
+}

@@ -1,0 +1,281 @@
+//! A run: one clock over all shards' worlds and everything around them. A clone is a checkpoint.
+//!
+//! A call starts in `clients`, may pass through `cache`, `work_queue` or `coordinator`, and becomes `operations`. The
+//! `router` sends their requests, which wait in `serving` until a node's protocol gets them.
+
+mod actions;
+mod atomicity;
+mod audit;
+mod cache;
+mod clients;
+mod coordinator;
+mod ledger;
+mod operations;
+mod resharding;
+mod router;
+mod saga;
+mod sampling;
+mod serving;
+mod shard;
+mod two_phase_commit;
+mod work_queue;
+
+use std::sync::Arc;
+
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
+use netsplit_sim::sim::EventQueue;
+
+use crate::group::{Arrival, Group, NEVER};
+use crate::{Break, Counts, LoadScenario, SAMPLE_INTERVAL, Sample, Settings, Window};
+pub use audit::Audit;
+pub use sampling::Halt;
+
+#[derive(Clone, Copy, Debug)]
+enum Event {
+    /// Stale if the rate has changed since.
+    CallArrives {
+        generation: u32,
+    },
+    /// The reply of the cache or of the work queue reaches the client.
+    CallAnswered {
+        call: u32,
+    },
+    CallTimeout {
+        call: u32,
+    },
+    /// A read that found a lock tries again.
+    ReadAgain {
+        call: u32,
+        key: u32,
+    },
+    Retry {
+        operation: u32,
+    },
+    Hedge {
+        request: u32,
+    },
+    RequestTimeout {
+        request: u32,
+    },
+    HealthCheck,
+    Served {
+        shard: u8,
+        node: NodeId,
+        incarnation: u32,
+        ticket: u32,
+    },
+    StallEnds {
+        shard: u8,
+        node: NodeId,
+    },
+    Worked {
+        job: u32,
+        key: u32,
+        incarnation: u32,
+    },
+    JobVisible {
+        job: u32,
+    },
+    Logged {
+        transfer: u32,
+        record: coordinator::LogRecord,
+        incarnation: u32,
+    },
+    ParticipantTimeout {
+        transfer: u32,
+        side: u8,
+    },
+}
+
+#[derive(Clone, Debug)]
+pub struct Simulation {
+    scenario: Arc<LoadScenario>,
+    /// The settings in force now.
+    settings: Settings,
+    now: SimTime,
+    events: EventQueue<Event>,
+    /// How many of the scheduled actions have been applied.
+    actions_applied: usize,
+    shards: Vec<shard::Shard>,
+    /// When each shard's world has its next event. Kept apart from the shards, because every step scans it.
+    shards_due: Vec<SimTime>,
+    clients: clients::Clients,
+    operations: operations::Operations,
+    router: router::Router,
+    cache: cache::Cache,
+    work_queue: work_queue::WorkQueue,
+    resharding: resharding::Resharding,
+    coordinator: coordinator::Coordinator,
+    ledger: ledger::Ledger,
+    atomicity: atomicity::AtomicityMonitor,
+    counts: Counts,
+    latencies: Vec<u32>,
+    samples: Vec<Arc<Sample>>,
+    halted: Option<Halt>,
+}
+
+impl Simulation {
+    /// Starts a scenario that has passed [`LoadScenario::validate_run`].
+    #[must_use]
+    pub fn new(scenario: LoadScenario) -> Self {
+        let (seed, settings) = (scenario.seed, scenario.settings);
+        let mut run = Self {
+            scenario: Arc::new(scenario),
+            settings,
+            now: SimTime::ZERO,
+            events: EventQueue::default(),
+            actions_applied: 0,
+            shards: Vec::new(),
+            shards_due: Vec::new(),
+            clients: clients::Clients::new(seed, &settings),
+            operations: operations::Operations::new(seed),
+            router: router::Router::new(seed, &settings),
+            cache: cache::Cache::default(),
+            work_queue: work_queue::WorkQueue::default(),
+            resharding: resharding::Resharding::new(settings.shards),
+            coordinator: coordinator::Coordinator::new(seed),
+            ledger: ledger::Ledger::new(&settings),
+            atomicity: atomicity::AtomicityMonitor::default(),
+            counts: Counts::default(),
+            latencies: Vec::new(),
+            samples: Vec::new(),
+            halted: None,
+        };
+        for _ in 0..settings.shards {
+            run.start_shard();
+        }
+        run.on_health_check();
+        run.restart_arrivals();
+        run
+    }
+
+    /// Runs a scenario to its end.
+    #[must_use]
+    pub fn run(scenario: LoadScenario) -> Self {
+        let mut run = Self::new(scenario);
+        while run.tick() {}
+        run
+    }
+
+    #[must_use]
+    pub fn scenario(&self) -> &Arc<LoadScenario> {
+        &self.scenario
+    }
+
+    /// Continues with a scenario that differs only from now on.
+    pub(crate) fn continue_with(&mut self, scenario: Arc<LoadScenario>) {
+        self.scenario = scenario;
+    }
+
+    #[must_use]
+    pub fn now(&self) -> SimTime {
+        self.now
+    }
+
+    #[must_use]
+    pub fn samples(&self) -> &[Arc<Sample>] {
+        &self.samples
+    }
+
+    #[must_use]
+    pub fn window(&self, from: SimTime, until: SimTime) -> Window<'_> {
+        Window::between(&self.samples, from, until)
+    }
+
+    #[must_use]
+    pub fn halted(&self) -> Option<Halt> {
+        self.halted
+    }
+
+    /// Runs for one interval and takes a sample. Returns false, and does nothing, once the run is over.
+    pub fn tick(&mut self) -> bool {
+        if self.now >= self.scenario.until || self.halted.is_some() {
+            return false;
+        }
+        let end = self.now + SAMPLE_INTERVAL;
+        while let Some(&(time, action)) = self.scenario.schedule.get(self.actions_applied).filter(|it| it.0 < end) {
+            self.advance(time);
+            self.actions_applied += 1;
+            self.apply(action);
+        }
+        self.advance(end);
+        self.take_sample();
+        true
+    }
+
+    /// Processes every event before `end`. At the same instant, shards go first, in their order.
+    fn advance(&mut self, end: SimTime) {
+        loop {
+            let (mut shard, mut due) = (0, NEVER);
+            for (at, &time) in self.shards_due.iter().enumerate() {
+                if time < due {
+                    (shard, due) = (at as u8, time);
+                }
+            }
+            match self.events.peek() {
+                Some((time, _, event)) if time < due.min(end) => {
+                    self.events.pop();
+                    self.now = time;
+                    self.dispatch(event);
+                }
+                _ if due < end => {
+                    self.now = due;
+                    self.step_shard(shard);
+                }
+                _ => break,
+            }
+        }
+        self.now = end;
+    }
+
+    fn dispatch(&mut self, event: Event) {
+        match event {
+            Event::CallArrives { generation } => self.on_call_arrives(generation),
+            Event::CallAnswered { call } => self.finish_part(call),
+            Event::CallTimeout { call } => self.end_call(call, Err(operations::Failure::TimedOut)),
+            Event::ReadAgain { call, key } => self.read(call, key),
+            Event::Retry { operation } => self.attempt(operation),
+            Event::Hedge { request } => self.on_hedge_due(request),
+            Event::RequestTimeout { request } => self.on_request_timeout(request),
+            Event::HealthCheck => self.on_health_check(),
+            Event::Served { shard, node, incarnation, ticket } => self.on_served(shard, node, incarnation, ticket),
+            Event::StallEnds { shard, node } => self.serve(shard, node),
+            Event::Worked { job, key, incarnation } => self.on_worked(job, key, incarnation),
+            Event::JobVisible { job } => self.on_job_visible(job),
+            Event::Logged { transfer, record, incarnation } => self.on_logged(transfer, record, incarnation),
+            Event::ParticipantTimeout { transfer, side } => self.on_participant_timeout(transfer, side),
+        }
+    }
+
+    fn step_shard(&mut self, shard: u8) {
+        let Settings { shared_queue, replication_cost, repair_cost, .. } = self.settings;
+        let holds_all = shared_queue || !replication_cost.is_zero() || !repair_cost.is_zero();
+        match self.with_group(shard, |group, _| group.step(holds_all)) {
+            Some(Arrival::AtNode { node, ticket, work }) => self.on_arrival_at_node(shard, node, ticket, work),
+            Some(Arrival::AtRouter { request, reply }) => self.on_reply(request, reply),
+            None => {}
+        }
+    }
+
+    /// The only way to change a shard's world, so that `shards_due` stays current.
+    fn with_group<T>(&mut self, shard: u8, change: impl FnOnce(&mut dyn Group, SimTime) -> T) -> T {
+        let group = self.shards[usize::from(shard)].group.as_mut();
+        let result = change(group, self.now);
+        self.shards_due[usize::from(shard)] = group.next_event_at();
+        result
+    }
+
+    fn start_shard(&mut self) {
+        let mut shard = shard::Shard::start(&self.scenario, self.shards.len() as u32, self.now);
+        self.shards_due.push(shard.group.next_event_at());
+        self.shards.push(shard);
+    }
+
+    fn schedule(&mut self, delay: SimDuration, event: Event) {
+        self.events.push(self.now + delay, event);
+    }
+
+    fn breaks(&self, rule: Break) -> bool {
+        self.scenario.breaks.contains(&rule)
+    }
+}

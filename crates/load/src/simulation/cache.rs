@@ -1,0 +1,62 @@
+//! A look-aside cache with room for every key. As in a real one, a slow read can put back a value that a write has
+//! just invalidated.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::{Update, Value};
+
+use super::Simulation;
+use super::operations::{Answer, Failure, Operation, Owner, Reader};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cache {
+    /// Each value, with the time at which it was stored.
+    pub(super) entries: BTreeMap<u32, (Option<Value>, SimTime)>,
+    /// For each key that is being fetched once for several readers, those readers.
+    shared_misses: BTreeMap<u32, Vec<Reader>>,
+}
+
+impl Simulation {
+    /// Returns false if the reader has to ask the store itself.
+    pub(super) fn read_from_cache(&mut self, reader: Reader, key: u32) -> bool {
+        let ttl = self.settings.cache_ttl;
+        if ttl.is_zero() {
+            return false;
+        }
+        if let Some((value, _)) = self.cache.entries.get(&key).filter(|(_, stored_at)| self.now < *stored_at + ttl) {
+            self.counts.cache_hits += 1;
+            self.counts.stale_reads += u32::from(self.ledger.missing(key, reader.acknowledged, value.as_ref()) > 0);
+            self.answer_directly(reader.call);
+            return true;
+        }
+        self.counts.cache_misses += 1;
+        if self.settings.cache_coalescing {
+            let readers = self.cache.shared_misses.entry(key).or_default();
+            readers.push(reader);
+            if readers.len() == 1 {
+                self.start_operation(Operation::new(Owner::SharedMiss, key, Update::Read));
+            }
+        }
+        self.settings.cache_coalescing
+    }
+
+    pub(super) fn on_shared_miss_ended(&mut self, key: u32, result: &Result<Answer, Failure>) {
+        self.fill_cache(key, result);
+        for reader in self.cache.shared_misses.remove(&key).unwrap_or_default() {
+            self.on_read_ended(reader, key, result);
+        }
+    }
+
+    pub(super) fn fill_cache(&mut self, key: u32, result: &Result<Answer, Failure>) {
+        if let (Ok(answer), false) = (result, self.settings.cache_ttl.is_zero()) {
+            self.cache.entries.insert(key, (answer.value.clone(), self.now));
+        }
+    }
+
+    pub(super) fn invalidate(&mut self, key: u32) {
+        if self.settings.cache_invalidation {
+            self.cache.entries.remove(&key);
+        }
+    }
+}

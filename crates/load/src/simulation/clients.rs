@@ -1,0 +1,181 @@
+//! Calls: their Poisson arrivals, the way that each takes to the store, and how they end.
+
+use netsplit_sim::base::{ClientId, Purpose, SimDuration, SimTime};
+use netsplit_sim::protocol::{Element, SessionStamp, Update};
+
+use super::operations::{Answer, Failure, Operation, Owner, Reader};
+use super::two_phase_commit::Account;
+use super::{Event, Simulation};
+use crate::Settings;
+use crate::draws::Draws;
+use crate::keys::KeyChooser;
+use crate::settings::Writes;
+use crate::slots::Slots;
+
+/// The shortest wait before a read checks a lock again.
+const LOCK_POLL: SimDuration = SimDuration::from_millis(20);
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Call {
+    began_at: SimTime,
+    /// How many replies it still needs.
+    parts: u32,
+    is_blocked: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Clients {
+    pub(super) calls: Slots<Call>,
+    pub(super) keys: KeyChooser,
+    /// In microseconds, with its fraction, so that rounding doesn't add up to a higher rate.
+    next_arrival: f64,
+    generation: u32,
+    arrival_draws: Draws,
+    kind_draws: Draws,
+    key_draws: Draws,
+}
+
+impl Clients {
+    pub(super) fn new(seed: u32, settings: &Settings) -> Self {
+        Self {
+            calls: Slots::default(),
+            keys: KeyChooser::new(settings),
+            next_arrival: 0.0,
+            generation: 0,
+            arrival_draws: Draws::new(seed, Purpose::Arrival, 0),
+            kind_draws: Draws::new(seed, Purpose::Operation, 0),
+            key_draws: Draws::new(seed, Purpose::Key, 0),
+        }
+    }
+
+    pub(super) fn draw_key(&mut self) -> u32 {
+        self.keys.choose(self.key_draws.next())
+    }
+}
+
+impl Simulation {
+    /// Draws the next arrival again after the rate has changed. That is exact, because the process is memoryless.
+    pub(super) fn restart_arrivals(&mut self) {
+        self.clients.generation += 1;
+        self.clients.next_arrival = self.now.0 as f64;
+        self.schedule_arrival();
+    }
+
+    fn schedule_arrival(&mut self) {
+        let clients = &mut self.clients;
+        if self.settings.rate > 0 {
+            clients.next_arrival += clients.arrival_draws.exponential() * 1e6 / f64::from(self.settings.rate);
+            self.events
+                .push(SimTime(clients.next_arrival as u64), Event::CallArrives { generation: clients.generation });
+        }
+    }
+
+    pub(super) fn on_call_arrives(&mut self, generation: u32) {
+        if generation == self.clients.generation {
+            self.start_call();
+            self.schedule_arrival();
+        }
+    }
+
+    pub(super) fn start_call(&mut self) {
+        self.counts.calls += 1;
+        let is_read = self.clients.kind_draws.chance(self.settings.reads);
+        let parts = if is_read { self.settings.fan_out } else { 1 };
+        let call = self.clients.calls.insert(Call { began_at: self.now, parts, is_blocked: false });
+        for _ in 0..parts {
+            let key = self.clients.draw_key();
+            if is_read {
+                self.read(call, key);
+            } else if self.settings.writes.are_transfers() {
+                self.start_transfer(call, key);
+            } else if self.settings.work_queue {
+                self.enqueue_job(call, key);
+            } else {
+                self.write(Owner::Write { call }, call, key);
+            }
+        }
+    }
+
+    pub(super) fn read(&mut self, call: u32, key: u32) {
+        let reader = Reader { call, acknowledged: self.ledger.acknowledged(key) };
+        if self.clients.calls.get(call).is_some() && !self.read_from_cache(reader, key) {
+            self.start_operation(Operation::new(Owner::Read(reader), key, Update::Read));
+        }
+    }
+
+    pub(super) fn on_read_ended(&mut self, reader: Reader, key: u32, result: &Result<Answer, Failure>) {
+        match result {
+            Err(failure) => self.end_call(reader.call, Err(*failure)),
+            Ok(answer)
+                if self.settings.writes == Writes::TwoPhaseCommit && Account::of(answer.value.as_ref()).is_locked() =>
+            {
+                self.wait_for_lock(reader.call, key);
+            }
+            Ok(answer) => {
+                self.counts.stale_reads +=
+                    u32::from(self.ledger.missing(key, reader.acknowledged, answer.value.as_ref()) > 0);
+                self.finish_part(reader.call);
+            }
+        }
+    }
+
+    /// A locked account's balance is unknown until its transaction is decided, so the read waits, longer each time.
+    fn wait_for_lock(&mut self, call: u32, key: u32) {
+        let Some(state) = self.clients.calls.get_mut(call) else { return };
+        let began_at = state.began_at;
+        if !std::mem::replace(&mut state.is_blocked, true) {
+            self.events.push(self.now.max(began_at + self.settings.timeout), Event::CallTimeout { call });
+        }
+        self.schedule(self.now.since(began_at).max(LOCK_POLL), Event::ReadAgain { call, key });
+    }
+
+    /// Starts a call's write, for its client or for a worker. The call's id is its idempotency key.
+    pub(super) fn write(&mut self, owner: Owner, call: u32, key: u32) {
+        let update = match self.settings.writes {
+            Writes::Append => Update::Append(Element::Int(call.into())),
+            _ => Update::Add(1),
+        };
+        let session = self.settings.idempotent.then(|| {
+            let oldest = self.work_queue.oldest_job().unwrap_or(call).min(self.clients.calls.oldest());
+            SessionStamp { client: ClientId(0), sequence: call, outstanding_from: oldest.min(call) }
+        });
+        self.start_operation(Operation { session, ..Operation::new(owner, key, update) });
+    }
+
+    pub(super) fn on_write_ended(&mut self, call: u32, key: u32, result: Result<(), Failure>) {
+        self.ledger.record(key, call, result);
+        if result != Err(Failure::Rejected) {
+            self.invalidate(key);
+        }
+        self.end_call(call, result);
+    }
+
+    /// Answers one part of a call after a round trip, without the store.
+    pub(super) fn answer_directly(&mut self, call: u32) {
+        self.schedule(self.settings.network_delay + self.settings.network_delay, Event::CallAnswered { call });
+    }
+
+    pub(super) fn finish_part(&mut self, call: u32) {
+        let Some(state) = self.clients.calls.get_mut(call) else { return };
+        state.parts -= 1;
+        if state.parts == 0 {
+            self.end_call(call, Ok(()));
+        }
+    }
+
+    pub(super) fn end_call(&mut self, call: u32, result: Result<(), Failure>) {
+        let Some(state) = self.clients.calls.remove(call) else { return };
+        match result {
+            Ok(()) => self.counts.succeeded += 1,
+            Err(Failure::Rejected) => self.counts.rejected += 1,
+            Err(Failure::TimedOut) => {
+                self.counts.timed_out += 1;
+                self.counts.blocked_reads += u32::from(state.is_blocked);
+            }
+        }
+        // A quick rejection would make an overloaded system look fast.
+        if result != Err(Failure::Rejected) {
+            self.latencies.push(self.now.since(state.began_at).0 as u32);
+        }
+    }
+}

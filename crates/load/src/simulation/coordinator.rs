@@ -1,0 +1,176 @@
+//! The coordinator of transfers: one process with a log on its own disk. A crash loses everything that isn't logged,
+//! and recovery finishes every transfer that is. A transfer has its call's id.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::Purpose;
+
+use super::operations::{Answer, Failure, Owner};
+use super::two_phase_commit::Account;
+use super::{Event, Simulation};
+use crate::draws::Draws;
+use crate::settings::Writes;
+
+/// The sides of a transfer: the sender's account, then the receiver's.
+pub(super) const SIDES: [u8; 2] = [0, 1];
+
+/// What the coordinator asks of a shard.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    Read,
+    Prepare,
+    Commit,
+    Abort,
+    Debit,
+    Credit,
+    Refund,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum LogRecord {
+    /// The accounts, the amount and what was read.
+    Begin,
+    Commit,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Transfer {
+    pub(super) keys: [u32; 2],
+    /// In cents.
+    pub(super) amount: i64,
+    /// Whether the receiver's shard will decline it. The coordinator learns that only from the shard's reply.
+    pub(super) is_declined: bool,
+    /// The accounts as they were read.
+    pub(super) accounts: [Account; 2],
+    /// Its latest durable record.
+    pub(super) logged: Option<LogRecord>,
+    /// The step whose replies are awaited; `None` during a log write, and after a crash.
+    pub(super) step: Option<Step>,
+    pub(super) replies: u8,
+}
+
+impl Transfer {
+    pub(super) fn change(&self, side: u8) -> i64 {
+        if side == 0 { -self.amount } else { self.amount }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Coordinator {
+    pub(super) transfers: BTreeMap<u32, Transfer>,
+    pub(super) is_down: bool,
+    incarnation: u32,
+    draws: Draws,
+}
+
+impl Coordinator {
+    pub(super) fn new(seed: u32) -> Self {
+        Self {
+            transfers: BTreeMap::new(),
+            is_down: false,
+            incarnation: 0,
+            draws: Draws::new(seed, Purpose::Operation, 1),
+        }
+    }
+
+    pub(super) fn transfer(&mut self, id: u32) -> &mut Transfer {
+        self.transfers.get_mut(&id).expect("the transfer is unfinished")
+    }
+}
+
+impl Simulation {
+    pub(super) fn start_transfer(&mut self, id: u32, sender: u32) {
+        let transfer = Transfer {
+            keys: [sender, self.choose_receiver(sender)],
+            amount: self.coordinator.draws.between(1, 10_000).into(),
+            is_declined: self.coordinator.draws.chance(self.settings.declined),
+            accounts: Default::default(),
+            logged: None,
+            step: None,
+            replies: 0,
+        };
+        if self.coordinator.is_down {
+            return self.end_call(id, Err(Failure::Rejected));
+        }
+        self.coordinator.transfers.insert(id, transfer);
+        self.schedule(self.settings.timeout, Event::CallTimeout { call: id });
+        match self.settings.writes {
+            Writes::Saga => self.log(id, LogRecord::Begin),
+            _ => self.start_phase(id, Step::Read),
+        }
+    }
+
+    /// A random account on another shard, or just another account if there is none nearby.
+    fn choose_receiver(&mut self, sender: u32) -> u32 {
+        let (first, keys) = (self.clients.draw_key(), self.settings.keys);
+        let shard_of = |key: u32| self.router.locations[key as usize].shard;
+        let elsewhere = (first..first + 64).map(|key| key % keys).find(|key| shard_of(*key) != shard_of(sender));
+        elsewhere.unwrap_or((sender + 1) % keys)
+    }
+
+    pub(super) fn log(&mut self, transfer: u32, record: LogRecord) {
+        self.coordinator.transfer(transfer).step = None;
+        let incarnation = self.coordinator.incarnation;
+        self.schedule(self.settings.log_sync, Event::Logged { transfer, record, incarnation });
+    }
+
+    pub(super) fn on_logged(&mut self, id: u32, record: LogRecord, incarnation: u32) {
+        let is_current = incarnation == self.coordinator.incarnation;
+        let Some(transfer) = self.coordinator.transfers.get_mut(&id).filter(|_| is_current) else { return };
+        transfer.logged = Some(record);
+        match (self.settings.writes, record) {
+            // A broken rule has gone ahead already.
+            _ if transfer.step.is_some() => {}
+            (Writes::Saga, _) => self.start_saga_step(id, Step::Debit),
+            (_, LogRecord::Begin) => self.start_phase(id, Step::Prepare),
+            (_, LogRecord::Commit) => self.start_phase(id, Step::Commit),
+        }
+    }
+
+    /// Handles a shard's answer, or the lack of one.
+    pub(super) fn on_step_ended(&mut self, id: u32, side: u8, step: Step, answer: Option<Answer>) {
+        if self.coordinator.transfers.get(&id).is_none_or(|transfer| transfer.step != Some(step)) {
+            return;
+        }
+        match (step, answer) {
+            (Step::Read, answer) => self.on_account_read(id, side, answer),
+            (Step::Prepare, answer) => self.on_vote(id, side, answer.is_some_and(|answer| answer.swapped)),
+            (Step::Commit | Step::Abort, Some(answer)) => self.on_decision_answered(id, side, step, &answer),
+            (_, answer) => self.on_saga_step_ended(id, step, answer.is_some_and(|answer| answer.swapped)),
+        }
+    }
+
+    /// Tells the client the outcome, if it is still waiting.
+    pub(super) fn announce(&mut self, id: u32, is_committed: bool) {
+        if is_committed {
+            self.counts.commits += u32::from(self.atomicity.committed(id, self.coordinator.transfer(id)));
+        } else {
+            self.counts.aborts += u32::from(self.atomicity.aborted(id));
+        }
+        self.end_call(id, if is_committed { Ok(()) } else { Err(Failure::Rejected) });
+    }
+
+    /// The requests that the coordinator has sent stay on the network.
+    pub(super) fn crash_coordinator(&mut self) {
+        self.coordinator.is_down = true;
+        self.coordinator.incarnation += 1;
+        self.coordinator.transfers.retain(|_, transfer| {
+            transfer.step = None;
+            transfer.logged.is_some()
+        });
+        self.operations.open.remove_where(|operation| matches!(operation.owner, Owner::Coordinator { .. }));
+    }
+
+    pub(super) fn restart_coordinator(&mut self) {
+        if !std::mem::take(&mut self.coordinator.is_down) {
+            return;
+        }
+        for (id, transfer) in self.coordinator.transfers.clone() {
+            match (self.settings.writes, transfer.logged) {
+                (Writes::Saga, _) => self.start_saga_step(id, Step::Debit),
+                (_, Some(LogRecord::Commit)) => self.start_phase(id, Step::Commit),
+                _ => self.start_phase(id, Step::Abort),
+            }
+        }
+    }
+}

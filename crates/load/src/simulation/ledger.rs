@@ -1,0 +1,79 @@
+//! What the clients were told about their writes, against which reads and the final values are judged.
+//!
+//! With lists, the verdicts are exact. With counters they are lower bounds, because a write that timed out but was
+//! applied hides a missing one.
+
+use std::collections::BTreeSet;
+
+use netsplit_sim::protocol::{Element, Value};
+
+use super::operations::Failure;
+use crate::Settings;
+use crate::settings::Writes;
+
+#[derive(Clone, Debug, Default)]
+struct KeyHistory {
+    acknowledged: u32,
+    timed_out: u32,
+    /// The acknowledged calls in order, if writes append.
+    calls: Vec<u32>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Ledger {
+    keys: Vec<KeyHistory>,
+    appends: bool,
+    /// The most calls that may have appended to one key.
+    pub(super) longest_list: u32,
+    /// What the audit has read.
+    pub(super) final_values: Vec<(u32, Option<Value>)>,
+}
+
+impl Ledger {
+    pub(super) fn new(settings: &Settings) -> Self {
+        let keys = vec![KeyHistory::default(); settings.keys as usize];
+        Self { keys, appends: settings.writes == Writes::Append, longest_list: 0, final_values: Vec::new() }
+    }
+
+    pub(super) fn record(&mut self, key: u32, call: u32, result: Result<(), Failure>) {
+        let history = &mut self.keys[key as usize];
+        history.acknowledged += u32::from(result.is_ok());
+        history.timed_out += u32::from(result == Err(Failure::TimedOut));
+        if self.appends {
+            history.calls.extend(result.is_ok().then_some(call));
+            self.longest_list = self.longest_list.max(history.acknowledged + history.timed_out);
+        }
+    }
+
+    pub(super) fn acknowledged(&self, key: u32) -> u32 {
+        self.keys[key as usize].acknowledged
+    }
+
+    /// How many writes of a key may have been applied.
+    pub(super) fn possible(&self, key: u32) -> u32 {
+        self.acknowledged(key) + self.keys[key as usize].timed_out
+    }
+
+    /// How many of a key's first `count` acknowledged writes a value lacks.
+    pub(super) fn missing(&self, key: u32, count: u32, value: Option<&Value>) -> u32 {
+        match value {
+            _ if count == 0 => 0,
+            Some(Value::Int(applied)) => count.saturating_sub(*applied as u32),
+            Some(Value::List(list)) => {
+                let applied: BTreeSet<&Element> = list.iter().collect();
+                let expected = &self.keys[key as usize].calls[..count as usize];
+                expected.iter().filter(|call| !applied.contains(&Element::Int((**call).into()))).count() as u32
+            }
+            _ => count,
+        }
+    }
+
+    /// How many extra copies of writes a key's final value has.
+    pub(super) fn duplicates(&self, key: u32, value: Option<&Value>) -> u32 {
+        match value {
+            Some(Value::Int(applied)) => (*applied as u32).saturating_sub(self.possible(key)),
+            Some(Value::List(list)) => (list.len() - list.iter().collect::<BTreeSet<&Element>>().len()) as u32,
+            _ => 0,
+        }
+    }
+}

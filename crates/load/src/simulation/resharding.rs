@@ -1,0 +1,114 @@
+//! Moves keys to their new shards under load, a few at a time. For each key, the router:
+//!
+//! 1. holds new requests, and waits until every write has been answered or has timed out;
+//! 2. reads the value through the old shard's log;
+//! 3. creates the key on the new shard, unless an earlier attempt has;
+//! 4. updates the routing table, and releases the requests.
+//!
+//! A write that timed out may still reach the old shard and be lost there, but it is never acknowledged. A moved key
+//! gets a new name, so that a key which returns to a shard can't meet its own earlier copy.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use netsplit_sim::protocol::{Update, Value};
+
+use super::Simulation;
+use super::operations::{Operation, Owner, ordered_read};
+use super::router::Location;
+use crate::{Break, keys};
+
+/// Copies compete with the clients' requests, so only a few run at once.
+const CONCURRENT_MOVES: usize = 4;
+
+#[derive(Clone, Debug)]
+struct Move {
+    to: Location,
+    is_draining: bool,
+    /// The requests that wait for it; `None` if they don't have to.
+    held: Option<Vec<u32>>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Resharding {
+    /// The number of shards that the current moves lead to.
+    planned_for: u32,
+    /// Keys, each with its new shard.
+    waiting: VecDeque<(u32, u8)>,
+    moving: BTreeMap<u32, Move>,
+}
+
+impl Resharding {
+    pub(super) fn new(shards: u32) -> Self {
+        Self { planned_for: shards, waiting: VecDeque::new(), moving: BTreeMap::new() }
+    }
+
+    pub(super) fn keys_left(&self) -> u32 {
+        (self.waiting.len() + self.moving.len()) as u32
+    }
+
+    /// Holds a request if its key is moving, and returns whether it did.
+    pub(super) fn hold(&mut self, key: u32, request: u32) -> bool {
+        self.moving.get_mut(&key).and_then(|it| it.held.as_mut()).map(|held| held.push(request)).is_some()
+    }
+}
+
+impl Simulation {
+    /// Starts further moves. A shard that was added meanwhile gets its keys once the current moves are done.
+    pub(super) fn continue_resharding(&mut self) {
+        let shards = self.shards.len() as u32;
+        if self.resharding.keys_left() == 0 && self.resharding.planned_for < shards {
+            let owners = (0..).zip(keys::owners(&self.settings, shards));
+            self.resharding.waiting =
+                owners.filter(|&(key, shard)| self.router.locations[key as usize].shard != shard).collect();
+            self.resharding.planned_for = shards;
+        }
+        while self.resharding.moving.len() < CONCURRENT_MOVES
+            && let Some((key, shard)) = self.resharding.waiting.pop_front()
+        {
+            let to = Location { shard, name: format!("{key}.{}", self.resharding.planned_for).as_str().into() };
+            let held = (!self.breaks(Break::WriteDuringCopy)).then(Vec::new);
+            self.resharding.moving.insert(key, Move { to, is_draining: true, held });
+            self.copy_if_drained(key);
+        }
+    }
+
+    pub(super) fn copy_if_drained(&mut self, key: u32) {
+        let is_drained = self.router.writes_in_flight[key as usize] == 0 || self.breaks(Break::CopyWithoutDraining);
+        let Some(state) = self.resharding.moving.get_mut(&key).filter(|it| it.is_draining && is_drained) else {
+            return;
+        };
+        state.is_draining = false;
+        let read = if self.breaks(Break::CopyFromAnyReplica) { Update::Read } else { ordered_read() };
+        let location = Some(self.router.locations[key as usize].clone());
+        self.start_operation(Operation { location, ..Operation::new(Owner::CopyRead, key, read) });
+    }
+
+    pub(super) fn on_copy_read(&mut self, key: u32, value: Option<Value>) {
+        let Some(value) = value else { return self.switch_shard(key) };
+        let update = match self.breaks(Break::CopyOverwrites) {
+            true => Update::Write(value),
+            false => Update::CompareAndSet { expect: None, value },
+        };
+        let location = Some(self.resharding.moving[&key].to.clone());
+        self.start_operation(Operation { location, ..Operation::new(Owner::CopyWrite, key, update) });
+        if self.breaks(Break::SwitchBeforeCopy) {
+            self.switch_shard(key);
+        }
+    }
+
+    pub(super) fn on_copy_written(&mut self, key: u32) {
+        if !self.breaks(Break::SwitchBeforeCopy) {
+            self.switch_shard(key);
+        }
+    }
+
+    fn switch_shard(&mut self, key: u32) {
+        let Move { to, held, .. } = self.resharding.moving.remove(&key).expect("the key is moving");
+        self.router.locations[key as usize] = to;
+        self.counts.keys_moved += 1;
+        for request in held.into_iter().flatten() {
+            self.route(request);
+        }
+        self.continue_resharding();
+    }
+}

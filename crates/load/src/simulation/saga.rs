@@ -1,0 +1,50 @@
+//! A transfer as a saga: a debit, then a credit, and a refund if the credit is declined. Nothing is locked, so readers
+//! can see money that has left one account and not reached the other. Every step has an idempotency key, which lets
+//! recovery simply run the saga again.
+
+use netsplit_sim::base::ClientId;
+use netsplit_sim::protocol::{SessionStamp, Update};
+
+use super::Simulation;
+use super::coordinator::Step;
+use super::operations::{Operation, Owner, ordered_read};
+
+/// Each saga takes this many sequence numbers of the coordinator's session.
+const STEPS: u32 = 3;
+
+impl Simulation {
+    pub(super) fn start_saga_step(&mut self, id: u32, step: Step) {
+        let oldest = self.coordinator.transfers.keys().next().copied().unwrap_or(id);
+        let transfer = self.coordinator.transfer(id);
+        transfer.step = Some(step);
+        let (number, side, update) = match step {
+            Step::Debit => (0, 0, Update::Add(-transfer.amount)),
+            // Its condition fails, so the shard changes nothing.
+            Step::Credit if transfer.is_declined => (1, 1, ordered_read()),
+            Step::Credit => (1, 1, Update::Add(transfer.amount)),
+            _ => (2, 0, Update::Add(transfer.amount)),
+        };
+        let session =
+            SessionStamp { client: ClientId(0), sequence: id * STEPS + number, outstanding_from: oldest * STEPS };
+        let operation =
+            Operation::new(Owner::Coordinator { transfer: id, side, step }, transfer.keys[usize::from(side)], update);
+        self.start_operation(Operation { session: Some(session), ..operation });
+    }
+
+    pub(super) fn on_saga_step_ended(&mut self, id: u32, step: Step, was_applied: bool) {
+        match step {
+            Step::Debit => self.start_saga_step(id, Step::Credit),
+            Step::Credit if !was_applied => self.start_saga_step(id, Step::Refund),
+            _ => {
+                self.announce(id, step == Step::Credit);
+                self.coordinator.transfers.remove(&id);
+            }
+        }
+    }
+
+    /// The money that has left one account and not reached another, from the shards' own state.
+    pub(super) fn money_in_transit(&self) -> i64 {
+        self.atomicity
+            .money_in_transit(self.coordinator.transfers.values().flat_map(|it| it.keys), |key| self.account(key))
+    }
+}

@@ -1,0 +1,81 @@
+//! Messages at a node: which of them queue, which are shed or dropped, and when the protocol gets them.
+
+use netsplit_protocols::raft::node::FollowerReads;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Role;
+
+use super::{Event, Simulation};
+use crate::group::{NEVER, Release, Work};
+use crate::node_queue::Task;
+
+impl Simulation {
+    pub(super) fn on_arrival_at_node(&mut self, shard: u8, node: NodeId, ticket: u32, work: Work) {
+        if !self.must_queue(shard, node, work) {
+            return self.release(shard, ticket, Release::Process);
+        }
+        let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
+        let deadline = match work {
+            Work::Request { .. } if (1..=queue.requests).contains(&self.settings.queue_limit) => {
+                self.counts.shed += 1;
+                return self.release(shard, ticket, Release::Reject);
+            }
+            Work::Request { id, .. } => self.router.deadline(id).unwrap_or(self.now),
+            _ => NEVER,
+        };
+        queue.push(Task { ticket, work, arrived_at: self.now, deadline }, &self.settings);
+        self.serve(shard, node);
+    }
+
+    fn must_queue(&self, shard: u8, node: NodeId, work: Work) -> bool {
+        let (shard, settings) = (&self.shards[usize::from(shard)], &self.settings);
+        let Some(seen) = shard.group.observe(node) else { return false };
+        match work {
+            // Redirecting or forwarding a request takes no time.
+            Work::Request { is_read, .. } => {
+                let refuses_reads =
+                    matches!(&self.scenario.system, System::Raft(it) if it.follower_reads == FollowerReads::Refuse);
+                matches!(seen.role, Role::Leader | Role::Replica) || is_read && !refuses_reads
+            }
+            Work::Forwarded => true,
+            _ if settings.shared_queue => true,
+            Work::Replication(0) => shard.queues[node.slot()].replication > 0,
+            Work::Replication(_) => !settings.replication_cost.is_zero(),
+            Work::Repair(_) => !settings.repair_cost.is_zero(),
+            Work::Control => false,
+        }
+    }
+
+    /// Gives every free thread of a node a task.
+    pub(super) fn serve(&mut self, shard: u8, node: NodeId) {
+        loop {
+            let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
+            let Some(task) = queue.pop(self.now, &self.settings) else { return };
+            if self.settings.drop_expired && task.deadline <= self.now {
+                self.counts.dropped += 1;
+                self.release(shard, task.ticket, Release::Drop);
+            } else {
+                let (takes, incarnation) = (queue.start(self.now, task, &self.settings), queue.incarnation);
+                self.schedule(takes, Event::Served { shard, node, incarnation, ticket: task.ticket });
+            }
+        }
+    }
+
+    pub(super) fn on_served(&mut self, shard: u8, node: NodeId, incarnation: u32, ticket: u32) {
+        let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
+        if queue.incarnation != incarnation {
+            return;
+        }
+        if self.now < queue.stalled_until {
+            return self.events.push(queue.stalled_until, Event::Served { shard, node, incarnation, ticket });
+        }
+        if queue.finish(self.now, ticket, &self.settings) {
+            self.release(shard, ticket, Release::Process);
+        }
+        self.serve(shard, node);
+    }
+
+    pub(super) fn release(&mut self, shard: u8, ticket: u32, how: Release) {
+        self.with_group(shard, |group, now| group.release(now, ticket, how));
+    }
+}

@@ -1,0 +1,76 @@
+//! One shard: its replica group, its nodes' queues, and what the router knows about it.
+
+use netsplit_sim::base::{NodeId, NodeSet, Purpose, SimTime};
+use netsplit_sim::protocol::{Key, Role, Value};
+
+use crate::draws::Draws;
+use crate::group::{self, Group, ROUTER};
+use crate::node_queue::NodeQueue;
+use crate::{LoadScenario, ShardCounts};
+
+/// Even among nine nodes, n1 is all but certain to win one of this many first elections.
+const SEEDS_TRIED: u32 = 200;
+
+#[derive(Clone, Debug)]
+pub(super) struct Shard {
+    pub(super) group: Box<dyn Group>,
+    pub(super) nodes: NodeSet,
+    pub(super) queues: Vec<NodeQueue>,
+    /// The nodes that passed the router's last health check.
+    pub(super) healthy: NodeSet,
+    /// The leader, as far as the router knows.
+    pub(super) known_leader: Option<NodeId>,
+    /// For each node, the router's requests that have neither been answered nor timed out.
+    pub(super) outstanding: Vec<u32>,
+    pub(super) counts: ShardCounts,
+    /// The term of the latest leader in any sample.
+    pub(super) sampled_term: u64,
+}
+
+impl Shard {
+    /// Starts a shard whose leader is n1, so that a scenario can name a follower whatever its seed.
+    pub(super) fn start(scenario: &LoadScenario, index: u32, now: SimTime) -> Self {
+        let mut seeds = Draws::new(scenario.seed, Purpose::Swarm, index);
+        let mut next = || Self::with_seed(scenario, seeds.next() as u32, now);
+        let led_by_n1 =
+            (0..SEEDS_TRIED).map(|_| next()).find(|shard| shard.known_leader.is_none_or(|it| it == NodeId(1)));
+        led_by_n1.unwrap_or_else(next)
+    }
+
+    fn with_seed(scenario: &LoadScenario, seed: u32, now: SimTime) -> Self {
+        let nodes = scenario.settings.nodes;
+        let mut shard = Self {
+            group: group::start(&scenario.shard_system(), &scenario.settings, seed, now),
+            nodes: NodeSet::first(nodes as u8),
+            queues: (0..nodes).map(|node| NodeQueue::new(seed, node)).collect(),
+            healthy: NodeSet::EMPTY,
+            known_leader: None,
+            outstanding: vec![0; nodes as usize],
+            counts: ShardCounts::default(),
+            sampled_term: 0,
+        };
+        shard.sampled_term = shard.leaders(shard.nodes).max().map_or(0, |(term, _)| term);
+        shard.check_health();
+        shard
+    }
+
+    /// Those of some nodes that believe that they lead, each after its term.
+    pub(super) fn leaders(&self, among: NodeSet) -> impl Iterator<Item = (u64, NodeId)> {
+        among
+            .iter()
+            .filter_map(|node| Some((self.group.observe(node).filter(|it| it.role == Role::Leader)?.epoch, node)))
+    }
+
+    pub(super) fn check_health(&mut self) {
+        let responds =
+            |node: &NodeId| self.group.is_link_up(ROUTER, (*node).into()) && self.group.observe(*node).is_some();
+        self.healthy = self.nodes.iter().filter(responds).collect();
+        self.known_leader = self.leaders(self.healthy).max().map(|(_, node)| node);
+    }
+
+    /// A key's value at the node that has applied the most. For observers only.
+    pub(super) fn latest_value(&self, key: &Key) -> Option<Value> {
+        let node = self.nodes.iter().max_by_key(|node| self.group.observe(*node).map(|it| it.applied_index))?;
+        self.group.value(node, key)
+    }
+}

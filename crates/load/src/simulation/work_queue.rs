@@ -1,0 +1,102 @@
+//! A durable work queue with at-least-once delivery. A job stays in it until a worker's write is acknowledged, and is
+//! delivered again after the visibility timeout, even if its first worker is only slow. A job has its call's id.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::operations::{Failure, Owner};
+use super::{Event, Simulation};
+
+#[derive(Clone, Copy, Debug)]
+struct Job {
+    key: u32,
+    enqueued_at: SimTime,
+    was_delivered: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct WorkQueue {
+    visible: BTreeMap<u32, Job>,
+    in_progress: BTreeMap<u32, Job>,
+    pub(super) busy_workers: u32,
+    /// Counts the workers' crashes.
+    incarnation: u32,
+}
+
+impl WorkQueue {
+    pub(super) fn backlog(&self) -> u32 {
+        (self.visible.len() + self.in_progress.len()) as u32
+    }
+
+    fn oldest(&self) -> Option<(&u32, &Job)> {
+        [&self.visible, &self.in_progress].into_iter().filter_map(BTreeMap::first_key_value).min_by_key(|(id, _)| **id)
+    }
+
+    pub(super) fn oldest_job(&self) -> Option<u32> {
+        self.oldest().map(|(id, _)| *id)
+    }
+
+    pub(super) fn age(&self, now: SimTime) -> SimDuration {
+        self.oldest().map_or(SimDuration::ZERO, |(_, job)| now.since(job.enqueued_at))
+    }
+}
+
+impl Simulation {
+    pub(super) fn enqueue_job(&mut self, call: u32, key: u32) {
+        if (1..=self.work_queue.backlog()).contains(&self.settings.backlog_limit) {
+            self.counts.shed += 1;
+            return self.end_call(call, Err(Failure::Rejected));
+        }
+        self.work_queue.visible.insert(call, Job { key, enqueued_at: self.now, was_delivered: false });
+        self.ledger.record(key, call, Ok(()));
+        self.answer_directly(call);
+        self.deliver_jobs();
+    }
+
+    /// Gives the oldest visible jobs to the idle workers.
+    pub(super) fn deliver_jobs(&mut self) {
+        while self.work_queue.busy_workers < self.settings.workers
+            && let Some((id, job)) = self.work_queue.visible.pop_first()
+        {
+            self.counts.redeliveries += u32::from(job.was_delivered);
+            self.work_queue.busy_workers += 1;
+            self.work_queue.in_progress.insert(id, Job { was_delivered: true, ..job });
+            self.schedule(self.settings.visibility_timeout, Event::JobVisible { job: id });
+            let incarnation = self.work_queue.incarnation;
+            self.schedule(self.settings.work_time, Event::Worked { job: id, key: job.key, incarnation });
+        }
+    }
+
+    pub(super) fn on_worked(&mut self, job: u32, key: u32, incarnation: u32) {
+        if incarnation == self.work_queue.incarnation {
+            self.write(Owner::Worker { job }, job, key);
+        }
+    }
+
+    pub(super) fn on_job_written(&mut self, job: u32, key: u32, is_acknowledged: bool) {
+        let queue = &mut self.work_queue;
+        queue.busy_workers -= 1;
+        if is_acknowledged {
+            let removed = queue.in_progress.remove(&job).or_else(|| queue.visible.remove(&job));
+            self.counts.jobs_done += u32::from(removed.is_some());
+            self.invalidate(key);
+        }
+        self.deliver_jobs();
+    }
+
+    pub(super) fn on_job_visible(&mut self, id: u32) {
+        if let Some(job) = self.work_queue.in_progress.remove(&id) {
+            self.work_queue.visible.insert(id, job);
+            self.deliver_jobs();
+        }
+    }
+
+    /// The requests that the workers have sent stay on the network.
+    pub(super) fn crash_workers(&mut self) {
+        self.work_queue.incarnation += 1;
+        self.work_queue.busy_workers = 0;
+        self.operations.open.remove_where(|operation| matches!(operation.owner, Owner::Worker { .. }));
+        self.deliver_jobs();
+    }
+}

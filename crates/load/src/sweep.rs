@@ -1,0 +1,200 @@
+//! Sweeps: one setting varied over many seeds, optionally for two values of another. Runs are numbered, and each
+//! depends only on its number, so threads, workers and machines can share them in any way.
+
+use netsplit_sim::base::SimTime;
+use netsplit_sim::base::packing::pack;
+use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh64::xxh64;
+
+use crate::settings::Kind;
+use crate::{LoadScenario, Measure, Setting, Simulation};
+
+pub const POINTS_MAX: u64 = 100;
+pub const SEEDS_MAX: u32 = 10_000;
+
+/// The percentage of its time above which a node counts as saturated.
+const SATURATED_PERCENT: f64 = 98.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sweep {
+    pub vary: Setting,
+    pub from: u64,
+    pub to: u64,
+    pub by: u64,
+    /// Each point runs the seeds from 1 to this.
+    pub seeds: u32,
+    pub compare: Option<(Setting, [u64; 2])>,
+}
+
+/// Where a run belongs in its sweep.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Position {
+    pub point: u32,
+    pub series: u32,
+    pub seed: u32,
+}
+
+/// What a sweep keeps of a run.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Outcome {
+    /// In the order of [`Outcome::MEASURES`].
+    pub values: [Option<f64>; 5],
+    /// Whether some node was saturated for the whole second half, or the run hit a limit. Its latencies then depend on
+    /// the timeout or on the length of the run.
+    pub is_unstable: bool,
+    /// What the audit found.
+    pub violation: Option<&'static str>,
+    pub hash: u64,
+}
+
+impl Outcome {
+    pub const MEASURES: [Measure; 5] = [Measure::P50, Measure::P99, Measure::Mean, Measure::Goodput, Measure::Failed];
+
+    #[must_use]
+    pub fn of(run: &Simulation) -> Self {
+        let (whole, late) = (run.window(SimTime::ZERO, run.now()), run.window(SimTime(run.now().0 / 2), run.now()).0);
+        let mut busy = vec![0_u32; late.last().map_or(0, |sample| sample.nodes().count())];
+        for sample in late {
+            busy.iter_mut().zip(sample.nodes()).for_each(|(sum, node)| *sum += u32::from(node.busy_permille));
+        }
+        let is_saturated = busy.into_iter().any(|sum| f64::from(sum) / 10.0 > SATURATED_PERCENT * late.len() as f64);
+        let values = Self::MEASURES.map(|measure| whole.measure(measure));
+        Self {
+            values,
+            is_unstable: is_saturated || run.halted().is_some(),
+            violation: run.audit().and_then(|audit| audit.violation()),
+            hash: run.hash(),
+        }
+    }
+
+    #[must_use]
+    pub fn get(&self, measure: Measure) -> Option<f64> {
+        self.values[Self::MEASURES.iter().position(|other| *other == measure)?]
+    }
+}
+
+/// A figure over the seeds of one point.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Spread {
+    pub lowest: f64,
+    pub median: f64,
+    pub highest: f64,
+}
+
+impl Spread {
+    #[must_use]
+    pub fn of(mut values: Vec<f64>) -> Option<Self> {
+        netsplit_sim::base::sort_by(&mut values, f64::total_cmp);
+        let (lowest, highest) = (*values.first()?, *values.last()?);
+        Some(Self { lowest, median: values[(values.len() - 1) / 2].midpoint(values[values.len() / 2]), highest })
+    }
+}
+
+impl Sweep {
+    pub const DEFAULT_SEEDS: u32 = 20;
+
+    /// # Errors
+    /// When the sweep is too large, or one of its runs isn't valid.
+    pub fn check(&self, scenario: &LoadScenario) -> Result<(), String> {
+        let key = self.vary.describe().key;
+        if !self.vary.describe().kind.is_number() {
+            return Err(format!("`{key}` isn't a number: compare it instead of varying it"));
+        }
+        [self.from, self.to].into_iter().try_for_each(|value| self.vary.check(value))?;
+        if self.from > self.to || self.by == 0 {
+            return Err("a sweep goes from a lower value to a higher one, in steps above zero".to_owned());
+        }
+        if (self.to - self.from) / self.by >= POINTS_MAX {
+            return Err(format!("a sweep has at most {POINTS_MAX} points: use larger steps"));
+        }
+        if !(1..=SEEDS_MAX).contains(&self.seeds) {
+            return Err(format!("a sweep has 1 to {SEEDS_MAX} seeds per point"));
+        }
+        if let Some((setting, values)) = self.compare {
+            if setting == self.vary {
+                return Err(format!("`{key}` can't be both varied and compared"));
+            }
+            values.into_iter().try_for_each(|value| setting.check(value))?;
+        }
+        let first_seeds = Self { seeds: 1, ..*self };
+        (0..first_seeds.runs())
+            .try_for_each(|run| first_seeds.scenario(scenario, run).validate_run().map_err(|it| it.message))
+    }
+
+    #[must_use]
+    pub fn points(&self) -> u32 {
+        ((self.to - self.from) / self.by + 1) as u32
+    }
+
+    #[must_use]
+    pub fn series(&self) -> u32 {
+        if self.compare.is_some() { 2 } else { 1 }
+    }
+
+    #[must_use]
+    pub fn runs(&self) -> u32 {
+        self.points() * self.seeds * self.series()
+    }
+
+    #[must_use]
+    pub fn value(&self, point: u32) -> u64 {
+        self.from + self.by * u64::from(point)
+    }
+
+    #[must_use]
+    pub fn position(&self, run: u32) -> Position {
+        let pair = run / self.series();
+        Position { point: pair / self.seeds, series: run % self.series(), seed: pair % self.seeds + 1 }
+    }
+
+    /// The runs of one series at one point, in the order of their seeds.
+    pub fn runs_at(&self, point: u32, series: u32) -> impl Iterator<Item = u32> {
+        (0..self.seeds).map(move |seed| (point * self.seeds + seed) * self.series() + series)
+    }
+
+    fn settings(&self, run: u32) -> Vec<(Setting, u64)> {
+        let Position { point, series, .. } = self.position(run);
+        let compared = self.compare.map(|(setting, values)| (setting, values[series as usize]));
+        [(self.vary, self.value(point))].into_iter().chain(compared).collect()
+    }
+
+    #[must_use]
+    pub fn scenario(&self, base: &LoadScenario, run: u32) -> LoadScenario {
+        LoadScenario {
+            seed: self.position(run).seed,
+            claims: Vec::new(),
+            sweep: Some(*self),
+            ..base.with(&self.settings(run))
+        }
+    }
+
+    /// The results as CSV. The first three columns let the parts of a sweep be merged and checked for completeness.
+    pub fn csv(&self, base: &LoadScenario, outcomes: impl Iterator<Item = (u32, Outcome)>) -> String {
+        let first = self.scenario(base, 0);
+        let id = xxh64(
+            &pack(&(self, first.until, first.system, first.settings, first.schedule, first.breaks), Vec::new()),
+            0,
+        );
+        let column = |(setting, _): (Setting, u64)| match setting.describe().kind {
+            Kind::Duration(..) => format!("{}_ms,", setting.describe().key),
+            Kind::Share => format!("{}_percent,", setting.describe().key),
+            _ => format!("{},", setting.describe().key),
+        };
+        let columns: String = self.settings(0).into_iter().map(column).collect();
+        let mut text = format!(
+            "sweep,run,runs,{columns}seed,{},unstable,violation,hash\n",
+            Outcome::MEASURES.map(Measure::word).join(",")
+        );
+        for (run, Outcome { values, is_unstable, violation, hash }) in outcomes {
+            let settings: String =
+                self.settings(run).into_iter().map(|(it, value)| it.describe().kind.plain(value) + ",").collect();
+            let values = values.map(|value| value.map_or(String::new(), |value| format!("{value:.3}"))).join(",");
+            let (number, runs, seed) = (run + 1, self.runs(), self.position(run).seed);
+            let violation = violation.unwrap_or_default();
+            text +=
+                &format!("{id:016x},{number},{runs},{settings}{seed},{values},{is_unstable},{violation},{hash:016x}\n");
+        }
+        text
+    }
+}

@@ -1,0 +1,73 @@
+//! `netsplit sweep --merge`: joins the parts of a sweep into the file that one machine would have written.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use csv::StringRecord;
+
+use super::refuse;
+use crate::encoding::to_utf8;
+use crate::{Failure, output, patterns};
+
+/// More than the largest sweep writes.
+const PART_BYTES_MAX: u64 = 400 << 20;
+
+#[derive(Default)]
+struct Merged {
+    header: Option<StringRecord>,
+    /// The sweep's fingerprint, and its number of runs.
+    sweep: Option<(String, u32)>,
+    rows: BTreeMap<u32, String>,
+}
+
+fn line(record: &StringRecord) -> String {
+    Vec::from_iter(record).join(",")
+}
+
+impl Merged {
+    fn add(&mut self, path: &Path) -> Result<(), String> {
+        let about = std::fs::metadata(path).map_err(|error| error.to_string())?;
+        if !about.is_file() || about.len() > PART_BYTES_MAX {
+            return Err("a part must be a file of at most 400 MB".to_owned());
+        }
+        let text = to_utf8(std::fs::read(path).map_err(|error| error.to_string())?).map_err(|error| error.what)?;
+        let mut reader = csv::ReaderBuilder::new().trim(csv::Trim::All).from_reader(&text[..]);
+        let header = reader.headers().ok().filter(|header| line(header).starts_with("sweep,run,runs,"));
+        let header = header.ok_or("this isn't a file from `netsplit sweep --out`")?;
+        let has_same_columns = self.header.get_or_insert_with(|| header.clone()) == header;
+        for (row, number) in reader.records().zip(1..) {
+            let damaged = || format!("row {number} is damaged or truncated: run this part again");
+            let row = row.ok().filter(|row| row[row.len() - 1].len() == 16).ok_or_else(damaged)?;
+            let numbers = row[1].parse::<u32>().ok().zip(row[2].parse::<u32>().ok());
+            let (run, runs) = numbers.filter(|(run, runs)| (1..=*runs).contains(run)).ok_or_else(damaged)?;
+            let sweep = (row[0].to_owned(), runs);
+            if !has_same_columns || *self.sweep.get_or_insert_with(|| sweep.clone()) != sweep {
+                return Err("this part belongs to a different sweep than the ones before it".to_owned());
+            }
+            if self.rows.insert(run, line(&row)).is_some_and(|other| other != line(&row)) {
+                return Err(format!("run {run} has a different result in another part"));
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn run(parts: &[PathBuf], out: &Path) -> Result<bool, Failure> {
+    let mut merged = Merged::default();
+    for path in patterns::expand(parts) {
+        merged.add(&path).map_err(|why| refuse(format!("{}: {why}", path.display())))?;
+    }
+    let Merged { header: Some(header), sweep: Some((_, runs)), rows } = merged else {
+        return Err(refuse("these parts hold no runs"));
+    };
+    if let Some(first) = (1..=runs).find(|run| !rows.contains_key(run)) {
+        return Err(refuse(format!(
+            "these parts hold only {} of {runs} runs; the first that is missing is run {first}",
+            rows.len()
+        )));
+    }
+    output::write_to(out, |file| {
+        Ok([line(&header)].iter().chain(rows.values()).try_for_each(|row| writeln!(file, "{row}"))?)
+    })?;
+    Ok(true)
+}

@@ -1,0 +1,162 @@
+//! `netsplit run` for a load scenario: the run over time, its totals, the audit and the claims.
+
+use std::io::{self, Write};
+
+use netsplit::base::SimTime;
+use netsplit_load::{Audit, Claim, LoadScenario, Measure, SAMPLE_INTERVAL, Setting, Simulation, Verdict, link};
+use serde_json::{Map, Value, json};
+
+use super::{changed, refuse, simulate};
+use crate::args::RunArguments;
+use crate::{CHECK_FAILED, Failure, output};
+
+const COLUMNS: [(&str, Measure); 7] = [
+    ("calls/s", Measure::Calls),
+    ("requests/s", Measure::Requests),
+    ("goodput/s", Measure::Goodput),
+    ("failed %", Measure::Failed),
+    ("p50 ms", Measure::P50),
+    ("p99 ms", Measure::P99),
+    ("max queue", Measure::Queue),
+];
+
+struct Report {
+    run: Simulation,
+    audit: Option<Audit>,
+    verdicts: Vec<Verdict>,
+    /// Claims are about the scenario's own seed and length.
+    claims_count: bool,
+}
+
+pub(crate) fn run(original: &LoadScenario, arguments: &RunArguments) -> Result<u8, Failure> {
+    if arguments.trace.is_some() || arguments.history.is_some() || arguments.store.is_some() {
+        return Err(refuse("--trace, --history and --store don't apply to a load scenario, which keeps only samples"));
+    }
+    let mut scenario = changed(original, &arguments.set, arguments.system.as_deref())?;
+    scenario.seed = arguments.seed.unwrap_or(scenario.seed);
+    scenario.until = arguments.until.unwrap_or(scenario.until);
+    scenario.schedule.retain(|(time, _)| *time <= scenario.until);
+    scenario.validate_run().map_err(refuse)?;
+    let run = simulate(scenario.clone())?;
+    let mut verdicts = Vec::new();
+    for claim in &scenario.claims {
+        let variant =
+            || simulate(LoadScenario { until: claim.until.min(scenario.until), ..scenario.with(&claim.with) });
+        verdicts.push(if claim.with.is_empty() { claim.judge(&run) } else { claim.judge(&variant()?) });
+    }
+    let report = Report { audit: run.audit(), run, verdicts, claims_count: scenario == *original };
+    let mut out = output::stdout();
+    if arguments.json {
+        writeln!(out, "{}", report.json())?
+    } else {
+        report.write(&mut out, arguments)?
+    }
+    out.flush()?;
+    Ok(if report.is_good() { 0 } else { CHECK_FAILED })
+}
+
+/// A figure with one decimal place, or none if it is whole.
+pub(super) fn figure(value: Option<f64>) -> String {
+    value.map_or("-".to_owned(), |value| format!("{value:.1}").trim_end_matches(".0").to_owned())
+}
+
+fn describe_change(&(setting, value): &(Setting, u64)) -> String {
+    format!(", {} = {}", setting.describe().key, setting.describe().kind.label(value).to_lowercase())
+}
+
+fn write_claim(out: &mut impl Write, claim: &Claim, verdict: &Verdict) -> io::Result<()> {
+    let mark = verdict.value.map_or('?', |_| if verdict.holds { '✓' } else { '✗' });
+    let [from, until] = [claim.from, claim.until].map(|time| time.0 as f64 / 1e6);
+    let with: String = claim.with.iter().map(describe_change).collect();
+    writeln!(out, "  {mark} {}", claim.name)?;
+    writeln!(out, "      {} {} from {from} s to {until} s{with}", claim.measure.word(), figure(verdict.value))
+}
+
+impl Report {
+    fn is_good(&self) -> bool {
+        self.run.halted().is_none()
+            && self.audit.and_then(|audit| audit.violation()).is_none()
+            && (!self.claims_count || self.verdicts.iter().all(|verdict| verdict.holds))
+    }
+
+    fn totals(&self) -> impl Iterator<Item = (&'static str, Option<f64>)> {
+        let whole = self.run.window(SimTime::ZERO, self.run.now());
+        Measure::ALL.into_iter().map(move |(key, it, _)| (key, whole.measure(it).or_else(|| self.audit?.measure(it))))
+    }
+
+    /// Up to 20 periods of a round length.
+    fn periods(&self) -> impl Iterator<Item = (SimTime, SimTime)> {
+        let end = self.run.now().0;
+        let steps = [1, 5, 10, 20, 50, 100, 300].map(|samples| samples * SAMPLE_INTERVAL.0);
+        let step = steps.into_iter().find(|step| end <= 20 * step).unwrap_or(end);
+        (0..end).step_by(step as usize).map(move |from| (SimTime(from), SimTime(end.min(from + step))))
+    }
+
+    fn switched_off(&self) -> Vec<&'static str> {
+        let scenario = self.run.scenario();
+        scenario.breaks.iter().map(|rule| rule.word()).chain(scenario.system.switched_off()).collect()
+    }
+
+    fn json(&self) -> Value {
+        let scenario = self.run.scenario();
+        let period = |(from, until): (SimTime, SimTime)| {
+            let sampled = Measure::ALL.into_iter().filter(|(_, measure, _)| !measure.needs_audit());
+            let figures =
+                sampled.map(|(key, measure, _)| (key.to_owned(), json!(self.run.window(from, until).measure(measure))));
+            json!({ "from_us": from, "until_us": until, "measures": Map::from_iter(figures) })
+        };
+        let claims = scenario.claims.iter().zip(&self.verdicts);
+        json!({
+            "scenario": scenario.id,
+            "seed": scenario.seed,
+            "time_us": self.run.now(),
+            "switched_off": self.switched_off(),
+            "periods": Vec::from_iter(self.periods().map(period)),
+            "measures": Map::from_iter(self.totals().map(|(key, value)| (key.to_owned(), json!(value)))),
+            "claims": Vec::from_iter(claims.map(|(claim, it)| json!({ "name": claim.name, "holds": it.holds, "value": it.value }))),
+            "violation": self.audit.and_then(|audit| audit.violation()),
+            "halted": self.run.halted().map(|halt| halt.to_string()),
+            "run_hash": format!("{:016x}", self.run.hash()),
+            "link": format!("#{}", link::encode(scenario, self.run.now())),
+            "good": self.is_good(),
+        })
+    }
+
+    fn write(&self, out: &mut impl Write, arguments: &RunArguments) -> io::Result<()> {
+        let scenario = self.run.scenario();
+        let system = arguments.system.iter().map(|name| format!(", on {name}"));
+        let changes: String = system.chain(arguments.set.iter().map(describe_change)).collect();
+        writeln!(out, "{}, seed {}{changes}\n{}\n", scenario.title, scenario.seed, scenario.summary)?;
+        for rule in self.switched_off() {
+            writeln!(out, "switched off: {rule}")?;
+        }
+        writeln!(out, "{:>11}{}", "seconds", COLUMNS.map(|(name, _)| format!("{name:>11}")).concat())?;
+        for (from, until) in self.periods() {
+            let cells =
+                COLUMNS.map(|(_, measure)| format!("{:>11}", figure(self.run.window(from, until).measure(measure))));
+            writeln!(out, "{:>11}{}", format!("{}-{}", from.0 as f64 / 1e6, until.0 as f64 / 1e6), cells.concat())?;
+        }
+        writeln!(out, "\nthe whole run")?;
+        for (key, value) in self.totals().filter(|(_, value)| value.is_some_and(|value| value > 0.0)) {
+            writeln!(out, "  {key:22}{}", figure(value))?;
+        }
+        if !self.verdicts.is_empty() {
+            writeln!(
+                out,
+                "\nclaims{}",
+                if self.claims_count { "" } else { " (made for the scenario's own seed and length)" }
+            )?;
+        }
+        for (claim, verdict) in scenario.claims.iter().zip(&self.verdicts) {
+            write_claim(out, claim, verdict)?;
+        }
+        let passed =
+            if scenario.settings.writes.are_transfers() { "every balance is right" } else { "no lost write found" };
+        match (self.run.halted(), self.audit) {
+            (Some(halt), _) => writeln!(out, "\nstopped   at {}: {halt}", self.run.now())?,
+            (None, Some(audit)) => writeln!(out, "\naudit     {}", audit.violation().unwrap_or(passed))?,
+            (None, None) => writeln!(out, "\naudit     not done for leaderless shards")?,
+        }
+        writeln!(out, "run_hash  {:016x}", self.run.hash())
+    }
+}

@@ -1,0 +1,174 @@
+//! `netsplit sweep`: varies one setting over many seeds, on all cores.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use netsplit_format::load::setting_value;
+use netsplit_load::sweep::{Outcome, Spread, Sweep};
+use netsplit_load::{LoadScenario, Measure, Setting};
+
+use super::run::figure;
+use super::{changed, find, merge, parse_change, refuse, simulate, split_setting};
+use crate::args::{Shard, shard};
+use crate::progress::ProgressReporter;
+use crate::{Failure, interrupt, load, output, parallel};
+
+#[derive(Debug, Args)]
+#[command(after_help = "Exit codes: 0 done, 2 bad input, 130 Ctrl-C (the finished runs are still written).")]
+pub(crate) struct SweepArguments {
+    /// A load scenario: a file, or a name that `netsplit list` gives
+    #[arg(required_unless_present = "merge")]
+    scenario: Option<PathBuf>,
+    /// The setting to vary, such as rate=30:270:30; defaults to the scenario's own sweep
+    #[arg(long, value_name = "KEY=FROM:TO:STEP", value_parser = parse_range)]
+    vary: Option<Sweep>,
+    /// Run everything with two values of another setting, such as retries=0,2
+    #[arg(long, value_name = "KEY=A,B", value_parser = parse_pair)]
+    compare: Option<(Setting, [u64; 2])>,
+    /// Seeds per value; defaults to the scenario's number, or 20
+    #[arg(long, value_name = "N")]
+    seeds: Option<u32>,
+    /// Change a setting in every run, such as timeout=2s; can be repeated
+    #[arg(long, value_name = "KEY=VALUE", value_parser = parse_change)]
+    set: Vec<(Setting, u64)>,
+    /// Give the shards the settings of this database
+    #[arg(long, value_name = "NAME")]
+    system: Option<String>,
+    /// Write a CSV row for each run; `-` is the standard output
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Run only the i-th of n parts, such as 3/8
+    #[arg(long, value_name = "I/N", value_parser = shard, requires = "out")]
+    shard: Option<Shard>,
+    /// How many threads; by default, as many as the machine has. Results don't depend on it
+    #[arg(long, value_name = "N")]
+    threads: Option<NonZeroUsize>,
+    /// Join the CSV files of all parts, instead of running anything
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "compare", "seeds", "set", "system", "shard"])]
+    merge: Vec<PathBuf>,
+}
+
+/// Parses a key with `N` values.
+fn parse_values<const N: usize>(text: &str, separator: char, example: &str) -> Result<(Setting, [u64; N]), String> {
+    let (setting, rest) = split_setting(text, example)?;
+    let parts: [&str; N] =
+        Vec::from_iter(rest.split(separator)).try_into().map_err(|_| format!("write it like {example}"))?;
+    let mut values = [0; N];
+    for (value, part) in values.iter_mut().zip(parts) {
+        *value = setting_value(setting, part.trim())?;
+    }
+    Ok((setting, values))
+}
+
+fn parse_range(text: &str) -> Result<Sweep, String> {
+    let (vary, [from, to, by]) = parse_values(text, ':', "rate=30:270:30")?;
+    Ok(Sweep { vary, from, to, by, seeds: Sweep::DEFAULT_SEEDS, compare: None })
+}
+
+fn parse_pair(text: &str) -> Result<(Setting, [u64; 2]), String> {
+    parse_values(text, ',', "retries=0,2")
+}
+
+fn plan(path: &Path, arguments: &SweepArguments) -> Result<(LoadScenario, Sweep), Failure> {
+    let Some(scenario) = find(path)? else {
+        return Err(refuse(format!(
+            "`{}` has no `[load]` table: `netsplit list` names the scenarios that do",
+            load::scenario(path)?.id
+        )));
+    };
+    let scenario = changed(&scenario, &arguments.set, arguments.system.as_deref())?;
+    let base =
+        arguments.vary.or(scenario.sweep).ok_or_else(|| refuse("say what to vary, as in --vary rate=30:270:30"))?;
+    let sweep =
+        Sweep { seeds: arguments.seeds.unwrap_or(base.seeds), compare: arguments.compare.or(base.compare), ..base };
+    let is_swept = |setting: Setting| setting == sweep.vary || sweep.compare.is_some_and(|(other, _)| other == setting);
+    if let Some((setting, _)) = arguments.set.iter().find(|(setting, _)| is_swept(*setting)) {
+        return Err(refuse(format!("the sweep itself changes `{}`: leave it out of --set", setting.describe().key)));
+    }
+    sweep.check(&scenario).map_err(refuse)?;
+    Ok((scenario, sweep))
+}
+
+pub(crate) fn run(arguments: &SweepArguments) -> Result<bool, Failure> {
+    let (stdout, out) = (Path::new("-"), arguments.out.as_deref());
+    let Some(path) = &arguments.scenario else { return merge::run(&arguments.merge, out.unwrap_or(stdout)) };
+    let (scenario, sweep) = plan(path, arguments)?;
+    let mut outcomes = BTreeMap::new();
+    match out {
+        // The file is opened first, so that a wrong path doesn't cost a long sweep.
+        Some(out) => output::write_to(out, |file| {
+            outcomes = run_part(&scenario, &sweep, arguments);
+            Ok(file.write_all(sweep.csv(&scenario, outcomes.iter().map(|(run, it)| (*run, *it))).as_bytes())?)
+        })?,
+        None => outcomes = run_part(&scenario, &sweep, arguments),
+    }
+    if out != Some(stdout) {
+        write_table(&mut output::stdout(), &sweep, &outcomes)?;
+    }
+    interrupt::check()?;
+    Ok(true)
+}
+
+fn run_part(scenario: &LoadScenario, sweep: &Sweep, arguments: &SweepArguments) -> BTreeMap<u32, Outcome> {
+    let part = arguments.shard.unwrap_or(Shard::WHOLE);
+    let (runs, mut outcomes) = (part.count_of(sweep.runs().into()), BTreeMap::new());
+    let mut progress = ProgressReporter::counting(runs, "runs");
+    let work = |_, n| {
+        let run = part.nth(n) as u32;
+        Some((run, Outcome::of(&simulate(sweep.scenario(scenario, run)).ok()?)))
+    };
+    parallel::run(runs, parallel::threads(arguments.threads, runs), work, |finished| {
+        outcomes.extend(finished);
+        progress.set(outcomes.len() as u64);
+    });
+    outcomes
+}
+
+fn write_table(out: &mut impl Write, sweep: &Sweep, outcomes: &BTreeMap<u32, Outcome>) -> io::Result<()> {
+    writeln!(
+        out,
+        "{} of {} runs: the median of the seeds, with the lowest and the highest",
+        outcomes.len(),
+        sweep.runs()
+    )?;
+    for series in 0..sweep.series() {
+        writeln!(out)?;
+        if let Some((setting, values)) = sweep.compare {
+            writeln!(out, "{}: {}", setting.describe().label, setting.describe().kind.label(values[series as usize]))?;
+        }
+        writeln!(
+            out,
+            "{:>14}{:>24}{:>24}{:>24}{:>24}",
+            sweep.vary.describe().key,
+            "p50 ms",
+            "p99 ms",
+            "goodput/s",
+            "failed %"
+        )?;
+        for point in 0..sweep.points() {
+            let runs: Vec<&Outcome> = sweep.runs_at(point, series).filter_map(|run| outcomes.get(&run)).collect();
+            let cell = |measure| {
+                let spread = Spread::of(runs.iter().filter_map(|run| run.get(measure)).collect());
+                let figures = spread.map(|it| [it.median, it.lowest, it.highest].map(|value| figure(Some(value))));
+                format!(
+                    " {:>23}",
+                    figures.map_or("-".to_owned(), |[median, low, high]| format!("{median} ({low}-{high})"))
+                )
+            };
+            let note = match runs.iter().filter(|run| run.is_unstable).count() {
+                0 => String::new(),
+                unstable => format!("  {unstable} unstable"),
+            };
+            let cells = [Measure::P50, Measure::P99, Measure::Goodput, Measure::Failed].map(cell).concat();
+            writeln!(out, "{:>14}{cells}{note}", sweep.vary.describe().kind.label(sweep.value(point)))?;
+        }
+    }
+    let violations: Vec<&str> = outcomes.values().filter_map(|run| run.violation).collect();
+    if let Some(first) = violations.first() {
+        writeln!(out, "\nthe audit failed in {} of the runs; in the first, {first}", violations.len())?;
+    }
+    out.flush()
+}

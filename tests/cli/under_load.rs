@@ -1,0 +1,109 @@
+//! Load scenarios, sweeps and their random tests, through the program.
+
+use std::fs;
+
+use netsplit_test_support::{root, updates_golden};
+
+use super::{err, folder, json, out, run};
+
+#[track_caller]
+fn assert_refused(arguments: &[&str], message: &str) {
+    let output = run(arguments);
+    assert!(output.status.code() == Some(2) && err(&output).contains(message), "{arguments:?}: {}", err(&output));
+}
+
+/// `UPDATE_GOLDEN` only adds lines, because a scenario never changes under its id.
+#[test]
+fn every_built_in_scenario_proves_its_claims_and_keeps_its_hash_and_link() {
+    let path = root().join("tests/load_scenarios.tsv");
+    let mut pinned = fs::read_to_string(&path).expect("the hashes can be read");
+    let listed = json(&["list", "--json"])["load"].as_array().expect("it is a list").clone();
+    assert_eq!(listed.len(), fs::read_dir(root().join("assets/load")).expect("the folder exists").count());
+    for id in listed.iter().filter_map(|entry| entry["id"].as_str()) {
+        let summary = json(&["run", id, "--json"]);
+        assert!(summary["good"] == true && summary["claims"][1].is_object(), "{id}: {}", summary["claims"]);
+        let [hash, link] = ["run_hash", "link"].map(|key| summary[key].as_str().expect("it is text"));
+        if updates_golden() && !pinned.contains(&format!("{id}\t")) {
+            pinned += &format!("{id}\t{hash}\t{link}\n");
+            fs::write(&path, &pinned).expect("the hashes can be written");
+        }
+        let link = pinned.lines().find_map(|line| line.strip_prefix(&format!("{id}\t{hash}\t")));
+        assert_eq!(
+            json(&["run", link.unwrap_or_else(|| panic!("{id} has changed")), "--json"])["run_hash"],
+            hash,
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn the_example_in_the_manual_holds_however_it_is_saved_and_a_false_claim_fails() {
+    let manual = fs::read_to_string(root().join("docs/load.md")).expect("the manual can be read");
+    let example = manual.split("```").find_map(|block| block.strip_prefix("toml\n")).expect("it has an example");
+    let windows = format!("\u{feff}{}", example.replace('\n', "\r\n"));
+    let utf16: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let path = folder("load-example").join("stall.toml").display().to_string();
+    for (bytes, code) in
+        [(example.into(), 0), (windows.into(), 0), (utf16, 0), (example.replace("= 70", "= 170").into(), 1)]
+    {
+        fs::write(&path, bytes).expect("a file can be written");
+        assert_eq!(run(&["run", &path]).status.code(), Some(code));
+        assert_eq!(out(&run(&["scenario", "check", &path])), "short-stall: good (2 claims)\n");
+    }
+}
+
+#[test]
+fn merged_parts_equal_the_whole_sweep_and_a_row_can_be_run_again() {
+    let sweep = |more: &[&str]| {
+        let common = ["sweep", "two-choices", "--vary", "rate=40:400:360", "--compare", "threads=1,2", "--seeds", "2"];
+        out(&run(&[&common, more].concat())).to_owned()
+    };
+    let (whole, folder) = (sweep(&["--threads", "1", "--out", "-"]), folder("sweep-parts"));
+    let [a, b, c] = [1, 2, 3].map(|part| {
+        let path = folder.join(format!("{part}.csv")).display().to_string();
+        sweep(&["--shard", &format!("{part}/3"), "--out", &path]);
+        path
+    });
+    assert_eq!(out(&run(&["sweep", "--merge", &c, &a, &b, &a])), whole);
+    let unstable: Vec<&str> = whole.lines().filter(|row| row.contains(",true,")).collect();
+    assert!(unstable.len() == 2 && unstable.iter().all(|row| row.contains(",8,400,1,")), "{whole}");
+    let again = json(&["run", "two-choices", "--set", "rate=400", "--seed", "2", "--json"]);
+    assert_eq!(unstable[1].rsplit(',').next(), again["run_hash"].as_str());
+
+    assert_refused(&["sweep", "--merge", &a, &c], "only 5 of 8 runs");
+    fs::write(&b, &whole[..whole.len() - 5]).expect("a file can be written");
+    assert_refused(&["sweep", "--merge", &b], "row 8 is damaged");
+    sweep(&["--set", "timeout=2s", "--shard", "2/3", "--out", &b]);
+    assert_refused(&["sweep", "--merge", &a, &b, &c], "a different sweep");
+}
+
+#[test]
+fn a_sweep_says_when_a_database_loses_writes() {
+    for (system, loses) in [("redis", true), ("etcd", false), ("single-server", false)] {
+        let output = run(&["sweep", "hot-key", "--system", system, "--vary", "rate=50:50:1", "--seeds", "1"]);
+        assert!(output.status.success(), "{system}: {}", err(&output));
+        assert_eq!(out(&output).contains("an acknowledged write was lost"), loses, "{system}");
+    }
+}
+
+#[test]
+fn bad_arguments_name_their_cause() {
+    assert_refused(&["run", "retry-strom"], "did you mean `retry-storm`");
+    assert_refused(&["run", "retry-storm", "--set", "shards=51"], "from 1 to 50");
+    assert_refused(&["run", "retry-storm", "--until", "1h"], "10 minutes");
+    assert_refused(&["run", "minority-cut", "--set", "rate=5"], "`[load]`");
+    assert_refused(&["place", "retry-storm"], "is a load scenario");
+    assert_refused(&["sweep", "minority-cut"], "has no `[load]` table");
+    assert_refused(&["sweep", "hot-key"], "say what to vary");
+    assert_refused(&["sweep", "hot-key", "--vary", "rate=1:9:0"], "steps above zero");
+    assert_refused(&["swarm", "--system", "resharding", "--break", "ignore_locks"], "write_during_copy");
+}
+
+#[test]
+fn a_failing_seed_comes_with_the_command_that_repeats_it() {
+    let report =
+        json(&["swarm", "--system", "two-phase-commit", "--break", "commit_before_logging", "--seeds", "30", "--json"]);
+    let failure = &report["failures"][0];
+    let link = failure["replay"].as_str().and_then(|command| command.split('"').nth(1)).expect("a seed fails");
+    assert_eq!(json(&["run", link, "--json"])["violation"], failure["what"]);
+}
