@@ -34,7 +34,11 @@ pub(super) fn run(arguments: &RecordArguments) -> Result<u8, Failure> {
     let path = arguments.out.clone().unwrap_or_else(|| unused_name(&known.id));
     // Find out now, rather than after a minute of recording, whether the file can be written.
     drop(AtomicFile::create(&path)?);
-    let Some(text) = run_recorder(&known.id, &arguments.servers)? else { return Ok(BAD_INPUT) };
+    let text = run_recorder(&known.id, &arguments.servers);
+    if matches!(text, Err(Failure::Interrupted)) {
+        eprintln!("Stopped. No recording was saved.");
+    }
+    let Some(text) = text? else { return Ok(BAD_INPUT) };
     let real = Recording::parse(&text).map_err(|error| {
         Failure::Input(format!("error: {RECORDER} doesn't match this version of netsplit: {error}"))
     })?;

@@ -90,9 +90,9 @@ fn database_list(all: &[Database], shows_map: RwSignal<bool>) -> impl IntoView +
             </div>
         </div>
         <p class="database-notes">
-            "In a partition, PC keeps one history of writes and PA gives that up. Otherwise, EC favours consistency and EL low latency. "
+            "In a partition, PC keeps one history of writes, even if reads are stale, and PA gives that up. Otherwise, EC favours consistency and EL low latency. "
             <b>"CP for writes"</b>" means that reads can be stale. A database whose failover discards acknowledged writes is "
-            <b>"not CP or AP"</b>". Dynamo and Riak run on five nodes, two of them isolated."
+            <b>"not CP or AP"</b>", and CAP doesn’t apply to a single node. Dynamo and Riak run on five nodes, two of them isolated."
         </p>
         <p class="database-notes">
             "Rows marked “Checked against” come from real clusters, recorded with "<code>"netsplit record"</code>". "

@@ -82,7 +82,8 @@ impl Loader {
 }
 
 fn rejection(name: &str, why: &str) -> String {
-    format!("{name} cannot be opened: {why}")
+    // The command line's way of marking keywords would show as stray characters here.
+    format!("{name} cannot be opened: {}", why.replace('`', ""))
 }
 
 /// Fetches a bundled recording by its system's id.

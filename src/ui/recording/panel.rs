@@ -124,7 +124,7 @@ fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
             <div class="replay-setting">
                 <code>{remedy.setting.clone()}</code> <div class="segmented" role="group" aria-label=remedy.setting>{positions}</div>
             </div>
-            <p>"With "<b>{remedy.there}</b>{effect}</p>
+            <p>{if loaded.file_name.is_some() { "In the bundled recording with " } else { "With " }}<b>{remedy.there}</b>{effect}</p>
         </section>
     })
 }

@@ -44,7 +44,7 @@ impl Row {
         };
         Self {
             writes: recorded.map_or_else(|| documented_writes(known.cut.write), recorded_writes),
-            reads: recorded.map_or_else(|| documented_reads(known.cut.read), recorded_reads),
+            reads: recorded.map_or_else(|| documented_reads(known.cut.read, card), recorded_reads),
             failover,
             durability: durability(known.cut.write, card),
             class: known.system.class(known.nodes).filter(|_| known.nodes > 1),
@@ -98,8 +98,9 @@ fn documented_writes(write: MinorityWrite) -> Cell {
     }
 }
 
-fn documented_reads(read: MinorityRead) -> Cell {
+fn documented_reads(read: MinorityRead, card: &SystemCard) -> Cell {
     match read {
+        MinorityRead::Refused if card.has_stale_reads => cell("Reads can be stale", "for a while, then fail"),
         MinorityRead::Latest => cell("Reads answered", ""),
         MinorityRead::Old => cell("Stale reads", ""),
         // Recordings have shown that a manual isn't enough to tell a rejection from a request that hangs.
